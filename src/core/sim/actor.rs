@@ -1,4 +1,5 @@
-//! What runs in a process: the trait of servers and client libraries, and what they may do.
+//! The actor interface: the trait that servers and client libraries implement, and their context
+//! for calling the kernel.
 
 use std::fmt::Debug;
 
@@ -14,26 +15,26 @@ use super::wire::{ConnId, Departure, MessageFault, OnTheWay};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ProcId(pub u16);
 
-/// What the simulated systems add to the simulator.
+/// The types that the simulated systems plug into the simulator.
 pub trait Domain: Sized + 'static {
-    /// What actors say of themselves, as events.
+    /// A statement that an actor records as an event.
     type Note: Clone + PartialEq + Debug;
-    /// What messages carry.
+    /// The payload of a message.
     type Body: Clone + Debug;
-    /// The words of programs that are not control flow.
+    /// A program instruction other than control flow.
     type Op: Clone + Debug;
-    /// What actors show of their state.
+    /// A piece of state that an actor exposes for display.
     type Fact: Clone + PartialEq + Debug;
-    /// What can be set.
+    /// The configurable settings.
     type Settings: Clone + Debug;
-    /// What an observer of all processes knows at once, for what actors note about themselves.
+    /// The state of an observer that sees all processes. Actors use it only for their notes.
     type Commons: Clone + Default + Debug;
 
     /// The word that names an operation: `write` for `write balance = 90`.
     fn verb(op: &Self::Op) -> &'static str;
 }
 
-/// How a process dies. What it loses differs.
+/// How a process crashes, which decides the data that it loses.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum CrashKind {
     /// The process is killed; the operating system's cache survives.
@@ -44,12 +45,11 @@ pub enum CrashKind {
     Clean,
 }
 
-/// How a process is stopped for a while. It executes nothing meanwhile, and what arrives waits in
-/// its inbox: nobody else can tell one from the other.
+/// How a process is temporarily stopped. A stopped process executes nothing, and arriving messages
+/// wait in its inbox. Other processes cannot tell the kinds apart.
 ///
-/// Stops of one kind unite where they overlap. Stops of different kinds do not disturb each other:
-/// the process goes on when the last of them is over, and each clock stands still as long as any
-/// stop is open that stops it.
+/// Overlapping stops of one kind merge. Stops of different kinds are independent, and the process
+/// resumes when the last one ends. A clock stays stopped while any active stop affects it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Halt {
     /// All clocks run on: garbage collection, `SIGSTOP`, a starved processor.
@@ -64,7 +64,7 @@ impl Halt {
     /// All kinds, from the mildest.
     pub const ALL: [Halt; 3] = [Halt::Pause, Halt::Suspend, Halt::Freeze];
 
-    /// The word for it.
+    /// The kind's name.
     pub const fn word(self) -> &'static str {
         match self {
             Halt::Pause => "pause",
@@ -73,7 +73,7 @@ impl Halt {
         }
     }
 
-    /// Whether a clock stands still under it.
+    /// Whether this kind of stop also stops the given clock.
     pub const fn stops(self, clock: ClockKind) -> bool {
         match self {
             Halt::Pause => false,
@@ -83,9 +83,9 @@ impl Halt {
     }
 }
 
-/// State on a disk: what the operating system holds in its cache, and what is durable.
+/// Disk state in two layers: the operating system's cache and durable storage.
 ///
-/// What an actor keeps outside of a `Disk` is volatile.
+/// Actor state outside a `Disk` is volatile.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Disk<T> {
     cached: T,
@@ -98,12 +98,12 @@ impl<T: Clone> Disk<T> {
         Disk { cached: value.clone(), durable: value }
     }
 
-    /// What a reader sees.
+    /// The current value, including unsynced writes.
     pub fn read(&self) -> &T {
         &self.cached
     }
 
-    /// Changes what a reader sees; a power loss forgets it until it is synced.
+    /// Gives write access to the cached value. A power loss discards unsynced changes.
     pub fn write(&mut self) -> &mut T {
         &mut self.cached
     }
@@ -113,7 +113,7 @@ impl<T: Clone> Disk<T> {
         self.durable.clone_from(&self.cached);
     }
 
-    /// What is left after a crash.
+    /// Keeps only the data that survives this kind of crash.
     pub fn crash(&mut self, how: CrashKind) {
         match how {
             CrashKind::Kill => {}
@@ -132,72 +132,72 @@ pub enum Flow {
     Wait(Waiting),
 }
 
-/// What a waiting instruction waits for.
+/// The reply that a blocked instruction waits for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Waiting {
-    /// The word of the instruction.
+    /// The instruction's verb.
     pub verb: &'static str,
-    /// Whose answer it needs.
+    /// The process that must reply.
     pub on: ProcId,
-    /// When it gives up, on the process's monotonic clock.
+    /// The timeout deadline, on the process's monotonic clock.
     pub until: Option<Local>,
 }
 
-/// Actors are not shown: a `Debug` in each one's table would be code in the page that never runs.
+/// Prints no actor state. A `Debug` in each actor's vtable would add dead code to the web build.
 impl<D: Domain> Debug for dyn Actor<D> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Actor")
     }
 }
 
-/// What a process runs: a server, or the library behind a client's program.
+/// The code that a process runs: a server, or the library behind a client's program.
 pub trait Actor<D: Domain> {
     /// A copy for a keyframe or a fork.
     fn boxed(&self) -> Box<dyn Actor<D>>;
     /// The process starts, for the first time or again.
     fn on_start(&mut self, _cx: &mut Cx<'_, D>) {}
-    /// A message is handled.
+    /// Handles a message.
     fn on_message(&mut self, cx: &mut Cx<'_, D>, from: ProcId, conn: ConnId, body: &D::Body);
-    /// A message that no process has sent is handled: nobody waits for an answer.
+    /// Handles an external message. No process sent it, so none expects a reply.
     fn on_outside(&mut self, _cx: &mut Cx<'_, D>, _body: &D::Body) {}
-    /// Whether such a message means anything to it as it is now; where it does not, it never comes,
-    /// and the edit that sends it has found no occasion.
+    /// Whether an external message applies to the actor's current state. If not, the message is
+    /// never delivered and its edit counts as unused.
     fn heeds(&self, _body: &D::Body, _now: Micros, _clocks: &Clocks) -> bool {
         true
     }
-    /// A timer of this actor is handled, late where the process was paused.
+    /// Handles one of this actor's timers. The call comes late if the process was paused.
     fn on_timer(&mut self, _cx: &mut Cx<'_, D>, _key: u64) {}
-    /// A task calls one of the domain's words.
+    /// Executes a domain instruction for a task.
     fn on_call(&mut self, _cx: &mut Cx<'_, D>, _task: usize, _op: &D::Op) -> Flow {
         Flow::Done(Outcome::Ok)
     }
-    /// Its clocks have changed from `before` to what they are now: a step, another rate, a sleep that
-    /// began or ended. This is no code of the process, which may be stopped or dead: what it says
-    /// here of its deadlines is a fact about its clocks.
+    /// Reports that the clocks changed from `before`: a step, a new rate, or a sleep that began or
+    /// ended. This hook is not process code, and runs even if the process is stopped or dead. Any
+    /// deadlines noted here are facts about the clocks.
     fn on_clock(&mut self, _cx: &mut Cx<'_, D>, _before: &Clocks) {}
-    /// The task whose wait this message is about to end; while that task is paused, the message
-    /// waits for it.
+    /// The task that waits for this message. The message is deferred while that task is paused.
     fn task_of(&self, _body: &D::Body) -> Option<usize> {
         None
     }
-    /// The same for a timer of this actor.
+    /// The task that waits for this timer. The timer is deferred while that task is paused.
     fn task_of_timer(&self, _key: u64) -> Option<usize> {
         None
     }
-    /// That connection to the peer is gone: nothing asked on it, or on an older one, will be answered.
-    /// What a process that had stood still meanwhile has asked on a newer one since may be.
+    /// Handles a closed connection. Requests on it, or on an older connection to the peer, get no
+    /// reply. A process that was stopped may already have sent requests on a newer connection.
+    /// Those may still get replies.
     fn on_closed(&mut self, _cx: &mut Cx<'_, D>, _peer: ProcId, _conn: ConnId) {}
-    /// The process dies; volatile state is to be dropped.
+    /// Handles a crash. The actor must drop its volatile state.
     fn on_crash(&mut self, cx: &mut Cx<'_, D>, how: CrashKind);
     /// The process's main program ended.
     fn on_exit(&mut self, _cx: &mut Cx<'_, D>) {}
     /// Settings changed.
     fn on_settings(&mut self, settings: &D::Settings);
-    /// Whether the run must go on for this actor's sake: it holds something that will end by itself.
+    /// Whether the run must continue because this actor holds something that will expire.
     fn busy(&self) -> bool {
         false
     }
-    /// What the actor shows, at this reading of its clocks.
+    /// The state that the actor exposes at this time.
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<D::Fact>;
 }
 
@@ -207,14 +207,15 @@ impl<D: Domain> Clone for Box<dyn Actor<D>> {
     }
 }
 
-/// A timer that was set.
+/// A handle to a timer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimerId {
     pub(super) slot: u32,
     pub(super) generation: u32,
 }
 
-/// What an actor may do while it handles something: everything it causes goes through here.
+/// An actor's access to the kernel during a callback. All of the actor's effects go through this
+/// context.
 pub struct Cx<'a, D: Domain> {
     pub(super) core: &'a mut Heart<D>,
     pub(super) sink: &'a mut dyn Sink<D>,
@@ -229,42 +230,42 @@ impl<D: Domain> Cx<'_, D> {
         self.me
     }
 
-    /// The moment of true time, which no clock of a process need show: for what is said of its
-    /// clocks, never for what it decides.
+    /// The true time, which may differ from all of the process's clocks. Use it only for notes
+    /// about clocks, never for decisions.
     pub fn now(&self) -> Micros {
         self.core.now
     }
 
-    /// Whether this process stands still: only its clocks can bring it to say something then.
+    /// Whether this process is stopped. A stopped process emits notes only when its clocks change.
     pub fn is_still(&self) -> bool {
         self.core.procs[usize::from(self.me.0)].is_still()
     }
 
-    /// What one of this process's clocks shows.
+    /// Reads one of this process's clocks.
     pub fn clock(&self, kind: ClockKind) -> Local {
         self.core.procs[usize::from(self.me.0)].clocks.get(kind).read(self.core.now)
     }
 
-    /// The true moment at which one of this process's clocks came to show a reading that it has
-    /// passed; for what a paused process says late.
+    /// The true time at which one of this process's clocks reached a past reading. A process uses
+    /// it to report late after a pause.
     pub fn passed(&self, kind: ClockKind, reading: Local) -> Micros {
         self.core.procs[usize::from(self.me.0)].clocks.get(kind).passed(reading)
     }
 
-    /// The true moment at which one of this process's clocks, as it runs now, will show a reading;
-    /// none for a clock that stands still before it.
+    /// The true time at which one of this process's clocks will reach `reading`, if the clock does
+    /// not change. `None` if the clock is stopped short of it.
     pub fn when(&self, kind: ClockKind, reading: Local) -> Option<Micros> {
         let now = self.core.now;
         self.core.procs[usize::from(self.me.0)].clocks.get(kind).when(now, reading)
     }
 
-    /// Whether a task still waits for what it asked; a task that was stopped does not.
+    /// Whether a task still waits for a reply. A terminated task does not.
     pub fn waits(&self, task: usize) -> bool {
         let tasks = &self.core.procs[usize::from(self.me.0)].tasks;
         tasks.get(task).is_some_and(|t| matches!(t.state, TaskState::Waiting(_)))
     }
 
-    /// Notes something; what follows is caused by it.
+    /// Records a note. The note becomes the cause of the following events.
     pub fn note(&mut self, note: D::Note) -> EventId {
         let id = self.core.emit(self.me, What::Note(note), self.causes, self.sink);
         self.causes = Causes::one(id);
@@ -276,8 +277,8 @@ impl<D: Domain> Cx<'_, D> {
         self.handling
     }
 
-    /// Sends a request on the connection to `to`, which is opened where there is none; `note`
-    /// says what the sender does with it.
+    /// Sends a request to `to`, opening a connection if needed. `note` describes the purpose of the
+    /// request.
     pub fn ask(&mut self, to: ProcId, body: D::Body, note: Option<D::Note>) -> MsgId {
         let lives = [self.life(self.me), self.life(to)];
         let conn = self.core.wire.conn(self.me, to, lives);
@@ -306,7 +307,7 @@ impl<D: Domain> Cx<'_, D> {
         }
         for later in copies {
             let later = later.unwrap_or(self.core.wire.latency(from, to));
-            // The network makes a copy, not the sender: it counts as no send.
+            // The network makes the copy, so it does not count as a send.
             let lives = [self.life(from), self.life(to)];
             let apart = self.core.wire.apart(from, to, lives);
             let (body, numbered) = (message.body.clone(), (from, to, number));
@@ -317,7 +318,7 @@ impl<D: Domain> Cx<'_, D> {
         id
     }
 
-    /// Records a message and says that it is there; it has not departed yet.
+    /// Records a message and emits its event. The message is not on its stream yet.
     fn announce(
         &mut self,
         conn: ConnId,
@@ -371,7 +372,7 @@ impl<D: Domain> Cx<'_, D> {
         self.core.procs[usize::from(p.0)].life
     }
 
-    /// Gives the connection to `peer` up: the next send opens a fresh one.
+    /// Abandons the connection to `peer`. The next request opens a new one.
     pub fn abandon(&mut self, peer: ProcId) {
         self.core.wire.abandon(self.me, peer);
     }
@@ -381,7 +382,7 @@ impl<D: Domain> Cx<'_, D> {
         self.core.wire.current(self.me, peer)
     }
 
-    /// Gives that connection to `peer` up, unless it was given up before.
+    /// Abandons `conn` if it is still the current connection to `peer`.
     pub fn hang_up(&mut self, peer: ProcId, conn: Option<ConnId>) {
         if conn.is_some() && self.connection(peer) == conn {
             self.abandon(peer);
@@ -393,7 +394,7 @@ impl<D: Domain> Cx<'_, D> {
         self.core.set_timer(self.me, clock, deadline, TimerKey::Actor(key), self.causes)
     }
 
-    /// Cancels a timer; one that fired already is no error.
+    /// Cancels a timer. Does nothing if the timer has already fired.
     pub fn cancel(&mut self, id: TimerId) {
         let proc = &mut self.core.procs[usize::from(self.me.0)];
         if proc.timers[id.slot as usize].generation == id.generation {
@@ -401,7 +402,7 @@ impl<D: Domain> Cx<'_, D> {
         }
     }
 
-    /// Ends the wait of a task: it goes on when this handler is done.
+    /// Completes a task's pending call. The task continues when this handler returns.
     pub fn finish(&mut self, task: usize, outcome: Outcome) {
         let now = &mut self.core.procs[usize::from(self.me.0)].tasks[task];
         if matches!(now.state, TaskState::Waiting(_)) {
@@ -421,7 +422,7 @@ impl<D: Domain> Cx<'_, D> {
                 proc.end(index);
             }
         }
-        // What came for a paused one waits for nobody any more.
+        // Release the messages and timers that were deferred for paused tasks.
         let kept: Vec<usize> = proc.kept.iter().map(|k| k.0).collect();
         for task in kept {
             let at = self.core.now;
@@ -429,8 +430,8 @@ impl<D: Domain> Cx<'_, D> {
         }
     }
 
-    /// Starts the handlers of a notice, where the scenario has any that are not running. True where
-    /// there is one.
+    /// Starts the handlers for a notice, except those already running. Returns whether the notice
+    /// has any handler.
     pub fn notify(&mut self, notice: &str) -> bool {
         let mut any = false;
         let tasks = self.core.plan.procs[usize::from(self.me.0)].tasks.clone();
@@ -448,14 +449,14 @@ impl<D: Domain> Cx<'_, D> {
         any
     }
 
-    /// Ends this process in an orderly way, when this handler is done: it shuts itself down.
+    /// Shuts this process down cleanly after this handler returns.
     pub fn leave(&mut self) {
         let now = self.core.now;
         self.core.schedule(now, Due::Leave(self.me.0));
     }
 
-    /// Whether the process's programs take note of bad news: they have a handler for that notice, or a
-    /// task that waits will look at the outcome.
+    /// Whether the process's programs react to a failure. They do if they have a handler for
+    /// `notice`, or if a waiting task tests its outcome next.
     pub fn takes_notice(&self, notice: &str) -> bool {
         let proc = &self.core.procs[usize::from(self.me.0)];
         let tasks = &self.core.plan.procs[usize::from(self.me.0)].tasks;
@@ -488,8 +489,8 @@ impl<D: Domain> Cx<'_, D> {
         self.core.procs[usize::from(self.me.0)].locals[place] = value;
     }
 
-    /// What an observer of all processes knows. It is for notes, like [`Cx::now`]: no process may
-    /// decide by it.
+    /// The state of the observer that sees all processes. Like [`Cx::now`], it is only for notes.
+    /// No process may base a decision on it.
     pub fn commons(&mut self) -> &mut D::Commons {
         &mut self.core.commons
     }

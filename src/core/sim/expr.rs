@@ -1,23 +1,24 @@
-//! Integer expressions of programs and invariants: `balance - 10`, `X + Y + taken == 100`.
+//! Parses and evaluates the integer expressions of programs and invariants.
+//! Examples: `balance - 10`, `X + Y + taken == 100`.
 
 use super::text::{LineError, Scanner, instead};
 
-/// An expression over named integers that were resolved to places.
+/// An integer expression whose variable names are resolved to indices.
 ///
-/// Arithmetic saturates at the ends of 64 bits; a comparison is 1 when it holds and 0 when not.
+/// Arithmetic saturates at the 64-bit limits. A comparison gives 1 for true and 0 for false.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Expr {
-    /// A number as written.
+    /// A literal.
     Const(i64),
-    /// The integer at this place.
+    /// The variable at this index.
     Var(usize),
-    /// Two operands and what is done with them.
+    /// An operator and its two operands.
     Binary(Binary, Box<Expr>, Box<Expr>),
     /// 1 when the operand is 0, otherwise 0.
     Not(Box<Expr>),
 }
 
-/// What an operator does.
+/// A binary operator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are the operators' own")]
 pub enum Binary {
@@ -35,7 +36,7 @@ pub enum Binary {
 }
 
 impl Expr {
-    /// Tells each place that it names, in the order of writing.
+    /// Calls `tell` with the index of each variable, from left to right.
     pub fn places(&self, tell: &mut dyn FnMut(usize)) {
         match self {
             Expr::Const(_) => {}
@@ -48,14 +49,14 @@ impl Expr {
         }
     }
 
-    /// The place that it names first, if it names any.
+    /// The index of the leftmost variable, if any.
     pub fn first_var(&self) -> Option<usize> {
         let mut first = None;
         self.places(&mut |place| first = first.or(Some(place)));
         first
     }
 
-    /// The same with numbers in place of the names that are known.
+    /// A copy with the known variables replaced by their values.
     #[must_use]
     pub fn bound(&self, known: &dyn Fn(usize) -> Option<i64>) -> Expr {
         match self {
@@ -68,7 +69,7 @@ impl Expr {
         }
     }
 
-    /// The value with the integers at `vars`; a place beyond them counts as 0.
+    /// Evaluates the expression over `vars`. An index out of range reads as 0.
     pub fn eval(&self, vars: &[i64]) -> i64 {
         match self {
             Expr::Const(n) => *n,
@@ -93,10 +94,10 @@ impl Expr {
         }
     }
 
-    /// Reads an expression; names are looked up among `names`, their index is the place.
+    /// Parses an expression. Each variable resolves to its index in `names`.
     ///
     /// # Errors
-    /// A name that does not exist (with those that do), or what stands where an operand should.
+    /// An unknown name, with a list of valid names, or an unexpected token in place of an operand.
     pub fn parse(scanner: &mut Scanner<'_>, names: &[String]) -> Result<Expr, LineError> {
         Reader { scanner, names, depth: 0 }.level(0)
     }

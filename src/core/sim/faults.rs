@@ -1,4 +1,4 @@
-//! What happens to processes from outside: stops and their ends, changes of clocks, deaths.
+//! Applies faults to a world: stops and resumes, network cuts, clock changes, crashes and restarts.
 
 use super::actor::{CrashKind, Domain, ProcId};
 use super::heart::Due;
@@ -9,7 +9,7 @@ use super::time::{Clocks, Micros};
 use super::world::World;
 
 impl<D: Domain> World<D> {
-    /// Lets the clocks of a process run or stand still as its open stops demand.
+    /// Starts or stops a process's clocks to match its active stops.
     pub(super) fn sync_clocks(&mut self, p: ProcId, causes: Causes, sink: &mut dyn Sink<D>) {
         let now = self.core.now;
         let proc = &mut self.core.procs[usize::from(p.0)];
@@ -30,7 +30,7 @@ impl<D: Domain> World<D> {
         self.with_actor(p, causes, sink, |actor, cx| actor.on_clock(cx, &before));
     }
 
-    /// Somebody changes the clocks of a process, dead or alive.
+    /// Changes the clocks of a process, dead or alive.
     fn set_clocks(
         &mut self,
         p: ProcId,
@@ -47,8 +47,8 @@ impl<D: Domain> World<D> {
         true
     }
 
-    /// A stop of a process may be over. With the last one it goes on; with another its clocks may
-    /// run again before that.
+    /// Clears a process's expired stops, and resumes the process if none remains. Otherwise some of
+    /// its clocks may still restart.
     pub(super) fn halts_over(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
         let now = self.core.now;
         let proc = &mut self.core.procs[usize::from(p.0)];
@@ -70,8 +70,8 @@ impl<D: Domain> World<D> {
         }
     }
 
-    /// On resume: the program until it next waits, then messages by arrival, then timers by
-    /// deadline; or timers first where the plan says so.
+    /// Resumes a process. Runs its program until it waits, then messages by arrival, then timers by
+    /// deadline. The plan can put timers first.
     fn resume(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
         let index = usize::from(p.0);
         let id = self.core.emit(p, What::Resume, Causes::NONE, sink);
@@ -101,8 +101,8 @@ impl<D: Domain> World<D> {
         self.late_timers(p, sink);
     }
 
-    /// On resume of one task the same order holds for it: its program, then what came for it, then
-    /// its timers. A task that was stopped for good gives what was kept for it back.
+    /// Resumes one task in the same order as a process: program, messages, timers. A terminated
+    /// task releases its deferred messages and timers.
     pub(super) fn resume_task(&mut self, p: ProcId, task: usize, sink: &mut dyn Sink<D>) {
         let (index, now) = (usize::from(p.0), self.core.now);
         match self.core.procs[index].tasks[task].paused_until {
@@ -117,7 +117,7 @@ impl<D: Domain> World<D> {
         let proc = &mut self.core.procs[index];
         let (letters, timers) = proc.take_kept(task);
         if proc.is_still() {
-            // It came before whatever waits for the process.
+            // These arrived before anything that is queued for the process.
             letters.into_iter().rev().for_each(|letter| proc.inbox.push_front(letter));
             proc.late.splice(0..0, timers);
             proc.resumed = None;
@@ -147,7 +147,7 @@ impl<D: Domain> World<D> {
         }
     }
 
-    /// Applies a fault; false when it found no occasion.
+    /// Applies a fault. Returns false if the fault does not apply in the current state.
     pub(super) fn fault(
         &mut self,
         fault: &Fault<D>,
@@ -238,10 +238,10 @@ impl<D: Domain> World<D> {
         let has_program = !self.core.procs[usize::from(p.0)].tasks.is_empty();
         self.core.programs_left -= u32::from(has_program);
         let id = self.core.emit(p, What::Crash(how), Causes::NONE, sink);
-        // Whatever had stopped it is over; clocks that stood still stay behind.
+        // A crash ends all stops. Clocks that were stopped stay behind.
         self.sync_clocks(p, Causes::one(id), sink);
-        // The operating system of a killed process closes its connections; a machine without
-        // power, or behind a cut, says nothing.
+        // The operating system of a killed process closes its connections. A machine without power,
+        // or behind a cut, sends nothing.
         for conn in conns {
             let peer = self.core.wire.other_end(conn, p);
             if how != CrashKind::Power && !self.core.wire.is_cut(p, peer) {

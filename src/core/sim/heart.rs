@@ -1,4 +1,4 @@
-//! The state that actors act upon: the queue of what is due, the processes, the wire.
+//! The simulation kernel: event queue, processes and network. Actors change it only through `Cx`.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -45,10 +45,10 @@ pub(super) struct Heart<D: Domain> {
     pub(super) over: bool,
     /// The first event of the present moment.
     pub(super) moment: u32,
-    /// It is over because nothing was due any more.
+    /// The run ended because no live entry was left in the queue.
     pub(super) dry: bool,
     pub(super) commons: D::Commons,
-    /// Every word that a main task executed, where a search wants to know.
+    /// The instructions that main tasks executed, if a search enabled this log.
     pub(super) roll: Option<Vec<Step>>,
 }
 
@@ -58,7 +58,7 @@ impl<D: Domain> Heart<D> {
         self.queue.push(Reverse((at, self.created, due)));
     }
 
-    /// Whether something in the queue will still bring anything about; what was taken back stays there.
+    /// Whether a queue entry still has an effect. Cancelled entries stay in the queue.
     pub(super) fn is_live(&self, due: Due) -> bool {
         match due {
             Due::Timer(p, slot, planned) => {
@@ -142,7 +142,7 @@ impl<D: Domain> Heart<D> {
         stopped
     }
 
-    /// Stops a process; stops of one kind unite. Its clocks are the caller's business.
+    /// Stops a process. Overlapping stops of one kind merge. The caller must update the clocks.
     pub(super) fn halt(
         &mut self,
         p: ProcId,
@@ -170,7 +170,7 @@ impl<D: Domain> Heart<D> {
         true
     }
 
-    /// Stops one task; overlapping pauses of it unite.
+    /// Pauses one task. Overlapping pauses merge.
     pub(super) fn pause_task(
         &mut self,
         p: ProcId,
@@ -196,7 +196,7 @@ impl<D: Domain> Heart<D> {
         true
     }
 
-    /// Work of a task that runs stands still from now on: what is left of it is kept.
+    /// Suspends a running task's `work` and saves the remaining duration.
     fn park_work(&mut self, p: ProcId, task: usize) {
         let now = self.now;
         let task = &mut self.procs[usize::from(p.0)].tasks[task];
@@ -206,7 +206,7 @@ impl<D: Domain> Heart<D> {
         }
     }
 
-    /// Work that stood still goes on.
+    /// Continues a task's suspended `work`.
     pub(super) fn restart_work(&mut self, p: ProcId, task: usize) {
         let now = &mut self.procs[usize::from(p.0)].tasks[task];
         if let (TaskState::Working(left, _), None) = (&now.state, now.paused_until) {
@@ -250,7 +250,7 @@ impl<D: Domain> Heart<D> {
         TimerId { slot, generation }
     }
 
-    /// Puts a timer into the queue; one whose clock stands still is never due as it is.
+    /// Queues a timer, unless its clock is stopped short of the deadline.
     fn plan_timer(&mut self, p: ProcId, slot: u32) {
         let proc = &mut self.procs[usize::from(p.0)];
         let timer = &mut proc.timers[slot as usize];
@@ -261,7 +261,7 @@ impl<D: Domain> Heart<D> {
         }
     }
 
-    /// After a change of clock every timer of the process is due at another true moment.
+    /// Reschedules a process's timers after a clock change.
     pub(super) fn replan_timers(&mut self, p: ProcId) {
         let index = usize::from(p.0);
         for slot in 0..self.procs[index].timers.len() {
@@ -270,7 +270,7 @@ impl<D: Domain> Heart<D> {
                 generation: self.procs[index].timers[slot].generation,
             };
             let proc = &self.procs[index];
-            // What has come due once stays due, whatever the clock shows later.
+            // A timer that has come due stays due, even if the clock is set back.
             let is_kept = |k: &(usize, _)| matches!(&k.1, Kept::Timer(timer) if *timer == id);
             let due = proc.late.contains(&id) || proc.kept.iter().any(is_kept);
             if proc.timers[slot].live && !due {

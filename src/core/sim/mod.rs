@@ -1,8 +1,9 @@
-//! The simulator: time, event queue, clocks, streams, processes, programs, faults.
+//! The deterministic discrete-event simulator: time, event queue, clocks, network, processes,
+//! programs and faults.
 //!
-//! It never knows what a lock is. A [`Domain`] says what messages carry, what actors note about
-//! themselves and which words their programs have; [`World`] runs it. The same world, faults and
-//! seed give the same [`Event`]s, natively and in the browser, byte for byte.
+//! The simulator knows nothing about locks. A [`Domain`] defines message payloads, actor notes and
+//! program instructions. [`World`] runs the simulation. The same world, faults and seed give
+//! byte-identical [`Event`]s, natively and in the browser.
 
 mod actor;
 mod by_hand;

@@ -1,4 +1,4 @@
-//! Everything that determines a run: processes, links, faults, seed.
+//! The simulator's input: the processes, links, faults and seed that determine a run.
 
 use std::rc::Rc;
 
@@ -7,7 +7,8 @@ use super::program::Task;
 use super::time::{Clocks, Micros, Ratio};
 use super::wire::MessageFault;
 
-/// What a fault does when its time has come. Faults that wait for an occasion are in [`Plan`].
+/// A fault that happens at a scheduled time. [`Plan`] lists faults triggered by an instruction or
+/// message separately.
 #[derive(Clone, Debug)]
 pub enum Fault<D: Domain> {
     /// Stops a process for that long.
@@ -16,7 +17,7 @@ pub enum Fault<D: Domain> {
     PauseTask(ProcId, usize, Micros),
     /// Cuts these directions, for that long or until healed.
     Cut(Vec<(ProcId, ProcId)>, Option<Micros>),
-    /// Takes all cuts of these directions back.
+    /// Heals all cuts in these directions.
     Heal(Vec<(ProcId, ProcId)>),
     /// Kills a process.
     Crash(ProcId, CrashKind),
@@ -28,43 +29,43 @@ pub enum Fault<D: Domain> {
     ClockRate(ProcId, Ratio),
     /// Changes settings.
     Set(Rc<D::Settings>),
-    /// Hands a process a message that no process has sent.
+    /// Delivers an external message, which no process sent.
     Outside(ProcId, D::Body),
 }
 
-/// A process as a run begins.
+/// The initial configuration of a process.
 #[derive(Clone, Debug)]
 pub struct ProcPlan<D: Domain> {
-    /// What it runs.
+    /// The actor that the process runs.
     pub actor: Box<dyn Actor<D>>,
-    /// Its tasks, `main` first; none for a server.
+    /// The tasks, `main` first. Empty for a server.
     pub tasks: Rc<Vec<Task<D::Op>>>,
-    /// How many locals and loop counters its programs use.
+    /// The number of locals that the programs use.
     pub locals: usize,
-    /// Loop counters.
+    /// The number of loop counters.
     pub counters: usize,
-    /// When it starts.
+    /// The start time.
     pub start: Micros,
-    /// Its clocks.
+    /// The initial clocks.
     pub clocks: Clocks,
 }
 
-/// A stop that waits for its occasion: the `number`-th execution of `word` by a task.
+/// A stop that triggers before a task's `number`-th execution of `word`.
 #[derive(Clone, Debug)]
 pub struct Stop {
-    /// Whose task.
+    /// The process.
     pub proc: ProcId,
-    /// Which of its tasks.
+    /// The task's index in the process.
     pub task: usize,
-    /// The word.
+    /// The instruction's verb.
     pub word: String,
-    /// From 1.
+    /// The occurrence number, from 1.
     pub number: u32,
-    /// How the whole process stops; none where only that task does.
+    /// How the whole process stops. `None` pauses only the task.
     pub halt: Option<Halt>,
-    /// For how long.
+    /// The duration of the stop.
     pub span: Micros,
-    /// The index of its edit.
+    /// The index of the edit that defines the stop.
     pub edit: usize,
 }
 
@@ -73,24 +74,24 @@ pub struct Stop {
 pub struct Plan<D: Domain> {
     /// The processes, by lane.
     pub procs: Vec<ProcPlan<D>>,
-    /// The least latency of each ordered pair, row by row.
+    /// The minimum latency of each ordered pair, row by row.
     pub latency: Vec<Micros>,
-    /// The most that a message takes beyond its latency; drawn anew for each message.
+    /// The maximum random delay on top of the latency, drawn for each message.
     pub jitter: Micros,
-    /// The key of all randomness.
+    /// The seed of all randomness.
     pub seed: u64,
     /// Settings at the start.
     pub settings: Rc<D::Settings>,
-    /// On resume, timers before the program and its messages.
+    /// Whether a resumed process handles timers before its program and messages.
     pub timers_first: bool,
-    /// Faults at moments, each with the index of its edit.
+    /// The scheduled faults, each with its time and the index of its edit.
     pub faults: Vec<(Micros, Fault<D>, usize)>,
-    /// What stops before the n-th execution of a word in one of a process's tasks.
+    /// The stops that trigger before an instruction.
     pub stops: Vec<Stop>,
     /// Faults of single messages: (from, to, number).
     pub message_faults: Vec<(ProcId, ProcId, u32, MessageFault, usize)>,
     /// How many edits there are.
     pub edits: usize,
-    /// The latest end of the run.
+    /// The time limit of the run.
     pub until: Micros,
 }

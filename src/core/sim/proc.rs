@@ -1,4 +1,4 @@
-//! A process at one moment: its tasks, timers, inbox and clocks.
+//! The state of a simulated process: tasks, timers, inbox and clocks.
 
 use std::collections::VecDeque;
 
@@ -10,20 +10,20 @@ use super::record::{Causes, EventId, MsgId};
 use super::time::{ClockKind, Clocks, Local, Micros};
 use super::wire::ConnId;
 
-/// What a task is doing.
+/// The execution state of a task.
 #[derive(Clone, PartialEq, Debug)]
 pub enum TaskState {
     /// Not started: a handler, or the process has not begun.
     Idle,
     /// Will execute its next line as soon as the process runs.
     Ready,
-    /// Uses the processor; so much was left at that moment.
+    /// Uses the processor. The fields are the remaining work and the time when it was measured.
     Working(Micros, Micros),
     /// Waits for a timer.
     Sleeping(Local),
     /// Waits for an answer.
     Waiting(Waiting),
-    /// At its end, stopped, or dead with its process.
+    /// Finished, terminated, or crashed with its process.
     Ended,
 }
 
@@ -33,11 +33,11 @@ pub(super) struct TaskNow {
     pub(super) pc: Pc,
     pub(super) outcome: Outcome,
     pub(super) last: Option<EventId>,
-    /// Invalidates what the queue still holds for an earlier state of this task.
+    /// Invalidates queue entries from an earlier state of this task.
     pub(super) generation: u32,
     /// The coming instruction was counted, for `pause before`.
     pub(super) counted: bool,
-    /// The loop's end was passed: its head goes on counting.
+    /// The task jumped back from a loop's end, so the loop keeps its count.
     pub(super) again: bool,
     /// Until when this task alone is paused.
     pub(super) paused_until: Option<Micros>,
@@ -57,19 +57,19 @@ pub(super) struct TimerSlot {
     pub(super) causes: Causes,
     /// Which use of the slot this is; a [`TimerId`] names one.
     pub(super) generation: u32,
-    /// Which of the queue's entries for the slot counts; a change of clock makes another.
+    /// Identifies the valid queue entry for this slot. A clock change creates a new entry.
     pub(super) planned: u32,
     pub(super) live: bool,
 }
 
-/// What waits until a task that is paused goes on.
+/// A message or timer that is deferred until a paused task resumes.
 #[derive(Clone, Debug)]
 pub(super) enum Kept<B> {
     Letter(Letter<B>),
     Timer(TimerId),
 }
 
-/// What waits in an inbox until its process handles it, with the event of its arrival.
+/// An inbox entry, with the event of its arrival.
 #[derive(Clone, Debug)]
 pub(super) enum Letter<B> {
     Message { id: MsgId, from: ProcId, conn: ConnId, body: B, arrived: EventId },
@@ -80,13 +80,13 @@ pub(super) enum Letter<B> {
 #[derive(Clone, Debug)]
 pub(super) struct Proc<B> {
     pub(super) alive: bool,
-    /// It is dead, and its machine has no power: nobody is there to refuse a connection.
+    /// The process is dead and its machine has no power, so it cannot refuse connections.
     pub(super) dark: bool,
-    /// It began in this life.
+    /// The current incarnation has started.
     pub(super) started: bool,
-    /// Its main program ended.
+    /// The main program has ended.
     pub(super) exited: bool,
-    /// Its program was stopped from within; it ends with its last handler.
+    /// The process stopped its own program and exits after its last handler.
     pub(super) stopping: bool,
     pub(super) life: u32,
     /// Until when each kind of stop lasts, in the order of [`Halt::ALL`].
@@ -100,9 +100,9 @@ pub(super) struct Proc<B> {
     pub(super) free_timers: Vec<u32>,
     pub(super) inbox: VecDeque<Letter<B>>,
     pub(super) late: Vec<TimerId>,
-    /// What came for a paused task, in order, with that task.
+    /// Deferred messages and timers in arrival order, each with its paused task.
     pub(super) kept: Vec<(usize, Kept<B>)>,
-    /// How often each word was executed by each task; kept only where an edit asks.
+    /// How often each task executed each verb. Counted only if an edit or a search needs it.
     pub(super) executed: Vec<(usize, &'static str, u32)>,
 }
 
@@ -140,19 +140,19 @@ impl<B> Proc<B> {
         }
     }
 
-    /// Whether it is stopped.
+    /// Whether the process is stopped.
     pub(super) fn is_still(&self) -> bool {
         self.halts.iter().any(Option::is_some)
     }
 
-    /// The stop that stops most, and when the process goes on.
+    /// The most severe active stop, and when the process resumes.
     pub(super) fn halt(&self) -> Option<(Halt, Micros)> {
         let until = self.halts.iter().flatten().max()?;
         let most = Halt::ALL.into_iter().rev().find(|how| self.halts[*how as usize].is_some());
         most.map(|how| (how, *until))
     }
 
-    /// Lets each clock run or stand still as the open stops demand; true where one changed.
+    /// Starts or stops each clock to match the active stops. Returns true if any clock changed.
     pub(super) fn set_clocks(&mut self, now: Micros) -> bool {
         let before = self.clocks;
         let open = |kind: ClockKind| {
@@ -172,7 +172,7 @@ impl<B> Proc<B> {
         self.tasks.iter().position(|t| t.state == TaskState::Ready && t.paused_until.is_none())
     }
 
-    /// Takes what was kept for a task: letters, and timers, each in order.
+    /// Takes a task's deferred messages and timers, each in order.
     pub(super) fn take_kept(&mut self, task: usize) -> (Vec<Letter<B>>, Vec<TimerId>) {
         let (mut letters, mut timers) = (Vec::new(), Vec::new());
         for (of, kept) in std::mem::take(&mut self.kept) {

@@ -1,7 +1,7 @@
-//! Programs: scenario data that tasks execute line by line.
+//! The instruction set and parser for the programs that tasks execute line by line.
 //!
-//! `sim` knows time, control flow and locals; what a `call` means is the business of the actor
-//! that the process runs, so a lock client's words are parsed by whoever understands them.
+//! `sim` handles time, control flow and locals. The process's actor defines what a call means. The
+//! caller therefore supplies the parser for a lock client's instructions.
 
 use super::expr::Expr;
 use super::text::{LineError, Scanner, list};
@@ -12,15 +12,16 @@ use super::time::Micros;
 pub enum Outcome {
     /// Done as asked.
     Ok,
-    /// The lock service said no: held by another, or no longer yours.
+    /// The lock service refused: another client holds the lock, or this client no longer does.
     Refused,
-    /// The resource said no.
+    /// The resource rejected the operation.
     Rejected,
-    /// No answer in time. Unknown, never a failure: the request may have been carried out.
+    /// No reply came in time. The result is unknown, not a failure: the request may have been
+    /// executed.
     Timeout,
     /// The client found its own deadline passed, or was told that it lost the lock.
     Lost,
-    /// The connection was reset while waiting. Unknown, as a time-out is.
+    /// The connection was reset during the wait. The result is unknown, as with a timeout.
     Closed,
 }
 
@@ -53,10 +54,10 @@ impl Outcome {
     }
 }
 
-/// A place in a program: the index of a line.
+/// A program counter: the index of a line.
 pub type Pc = usize;
 
-/// What a line does. Everything takes no time but `work`, `sleep` and calls that wait.
+/// An instruction. Only `work`, `sleep` and blocking calls take time.
 #[derive(Clone, Debug)]
 pub enum Instr<Op> {
     /// A label or a closing word: nothing happens.
@@ -67,33 +68,33 @@ pub enum Instr<Op> {
     Sleep(Micros),
     /// Sets a local.
     Let(usize, Expr),
-    /// Continues elsewhere.
+    /// Jumps to a line.
     Goto(Pc),
-    /// The end of a loop: looks at its head again.
+    /// The end of a loop: jumps back to its head.
     Again(Pc),
-    /// Continues elsewhere when the last call ended so (or, negated, otherwise).
+    /// Jumps if the last call had this outcome. The flag negates the test.
     OnOutcome(Outcome, bool, Pc),
-    /// Continues elsewhere when the expression is not 0.
+    /// Jumps if the expression is not 0.
     If(Expr, Pc),
     /// Enters a loop's body once more, up to `times`; then continues after `end`.
     Repeat {
-        /// Which of the process's loop counters.
+        /// The index of the loop counter.
         counter: usize,
-        /// How often at most.
+        /// The maximum number of iterations.
         times: u32,
         /// The loop's `end` line.
         end: Pc,
     },
     /// Leaves the loop with this counter.
     Break {
-        /// Which of the process's loop counters.
+        /// The index of the loop counter.
         counter: usize,
         /// The loop's `end` line.
         end: Pc,
     },
     /// Ends a task: this one, or the one with this index.
     Stop(Option<usize>),
-    /// A word of the process's actor.
+    /// An instruction that the process's actor executes.
     Call(Op),
 }
 
@@ -102,11 +103,11 @@ pub enum Instr<Op> {
 pub struct Line<Op> {
     /// As written in the scenario.
     pub text: String,
-    /// What it does.
+    /// The parsed instruction.
     pub instr: Instr<Op>,
 }
 
-/// What makes a task start.
+/// The condition that starts a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Trigger {
     /// The start of the process.
@@ -115,21 +116,21 @@ pub enum Trigger {
     Notice(String),
 }
 
-/// A task: a program with a name and what starts it. The first task of a process is `main`.
+/// A task: a program with a name and a trigger. The first task of a process is `main`.
 #[derive(Clone, Debug)]
 pub struct Task<Op> {
     /// `main`, `heartbeat`, or for a handler the notice's name.
     pub name: String,
-    /// When it starts.
+    /// When the task starts.
     pub trigger: Trigger,
-    /// Its lines.
+    /// The task's program.
     pub lines: Vec<Line<Op>>,
 }
 
-/// What the tasks of one process share by name.
+/// The symbol table that the tasks of one process share.
 #[derive(Clone, Default, Debug)]
 pub struct Names {
-    /// Locals; the index is the place in expressions.
+    /// The names of locals. Expressions refer to them by index.
     pub locals: Vec<String>,
     /// Names of all tasks, for `stop NAME`.
     pub tasks: Vec<String>,
@@ -138,7 +139,7 @@ pub struct Names {
 }
 
 impl Names {
-    /// The place of a local, made when it is new.
+    /// Returns the index of a local, and declares the local if it is new.
     pub fn local(&mut self, name: &str) -> usize {
         self.locals.iter().position(|n| n == name).unwrap_or_else(|| {
             self.locals.push(name.to_string());
@@ -147,16 +148,16 @@ impl Names {
     }
 }
 
-/// How often a `repeat` may go round.
+/// The maximum iteration count of a `repeat`.
 const MOST_TIMES: u32 = 1_000_000;
 
 /// How many lines one program may have.
 pub const MOST_LINES: usize = 400;
 
-/// Reads a program; `word` reads the words that are not control flow.
+/// Parses a program. `word` parses the instructions that are not control flow.
 ///
 /// # Errors
-/// The index of the faulty line with what is wrong in it.
+/// The index of the faulty line, and its error.
 pub fn parse<Op>(
     lines: &[String],
     names: &mut Names,
@@ -175,7 +176,7 @@ pub fn parse<Op>(
     Ok(program)
 }
 
-/// Where labels and loops stand, found before any line is read.
+/// The positions of labels and loops, collected in a first pass.
 struct Layout {
     labels: Vec<(String, Pc)>,
     /// (first line, end line, counter), outer loops before inner ones.
@@ -314,10 +315,10 @@ impl Layout {
     }
 }
 
-/// Takes the name of a local that is set here.
+/// Parses the name of a local that is being assigned.
 ///
 /// # Errors
-/// What cannot be a name, or is the word of an outcome or of an expression.
+/// The token is not a valid name, or is reserved for an outcome or an operator.
 pub fn local_name<'a>(s: &mut Scanner<'a>) -> Result<&'a str, LineError> {
     let token = s.take("the name of a local")?;
     if outcome(token.text).is_some() {

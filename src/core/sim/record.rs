@@ -1,4 +1,5 @@
-//! The event record: what happened, in order, and why. It lives beside the world.
+//! The event record: a run's events and messages in order, with their causes. The record is stored
+//! outside the world.
 
 use super::actor::{CrashKind, Domain, Halt, ProcId};
 use super::time::{Micros, Ratio};
@@ -12,7 +13,7 @@ pub struct EventId(pub u32);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MsgId(pub u32);
 
-/// Up to three events that brought another one about, the nearest first.
+/// Up to three events that caused another event, the nearest first.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Causes([u32; 3]);
 
@@ -26,7 +27,7 @@ impl Default for Causes {
 }
 
 impl Causes {
-    /// Nothing in the run: an edit or the start.
+    /// No cause within the run. The event comes from an edit or the start.
     pub const NONE: Causes = Causes([NOBODY; 3]);
 
     /// A single cause.
@@ -51,24 +52,24 @@ impl Causes {
     }
 }
 
-/// What an event is. Closed: every reader of records handles every case.
+/// The kind and data of an event. The set is closed, so every reader handles every case.
 #[derive(Clone, PartialEq, Debug)]
 pub enum What<N> {
     /// A process starts for the first time.
     Start,
-    /// A message leaves; a note says what its sender does with it, where it does more than answer.
+    /// A process sends a message. The note gives its purpose, unless the message is only a reply.
     Send(MsgId, Option<N>),
-    /// A copy of a message, which its sender knows nothing of, leaves on a connection of its own:
-    /// the copy, and what it is a copy of.
+    /// The network duplicates a message on a separate connection, without the sender's knowledge.
+    /// The fields are the copy and the original.
     Copy(MsgId, MsgId),
     /// A message reaches its process's inbox.
     Deliver(MsgId),
-    /// A message that will never arrive: dropped, behind a dropped one, or nobody is there.
+    /// A message is lost: it was dropped, followed a dropped message, or its receiver is gone.
     Lose(MsgId),
     /// A message reached the place of a cut and is held there until the link heals.
     Hold(MsgId),
-    /// A connection of a process is gone: the peer died, or lives another life. A process that stands
-    /// still learns of it when it goes on.
+    /// A connection is reset because the peer crashed or restarted. A stopped process learns of the
+    /// reset when it resumes.
     Reset(ProcId),
     /// A task begins to use the processor for that long.
     Work(Micros),
@@ -78,23 +79,23 @@ pub enum What<N> {
     Handle(usize),
     /// A task ended. The process ends with its first task.
     End(usize),
-    /// A process stops for that long; which of its clocks run on depends on how.
+    /// A process stops for this duration. The kind of stop decides which clocks keep running.
     Halt(Halt, Micros),
-    /// A stopped process goes on.
+    /// A stopped process resumes.
     Resume,
-    /// Clocks that stood still run again, under a stop of another kind that lasts longer.
+    /// Stopped clocks run again, while a longer stop of another kind continues.
     Wake,
     /// One task of a process stops for that long.
     PauseTask(usize, Micros),
-    /// It goes on.
+    /// A paused task resumes.
     ResumeTask(usize),
     /// A process dies.
     Crash(CrashKind),
     /// A crashed process starts again.
     Restart,
-    /// The way from this event's node to that one is cut.
+    /// The link from this event's node to the given node is cut.
     Cut(ProcId),
-    /// It is whole again.
+    /// The link from this event's node to the given node heals.
     Heal(ProcId),
     /// A clock is stepped by that many microseconds.
     ClockStep(i64),
@@ -102,40 +103,40 @@ pub enum What<N> {
     ClockRate(Ratio),
     /// A setting changed from here on; the index counts the scenario's changes.
     Set(usize),
-    /// A message that no process has sent reaches its process's inbox; the index is the edit's.
+    /// An external message reaches a process's inbox. The index identifies the edit.
     Outside(usize),
     /// A limit is reached, and the run ends.
     Limit(Limit),
-    /// What an actor says of itself.
+    /// A statement by an actor.
     Note(N),
 }
 
-/// What a run can have too much of.
+/// A limit that ends a run early.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Limit {
-    /// Its node's program executed [`super::MOST_STEPS`] lines in a row and never waited.
+    /// The node's program executed [`super::MOST_STEPS`] lines in a row without waiting.
     Steps,
     /// The run has [`super::MOST_EVENTS`] events.
     Events,
-    /// [`super::MOST_AT_ONCE`] events lie at one moment: time does not go on.
+    /// [`super::MOST_AT_ONCE`] events happened without time advancing.
     AtOnce,
 }
 
-/// One thing that happened.
+/// One event of a run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Event<N> {
-    /// When, in true time.
+    /// The true time of the event.
     pub at: Micros,
-    /// Where.
+    /// The node where the event happened.
     pub node: ProcId,
-    /// What.
+    /// The event's kind and data.
     pub what: What<N>,
-    /// Why.
+    /// The events that caused this one.
     pub causes: Causes,
 }
 
 impl<N> Event<N> {
-    /// What an actor says of itself with this event.
+    /// The actor's note in this event, if any.
     pub fn note(&self) -> Option<&N> {
         match &self.what {
             What::Note(note) | What::Send(_, Some(note)) => Some(note),
@@ -156,21 +157,21 @@ impl<N> Event<N> {
     }
 }
 
-/// What is known of a message that was sent.
+/// The record of a sent message.
 #[derive(Clone, Debug)]
 pub struct MessageInfo<B> {
     /// The sender.
     pub from: ProcId,
     /// The receiver.
     pub to: ProcId,
-    /// The connection it went on; each direction of it is one FIFO stream.
+    /// The connection that carried the message. Each direction is one FIFO stream.
     pub conn: ConnId,
     /// Which send of that ordered pair, from 1: the number of `client-a>resource#1`. A copy has
     /// the number of its original.
     pub number: u32,
-    /// What it is a copy of.
+    /// The original, if this message is a copy.
     pub copy_of: Option<MsgId>,
-    /// Content.
+    /// The payload.
     pub body: B,
     /// The event of its sending.
     pub sent: EventId,
@@ -180,7 +181,7 @@ pub struct MessageInfo<B> {
     pub lost: Option<EventId>,
 }
 
-/// Where a world writes what happens.
+/// The receiver of a world's events and messages.
 pub trait Sink<D: Domain> {
     /// Takes the next event; ids count up from 0.
     fn event(&mut self, event: Event<D::Note>);
@@ -189,7 +190,7 @@ pub trait Sink<D: Domain> {
     fn message(&mut self, message: MessageInfo<D::Body>);
 }
 
-/// A sink that forgets: for seeking, where the record exists already.
+/// A sink that discards everything. Seeking uses it, because the record already exists.
 #[derive(Clone, Copy, Debug)]
 pub struct Discard;
 
@@ -224,7 +225,7 @@ impl<D: Domain> Record<D> {
         &self.messages[id.0 as usize]
     }
 
-    /// The event in which its sender sent a message; for a copy, that of its original.
+    /// The send event of a message. For a copy, the send event of the original.
     pub fn sending(&self, id: MsgId) -> EventId {
         let message = self.message(id);
         message.copy_of.map_or(message.sent, |of| self.message(of).sent)

@@ -1,17 +1,17 @@
-//! Keyed randomness: a pure function of (seed, purpose, owner, ordinal).
+//! Keyed random numbers: each is a pure function of (seed, purpose, owner, ordinal).
 //!
-//! Nothing is drawn from a running stream, so an edit changes only the draws that it causes.
-//! The mixing is our own because recorded links must give the same numbers for years.
+//! There is no generator state, so an edit changes only the draws that it causes. The mixing
+//! function lives here because saved links must give the same numbers for years.
 
-/// What a random number is for. Append only: the number is part of every link's meaning.
+/// The use of a random number. Append only: every saved link depends on these values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(u32)]
 pub enum Purpose {
-    /// The part of a message's latency above the link's least.
+    /// The part of a message's latency above the link's minimum.
     Jitter = 1,
     /// A lock value that identifies its owner and has no order.
     LockValue = 2,
-    /// The wait before another try.
+    /// The wait before a retry.
     Backoff = 3,
 }
 

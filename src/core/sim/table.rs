@@ -1,9 +1,9 @@
-//! Ordered maps, sets and sorting in few instructions.
+//! Ordered maps, sets and sorting, optimised for code size.
 //!
-//! The page is downloaded before it shows anything, and Rust compiles a collection again for each
-//! type in it: with `BTreeMap` and `slice::sort` a fifth of the program was trees and quicksorts.
-//! Here a map is a sorted `Vec`, and all sorting shares one function that is compiled once. What
-//! the simulator looks up is numbered as it arises, so nearly every insertion is a push.
+//! The browser must download the program first, and Rust compiles a collection once per element
+//! type. `BTreeMap` and `slice::sort` made up a fifth of the program. Here a map is a sorted `Vec`,
+//! and all sorting shares one non-generic function. The simulator's keys mostly arise in increasing
+//! order, so nearly every insertion is a push.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -20,7 +20,7 @@ pub struct Table<K, V>(Vec<(K, V)>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Set<K>(Table<K, ()>);
 
-/// The place of a key in a [`Table`], taken or not.
+/// The entry for a key in a [`Table`], occupied or vacant.
 #[derive(Debug)]
 pub struct Entry<'a, K, V> {
     table: &'a mut Table<K, V>,
@@ -58,7 +58,7 @@ impl<K: Ord, V> Table<K, V> {
         self.0.get(place).map(|pair| &pair.1)
     }
 
-    /// The value of a key, to be changed.
+    /// A mutable reference to the value of a key.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -86,7 +86,7 @@ impl<K: Ord, V> Table<K, V> {
         }
     }
 
-    /// Takes the key's value out.
+    /// Removes the key and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -95,7 +95,7 @@ impl<K: Ord, V> Table<K, V> {
         Some(self.0.remove(place).1)
     }
 
-    /// The key's place, to be filled where it is empty.
+    /// The key's entry, for inserting a value if none exists.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { table: self, key }
     }
@@ -117,12 +117,12 @@ impl<K, V> Table<K, V> {
         self.0.iter().map(|pair| &pair.1)
     }
 
-    /// The values in the order of their keys, to be changed.
+    /// Mutable references to the values, in key order.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> {
         self.0.iter_mut().map(|pair| &mut pair.1)
     }
 
-    /// The values in the order of their keys, without the map.
+    /// Consumes the map and yields its values in key order.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
         self.0.into_iter().map(|pair| pair.1)
     }
@@ -139,7 +139,7 @@ impl<K, V> Table<K, V> {
 }
 
 impl<'a, K: Ord, V> Entry<'a, K, V> {
-    /// The value, which this makes where there is none.
+    /// Returns the value, first inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         let Entry { table, key } = self;
         let place = match table.place(&key) {
@@ -152,12 +152,12 @@ impl<'a, K: Ord, V> Entry<'a, K, V> {
         &mut table.0[place].1
     }
 
-    /// The value, or this one where there is none.
+    /// Returns the value, first inserting `value` if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value, or the default where there is none.
+    /// Returns the value, first inserting the default if the entry is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -247,12 +247,12 @@ impl<K: Ord> Set<K> {
         self.0.contains_key(key)
     }
 
-    /// Adds a member; false if it was one already.
+    /// Adds a member. Returns false if it was already present.
     pub fn insert(&mut self, key: K) -> bool {
         self.0.insert(key, ()).is_none()
     }
 
-    /// Removes a member; false if it was none.
+    /// Removes a member. Returns false if it was absent.
     pub fn remove(&mut self, key: &K) -> bool {
         self.0.remove(key).is_some()
     }
@@ -292,12 +292,12 @@ impl<K: Ord> FromIterator<K> for Set<K> {
     }
 }
 
-/// Sorts; what compares equal stays in its order.
+/// Sorts stably.
 pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, |a, b| a <= b);
 }
 
-/// Sorts by a key; what has the same key stays in its order.
+/// Sorts stably by a key.
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     sort_by(items, |a, b| key(a) <= key(b));
 }
@@ -312,8 +312,8 @@ fn sort_by<T>(items: &mut [T], in_order: impl Fn(&T, &T) -> bool) {
     }
 }
 
-/// The swaps that sort so many items stably, given which two are in order: a merge sort of their
-/// indices. This much is compiled once, whatever the items are.
+/// Computes the swaps that stably sort `count` items, by merge-sorting their indices. This function
+/// is compiled once for all item types.
 #[inline(never)]
 fn swaps(count: usize, in_order: &dyn Fn(usize, usize) -> bool) -> Vec<(usize, usize)> {
     let mut order: Vec<usize> = (0..count).collect();

@@ -1,15 +1,16 @@
-//! Reading one line of text: tokens that know their place, and errors that say it.
+//! A scanner for one line of text. Its tokens and errors carry their column.
 //!
-//! Programs, edits, expressions and assertions are all read with this, so they all complain alike.
+//! Programs, edits, expressions and assertions all use this scanner, so their error messages are
+//! consistent.
 
 use std::fmt;
 
-/// What is wrong with a line: where, what was found, what was expected.
+/// A parse error in a line: its position, the text found and the text expected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LineError {
-    /// Where it begins, in Unicode scalar values from the start of the line.
+    /// The error's offset in the line, in Unicode scalar values.
     pub at: usize,
-    /// One plain sentence without the place.
+    /// One plain sentence, without the position.
     pub message: String,
 }
 
@@ -19,12 +20,12 @@ impl fmt::Display for LineError {
     }
 }
 
-/// A piece of a line.
+/// A token of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Token<'a> {
-    /// Its text; a symbol of one or two characters, or a word or number.
+    /// The text: a word, a number, or a symbol of one or two characters.
     pub text: &'a str,
-    /// Where it begins, in Unicode scalar values.
+    /// The token's offset in the line, in Unicode scalar values.
     pub at: usize,
 }
 
@@ -74,7 +75,7 @@ impl<'a> Scanner<'a> {
         self.line
     }
 
-    /// The next token, left where it is.
+    /// Returns the next token without consuming it.
     pub fn peek(&self) -> Option<Token<'a>> {
         self.tokens.get(self.next).copied()
     }
@@ -89,13 +90,13 @@ impl<'a> Scanner<'a> {
         self.tokens.get(self.next + 1).map_or("", |t| t.text)
     }
 
-    /// What is left of the line, as it was written.
+    /// The unconsumed rest of the line, as written.
     pub fn rest(&self) -> &'a str {
         let from = self.peek().and_then(|token| self.line.char_indices().nth(token.at));
         from.map_or("", |(byte, _)| &self.line[byte..])
     }
 
-    /// Takes the next token, or complains that `expected` is missing.
+    /// Takes the next token, or reports that `expected` is missing.
     pub fn take(&mut self, expected: &str) -> Result<Token<'a>, LineError> {
         match self.peek() {
             Some(token) => {
@@ -118,7 +119,7 @@ impl<'a> Scanner<'a> {
         if self.accept(text) { Ok(()) } else { Err(self.expected(&format!("`{text}`"))) }
     }
 
-    /// Takes the `=` behind the name of what is set; `x -= 1` is told its long form.
+    /// Takes the `=` of an assignment to `name`. For `x -= 1`, the error suggests the long form.
     pub fn demand_set(&mut self, name: &str) -> Result<(), LineError> {
         if self.peek_second() == "=" && ["+", "-", "*"].contains(&self.peek_text()) {
             let value = self.rest().replacen('=', "", 1);
@@ -158,7 +159,8 @@ impl<'a> Scanner<'a> {
         Ok(number)
     }
 
-    /// Takes a whole number, with a sign or without; one that is too large counts as the largest.
+    /// Takes an integer with an optional minus sign. A magnitude above `i64::MAX` saturates if it
+    /// fits in a `u64`.
     pub fn whole(&mut self, what: &str) -> Result<i64, LineError> {
         let below = self.accept("-");
         let size: u64 = self.peek_text().parse().map_err(|_| self.expected(what))?;
@@ -167,7 +169,7 @@ impl<'a> Scanner<'a> {
         Ok(if below { -size } else { size })
     }
 
-    /// Complains about anything that is left.
+    /// Fails if any token is left.
     pub fn end(&self) -> Result<(), LineError> {
         let hint = match self.peek_text() {
             "" => return Ok(()),
@@ -178,7 +180,7 @@ impl<'a> Scanner<'a> {
         Err(self.expected(&format!("the end of the line{hint}")))
     }
 
-    /// The error that here something else stands than `expected`.
+    /// Builds an error saying that `expected` should come next.
     pub fn expected(&self, expected: &str) -> LineError {
         match self.peek() {
             Some(token) => LineError {
@@ -192,14 +194,14 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    /// The error that here stands none of these words.
+    /// Builds an error saying that one of `words` should come next.
     pub fn expected_one(&self, what: &str, words: &[&str]) -> LineError {
         let mut error = self.expected(what);
         error.message += &instead(self.peek_text(), "words", words.iter().copied());
         error
     }
 
-    /// An error at `token` in other words.
+    /// Builds an error at `token` with a custom message.
     pub fn wrong(&self, token: Token<'_>, message: String) -> LineError {
         LineError { at: token.at, message }
     }
@@ -216,7 +218,7 @@ fn inner_mark(chars: &[(usize, char)], i: usize) -> bool {
         && chars.get(i + 1).is_some_and(|c| word_char(c.1))
 }
 
-/// `a`, `b` and `c`, each in backquotes, for messages that list what there is.
+/// Formats names for an error message: `a`, `b` and `c`, each in backquotes.
 pub fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<String> = names.into_iter().map(|n| format!("`{n}`")).collect();
     match names.split_last() {
@@ -226,17 +228,17 @@ pub fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     }
 }
 
-/// More names than these are not listed for somebody who wrote another one.
+/// The maximum number of valid names that an error message lists in full.
 const FEW: usize = 9;
 
 /// How much of a name is compared with others, in bytes.
 const LONGEST_NAME: usize = 60;
 
-/// What there is in place of a name that does not exist: all names where they are few, else those that
-/// are nearest. `what` says what they are, as in `nodes`.
+/// Suggests alternatives to an unknown name: all names if there are few, otherwise the nearest.
+/// `what` names their kind, as in `nodes`.
 pub fn instead<'a>(word: &str, what: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names: Vec<&str> = names.into_iter().filter(|name| !name.is_empty()).collect();
-    // Nothing is near to what is longer than any name.
+    // Truncate the word, because an overlong word is close to no name anyway.
     let word = word.get(..LONGEST_NAME).unwrap_or(word);
     let meant = meant(word, names.iter().copied());
     if names.len() <= FEW {
@@ -255,7 +257,7 @@ pub fn instead<'a>(word: &str, what: &str, names: impl IntoIterator<Item = &'a s
     format!("; the nearest {what} are {}", list(names))
 }
 
-/// Words that other tools have for what is said here otherwise.
+/// Terms from other tools, each with its equivalent here.
 const ELSEWHERE: [(&str, &str); 16] = [
     ("lock", "acquire"),
     ("unlock", "release"),
@@ -275,7 +277,7 @@ const ELSEWHERE: [(&str, &str); 16] = [
     ("start", "restart"),
 ];
 
-/// `; did you mean `x`?` for a name of which one that exists is near or means the same, or nothing.
+/// A "did you mean" hint if a valid name is a near match or a synonym. Otherwise an empty string.
 pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let far = |name: &str| {
         let same = ELSEWHERE.contains(&(word, name));
@@ -292,7 +294,8 @@ pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String
     }
 }
 
-/// How many letters have to be put in, taken out or changed to make one word of the other.
+/// The Levenshtein distance: the insertions, deletions and substitutions that turn one word into
+/// the other.
 fn distance(one: &str, other: &str) -> usize {
     let mut row: Vec<usize> = (0..=other.chars().count()).collect();
     for (i, a) in one.chars().enumerate() {

@@ -1,4 +1,5 @@
-//! Virtual time: integer microseconds, three clocks a process, durations as people write them.
+//! Virtual time: integer microseconds, the three clocks of each process, and parsing and printing
+//! of durations.
 
 use std::fmt;
 
@@ -22,7 +23,7 @@ impl Micros {
         Micros(s * 1_000_000)
     }
 
-    /// The later moment that lies `span` after this one, at the latest the end of time.
+    /// Adds `span`, saturating at the maximum time.
     pub const fn plus(self, span: Micros) -> Micros {
         Micros(self.0.saturating_add(span.0))
     }
@@ -67,16 +68,17 @@ impl Micros {
         Some(Micros(total))
     }
 
-    /// Reads a span as [`Micros::parse`] does.
+    /// Parses a duration as [`Micros::parse`] does.
     ///
     /// # Errors
-    /// What was found and what was expected.
+    /// A message with the text found and the form expected.
     pub fn read(text: &str) -> Result<Micros, String> {
         let wrong = || format!("found `{text}`, expected {}", Micros::wanted(text));
         Micros::parse(text).ok_or_else(wrong)
     }
 
-    /// What to write for a text that is no span: the one that was meant, where that is plain.
+    /// The "expected" part of the error for an invalid duration. Suggests the intended duration if
+    /// that is clear.
     pub fn wanted(text: &str) -> String {
         match meant(text) {
             Some((span, why)) => format!("`{span}`: {why}"),
@@ -85,11 +87,11 @@ impl Micros {
     }
 }
 
-/// The span that somebody meant who wrote it in another way, and what was wrong with that.
+/// Guesses the intended duration from a misspelt one, and explains the mistake.
 fn meant(text: &str) -> Option<(String, &'static str)> {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.' && c != ',')?;
     let (number, unit) = text.split_at(end);
-    // Before three digits a comma may part thousands as well.
+    // A comma before three digits could also be a thousands separator.
     if number.split_once(',').is_some_and(|(_, rest)| rest.len() == 3) {
         return None;
     }
@@ -128,9 +130,9 @@ impl fmt::Display for Micros {
 /// A rate as a fraction: `4/5` runs at four fifths of true speed. Both parts are positive.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Ratio {
-    /// Local time that passes ...
+    /// The local time that passes in `den` units of true time.
     pub num: u32,
-    /// ... while this much true time passes.
+    /// The true time that passes in `num` units of local time.
     pub den: u32,
 }
 
@@ -152,7 +154,7 @@ impl fmt::Display for Ratio {
     }
 }
 
-/// What a process's clock shows, in microseconds; may be negative after a step back.
+/// A reading of a process's clock, in microseconds. It may be negative after a backward step.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Local(pub i64);
 
@@ -168,10 +170,10 @@ impl Local {
     }
 }
 
-/// Which of a process's clocks a reader or a timer uses.
+/// Selects one of a process's clocks for a reading or a timer.
 ///
-/// Source: the clocks of Linux (`clock_gettime(2)`): the wall clock may be stepped, the monotonic
-/// clock never steps and stands still while the host sleeps, the boot-time clock counts that sleep.
+/// Source: the clocks of Linux (`clock_gettime(2)`). The wall clock can be stepped. The monotonic
+/// clock never steps, and stops while the host sleeps. The boot-time clock counts that sleep.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ClockKind {
     /// The time of day: can be stepped either way.
@@ -182,13 +184,14 @@ pub enum ClockKind {
     Boot,
 }
 
-/// A clock as a line through (true time, local time) with a rational slope, or standing still.
+/// A clock: a linear map from true time to local time, with a rational slope. A clock can also be
+/// stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Clock {
     anchor: Micros,
     shown: Local,
     rate: Ratio,
-    /// It shows the same reading until it is let run again; the rate waits.
+    /// A stopped clock keeps its reading and its rate until it restarts.
     stopped: bool,
 }
 
@@ -198,7 +201,7 @@ impl Clock {
         Clock { anchor: Micros::ZERO, shown: offset, rate, stopped: false }
     }
 
-    /// What the clock shows at true time `now`, rounded down to a microsecond.
+    /// The clock's reading at true time `now`, rounded down to a microsecond.
     pub fn read(&self, now: Micros) -> Local {
         if self.stopped {
             return self.shown;
@@ -229,10 +232,10 @@ impl Clock {
         Some(now.max(self.anchor.plus(Micros(span))))
     }
 
-    /// The true moment at which the clock came to show `reading`, which it has passed: the moment
-    /// of the last change of the clock, if that change alone brought it there.
+    /// The true time at which the clock reached a past `reading`. If the clock's last change jumped
+    /// over the reading, this is the time of that change.
     ///
-    /// A reading that it had passed before that change has to be asked of the clock as it was then.
+    /// For a reading reached before that change, ask the clock as it was then.
     pub fn passed(&self, reading: Local) -> Micros {
         if self.stopped {
             return self.anchor;
@@ -254,19 +257,19 @@ impl Clock {
         *self = Clock { anchor: now, shown: self.read(now), rate, ..*self };
     }
 
-    /// Lets the clock stand still, or run again from what it shows.
+    /// Stops the clock, or restarts it from its current reading.
     pub fn stop(&mut self, now: Micros, stopped: bool) {
         if self.stopped != stopped {
             *self = Clock { anchor: now, shown: self.read(now), stopped, ..*self };
         }
     }
 
-    /// How fast it runs, or will where it stands still.
+    /// The clock's rate. A stopped clock restarts at this rate.
     pub fn rate(&self) -> Ratio {
         self.rate
     }
 
-    /// Whether it stands still.
+    /// Whether the clock is stopped.
     pub fn is_stopped(&self) -> bool {
         self.stopped
     }

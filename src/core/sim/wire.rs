@@ -1,8 +1,8 @@
-//! Links, connections and streams: what is on the way, in which order it arrives, what is lost.
+//! The simulated network: links, connections, message order and message loss.
 //!
-//! Over a link run connections; each is a pair of FIFO streams with an incarnation. What a stream
-//! delivered is a prefix of what was sent on it. A cut holds what reaches it, as TCP's
-//! retransmission does, and lets it go when the link heals; a drop breaks the stream for good.
+//! A link carries connections. Each connection is a pair of FIFO streams with an incarnation. A
+//! stream delivers a prefix of the messages sent on it. A cut holds messages until the link heals,
+//! as TCP's retransmission does. A drop breaks the stream permanently.
 
 use std::collections::VecDeque;
 
@@ -14,22 +14,22 @@ use super::time::Micros;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ConnId(pub u32);
 
-/// What an edit does to one message, named by its ordered pair and number.
+/// A fault on one message. An edit names the message by sender, receiver and number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageFault {
-    /// It and everything behind it on its stream is lost.
+    /// Loses the message and all later messages on its stream.
     Drop,
-    /// It and everything behind it on its stream is held that much longer.
+    /// Delays the message by this duration. Later messages on its stream wait behind it.
     Delay(Micros),
-    /// It arrives a second time on a fresh connection, that much after its own time; where that is
-    /// not said, one latency.
+    /// Delivers a copy on a new connection, this long after the original. The default is one
+    /// latency.
     Duplicate(Option<Micros>),
 }
 
-/// Where a message is in the store of messages on the way.
+/// An index into the store of messages in flight.
 pub(super) type Slot = u32;
 
-/// A message on the way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub(super) struct OnTheWay<B> {
     pub id: MsgId,
@@ -38,7 +38,7 @@ pub(super) struct OnTheWay<B> {
     pub conn: ConnId,
     pub body: B,
     pub sent: EventId,
-    /// Its time has come but something stands before it: an earlier message, or a cut.
+    /// The message is due, but an earlier message or a cut blocks it.
     pub due: bool,
 }
 
@@ -53,34 +53,34 @@ struct Stream {
 struct Conn {
     opener: ProcId,
     peer: ProcId,
-    /// The lives of both ends when the connection was opened.
+    /// The incarnations of both ends when the connection was opened.
     lives: [u32; 2],
-    /// A message was lost on it: nothing behind that arrives.
+    /// Whether each stream has lost a message. No later message arrives on such a stream.
     broken: [bool; 2],
-    /// What is on the way. A connection that was given up and is empty keeps none, because a long
-    /// run gives up thousands and every keyframe holds them all.
+    /// The messages in flight. An abandoned connection frees its empty streams. A long run abandons
+    /// thousands of connections, and every keyframe holds them all.
     streams: [Option<Box<Stream>>; 2],
 }
 
-/// What becomes of a message at the moment of sending.
+/// The result of sending a message.
 pub(super) enum Departure {
-    /// It will be due at that moment.
+    /// The message will be due at this time.
     Due(Slot, Micros),
-    /// It is lost: the stream is broken here or was before.
+    /// The message is lost, because its stream breaks now or was already broken.
     Lost,
 }
 
-/// What becomes of a message when its time has come.
+/// The result of a message coming due.
 pub(super) enum Arrival {
-    /// It arrives, and after it whatever waited behind it on its stream.
+    /// The message arrives, followed by any that waited behind it on its stream.
     Here(ConnId, ProcId),
-    /// It waits behind an earlier message.
+    /// The message waits behind an earlier one.
     Behind,
-    /// A cut holds it.
+    /// A cut holds the message.
     Held,
 }
 
-/// All links and what is on them.
+/// The network: all links, connections and messages in flight.
 #[derive(Clone, Debug)]
 pub(super) struct Wire<B> {
     nodes: usize,
@@ -91,7 +91,7 @@ pub(super) struct Wire<B> {
     conns: Vec<Conn>,
     store: Vec<Option<OnTheWay<B>>>,
     free: Vec<Slot>,
-    /// How many messages are on the way.
+    /// The number of messages in flight.
     pub in_flight: u32,
 }
 
@@ -137,14 +137,16 @@ impl<B: Clone> Wire<B> {
         id
     }
 
-    /// Opens a connection that nobody will send on: a copy travels on it, and answers to the copy.
+    /// Opens a connection without making it the current one. A duplicate and its replies use such a
+    /// connection.
     pub fn apart(&mut self, opener: ProcId, peer: ProcId, lives: [u32; 2]) -> ConnId {
         let (broken, streams) = Default::default();
         self.conns.push(Conn { opener, peer, lives, broken, streams });
         ConnId(self.conns.len() as u32 - 1)
     }
 
-    /// Forgets the connection, so that the next send opens a fresh one. What is on it may still arrive.
+    /// Abandons the connection, so that the next send opens a new one. Messages in flight may still
+    /// arrive.
     pub fn abandon(&mut self, opener: ProcId, peer: ProcId) {
         let pair = self.pair(opener, peer);
         if let Some(conn) = self.current[pair].take() {
@@ -157,12 +159,12 @@ impl<B: Clone> Wire<B> {
         self.current[self.pair(opener, peer)]
     }
 
-    /// Who opened a connection.
+    /// The process that opened a connection.
     pub fn opener(&self, conn: ConnId) -> ProcId {
         self.conns[conn.0 as usize].opener
     }
 
-    /// Lets go of the empty streams of a connection that was given up.
+    /// Frees the empty streams of an abandoned connection.
     fn rest(&mut self, conn: ConnId) {
         let Conn { opener, peer, .. } = self.conns[conn.0 as usize];
         if self.current(opener, peer) != Some(conn) {
@@ -181,7 +183,7 @@ impl<B: Clone> Wire<B> {
         }
     }
 
-    /// The connections that a process has, whoever opened them.
+    /// A process's current connections, both outgoing and incoming.
     pub fn open_to(&self, p: ProcId) -> Vec<ConnId> {
         let all = (0..self.nodes as u16).map(ProcId);
         all.flat_map(|peer| [self.current(p, peer), self.current(peer, p)]).flatten().collect()
@@ -193,13 +195,14 @@ impl<B: Clone> Wire<B> {
         if conn.opener == me { conn.peer } else { conn.opener }
     }
 
-    /// The life that a process had when the connection was opened.
+    /// The incarnation of a process when the connection was opened.
     pub fn life_at_opening(&self, conn: ConnId, of: ProcId) -> u32 {
         let conn = &self.conns[conn.0 as usize];
         conn.lives[usize::from(conn.opener != of)]
     }
 
-    /// A message came to a dead process: what comes behind it on that connection comes to another life.
+    /// Invalidates a connection after a message reached a dead process. Later messages on it match
+    /// no incarnation.
     pub fn outlive(&mut self, conn: ConnId, of: ProcId) {
         let conn = &mut self.conns[conn.0 as usize];
         conn.lives[usize::from(conn.opener != of)] = u32::MAX;
@@ -214,7 +217,8 @@ impl<B: Clone> Wire<B> {
         self.conns[conn.0 as usize].streams[side].get_or_insert_default()
     }
 
-    /// Puts a message on its stream; it is due after `travel`, and never before what was sent earlier.
+    /// Puts a message on its stream. The message is due after `travel`, but never before earlier
+    /// messages.
     pub fn depart(
         &mut self,
         message: OnTheWay<B>,
@@ -250,7 +254,7 @@ impl<B: Clone> Wire<B> {
         self.store.get(slot as usize)?.as_ref()
     }
 
-    /// A message's time has come: says whether it arrives.
+    /// Marks a message as due and reports whether it arrives.
     pub fn arrive(&mut self, slot: Slot) -> Arrival {
         let Some(message) = self.store[slot as usize].as_mut() else { return Arrival::Behind };
         message.due = true;
@@ -263,7 +267,7 @@ impl<B: Clone> Wire<B> {
         if cut { Arrival::Held } else { Arrival::Here(conn, from) }
     }
 
-    /// Takes the first message of a stream off the wire, if its time has come.
+    /// Takes the first message of a stream, if it is due.
     pub fn take_due(&mut self, conn: ConnId, from: ProcId) -> Option<OnTheWay<B>> {
         let front = *self.stream(conn, from).waiting.front()?;
         self.store[front as usize].as_ref().filter(|m| m.due)?;
@@ -285,8 +289,8 @@ impl<B: Clone> Wire<B> {
         self.cuts[self.pair(from, to)] > 0
     }
 
-    /// Takes back one cut (or, with `all`, every cut) of that direction. Returns the messages that
-    /// were held, if it is whole now: each is sent again and is due after one more latency.
+    /// Heals one cut in that direction, or every cut with `all`. If no cut remains, returns the
+    /// held messages. Each is retransmitted and is due after one more latency.
     pub fn heal(
         &mut self,
         from: ProcId,

@@ -1,4 +1,5 @@
-//! The world: the loop that handles what is due, program lines, messages, timers and faults.
+//! The simulator's event loop: executes programs, delivers messages, fires timers and triggers
+//! faults.
 
 use std::collections::BinaryHeap;
 use std::rc::Rc;
@@ -13,10 +14,10 @@ use super::time::{ClockKind, Clocks, Micros};
 use super::wire::{Arrival, ConnId, OnTheWay, Slot, Wire};
 use std::cmp::Reverse;
 
-/// How many events a run may have; a longer one ends there and says so.
+/// The maximum number of events in a run. At this limit the run ends with a limit event.
 pub const MOST_EVENTS: u32 = 200_000;
-/// The most events at one moment. Where nothing takes any time, processes can ask and answer for ever without time
-/// going on; a crowd of fifty that all wake at once has some hundreds.
+/// The maximum number of events at one instant. With zero delays, processes could exchange messages
+/// forever without time advancing. Fifty clients that wake together produce a few hundred events.
 pub const MOST_AT_ONCE: u32 = 2_000;
 /// How many instructions a task may execute without waiting; a longer stretch ends the run.
 pub const MOST_STEPS: u32 = 10_000;
@@ -62,7 +63,7 @@ impl<D: Domain> World<D> {
         World { core, actors: plan.procs.iter().map(|p| p.actor.clone()).collect() }
     }
 
-    /// Handles the next thing that is due; false when the run is over.
+    /// Handles the next queue entry. Returns false when the run is over.
     pub fn step(&mut self, sink: &mut dyn Sink<D>) -> bool {
         if self.core.over {
             return false;
@@ -95,17 +96,17 @@ impl<D: Domain> World<D> {
         while self.step(sink) {}
     }
 
-    /// The present moment; after the end, the moment of the end.
+    /// The current time, or the end time once the run is over.
     pub fn now(&self) -> Micros {
         self.core.now
     }
 
-    /// What determines the run.
+    /// The plan that determines the run.
     pub fn plan(&self) -> &Plan<D> {
         &self.core.plan
     }
 
-    /// The latest end of the run.
+    /// The time limit of the run.
     pub fn until(&self) -> Micros {
         self.core.plan.until
     }
@@ -115,7 +116,8 @@ impl<D: Domain> World<D> {
         self.core.over
     }
 
-    /// Whether it ended because nothing was due any more: whoever waits there waits for ever.
+    /// Whether the run ended because nothing was pending. Any task still waiting would wait
+    /// forever.
     pub fn is_dry(&self) -> bool {
         self.core.dry
     }
@@ -125,18 +127,18 @@ impl<D: Domain> World<D> {
         self.core.next_event
     }
 
-    /// The first event that each edit brought about so far; none for one that found no occasion.
+    /// The first event that each edit has caused. `None` for an edit that has not applied.
     pub fn used_edits(&self) -> &[Option<EventId>] {
         &self.core.used
     }
 
-    /// What a process shows now.
+    /// The state that a process currently exposes.
     pub fn facts(&self, proc: ProcId) -> Vec<D::Fact> {
         let index = usize::from(proc.0);
         self.actors[index].facts(self.core.now, &self.core.procs[index].clocks)
     }
 
-    /// What a task of a process is doing, and the line it is at.
+    /// A task's state and current line.
     pub fn task(&self, proc: ProcId, task: usize) -> Option<(&TaskState, Pc)> {
         let task = self.core.procs[usize::from(proc.0)].tasks.get(task)?;
         Some((&task.state, task.pc))
@@ -152,7 +154,7 @@ impl<D: Domain> World<D> {
         &self.core.procs[usize::from(proc.0)].clocks
     }
 
-    /// How a process is stopped, by the stop that stops most, and until when.
+    /// A process's most severe active stop, and when the process resumes.
     pub fn halt(&self, proc: ProcId) -> Option<(Halt, Micros)> {
         self.core.procs[usize::from(proc.0)].halt()
     }
@@ -167,31 +169,33 @@ impl<D: Domain> World<D> {
         !self.core.procs[usize::from(proc.0)].alive
     }
 
-    /// Whether a process lives on and its main program has ended: no stop and no death changes anything.
+    /// Whether a process's main program has ended without a crash. Stops and crashes no longer
+    /// affect such a process.
     pub fn has_ended(&self, proc: ProcId) -> bool {
         let proc = &self.core.procs[usize::from(proc.0)];
         proc.alive && proc.exited
     }
 
-    /// Whether the way from one process to another is cut.
+    /// Whether the link from one process to another is cut.
     pub fn is_cut(&self, from: ProcId, to: ProcId) -> bool {
         self.core.wire.is_cut(from, to)
     }
 
-    /// The processes whose main program has begun or would, and has not ended.
+    /// The live processes whose main program is running or has yet to start.
     pub fn unfinished(&self) -> Vec<ProcId> {
         let procs = self.core.procs.iter().enumerate();
         let left = procs.filter(|(_, p)| !p.tasks.is_empty() && p.alive && !p.exited);
         left.map(|(index, _)| ProcId(index as u16)).collect()
     }
 
-    /// Moves the clock on to `at` without letting anything happen: for looking at a moment between
-    /// two events. A world that was looked at so must not be stepped on.
+    /// Advances the time to `at` without handling events, to inspect a moment between two events.
+    /// Do not step the world afterwards.
     pub fn look_at(&mut self, at: Micros) {
         self.core.now = self.core.now.max(at);
     }
 
-    /// Every program ended, nothing is on the way, no fault is due and no actor holds anything.
+    /// Whether the world is idle: no running program, message in flight, pending fault or busy
+    /// actor.
     fn quiet(&self) -> bool {
         self.core.programs_left == 0
             && self.core.wire.in_flight == 0
@@ -272,7 +276,7 @@ impl<D: Domain> World<D> {
         self.run_ready(p, causes, sink);
     }
 
-    /// Lets the actor of `p` act; returns the causes of whatever follows.
+    /// Calls the actor of `p` with a context. Returns the causes for the following events.
     pub(super) fn with_actor(
         &mut self,
         p: ProcId,
@@ -307,8 +311,9 @@ impl<D: Domain> World<D> {
         let proc = &self.core.procs[usize::from(to.0)];
         let earlier_life = self.core.wire.life_at_opening(conn, to) != proc.life;
         if !proc.alive || proc.exited || earlier_life {
-            // The machine of a dead process refuses a connection that was opened since; its peers have
-            // been told of older ones when it died. Without power, or behind a cut, it says nothing.
+            // The machine of a dead process refuses connections opened after the crash. Older
+            // connections were reset at the crash. A machine without power, or behind a cut, sends
+            // nothing.
             let refuses =
                 !proc.alive && !proc.dark && !earlier_life && !self.core.wire.is_cut(to, from);
             let answers = (proc.alive && !proc.exited) || refuses;
@@ -328,7 +333,7 @@ impl<D: Domain> World<D> {
         self.post(to, Letter::Message { id, from, conn, body, arrived }, sink);
     }
 
-    /// Hands a letter to a running process, or leaves it in the inbox of a paused one.
+    /// Delivers an inbox entry to a running process, or queues it for a stopped one.
     pub(super) fn post(&mut self, p: ProcId, letter: Letter<D::Body>, sink: &mut dyn Sink<D>) {
         let proc = &mut self.core.procs[usize::from(p.0)];
         if proc.is_still() {
@@ -338,7 +343,7 @@ impl<D: Domain> World<D> {
         }
     }
 
-    /// Whether a task of this process is paused, so that what is for it has to wait.
+    /// Returns `task` if it is paused, so that its messages and timers must be deferred.
     fn waits_for(&self, p: ProcId, task: Option<usize>) -> Option<usize> {
         let tasks = &self.core.procs[usize::from(p.0)].tasks;
         task.filter(|t| tasks.get(*t).is_some_and(|t| t.paused_until.is_some()))
@@ -373,8 +378,8 @@ impl<D: Domain> World<D> {
         self.run_ready(p, causes, sink);
     }
 
-    /// A peer's host closed the connection: its process died, or bytes of a connection from before
-    /// its restart reached it.
+    /// Handles a connection reset by the peer's host. Either the peer crashed, or it received data
+    /// on a connection from before its restart.
     fn reset(&mut self, p: ProcId, conn: ConnId, lost: EventId, sink: &mut dyn Sink<D>) {
         let proc = &self.core.procs[usize::from(p.0)];
         let wire = &mut self.core.wire;
@@ -383,7 +388,7 @@ impl<D: Domain> World<D> {
         }
         let peer = wire.other_end(conn, p);
         if wire.opener(conn) == p {
-            // Whoever gave the connection up already has another one, which is well.
+            // The opener has already abandoned this connection. Its newer connection is unaffected.
             if wire.current(p, peer) != Some(conn) {
                 return;
             }
@@ -520,7 +525,8 @@ impl<D: Domain> World<D> {
                 }
             }
             Instr::Repeat { counter, times, end } => {
-                // Whoever enters a loop from outside begins to count anew, however it was left.
+                // Entering a loop from outside resets its counter, regardless of how the task last
+                // left it.
                 if !std::mem::take(&mut proc.tasks[task].again) {
                     proc.counters[*counter] = 0;
                 }
@@ -563,7 +569,7 @@ impl<D: Domain> World<D> {
         causes
     }
 
-    /// Ends a task; with the first one the process ends.
+    /// Ends a task. Ending the main task also ends the process.
     fn end_task(&mut self, p: ProcId, task: usize, causes: Causes, sink: &mut dyn Sink<D>) {
         let proc = &mut self.core.procs[usize::from(p.0)];
         if proc.tasks[task].state == TaskState::Ended {
@@ -581,7 +587,7 @@ impl<D: Domain> World<D> {
         }
     }
 
-    /// The process is over: nothing of it will run again.
+    /// Exits the process. None of its tasks or timers runs again.
     fn exit(&mut self, p: ProcId, id: EventId, sink: &mut dyn Sink<D>) {
         let proc = &mut self.core.procs[usize::from(p.0)];
         for other in 1..proc.tasks.len() {
