@@ -1,4 +1,4 @@
-//! The judge's bench: hears the events of a run in order and keeps count.
+//! The judge's event loop: reads a run's events in order and accumulates the verdict and metrics.
 
 mod closing;
 mod resource;
@@ -16,21 +16,21 @@ use super::testimony::{
 use super::verdict::{Finding, Interval, IntervalKind, Judgement, Verdict};
 use crate::sim::{Event, EventId, Expr, Micros, MsgId, Outcome, ProcId, Table, What};
 
-/// What the judge must know beforehand.
+/// The facts about a scenario that the judge needs before the run.
 #[derive(Clone, Default, Debug)]
 pub struct Setup {
     /// The initial value of each cell.
     pub cells: Vec<i64>,
-    /// The invariant over the cells, in order, and after them `done`.
+    /// The invariant. Its variables are the cells, in order, followed by `done`.
     pub invariant: Option<Expr>,
     /// Whether any program names a job.
     pub jobs: bool,
     /// Whether any program renews.
     pub renews: bool,
-    /// The clients of which one task alone takes locks: where such a client has a lock and asks for it
-    /// again, it waits for itself.
+    /// The clients that take locks from only one task. Such a client waits for itself if it
+    /// requests a lock that it already holds.
     pub alone: Vec<ProcId>,
-    /// Whether tokens are numbers that a comparison means something for.
+    /// Whether tokens are ordered, so that comparing them is meaningful.
     pub tokens: bool,
 }
 
@@ -49,7 +49,7 @@ struct Belief {
     mode: Mode,
     from: Micros,
     began: EventId,
-    /// The client was told that the lock is gone, and goes on as its holder.
+    /// The client was told that it lost the lock, but still acts as the holder.
     told: bool,
 }
 
@@ -59,7 +59,7 @@ struct Request {
     within: Option<Micros>,
 }
 
-/// The judge while it hears a run.
+/// The judge's state during a run.
 #[derive(Clone, Default, Debug)]
 pub struct Bench {
     setup: Setup,
@@ -70,13 +70,14 @@ pub struct Bench {
     sections: Sections,
     history: History,
     memory: Memory,
-    /// What each write on its way relies on that its section has not read.
+    /// For each write in flight, the cell versions that it depends on but its section did not read.
     behind: Table<(Section, u32), Vec<(CellId, u32)>>,
-    /// The one cell that a section has looked at so far. To look at one cell is no harm, whatever one sees.
+    /// The only cell that a section has read so far. Reading a single cell never does harm.
     looks: Table<Section, (CellId, u32)>,
     attempts: Table<MsgId, Operation>,
     serves: Table<EventId, (Operation, u32)>,
-    /// Accepted writes that came late, or from a client without the lock that another one held.
+    /// Accepted writes that were stale, or came from a non-holder while another client held the
+    /// lock.
     intruders: Vec<EventId>,
     requests: Table<(LockId, ProcId, Ask), Request>,
     request_spans: Table<(LockId, ProcId), Vec<Span>>,
@@ -84,7 +85,7 @@ pub struct Bench {
     belief_spans: Table<Grant, Vec<Span>>,
     progress: Progress,
     waits: Vec<u64>,
-    /// The last event that was heard.
+    /// The id of the last event processed.
     heard: u32,
     /// Whether the service refused the last try of an acquire.
     refused: Table<(LockId, ProcId), bool>,
@@ -97,12 +98,12 @@ pub struct Bench {
 }
 
 impl Bench {
-    /// A bench that has heard nothing.
+    /// Creates a judge that has seen no events.
     pub fn new(setup: Setup) -> Bench {
         Bench { sections: Sections::new(setup.cells.clone()), setup, ..Bench::default() }
     }
 
-    /// The value of each cell by what was accepted so far.
+    /// The value of each cell after the writes accepted so far.
     pub fn cells(&self) -> &[i64] {
         self.sections.cells()
     }
@@ -112,12 +113,12 @@ impl Bench {
         self.sections.done()
     }
 
-    /// The counts so far. Harm is in it as it is heard; spans of time and what is judged at the end are not.
+    /// The counts so far. Harm is up to date. Durations and end-of-run figures are not.
     pub fn so_far(&self) -> &Verdict {
         &self.out.verdict
     }
 
-    /// Hears the next event.
+    /// Processes the next event.
     pub fn hear(&mut self, id: EventId, event: &Event<Testimony>) {
         let at = event.at;
         self.heard = id.0;
@@ -191,7 +192,7 @@ impl Bench {
                 }
             }
             Testimony::Refuse(lock, client, Ask::Acquire, _) => self.failed(*lock, *client),
-            // Several servers refuse nothing together: their client counts too few of them.
+            // A majority lock has no single refusal. The client counts too few votes instead.
             Testimony::Count(lock, Ask::Acquire, _, _, None) => self.failed(*lock, node),
             Testimony::Wake(..) => self.out.metrics.wakeups += 1,
             Testimony::Free(grant, why) => self.free(id, at, *grant, *why),
@@ -229,13 +230,13 @@ impl Bench {
         term_end: Option<Micros>,
         is_over: bool,
     ) {
-        // What a client takes for granted that is over already, nobody has granted twice.
+        // A grant that the client only assumed is over from the start, so it is no double grant.
         if self.grants.add(grant, whose, at, term_end) && !is_over {
             self.out.verdict.double_grant += 1;
             self.out.findings.push(Finding::DoubleGrant { event: grant.0 });
         }
         if self.dead.get(&whose.1).copied().unwrap_or(false) {
-            // What a client asked for that is gone since.
+            // The client crashed or exited after sending the request.
             self.grants.bury(at, whose.1);
         }
         self.out.verdict.grants += 1;
@@ -252,7 +253,7 @@ impl Bench {
     ) {
         if let Some(state) = self.grants.get_mut(grant) {
             if by != state.client {
-                // Nobody has told its holder: what it was promised is what it was.
+                // The holder does not know of this renewal, so its promise stays unchanged.
                 state.expires = expires;
                 return;
             }
@@ -274,14 +275,14 @@ impl Bench {
                 let at = if let TruthEnd::Expired(moment) = why { moment } else { at };
                 self.over(Some(id), id, at, grant, why);
             }
-            // The service's clock had ended it; now the service says so.
+            // The grant had already expired by the service's clock. The service reports that now.
             Some(Some((_, said))) => *said = said.or(Some(id)),
             None => {}
         }
     }
 
-    /// A truth ends at a moment; `said` is the event that says so, `seen` the one by which the judge
-    /// can know it.
+    /// Ends a truth at `at`. `said` is the event that reports the end. `seen` is the event at which
+    /// the judge learns of it.
     fn over(
         &mut self,
         said: Option<EventId>,
@@ -295,11 +296,11 @@ impl Bench {
         let (lock, client, died) = (state.lock, state.client, state.died);
         let believed = self.beliefs.get(&(lock, client)).is_some_and(|b| b.grant == grant);
         if why == TruthEnd::Released && !believed {
-            // Its own client ended it and has never heard of it: a try that it had given up.
+            // The client released a grant that it never learned of, after abandoning the attempt.
             state.given_up.get_or_insert((at, seen));
         }
         if matches!(why, TruthEnd::Expired(_)) && state.term_end.is_none() {
-            // What is promised for as long as a session lasts is promised no longer.
+            // A promise that is tied to a session ends when the session expires.
             state.given_up.get_or_insert((at, seen));
         }
         let broken = state.end_truth(at, said, seen);
@@ -336,7 +337,7 @@ impl Bench {
                 *trips = if first { 1 } else { *trips + 1 };
             }
             Ask::Token => *self.trips.entry(client).or_default() += 1,
-            // A client that believes on cleans up after a try in vain, and keeps what it has.
+            // A client that still believes is only cleaning up a failed attempt. It keeps its lock.
             Ask::Release if self.beliefs.get(&(lock, client)).is_some_and(|b| !b.told) => {}
             Ask::Release if first => {
                 self.stop_acting(id, request.from, client, Some(lock));
@@ -355,7 +356,7 @@ impl Bench {
         }
     }
 
-    /// A try to acquire got no lock.
+    /// Counts a failed acquire attempt.
     fn failed(&mut self, lock: LockId, client: ProcId) {
         self.refused.insert((lock, client), true);
         self.out.metrics.failed_attempts += 1;
@@ -367,7 +368,7 @@ impl Bench {
         };
         self.request_over(lock, client, ask, &request, at);
         if ask == Ask::Acquire {
-            // What it asked on the way is over with it, answered or not.
+            // The sub-requests of an acquire end with it, answered or not.
             for part in [Ask::Enter, Ask::Find, Ask::List, Ask::Watch, Ask::WatchAll] {
                 if let Some(request) = self.requests.remove(&(lock, client, part)) {
                     self.request_over(lock, client, part, &request, at);
@@ -435,7 +436,8 @@ impl Bench {
         self.watch_overlap(id, at, lock);
     }
 
-    /// A client that was told of a loss, and went on as holder, asks, gives back or ends: it acts no more.
+    /// Ends the beliefs that a client kept after being told of a loss. This happens when the client
+    /// acquires, releases or ends.
     fn stop_acting(&mut self, id: EventId, at: Micros, client: ProcId, lock: Option<LockId>) {
         let acts = self.beliefs.iter().filter(|(key, belief)| {
             belief.told && key.1 == client && lock.is_none_or(|lock| lock == key.0)
@@ -462,7 +464,7 @@ impl Bench {
         self.belief_over(lock, client, &belief, at, Some(id));
         self.grants.relied_upon(id, at, (lock, client), false);
         if let Some(state) = self.grants.get_mut(belief.grant) {
-            // Whoever gives up by itself has not acted upon a lock that it had lost.
+            // A client that gives up voluntarily has not acted on a lost lock.
             let told = why.is_loss() || why == BeliefEnd::GivenUp;
             if std::mem::replace(&mut state.unnoticed, false) && !told {
                 self.out.verdict.loss_unreported += 1;
@@ -497,7 +499,7 @@ impl Bench {
         });
     }
 
-    /// Keeps the span in which two or more believe in conflicting modes.
+    /// Tracks the span in which two or more clients believe in conflicting modes.
     fn watch_overlap(&mut self, id: EventId, at: Micros, lock: LockId) {
         let believers: Vec<(ProcId, Mode)> = self
             .beliefs
@@ -530,7 +532,7 @@ impl Bench {
         }
     }
 
-    /// A pause is over.
+    /// Adds a finished pause to the metrics.
     fn resumed(&mut self, node: ProcId, at: Micros) {
         if let Some(since) = self.paused.remove(&node) {
             self.out.metrics.paused_us += at.since(since).0;
@@ -548,7 +550,7 @@ impl Bench {
         self.hang_up(client, None, at);
     }
 
-    /// A client waits for a lock no more, or for none at all: it is gone.
+    /// Closes a client's pending requests for one lock, or for all locks if the client is gone.
     fn hang_up(&mut self, client: ProcId, lock: Option<LockId>, at: Micros) {
         let its = |k: &&(LockId, ProcId, Ask)| k.1 == client && lock.is_none_or(|l| l == k.0);
         let open: Vec<(LockId, ProcId, Ask)> = self.requests.keys().filter(its).copied().collect();

@@ -1,46 +1,47 @@
-//! Grants and what became of them: truths and promises, in order per lock.
+//! The judge's table of grants: tracks the truth and the promise of each, in order per lock.
 
 use super::testimony::{Grant, LockId, Mode, Operation, Token};
 use super::verdict::{Interval, IntervalKind};
 use crate::sim::{EventId, Micros, ProcId, Table};
 
-/// A grant and what is known of it so far.
+/// The current state of one grant.
 #[derive(Clone, Debug)]
 pub(super) struct GrantState {
     pub lock: LockId,
     pub client: ProcId,
     pub mode: Mode,
-    /// Its place among the lock's grants, from 1.
+    /// The position among the lock's grants, from 1.
     pub ordinal: u32,
-    /// Its token and the event that gave it.
+    /// The token and the event that issued it.
     pub token: Option<(Token, EventId)>,
     pub from: Micros,
-    /// When the truth ended, and the event that said so; a service that is down or paused says so
-    /// later or never.
+    /// When the truth ended, and the event that reported it. A crashed or paused service reports
+    /// late or never.
     pub truth_end: Option<(Micros, Option<EventId>)>,
-    /// When the service's clock, as it runs now, ends the truth.
+    /// When the truth will expire if the service's clock does not change.
     pub expires: Option<Micros>,
-    /// When its holder died, or ended; from then on it stands for nobody, whoever asks in that name.
+    /// When the holder crashed or exited. The grant is then orphaned, even if the restarted client
+    /// asks again.
     pub died: Option<Micros>,
-    /// When the promise runs out by time; none for a promise without a term.
+    /// When the promise expires. `None` for a promise without a term.
     pub term_end: Option<Micros>,
-    /// When its holder ended the promise: release sent, lock given up, crash; or belief dropped after
-    /// the service had broken it.
+    /// When the holder ended the promise by sending a release, giving up the lock or crashing.
+    /// Dropping the belief also ends a promise that the service has broken.
     pub given_up: Option<(Micros, EventId)>,
-    /// Its holder believes in it no longer.
+    /// The holder no longer believes in this grant.
     pub dropped: bool,
     pub outlived: bool,
-    /// When its holder first believed in it; before that it waited for it.
+    /// When the holder stopped waiting for this grant and began to believe in it.
     pub believed: Option<Micros>,
-    /// When its client asked for the lock anew, without ever having believed in this grant.
+    /// When the client requested the lock again without ever having believed in this grant.
     pub forgotten: Option<Micros>,
-    /// It ended while its client believed, and the client does not know yet.
+    /// The truth ended while the client believed, and the client does not know yet.
     pub unnoticed: bool,
 }
 
 impl GrantState {
-    /// When the promise ends: by its term, or where its holder gave it up. A service that breaks it
-    /// does not end it: a holder who knows nothing of that still counts on it.
+    /// When the promise ends: at its term, or when the holder gave it up. Breaking a promise does
+    /// not end it, because an unaware holder still relies on it.
     pub fn promise_end(&self) -> Option<Micros> {
         [self.term_end, self.given_up.map(|g| g.0)].into_iter().flatten().min()
     }
@@ -53,20 +54,20 @@ impl GrantState {
         self.promise_end().is_none_or(|end| end > at)
     }
 
-    /// The truth ends. True when that breaks the promise: before its time, and not after its holder
-    /// gave it up.
+    /// Ends the truth. Returns true if that breaks the promise, which has neither expired nor been
+    /// given up.
     pub fn end_truth(&mut self, at: Micros, said: Option<EventId>, seen: EventId) -> bool {
         self.truth_end = Some((at, said));
         let broken = self.given_up.is_none() && self.term_end.is_none_or(|end| at < end);
         if self.dropped {
-            // Nobody counts on it any more.
+            // The holder no longer relies on the promise.
             self.given_up.get_or_insert((at, seen));
         }
         broken
     }
 
-    /// The service promises more time; `anew` says that the client asked again after a release which
-    /// the service has not seen, so that it is given up no longer.
+    /// Extends the promise. `anew` means that the client asked again after a release that the
+    /// service never saw. The promise then no longer counts as given up.
     pub fn extend(&mut self, term_end: Option<Micros>, expires: Option<Micros>, anew: bool) {
         (self.term_end, self.expires) = (term_end, expires);
         if anew {
@@ -80,7 +81,7 @@ impl GrantState {
 pub(super) struct Grants {
     all: Table<Grant, GrantState>,
     by_lock: Table<LockId, Vec<Grant>>,
-    /// Grants whose promise was open when last looked at.
+    /// Grants whose promise was open at the last check.
     promised: Vec<Grant>,
     /// Grants whose truth is open.
     open: Vec<Grant>,
@@ -99,7 +100,7 @@ impl Grants {
         self.all.iter()
     }
 
-    /// A truth is over.
+    /// Removes a grant from the open truths.
     pub fn close(&mut self, grant: Grant) {
         self.open.retain(|g| *g != grant);
     }
@@ -142,7 +143,8 @@ impl Grants {
         double
     }
 
-    /// The holder itself ends its promises: of one lock, or all of them. Returns the locks.
+    /// Ends a holder's promises by its own act, for one lock or for all. Returns the locks that it
+    /// still held.
     pub fn give_up(
         &mut self,
         id: EventId,
@@ -164,8 +166,8 @@ impl Grants {
         locks
     }
 
-    /// A client's belief in a lock begins or ends. Where the service has broken its promise, that
-    /// promise ends with the belief; one that the service keeps goes on.
+    /// Records that a client's belief in a lock begins or ends. A broken promise ends with the
+    /// belief. A kept promise continues.
     pub fn relied_upon(
         &mut self,
         id: EventId,
@@ -184,7 +186,8 @@ impl Grants {
         }
     }
 
-    /// A client asks for a lock anew: what it was granted and has not heard of is not what it waits for.
+    /// Records a new request for a lock. The client no longer waits for earlier grants that it
+    /// never learned of.
     pub fn forget(&mut self, at: Micros, client: ProcId, lock: LockId) {
         for grant in &self.open {
             let of = |g: &&mut GrantState| (g.client, g.lock) == (client, lock);
@@ -194,7 +197,7 @@ impl Grants {
         }
     }
 
-    /// A client died or ended, and with it the holder of all its grants.
+    /// Marks the open grants of a client that crashed or exited.
     pub fn bury(&mut self, at: Micros, client: ProcId) {
         for grant in &self.open {
             if let Some(state) = self.all.get_mut(grant).filter(|g| g.client == client) {
@@ -203,7 +206,8 @@ impl Grants {
         }
     }
 
-    /// The grants whose truth the service's clock has ended before `at` without a word.
+    /// The grants that expired by the service's clock before `at`, without a report from the
+    /// service.
     pub fn lapsed(&self, at: Micros) -> Vec<(Micros, Grant)> {
         let mut lapsed = Vec::new();
         for grant in &self.open {
@@ -226,12 +230,12 @@ impl Grants {
         let list = self.by_lock.get(&own.lock).into_iter().flatten().rev();
         list.filter_map(|g| self.get(*g))
             .take_while(|g| g.ordinal > own.ordinal)
-            // What ended as it was made was never true.
+            // A grant that ended at the moment it was made never held.
             .any(|g| g.conflicts(own) && g.truth_end.is_none_or(|end| end.0 > g.from))
     }
 
-    /// The event that shows it, for each grant whose token is not above that of an earlier one. What a client only took
-    /// for granted was over as it began, and nobody gave it a token.
+    /// Returns one event for each grant whose token is not above an earlier grant's token. Skips
+    /// grants that a client only assumed: they end at once, and no service issued their token.
     pub fn regressions(&self) -> Vec<EventId> {
         let mut found = Vec::new();
         for list in self.by_lock.values() {

@@ -1,8 +1,8 @@
-//! The accepted history of a resource and the harm in it.
+//! The conflict graph of a resource's accepted operations. It detects corruption and lost updates.
 //!
-//! Two sections conflict where both touch a cell and one of them writes it. Their conflicts order
-//! them; if the orders form a cycle, no order of whole sections keeps every conflicting pair, and
-//! that is corruption. Versions of a cell are counted from 0, the initial value, which is nobody's.
+//! Two sections conflict if both access a cell and at least one writes it. Each conflict orders its
+//! two sections. A cycle means that no serial order of sections preserves all conflicts: that is
+//! corruption. Cell versions count from 0. Version 0 is the initial value and has no writer.
 
 use std::collections::VecDeque;
 
@@ -14,18 +14,18 @@ use crate::sim::{EventId, Set, Table, sort};
 pub enum Effect {
     /// A read of this version, whose answer was consumed.
     Read(u32),
-    /// A write that made the next version: the section's write with this number, under the grant
-    /// of its lock with this ordinal (0 without one), and what it wrote.
+    /// A write of `value` that created the next version. `number` identifies the write within its
+    /// section. `ordinal` identifies the grant of its lock, or is 0 without a grant.
     #[allow(missing_docs, reason = "said above")]
     Write { number: u32, ordinal: u32, value: i64 },
 }
 
-/// What one operation did to the history.
+/// The harm that one operation caused.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ruling {
-    /// The operation adds a new edge on a cycle: these sections, the operation's own first.
+    /// The cycle through an edge that the operation added. The operation's own section comes first.
     pub cycle: Option<Vec<Section>>,
-    /// The write replaced what this event wrote, unread or newer.
+    /// The event of the unread or newer write that this write replaced.
     pub lost: Option<EventId>,
 }
 
@@ -36,7 +36,7 @@ struct Version {
     ordinal: u32,
     value: i64,
     event: EventId,
-    /// The same write had made the version before, so that this one changed nothing.
+    /// The same write created the previous version, so this version changed nothing.
     again: bool,
 }
 
@@ -44,7 +44,7 @@ struct Version {
 struct Cell {
     /// The writes that made versions 1, 2, and so on.
     writes: Vec<Version>,
-    /// Consumed reads: who, of which version.
+    /// Consumed reads, as (section, version).
     reads: Set<(usize, u32)>,
     /// All sections that wrote, and all that wrote or read.
     writers: Bits,
@@ -88,7 +88,7 @@ pub struct History {
     cells: Table<CellId, Cell>,
     sections: Table<Section, usize>,
     names: Vec<Section>,
-    /// `before[a]` holds b, and `after[b]` holds a: b's part of a conflict came before a's.
+    /// If b precedes a in a conflict, `before[a]` contains b and `after[b]` contains a.
     before: Vec<Bits>,
     after: Vec<Bits>,
 }
@@ -119,8 +119,8 @@ impl History {
                 record.reads.insert((me, version));
             }
             Effect::Write { number, ordinal, value } => {
-                // A copy of a write that lands where the write itself still stands changes nothing;
-                // whoever has read it meanwhile has read the same.
+                // A duplicate that overwrites its own original changes nothing. Any read in between
+                // saw the same write.
                 let same = |w: &Version| (w.section, w.number, w.value) == (me, number, value);
                 let again = record.writes.last().is_some_and(same);
                 if !again {
@@ -145,7 +145,7 @@ impl History {
         ruling
     }
 
-    /// Whether a section has a part in it.
+    /// Whether the history contains an operation of this section.
     pub fn has(&self, section: Section) -> bool {
         self.sections.contains_key(&section)
     }
@@ -178,8 +178,8 @@ impl History {
         })
     }
 
-    /// A cycle through one of the new edges, the section `me` first. Every new edge touches `me`,
-    /// so a section with nothing after it, as in any serial run, is settled at once.
+    /// Finds a cycle through one of the new edges, starting at section `me`. Every new edge touches
+    /// `me`. A section without successors, as in any serial run, therefore needs no search.
     fn cycle(&self, me: usize, fresh: &[(usize, usize)]) -> Option<Vec<Section>> {
         if self.after[me].0.is_empty() {
             return None;
@@ -191,7 +191,7 @@ impl History {
         Some(path.into_iter().map(|s| self.names[s]).collect())
     }
 
-    /// A shortest way from one section to another along the edges, both ends included.
+    /// A shortest path from one section to another, both ends included.
     fn path(&self, from: usize, to: usize) -> Option<Vec<usize>> {
         let mut came = vec![usize::MAX; self.names.len()];
         let mut queue = VecDeque::from([from]);
@@ -217,16 +217,16 @@ impl History {
 }
 
 impl Cell {
-    /// The write that a new one replaces without right: another section's version, unread by the
-    /// writer, if the writer had touched the cell before or holds an older grant; or the writer's
-    /// own newer one.
+    /// The update that a new write would lose, if any. Another section's unread write is lost if
+    /// the writer accessed the cell before or holds an older grant. The writer's own newer write is
+    /// lost too.
     fn replaces_unread(&self, section: usize, number: u32, ordinal: u32) -> Option<EventId> {
         let replaced = self.writes.last()?;
         let version = self.writes.len() as u32;
         let lost = if replaced.section == section {
             number < replaced.number
         } else {
-            // One that a copy made again is what it was before.
+            // A version created by a duplicate is equivalent to the previous version.
             let copies = self.writes.iter().rev().take_while(|w| w.again).count() as u32;
             let read = (version - copies..=version).any(|v| self.reads.contains(&(section, v)));
             let older = ordinal > 0 && ordinal < replaced.ordinal;
@@ -247,7 +247,7 @@ mod tests {
         Section { client: ProcId(n), number: 1, task: 0 }
     }
 
-    /// Whether some order of whole sections keeps every conflicting pair, by trying all.
+    /// Checks by brute force whether a serial order of sections preserves every conflicting pair.
     fn serial_order_exists(history: &[Op]) -> bool {
         let mut sections: Vec<Section> = history.iter().map(|o| o.0).collect();
         sections.sort_unstable();
@@ -261,8 +261,8 @@ mod tests {
 
     /// (earlier, later) by section, judged from versions alone and not by the code under test.
     fn conflicting_pairs(history: &[Op]) -> Vec<(Section, Section)> {
-        // Each operation's moment on its cell: a write makes version v at 2v, a read of v is at 2v+1.
-        // A copy that lands on what it is a copy of is nothing but one more version.
+        // Position each operation on its cell: the write of version v at 2v, a read of v at 2v+1. A
+        // duplicate that overwrites its original only adds a version.
         let mut made: Table<CellId, (u64, Option<Op>)> = Table::new();
         let moments: Vec<(Op, u64, bool)> = history
             .iter()
@@ -326,7 +326,7 @@ mod tests {
                     Effect::Read(draw(u64::from(versions[cell])) as u32)
                 } else {
                     versions[cell] += 1;
-                    // Values mean nothing here: whatever is written is 7.
+                    // Values do not matter here, so every write stores 7.
                     Effect::Write { number: versions[cell], ordinal: 0, value: 7 }
                 };
                 let op = (who, CellId(cell as u16), effect);

@@ -1,5 +1,5 @@
-//! What each task has read and not read again. A section relies on it where its write comes from what
-//! was read before the section began.
+//! Tracks the latest version of each cell that each task has read. A section depends on such a read
+//! if its write uses a value from before the section began.
 
 use super::testimony::{CellId, Cells, Operation, Section, Write};
 use crate::sim::{ProcId, Table};
@@ -10,26 +10,27 @@ struct Known {
     task: u16,
     cell: CellId,
     version: u32,
-    /// In which of the client's sections it was read or written; 0 for what a refusal told.
+    /// The client's section that read or wrote this version. 0 if a rejection revealed it.
     section: u32,
-    /// It is the task's own write.
+    /// The task wrote this version itself.
     written: bool,
 }
 
-/// What the tasks of one client know.
+/// The knowledge of one client's tasks.
 #[derive(Clone, Default, Debug)]
 struct Client {
-    /// The latest last.
+    /// Ordered from oldest to newest.
     known: Vec<Known>,
-    /// What decided on a task's next write: a refusal, and what the refused section had read.
+    /// The cells that influence a task's next write: those behind a rejection, and those the
+    /// rejected section read.
     decided: Vec<(u16, Cells)>,
 }
 
-/// What all tasks know.
+/// The knowledge of all tasks.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Memory {
     clients: Table<ProcId, Client>,
-    /// What a refused write met, until its writer learns of it.
+    /// The cell versions that caused a rejection, kept for when the writer learns of it.
     met: Table<Section, Vec<(CellId, u32)>>,
 }
 
@@ -40,15 +41,15 @@ impl Memory {
         all.push(known);
     }
 
-    /// A task learns a version by reading it.
+    /// Records that a task read a version.
     pub fn read(&mut self, op: &Operation, version: u32) {
         let Section { client, number, task } = op.section;
         let known = Known { task, cell: op.cell, version, section: number, written: false };
         self.keep(client, known);
     }
 
-    /// A write of a task was accepted. It adds to what the task has read, and replaces no reading: a
-    /// cell that was never read is not known by writing.
+    /// Records an accepted write, but only for a cell that the task already knows. Writing a cell
+    /// is no substitute for reading it.
     pub fn wrote(&mut self, op: &Operation, version: u32) {
         let Section { client, number, task } = op.section;
         let known = self.clients.get(&client).into_iter().flat_map(|c| &c.known);
@@ -58,13 +59,13 @@ impl Memory {
         }
     }
 
-    /// A resource refuses a write for what it finds in these cells.
+    /// Records the cell versions that made the resource reject a write.
     pub fn refuse(&mut self, section: Section, met: Vec<(CellId, u32)>) {
         self.met.insert(section, met);
     }
 
-    /// The writer learns that it was refused; `over` says that the section is over with it, and that
-    /// the next one rests upon all that this one has read.
+    /// Records that the writer learned of a rejection. `over` means that the rejection ends the
+    /// section. The next section then depends on all reads of this one.
     pub fn refused(&mut self, section: Section, over: bool) {
         let Section { client, number, task } = section;
         let mut decided = Cells::default();
@@ -86,9 +87,9 @@ impl Memory {
         }
     }
 
-    /// What a write relies on that its own section has not read: versions of cells. They are those that
-    /// it was computed from, those of a refusal before it, and the cell itself, where its task has read
-    /// and not written it.
+    /// The cell versions that a write depends on but its own section did not read. These are the
+    /// write's inputs and the cells behind a preceding rejection. The target cell counts too if the
+    /// task has read it and not written it since.
     pub fn behind(&mut self, op: &Operation, write: &Write) -> Vec<(CellId, u32)> {
         let Section { client, number, task } = op.section;
         let Some(state) = self.clients.get_mut(&client) else { return Vec::new() };
@@ -99,7 +100,7 @@ impl Memory {
         let latest = |cell: CellId| {
             let of = |k: &&Known| k.cell == cell;
             let own = state.known.iter().find(|k| of(k) && k.task == task);
-            // Another task may have read it for this one.
+            // Another task may have read the cell on behalf of this one.
             own.or_else(|| state.known.iter().rev().find(|k| of(k) && from.has(cell)))
         };
         let mut cells = from;
@@ -110,7 +111,7 @@ impl Memory {
         known.map(|k| (k.cell, k.version)).collect()
     }
 
-    /// A process died, and what it knew is gone.
+    /// Drops the knowledge of a crashed process.
     pub fn forget(&mut self, client: ProcId) {
         self.clients.remove(&client);
     }

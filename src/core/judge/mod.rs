@@ -1,8 +1,8 @@
-//! The judge: intervals of truth, promise and belief, effects at the resource, and the verdict.
+//! The judge: computes a run's verdict from truths, promises, beliefs and effects at the resource.
 //!
-//! Two layers are computed independently. *Order facts* say whether a write came late; *harm* is
-//! computed from the accepted history alone. The judge never learns which system it judges: it
-//! reads [`Testimony`] and nothing else.
+//! The judge computes two independent layers. *Order facts* say whether a write came late. *Harm*
+//! follows from the accepted history alone. The judge reads only [`Testimony`], so it never knows
+//! which system it judges.
 
 mod bench;
 mod grants;

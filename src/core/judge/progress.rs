@@ -1,34 +1,34 @@
-//! Who gets on: tries for a lock that came to nothing, and what was finished since.
+//! Detects stalled and deadlocked clients from failed lock attempts and finished work.
 
 use super::testimony::LockId;
 use super::verdict::Stall;
 use crate::sim::{ProcId, Table};
 
-/// A client that has tried so often in vain, while nobody who stood in its way finished anything, does
-/// not get on.
+/// A client is stalled after this many failed attempts, unless a holder finished its work
+/// meanwhile.
 const ROUNDS: u32 = 3;
 
-/// The tries of a run so far.
+/// The lock attempts of a run so far.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Progress {
-    /// Each client's tries in vain, and the lock that it wants. They are forgotten once it gets that
-    /// lock, or somebody who had it is done.
+    /// The lock that each client wants, and its count of failed attempts. The count resets when the
+    /// client gets the lock or a holder finishes.
     vain: Table<ProcId, (LockId, u32)>,
-    /// Who holds which lock, and whether it got every other lock that it has asked for since.
+    /// Each lock and holder, and whether the holder got every other lock that it requested since.
     held: Vec<(LockId, ProcId, bool)>,
-    /// Somebody has held a lock.
+    /// Whether any client has ever held a lock.
     any: bool,
 }
 
 impl Progress {
-    /// A client gave up trying for a lock.
+    /// Records a failed acquire.
     pub fn failed(&mut self, client: ProcId, lock: LockId) {
         let (wanted, tries) = self.vain.entry(client).or_insert((lock, 0));
         (*wanted, *tries) = (lock, *tries + 1);
         self.held.iter_mut().filter(|h| h.1 == client).for_each(|h| h.2 = false);
     }
 
-    /// A client has a lock.
+    /// Records that a client got a lock.
     pub fn got(&mut self, client: ProcId, lock: LockId) {
         self.any = true;
         self.held.retain(|h| (h.0, h.1) != (lock, client));
@@ -38,7 +38,8 @@ impl Progress {
         }
     }
 
-    /// A client has a lock no more. It has finished something if it got all that it wanted.
+    /// Records that a client no longer holds a lock. Its work counts as finished if it got every
+    /// lock that it requested.
     pub fn let_go(&mut self, client: ProcId, lock: LockId) {
         let finished = self.held.contains(&(lock, client, true));
         self.held.retain(|h| (h.0, h.1) != (lock, client));
@@ -50,7 +51,8 @@ impl Progress {
         }
     }
 
-    /// The clients that do not get on. Where nobody ever held a lock, that is everybody who has tried.
+    /// The stalled clients. If no client ever held a lock, every client with a failed attempt is
+    /// stalled.
     pub fn stalled(&self) -> Table<ProcId, Stall> {
         let works =
             |lock: LockId| self.held.iter().any(|h| h.0 == lock && !self.vain.contains_key(&h.1));
@@ -59,8 +61,7 @@ impl Progress {
         stuck.map(|(client, (lock, _))| (*client, how(*lock))).collect()
     }
 
-    /// Of clients that each wait for a lock, those that wait for one another, or one of these `alone` for
-    /// itself.
+    /// The waiting clients that wait for one another. A client in `alone` can also wait for itself.
     pub fn deadlocked(&self, mut waits: Vec<(LockId, ProcId)>, alone: &[ProcId]) -> Vec<ProcId> {
         loop {
             let before = waits.clone();

@@ -1,4 +1,4 @@
-//! Sections: tries at a unit of work, what they wrote, and when they are settled.
+//! Tracks sections, their writes and when they settle. A section is one attempt at a unit of work.
 
 use super::testimony::{Section, SectionEnd, Write};
 use crate::sim::{Expr, Table};
@@ -6,18 +6,18 @@ use crate::sim::{Expr, Table};
 #[derive(Clone, Default, Debug)]
 struct SectionState {
     closed: Option<SectionEnd>,
-    /// The section's writes by number: was it applied?
+    /// Whether each of the section's writes was applied, by write number.
     writes: Table<u32, bool>,
     /// The last write sent said that another was to come.
     more: bool,
     in_flight: u32,
     job: Option<u16>,
-    /// The job that it names was done in it.
+    /// The section performed its named job.
     did_job: bool,
     settled: bool,
-    /// It is counted among the torn ones.
+    /// The section is counted as torn.
     torn: bool,
-    /// It is counted among those that did their work.
+    /// The section is counted as done.
     done: bool,
 }
 
@@ -26,13 +26,13 @@ impl SectionState {
         self.writes.values().all(|applied| *applied)
     }
 
-    /// It ended against its will with another write to come.
+    /// Whether the section ended involuntarily with another write still to come.
     fn cut_short(&self) -> bool {
         self.more && matches!(self.closed, Some(SectionEnd::Crashed | SectionEnd::Dropped))
     }
 
-    /// Ended with all writes accepted; a section that neither wrote nor did a job did not do the work,
-    /// nor one that took back what it wrote.
+    /// Whether the section ended with all writes accepted. A section with neither a write nor a job
+    /// is not done. Nor is a section that undid its writes.
     fn is_done(&self) -> bool {
         self.closed != Some(SectionEnd::Undone)
             && (self.did_job || !self.writes.is_empty())
@@ -75,8 +75,8 @@ impl Sections {
         self.state(section);
     }
 
-    /// Names a section's work; `done` says that the job has no write to come, so that it is done by this.
-    /// Returns the job if that makes its effect one too many.
+    /// Names a section's job. `done` means that no write follows, so naming the job performs it.
+    /// Returns the job if this is duplicate work.
     pub fn name(&mut self, section: Section, job: u16, done: bool) -> Option<u16> {
         let state = self.state(section);
         (state.job, state.did_job) = (Some(job), false);
@@ -84,7 +84,8 @@ impl Sections {
         (any && self.again(section, job)).then_some(job)
     }
 
-    /// A section has an effect under its job's name. True where another section had one before.
+    /// Counts the section as having performed the job. Returns true if another section performed it
+    /// before.
     fn again(&mut self, section: Section, job: u16) -> bool {
         let first = !std::mem::replace(&mut self.state(section).did_job, true);
         let sections = self.jobs.entry(job).or_default();
@@ -96,7 +97,7 @@ impl Sections {
         self.state(section).closed.get_or_insert(why);
     }
 
-    /// A write, or another try of one, is on its way.
+    /// Records that a write or its retry is in flight.
     pub fn sent(&mut self, section: Section, write: &Write) {
         let state = self.state(section);
         state.writes.entry(write.number).or_default();
@@ -108,7 +109,7 @@ impl Sections {
         self.done -= i64::from(was_done);
     }
 
-    /// A copy of a write that was just sent is on its way too.
+    /// Records that a duplicate of the write just sent is in flight too.
     pub fn copied(&mut self, section: Section) {
         self.state(section).in_flight += 1;
     }
@@ -119,7 +120,7 @@ impl Sections {
         state.in_flight = state.in_flight.saturating_sub(1);
     }
 
-    /// A write took effect. Returns the job whose effect that repeats, if it does.
+    /// Applies a write. Returns the job if the write repeats its effect.
     pub fn applied(&mut self, section: Section, cell: usize, write: &Write) -> Option<u16> {
         if let Some(cell) = self.cells.get_mut(cell) {
             *cell = write.value;
@@ -131,8 +132,8 @@ impl Sections {
         (copy || again).then_some(job)
     }
 
-    /// Looks whether the section is settled now. `Some(true)` when it turns out torn; `Some(false)`
-    /// when it was, and a client that went on has written the rest.
+    /// Settles the section if possible. Returns `Some(true)` if the section turns out torn. Returns
+    /// `Some(false)` if it was torn and its client has since written the rest.
     pub fn settle(&mut self, section: Section) -> Option<bool> {
         let state = self.state(section);
         if state.settled || state.closed.is_none() || state.in_flight > 0 {
@@ -148,7 +149,7 @@ impl Sections {
         (torn != was_torn).then_some(torn)
     }
 
-    /// The value of each cell by what was accepted so far.
+    /// The value of each cell after the writes accepted so far.
     pub fn cells(&self) -> &[i64] {
         &self.cells
     }

@@ -1,4 +1,4 @@
-//! Sets of half-open spans of time.
+//! Set operations on half-open time intervals: union, difference and total length.
 
 use crate::sim::{Micros, sort};
 

@@ -1,4 +1,4 @@
-//! What systems say to the judge: a closed set of statements that knows no protocol.
+//! Testimony: the closed, protocol-independent set of statements that systems report to the judge.
 
 use std::rc::Rc;
 
@@ -12,22 +12,22 @@ pub struct LockId(pub u16);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CellId(pub u16);
 
-/// Some of a scenario's cells, of which there are 64 at most.
+/// A set of cells. A scenario has at most 64 cells.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Cells(u64);
 
 impl Cells {
-    /// This cell alone.
+    /// The set with only this cell.
     pub const fn one(cell: CellId) -> Cells {
         Cells(1 << (cell.0 & 63))
     }
 
-    /// Whether the cell is among them.
+    /// Whether the set contains the cell.
     pub const fn has(self, cell: CellId) -> bool {
         self.0 & Cells::one(cell).0 != 0
     }
 
-    /// Adds others; true where one of them is new.
+    /// Adds the other cells. Returns true if any was new.
     pub fn join(&mut self, others: Cells) -> bool {
         let before = self.0;
         self.0 |= others.0;
@@ -40,17 +40,17 @@ impl Cells {
     }
 }
 
-/// A number that a client sends along with its operations: a generation, a zxid, a random value. Where a
-/// counter has run over it is below 0.
+/// A number that a client sends with its operations: a generation, a zxid or a random value. A
+/// token is negative if its counter overflowed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Token(pub i64);
 
-/// In which way a lock is held.
+/// The mode in which a client holds a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Mode {
-    /// Nobody else may hold it.
+    /// No other client may hold the lock.
     Exclusive,
-    /// Others may hold it in this mode too.
+    /// Other clients may hold the lock in this mode too.
     Shared,
 }
 
@@ -60,7 +60,7 @@ impl Mode {
         self == Mode::Exclusive || other == Mode::Exclusive
     }
 
-    /// The word for it.
+    /// The mode's name.
     pub const fn word(self) -> &'static str {
         match self {
             Mode::Exclusive => "exclusive",
@@ -73,113 +73,113 @@ impl Mode {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Grant(pub EventId);
 
-/// One try at a piece of work by one task: the n-th section of a client, from 1.
+/// One task's attempt at a unit of work: the n-th section of a client, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Section {
-    /// Whose it is.
+    /// The client that runs the section.
     pub client: ProcId,
-    /// Which of that client's.
+    /// The position among that client's sections.
     pub number: u32,
     /// The task of the client that does the work.
     pub task: u16,
 }
 
-/// What a client asks a lock service for.
+/// The kind of request that a client sends to a lock service.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Ask {
-    /// The lock.
+    /// Acquire the lock.
     Acquire,
-    /// More time.
+    /// Extend the grant.
     Renew,
-    /// To end its grant.
+    /// End the client's own grant.
     Release,
-    /// The token of a grant that was made without one.
+    /// Fetch a token for a grant that was made without one.
     Token,
-    /// Who holds the lock, before it ends the lease of whoever that is.
+    /// Look up the lock's holder, before ending that holder's lease.
     Holder,
-    /// A place in the lock's queue, by a step of its own. [`Ask::Acquire`] is what asks for it; this is
-    /// what its answer is called.
+    /// Join the lock's queue as a separate step. The request is reported as [`Ask::Acquire`], and
+    /// this variant names its reply.
     Enter,
-    /// Who stands in the queue, and whether it is itself the first.
+    /// List the queue, to see whether the client is first.
     List,
-    /// To be told when what stands before it is gone.
+    /// Request a notification when the preceding queue entry is gone.
     Watch,
-    /// To be told when anything changes in the queue.
+    /// Request a notification on any change to the queue.
     WatchAll,
-    /// Whether it has a place in the queue after all: the answer to its request was lost.
+    /// Check whether the client has a queue entry, after the reply to its request was lost.
     Find,
 }
 
-/// Why a client is refused what it asks for, or has to wait for it.
+/// Why a request is refused or has to wait.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
-    /// The service has the lock as that client's. Where that is the one who asks, something that it was
-    /// granted earlier still stands.
+    /// The service records this client as the holder. If that is the requester, one of its earlier
+    /// grants is still active.
     Held(ProcId),
-    /// The service has the lock as nobody's: there is nothing to renew or to give back.
+    /// The lock is free, so there is nothing to renew or release.
     Free,
-    /// The lock is nobody's, and for a while after an expiry nobody is granted it: until then, by the
-    /// service's clock as it runs now.
+    /// The lock is free, but the service grants nothing for a while after an expiry. The value is
+    /// the end of that delay if the service's clock does not change.
     Delay(Option<Micros>),
-    /// The server does not do it, in its own words.
+    /// The server refuses with this error message.
     Error(&'static str),
-    /// The client's own library has nothing that it could renew or give back: it sends nothing.
+    /// The client library has nothing to renew or release, so it sends nothing.
     Nothing,
-    /// The client's own library extends a lock so many times at most: it sends nothing.
+    /// The client library has reached this limit on extensions, so it sends nothing.
     Extended(u64),
 }
 
-/// How the session is that a client has with a service, as its library tells it.
+/// The state of a client's session, as its library reports it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SessionState {
-    /// It has begun.
+    /// The session has begun.
     Begun,
-    /// It goes on, on another connection.
+    /// The session continues on another connection.
     Resumed,
-    /// There is no connection: it goes on, or is over.
+    /// The client is disconnected and cannot tell whether the session is alive.
     Unsure,
-    /// It is over, and with it all that was bound to it.
+    /// The session has ended, along with everything bound to it.
     Over,
 }
 
 /// Why a truth ended.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TruthEnd {
-    /// Its time ran out by the service's clock, or its session did, at that moment of true time;
-    /// a service that was paused says so only when it goes on.
+    /// The grant or its session expired by the service's clock, at this true time. A paused service
+    /// reports the expiry only when it resumes.
     Expired(Micros),
-    /// Its holder released it.
+    /// The holder released the lock.
     Released,
-    /// A request of somebody else ended it.
+    /// A request from another client ended the grant.
     Removed(ProcId),
-    /// The service lost it: restart, fail-over, eviction.
+    /// The service lost the grant in a restart, failover or eviction.
     Forgotten,
 }
 
-/// Why a client's library no longer holds a lock. The client's belief ends with that, but for
-/// [`BeliefEnd::Ignored`]: a client believes for as long as its program goes on as holder.
+/// Why a client library no longer holds a lock. The client's belief ends too, except for
+/// [`BeliefEnd::Ignored`]. A client believes as long as its program acts as the holder.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum BeliefEnd {
     /// The client sent its release.
     Released,
-    /// It consumed a refusal.
+    /// The client consumed a refusal.
     Refused,
-    /// It consumed a notice that the lock is lost.
+    /// The client consumed a notice that the lock is lost.
     Notice,
-    /// Its renewal was refused, and its program goes on as its holder.
+    /// A renewal was refused, but the program still acts as the holder.
     Ignored,
-    /// It found its own deadline passed.
+    /// The client found that its own deadline had passed.
     Deadline,
-    /// It declared the lock lost, by its own decision, and told nobody.
+    /// The client decided to treat the lock as lost, and sent no message.
     GivenUp,
-    /// Its program ended.
+    /// The client's program ended.
     Exited,
-    /// It crashed.
+    /// The client crashed.
     Crashed,
 }
 
 impl BeliefEnd {
-    /// The client learned that the lock is gone, or concluded it.
+    /// Whether the client learned or concluded that the lock is gone.
     pub const fn is_loss(self) -> bool {
         matches!(
             self,
@@ -193,61 +193,61 @@ impl BeliefEnd {
 pub enum SectionEnd {
     /// The client sent the release.
     Released,
-    /// It dropped its belief.
+    /// The client dropped its belief.
     Dropped,
-    /// It crashed.
+    /// The client crashed.
     Crashed,
-    /// It began another.
+    /// The client began another section.
     StartedOver,
-    /// It gave this one up by intention.
+    /// The client aborted the section deliberately.
     Aborted,
-    /// Its program ended.
+    /// The client's program ended.
     Exited,
-    /// A write of it was refused because its condition no longer held, and nothing of it was
-    /// written: whatever comes next is another try.
+    /// A write's condition failed before the section had written anything. The next operation
+    /// starts a new attempt.
     Refused,
-    /// It lost its lock and wrote back what it had done, as far as it could.
+    /// The client lost its lock and undid its writes as far as it could.
     Undone,
 }
 
-/// An operation at the resource: whose, in which section, under which grant, with which token.
+/// An operation at the resource, with its section, grant and token.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Operation {
-    /// The section it belongs to.
+    /// The operation's section.
     pub section: Section,
-    /// The cell; of a claim, the first of those that it is for.
+    /// The target cell. For a claim, the first cell that the claim covers.
     pub cell: CellId,
     /// The lock that guards the cell.
     pub lock: LockId,
-    /// The latest grant of that lock which the client consumed before it sent this.
+    /// The latest grant of that lock that the client consumed before sending the operation.
     pub grant: Option<Grant>,
-    /// The token that it carries.
+    /// The token sent with the operation.
     pub token: Option<Token>,
-    /// It is a claim: it raises the resource's mark and touches no cell.
+    /// Whether this is a claim, which raises the resource's token mark and touches no cell.
     pub claims: bool,
 }
 
-/// A write as a section means it; copies and retries share the number.
+/// One logical write of a section. Duplicates and retries share its number.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Write {
     /// Which of the section's writes, from 0, in the order of first sending.
     pub number: u32,
-    /// What it writes.
+    /// The value to write.
     pub value: i64,
     /// Another write of this section is still to come in the program.
     pub more: bool,
     /// The cells that its value and its condition were computed from.
     pub from: Cells,
-    /// The cells that the resource looks at for its condition.
+    /// The cells that the resource reads to evaluate the write's condition.
     pub tests: Cells,
 }
 
 /// Why a resource refused.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Rejection {
-    /// It has seen a higher token.
+    /// The resource has seen a higher token.
     Lower(Token),
-    /// It takes each token once, and has seen this one.
+    /// The resource accepts each token once and has already seen this one.
     Again(Token),
     /// The operation carries no token.
     Missing,
@@ -255,11 +255,11 @@ pub enum Rejection {
     Version,
     /// The resource compares versions, and the writer has read none.
     Unread,
-    /// Nobody has claimed with this token.
+    /// No client has sent a claim with this token.
     Unclaimed,
-    /// The lock service says that another holds the lock, or nobody.
+    /// The lock service reports a different holder, or none.
     NotHolder,
-    /// The lock service, which the resource had asked, does not answer.
+    /// The lock service did not answer the resource's inquiry.
     Unasked,
     /// The write's own condition does not hold.
     Unmet(Unmet),
@@ -272,12 +272,11 @@ pub enum Unmet {
     Version,
     /// The cell was written before.
     Fresh,
-    /// What the write demands of the cells.
+    /// The write's predicate over the cells is false.
     Cells,
 }
 
-/// What the servers answered of which none grants alone, each by its place among them: yes, no, or
-/// nothing.
+/// The votes of servers that decide by majority, by server index: yes, no or no reply.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Ballot {
     yes: u8,
@@ -286,7 +285,7 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    /// These answers; of more than eight servers the first eight.
+    /// Collects the votes of the first eight servers.
     pub fn of(answers: impl Iterator<Item = Option<bool>>) -> Ballot {
         let mut ballot = Ballot::default();
         for answer in answers.take(8) {
@@ -320,41 +319,41 @@ impl Ballot {
         self.yes.count_ones() * 2 > self.of as u32
     }
 
-    /// The same as a number, for comparing.
+    /// The ballot packed into a number, for comparisons.
     pub const fn bits(self) -> i64 {
         (self.yes as i64) << 16 | (self.no as i64) << 8 | self.of as i64
     }
 }
 
-/// What a server is to the others, where one of them leads.
+/// A server's role in a group with a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Standing {
-    /// It leads, in this term.
+    /// The server is the leader in this term.
     Leads(u32),
-    /// It follows that one.
+    /// The server follows this leader.
     Follows(ProcId),
-    /// It knows of nobody who leads.
+    /// The server knows of no leader.
     Seeks,
 }
 
-/// A place in the queue of a lock.
+/// An entry in a lock's queue.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Seat {
-    /// Whose it is.
+    /// The client that owns the entry.
     pub client: ProcId,
-    /// The number on it.
+    /// The entry's sequence number.
     pub number: i64,
-    /// Whoever sits there holds the lock.
+    /// Whether this entry holds the lock.
     pub holds: bool,
 }
 
-/// A statement. Times and places are those of the event that carries it.
+/// A statement to the judge. The event that carries it supplies the time and the node.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Testimony {
-    /// A service gives a lock: a truth and a promise begin. `term` is how long, if it ends by time, and `expires`
-    /// is when the service's clock, as it runs now, will have come so far;
-    /// `asked` is false where no acquire instruction brought it about; `woken` says that a waiter
-    /// was woken for it.
+    /// A service grants a lock: a truth and a promise begin. `term` is the duration, if the grant
+    /// has one. `expires` is the expiry time if the service's clock does not change. `asked` is
+    /// false if no acquire instruction caused the grant. `woken` means that the service woke a
+    /// waiter for it.
     #[allow(missing_docs, reason = "said above")]
     Grant {
         lock: LockId,
@@ -368,24 +367,25 @@ pub enum Testimony {
     },
     /// A grant that was made without a token gets one.
     Mint(Grant, Token),
-    /// A service accepts a renewal: the grant now lasts that long from here; when the service's clock,
-    /// as it runs now, will have come so far; and who asked for it, which need not be its holder.
+    /// A service accepts a renewal. The fields are the grant, its new duration from now, its expiry
+    /// time and the requester. The expiry time assumes that the service's clock does not change.
+    /// The requester need not be the holder.
     Extend(Grant, Option<Micros>, Option<Micros>, ProcId),
-    /// A service's clock has changed: when that truth will now end, by the clock as it runs; at no
-    /// moment while it stands still.
+    /// A change of the service's clock gives the truth a new expiry time. `None` while the clock is
+    /// stopped.
     Expires(Grant, Option<Micros>),
-    /// A service says no to a client; or the client's own library does, and sends nothing.
+    /// A service refuses a request, or the client library refuses it without sending anything.
     Refuse(LockId, ProcId, Ask, Reason),
     /// A service puts a client in its queue.
     Queue(LockId, ProcId, Reason),
-    /// A service tells one who waits for a lock that something has changed: it is woken, and looks
-    /// whether it is its turn.
+    /// A service notifies a waiter of a change. The waiter wakes and checks whether it is next.
     Wake(LockId, ProcId),
     /// A truth ends.
     Free(Grant, TruthEnd),
-    /// One of several servers, none of which grants alone, has another record of a lock than before:
-    /// whose it is there, with which token, and when its clock, as it runs now, will end that; and
-    /// how the record before ended, where there was another. It is no truth.
+    /// One server of a majority lock changes its record of the lock. A single record is not a
+    /// truth. `of` is the owner and token on this server. `until` is the expiry time if the
+    /// server's clock does not change. `ended` says how the previous record ended, if there was
+    /// one.
     #[allow(missing_docs, reason = "said above")]
     Keep {
         lock: LockId,
@@ -393,34 +393,35 @@ pub enum Testimony {
         until: Option<Micros>,
         ended: Option<TruthEnd>,
     },
-    /// The clock of such a server has changed: when its record of a lock will now end, by that clock as
-    /// it runs; at no moment while it stands still.
+    /// A clock change on one server of a majority lock gives its record a new expiry time. `None`
+    /// while the clock is stopped.
     Moves(LockId, Option<Micros>),
-    /// Such a server says no to a client. It is no refusal: that is the client's conclusion.
+    /// One server of a majority lock votes no. Only the client's vote count can turn this into a
+    /// refusal.
     Decline(LockId, ProcId, Ask),
-    /// A client has asked such servers, and counts what they answered; how long ago it asked first, by
-    /// its own clock, and for how long it may act from now on, by its own arithmetic: none where it may
-    /// not.
+    /// A client counts the votes for a majority lock. The first duration is the time since its
+    /// first request, by its own clock. The second is the remaining validity that the client
+    /// computed, or `None` if it may not act.
     Count(LockId, Ask, Ballot, Micros, Option<Micros>),
-    /// A client sends a request; `first` is false for another try of the same instruction; `within`
-    /// is the request's time-out.
+    /// A client sends a request. `first` is false for a retry of the same instruction. `within` is
+    /// the request's timeout.
     #[allow(missing_docs, reason = "said above")]
     Ask { lock: LockId, ask: Ask, first: bool, within: Option<Micros> },
-    /// A client's library tells how its session is.
+    /// A client library reports the state of its session.
     Session(SessionState),
-    /// A client's instruction is over, with this outcome. Where the time for a lock is over, this is how
-    /// the last try ended, and the client's code reads `timeout` in any case.
+    /// A client's instruction ends with this outcome. If an acquire runs out of time, this is the
+    /// outcome of the last attempt. The client's program then sees `timeout` regardless.
     Answer(LockId, Ask, Outcome),
     /// A client consumes a grant: its belief begins.
     Believe(LockId, Grant, Mode),
     /// A client's belief ends.
     Doubt(LockId, BeliefEnd),
-    /// A client looks at its own clock: does it still hold the lock? The answer.
+    /// A client checks by its own clock whether it still holds the lock, with this result.
     Check(LockId, bool),
     /// A section begins.
     Begin(Section),
-    /// The section's work has a name: what is done twice under it is duplicate work. Either a write
-    /// is to come, and the job is done by that; or naming it does it.
+    /// A section names its job. Performing a job twice is duplicate work. If `writes` is true, a
+    /// later write performs the job. Otherwise naming the job performs it.
     #[allow(missing_docs, reason = "said above")]
     Job { section: Section, job: u16, writes: bool },
     /// A section ends.
@@ -437,41 +438,44 @@ pub enum Testimony {
     Claim(Operation),
     /// The resource takes a claim.
     Mark(Operation),
-    /// A write passes the check, and is not applied yet: it can still be overtaken. The message is
-    /// the copy.
+    /// A write passes the check but is not applied yet, so another write can still overtake it. The
+    /// message id identifies this copy of the write.
     Admit(Operation, Write, MsgId),
-    /// A gateway passes an operation on; of a write, it came as that message.
+    /// A gateway forwards an operation. For a write, the id names the incoming message.
     Forward(Operation, Option<(Write, MsgId)>),
-    /// A write that had come is forgotten before it was applied: whoever had it died.
+    /// A received write is lost before it is applied, because the process that had it crashed.
     Void(Operation, Write, MsgId),
     /// A resource asks the lock service whether that token is the holder's.
     Inquire(LockId, Token),
-    /// The resource accepts a write: it makes this version. The message is the copy that did it.
+    /// The resource accepts a write, which creates this version. The message id identifies the
+    /// accepted copy.
     Accept(Operation, Write, u32, MsgId),
-    /// The resource refuses a write (the message is the copy) or a read.
+    /// The resource rejects a write or a read. For a write, the message id identifies the rejected
+    /// copy.
     Reject(Operation, Option<(Write, MsgId)>, Rejection),
     /// A client consumes the answer to a write or a claim, or a refusal, or gives up waiting.
     Told(Section, Outcome),
-    /// What a server is to the others from now on.
+    /// A server takes a new role.
     Stand(Standing),
-    /// A majority of the servers has logged what has this number, which decides it: who has said so, by
-    /// their places.
+    /// A majority of servers has logged the entry with this number, which commits it. The ballot
+    /// lists the servers that acknowledged.
     Decide(Token, Ballot),
-    /// Who stands in the queue of a lock from now on, in its order; those that hold the lock come first.
+    /// The new contents of a lock's queue, in order. Holders come first.
     Line(LockId, Rc<[Seat]>),
-    /// A server will tell a client when that one's place in the queue of a lock is gone, or when anything
-    /// changes in the whole queue.
+    /// A server registers a watch. The watch fires when the queue entry of client `of` is gone.
+    /// Without `of`, it fires on any change to the queue.
     #[allow(missing_docs, reason = "said above")]
     Watched { lock: LockId, watcher: ProcId, of: Option<ProcId> },
-    /// A server has not heard of a client's session, which of them, since then, which by the server's own
-    /// clock is so long ago, and longer than the session's span: it wants the session to end.
+    /// A server wants to expire the client's session number `which`. The server last heard from the
+    /// session at `heard`. By its own clock the silence has lasted `silent`, which exceeds the
+    /// session timeout `span`.
     #[allow(missing_docs, reason = "said above")]
     Lapse { client: ProcId, which: u16, heard: Micros, silent: Micros, span: Micros },
-    /// A server takes the place of that one: what it says counts from now on.
+    /// A server takes over from the given server and is authoritative from now on.
     Lead(ProcId),
-    /// A server throws out what it knew of a lock.
+    /// A server evicts its record of a lock.
     Evict(LockId),
-    /// A resource compares a token that somebody sends by hand, and refuses it for this reason or lets
-    /// it pass. It belongs to no section and writes nothing.
+    /// A resource checks a token sent by hand, and accepts it or rejects it for this reason. The
+    /// token belongs to no section and writes nothing.
     Hand(LockId, Token, Option<Rejection>),
 }

@@ -1,14 +1,14 @@
-//! The verdict and the metrics, and the intervals and findings behind them.
+//! The judge's result types: verdict, metrics, intervals and findings.
 
 use serde::Serialize;
 
 use super::testimony::{Grant, LockId, Mode, Section, Token};
 use crate::sim::{EventId, Micros, ProcId};
 
-/// The counts of a run. `None` where this kind of figure does not arise; spans in microseconds.
+/// The counts of a run. A figure is `None` if it does not apply. Durations are in microseconds.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Verdict {
-    /// Ordinals given; renewals are no grants.
+    /// Grants made, not counting renewals.
     pub grants: u64,
     /// Per lock, time with two or more believers in conflicting modes.
     pub overlap_us: u64,
@@ -16,7 +16,7 @@ pub struct Verdict {
     pub double_grant: u64,
     /// Promises that the service ended before their time, other than by their holder's own act.
     pub broken_promises: u64,
-    /// Promises after whose end an operation of their holder arrived.
+    /// Promises that had ended when an operation of their holder arrived.
     pub outlived: u64,
     /// Writes that arrived when another client's newer, conflicting grant existed; copies counted.
     pub stale_attempts: u64,
@@ -24,43 +24,44 @@ pub struct Verdict {
     pub stale_accepted: u64,
     /// Stale attempts that the resource refused.
     pub stale_rejected: u64,
-    /// Stale attempts that were on the way, or checked and not applied, at the end.
+    /// Stale attempts still in flight, or checked but not applied, at the end of the run.
     pub stale_pending: u64,
-    /// Operations refused although their holder's truth was open and nobody held a newer grant.
+    /// Operations refused although their holder's truth was open and no client held a newer grant.
     pub legit_rejected: u64,
     /// Grants whose token was not above that of an earlier grant of the same lock.
     pub token_regress: Option<u64>,
     /// Accepted operations that closed a cycle: no order of whole sections explains them.
     pub corruption: u64,
-    /// Writes that replaced what their section had not read.
+    /// Writes that replaced a version that their section had not read.
     pub lost_updates: u64,
-    /// Sections with one write applied and another never.
+    /// Sections that applied only some of their writes.
     pub torn_sections: u64,
     /// How often the invariant turned false.
     pub invariant_broken: Option<u64>,
     /// How often the invariant was judged: whenever every opened section was settled.
     pub invariant_judged: Option<u64>,
-    /// Named jobs that were done more than once: by an accepted write, or where none follows, by name.
+    /// Named jobs performed more than once. An accepted write performs a job. If no write follows,
+    /// naming the job does.
     pub duplicate_work: Option<u64>,
     /// Truths ended by time or session while the holder lived and had not sent its release.
     pub false_expiry: u64,
-    /// Requests that ended another's truth.
+    /// Requests that ended another client's truth.
     pub foreign_release: u64,
     /// Truths that began without an acquire instruction.
     pub silent_reacquire: u64,
-    /// Truths whose end a client that believed did not notice, or did not heed.
+    /// Lock losses that a believing client missed or ignored.
     pub loss_unreported: u64,
     /// Time in which a truth was open, and its client neither acted under that very grant nor waited for it.
     pub orphan_us: u64,
-    /// Clients that did not get on: their acquire was open at the end, or they had tried three times in
-    /// vain while nobody finished anything under the lock that they wanted. Where nobody ever held a
-    /// lock, one try in vain is enough.
+    /// Clients that made no progress. Either an acquire was pending at the end, or three attempts
+    /// failed while no holder of that lock finished. If no client ever held a lock, one failed
+    /// attempt is enough.
     pub stalled: u64,
     /// Renewals whose OK was not consumed within the request's time-out.
     pub renewal_failures: Option<u64>,
 }
 
-/// What a run cost.
+/// The costs of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct Metrics {
     /// Acquire requests sent, retries included.
@@ -69,7 +70,7 @@ pub struct Metrics {
     pub failed_attempts: u64,
     /// Median wait from the first send of an acquire to its grant (nearest rank).
     pub wait_us_p50: Option<u64>,
-    /// The wait that 95 of 100 did not exceed (nearest rank).
+    /// The 95th percentile of the wait (nearest rank).
     pub wait_us_p95: Option<u64>,
     /// The longest wait.
     pub wait_us_max: Option<u64>,
@@ -83,26 +84,26 @@ pub struct Metrics {
     pub releases: u64,
     /// The greatest time from a holder's crash (or the first waiter, if later) to the next grant.
     pub recovery_us: Option<u64>,
-    /// Time in which nobody held while somebody's acquire was open: from its first send, so that the
-    /// way to the service counts, to the grant or its end.
+    /// Time in which a lock was free while an acquire was pending. An acquire is pending from its
+    /// first send until it is granted or ends, so network latency counts.
     pub idle_us: u64,
-    /// Time in which a process stood still in a pause, added up over all of them.
+    /// Time spent paused, summed over all processes.
     pub paused_us: u64,
 }
 
-/// What kind of interval.
+/// The kind of an interval.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum IntervalKind {
-    /// What the lock service says.
+    /// The lock service records the client as the holder.
     Truth,
-    /// What the holder was promised.
+    /// The service has promised the lock to the client.
     Promise,
-    /// What the client acts upon.
+    /// The client acts as the holder.
     Belief,
 }
 
 impl IntervalKind {
-    /// The word for it.
+    /// The kind's name.
     pub const fn word(self) -> &'static str {
         match self {
             IntervalKind::Truth => "truth",
@@ -115,56 +116,56 @@ impl IntervalKind {
 /// A span of truth, promise or belief, cut at the end of the run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Interval {
-    /// Which of the three.
+    /// Truth, promise or belief.
     pub kind: IntervalKind,
     /// The lock.
     pub lock: LockId,
-    /// Whose.
+    /// The client.
     pub client: ProcId,
-    /// In which mode.
+    /// The lock mode.
     pub mode: Mode,
-    /// Of which grant.
+    /// The grant that the interval belongs to.
     pub grant: Grant,
     /// The grant's ordinal for its lock, from 1.
     pub ordinal: u32,
-    /// Its token, once it had one.
+    /// The grant's token, if it got one.
     pub token: Option<Token>,
-    /// The event that began it.
+    /// The event that began the interval.
     pub began: EventId,
-    /// The event that ended it; none where it ran out by itself or was cut by the end.
+    /// The event that ended the interval. `None` if it expired silently or the run ended first.
     pub ended: Option<EventId>,
-    /// From when ...
+    /// The start time.
     pub from: Micros,
-    /// ... until when.
+    /// The end time.
     pub to: Micros,
     /// Still open when the run ended.
     pub open: bool,
 }
 
-/// A lock that stood for a client that neither believed nor asked: the parts of
+/// A lock held for a client that neither believed nor had a request pending. These entries sum to
 /// [`Verdict::orphan_us`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Orphaned {
     /// The lock.
     pub lock: LockId,
-    /// For whom it stood.
+    /// The recorded holder.
     pub client: ProcId,
-    /// When that began for the first time.
+    /// When the lock was first orphaned.
     pub from: Micros,
-    /// For how long in all.
+    /// The total orphaned time, in microseconds.
     pub us: u64,
-    /// Who else asked for the lock meanwhile, and for how long.
+    /// The other clients that waited for the lock meanwhile, and for how long.
     pub waited: Vec<(ProcId, u64)>,
 }
 
-/// How a client does not get on.
+/// Why a client makes no progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Stall {
-    /// It waits for somebody who is at work.
+    /// The client waits for a holder that is still working.
     Waits,
-    /// It has tried in vain, and nobody is at work under the lock that it wants.
+    /// The client's attempts failed, and no holder of that lock is working.
     InVain,
-    /// It waits for a client that waits for it.
+    /// The client waits for a client that in turn waits for it.
     Deadlocked,
 }
 
@@ -180,13 +181,13 @@ pub enum Finding {
     LegitRejected { event: EventId },
     /// The operation `event` closes a cycle through these sections; `culprit` began it.
     Corruption { event: EventId, culprit: EventId, cycle: Vec<Section> },
-    /// The write `event` replaced what `lost` wrote, unread.
+    /// The write `event` replaced the write `lost` without having read it.
     LostUpdate { event: EventId, lost: EventId },
-    /// A section ended, at `event`, with a part of its writes.
+    /// A section ended at `event` with only some of its writes applied.
     Torn { event: EventId, section: Section },
     /// The invariant turned false.
     InvariantBroken { event: EventId },
-    /// A named job had its effect once more.
+    /// A named job was performed again.
     Duplicate { event: EventId, job: u16 },
     /// Two or more clients began to believe in conflicting modes; the span and the believers.
     Overlap { event: EventId, lock: LockId, from: Micros, to: Micros, clients: Vec<ProcId> },
@@ -201,7 +202,7 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// Whether it is harm to the resource, and not a fact about order.
+    /// Whether the finding is harm to the resource rather than an order fact.
     pub fn is_harm(&self) -> bool {
         matches!(
             self,
@@ -213,7 +214,7 @@ impl Finding {
         )
     }
 
-    /// The event that shows it.
+    /// The event that shows the finding.
     pub fn event(&self) -> EventId {
         match self {
             Finding::StaleAccepted { event }
@@ -233,7 +234,7 @@ impl Finding {
     }
 }
 
-/// All that the judge has to say of a run.
+/// The judge's complete result for a run.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Judgement {
     /// The counts.
@@ -242,11 +243,11 @@ pub struct Judgement {
     pub metrics: Metrics,
     /// Truth, promise and belief, in the order of their beginnings.
     pub intervals: Vec<Interval>,
-    /// What was found, in the order of the events.
+    /// The findings, in event order.
     pub findings: Vec<Finding>,
-    /// Which locks stood for whom who did not believe in them.
+    /// The locks held for clients that did not believe in them.
     pub orphaned: Vec<Orphaned>,
-    /// Who does not get on, and how.
+    /// The stalled clients, each with the reason.
     pub stalled: Vec<(ProcId, Stall)>,
 }
 
@@ -256,7 +257,7 @@ impl Verdict {
         self.harm().contains(&true)
     }
 
-    /// In which ways it was: one flag for each of [`Verdict::HARMS`].
+    /// The kinds of harm that occurred: one flag for each of [`Verdict::HARMS`].
     pub fn harm(&self) -> [bool; 5] {
         [
             self.corruption > 0,

@@ -1,4 +1,4 @@
-//! The end of a hearing: what is open is cut, and spans of time are added up.
+//! The judge's end-of-run pass: closes open intervals and sums up durations.
 
 use super::Bench;
 use crate::judge::spans::{Span, total, union, without};
@@ -7,7 +7,7 @@ use crate::judge::verdict::{Finding, Judgement, Orphaned, Stall};
 use crate::sim::{EventId, Micros, ProcId, Table, sort, sort_by_key};
 
 impl Bench {
-    /// Ends the hearing: cuts what is open and adds up the spans.
+    /// Finishes the judgement: cuts open intervals at `end` and sums up durations.
     pub fn close(mut self, end: Micros) -> Judgement {
         let last = EventId(self.heard);
         for (moment, grant) in self.grants.lapsed(end.plus(Micros(1))) {
@@ -69,7 +69,8 @@ impl Bench {
         self.out.stalled = stalled.into_iter().collect();
     }
 
-    /// Somebody's grant stood in these spans, and he neither believed nor asked.
+    /// Records the spans in which a client had a grant but neither believed in it nor had a request
+    /// pending.
     fn orphaned(&mut self, (lock, client): (LockId, ProcId), spans: Vec<Span>) {
         let Some(from) = spans.first().map(|s| s.0) else { return };
         let us = total(&spans);
@@ -88,7 +89,7 @@ impl Bench {
     fn spans(&mut self, end: Micros) {
         let mut truths: Table<LockId, Vec<Span>> = Table::new();
         let mut orphaned: Table<(LockId, ProcId), Vec<Span>> = Table::new();
-        // In order and apart, so that each grant looks at those of its own time alone.
+        // Sort and merge the spans, so that each grant scans only those within its lifetime.
         self.request_spans.values_mut().for_each(|spans| *spans = union(std::mem::take(spans)));
         for (grant, g) in self.grants.iter() {
             let truth = (g.from, g.truth_end.map_or(end, |t| t.0));
@@ -98,13 +99,15 @@ impl Bench {
             let first = others.partition_point(|span| span.1 <= truth.0);
             let its_own = others[first..].iter().take_while(|span| span.0 < truth.1);
             let mut used: Vec<Span> = its_own.copied().collect();
-            // It waits for this grant until it believes in it. A client that asks anew waits for another one.
+            // The client waits for this grant until it believes in it. A new request waits for a
+            // different grant.
             let until = g.believed.or(g.forgotten).unwrap_or(end);
             let acquires = self.acquires.get(&g.lock).into_iter().flatten();
             let own = acquires.filter(|a| a.0 == g.client).map(|a| a.1).collect();
             used.extend(without(own, vec![(until, end)]));
             let acted = self.belief_spans.get(grant).into_iter().flatten().copied();
-            // After a death of the client the lock stands for nobody, whoever asks in that name.
+            // After the client dies, its grant is orphaned, even if the restarted client asks
+            // again.
             let death = g.died.map_or(truth.1, |died| died.clamp(truth.0, truth.1));
             let left = without(vec![(truth.0, death)], used.into_iter().chain(acted).collect());
             orphaned.entry(key).or_default().extend(left.into_iter().chain([(death, truth.1)]));

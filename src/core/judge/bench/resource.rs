@@ -1,4 +1,4 @@
-//! What the judge hears of a resource: who reads and writes what, and whether that does harm.
+//! Judges reads and writes at the protected resource: finds stale attempts and harm.
 
 use super::Bench;
 use crate::judge::history::Effect;
@@ -30,13 +30,14 @@ impl Bench {
             }
             Testimony::Reject(op, write, why) => self.reject(id, at, op, write.as_ref(), *why),
             Testimony::Told(section, Outcome::Rejected) => self.memory.refused(*section, false),
-            // What somebody sends by hand writes nothing, so that there is nothing to judge; nor do
-            // questions, and a check that passes is judged by what is written.
+            // A token sent by hand writes nothing, and neither does an inquiry. A passed check is
+            // judged when its write is applied.
             _ => {}
         }
     }
 
-    /// A client acts as holder: a loss that it has not noticed by now was not reported to it.
+    /// Notes that a client acts as the holder. A loss that it has not noticed yet counts as
+    /// unreported.
     pub(super) fn acts(&mut self, op: &Operation) {
         let Some(state) = op.grant.and_then(|g| self.grants.get_mut(g)) else {
             return;
@@ -56,7 +57,7 @@ impl Bench {
         }
     }
 
-    /// A write goes on its way as another message.
+    /// Tracks a forwarded write under its new message id.
     pub(super) fn passed_on(&mut self, came: Option<MsgId>, goes: Option<MsgId>) {
         let op = came.and_then(|msg| self.attempts.remove(&msg));
         if let (Some(op), Some(goes)) = (op, goes) {
@@ -64,7 +65,7 @@ impl Bench {
         }
     }
 
-    /// A copy of a write will never be applied.
+    /// Drops a copy of a write that will never be applied.
     pub(super) fn forgotten(&mut self, id: EventId, section: Section, msg: MsgId) {
         if self.attempts.remove(&msg).is_some() {
             self.sections.landed(section);
@@ -72,7 +73,7 @@ impl Bench {
         }
     }
 
-    /// An operation reaches the resource: has it outlived its holder's promise?
+    /// Checks whether an operation reaches the resource after its holder's promise ended.
     pub(super) fn arrives(&mut self, id: EventId, at: Micros, op: &Operation) {
         let Some(grant) = op.grant else { return };
         let Some(state) = self.grants.get_mut(grant) else {
@@ -106,16 +107,17 @@ impl Bench {
     }
 
     pub(super) fn corruption(&mut self, event: EventId, intrudes: bool, cycle: Vec<Section>) {
-        // An innocent section may close the cycle; then the write in it that had no right to be there began
-        // it.
+        // A legitimate section may close the cycle. The culprit is then the illegitimate write in
+        // the cycle.
         let late = self.history.last_write(&cycle, |e| self.intruders.contains(&e));
         let culprit = if intrudes { event } else { late.unwrap_or(event) };
         self.out.verdict.corruption += 1;
         self.out.findings.push(Finding::Corruption { event, culprit, cycle });
     }
 
-    /// Adds what a write relies on to the history, as read by its section: what its task had read
-    /// before, and what the resource has looked at for its condition. Returns a cycle that this closes.
+    /// Adds a write's dependencies to the history, as reads by its section. These are the task's
+    /// earlier reads and the cells that the write's condition tests. Returns the cycle that they
+    /// close, if any.
     pub(super) fn rely(
         &mut self,
         id: EventId,
@@ -194,7 +196,7 @@ impl Bench {
             self.out.findings.push(Finding::StaleRejected { event: id });
         }
         let own = op.grant.and_then(|g| self.grants.get(g));
-        // A write whose own condition does not hold is refused because its writer wanted it so.
+        // A failed write condition is a rejection that the writer asked for.
         let wanted = matches!(why, Rejection::Unmet(_));
         if !stale && !wanted && own.is_some_and(|g| g.truth_end.is_none()) {
             self.out.verdict.legit_rejected += 1;
@@ -206,7 +208,7 @@ impl Bench {
         self.settle(id, op.section);
     }
 
-    /// Looks whether a section is settled now, and when all are, at the invariant.
+    /// Settles the section if possible. Checks the invariant once all sections are settled.
     pub(super) fn settle(&mut self, id: EventId, section: Section) {
         match self.sections.settle(section) {
             Some(true) => {
