@@ -1,11 +1,12 @@
-//! Hearing a run: what a search keeps of it instead of a record.
+//! An event sink for searches. It keeps a fingerprint of the event order instead of the full
+//! record.
 
 use crate::judge::{Bench, Judgement, Setup, Testimony};
 use crate::run::kind;
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, Sink, What};
 use crate::systems::{Body, Locks};
 
-/// FNV-1a over words of 64 bits: orders are told apart by it, and it never leaves the program.
+/// FNV-1a over 64-bit words. The hash distinguishes event orders and never leaves the program.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Mix(u64);
 
@@ -16,7 +17,7 @@ impl Default for Mix {
 }
 
 impl Mix {
-    /// What it has come to.
+    /// The current hash value.
     pub fn sum(self) -> u64 {
         self.0
     }
@@ -26,7 +27,8 @@ impl Mix {
         self.0 = (self.0 ^ word).wrapping_mul(0x0100_0000_01B3).rotate_left(29);
     }
 
-    /// Adds a word of text; its first eight bytes and its length tell all kinds of events apart.
+    /// Adds a string. The first eight bytes and the length are enough to distinguish all event
+    /// kinds.
     pub fn word(&mut self, text: &str) {
         let bytes = text.bytes().take(8).fold(0, |sum, byte| sum << 8 | u64::from(byte));
         self.add(bytes ^ (text.len() as u64) << 56);
@@ -35,15 +37,15 @@ impl Mix {
 
 const START: Mix = Mix(0xCBF2_9CE4_8422_2325);
 
-/// A sink that keeps the order of a run as each node and the judge saw it, and what the judge says
-/// of it where that is wanted.
+/// A sink that fingerprints the event order at each node and at the judge. It can also judge the
+/// run.
 #[derive(Clone, Debug)]
 pub(super) struct Ear {
-    /// What each node did and met, in its own order.
+    /// One hash per node, over that node's events in order.
     lanes: Vec<Mix>,
-    /// What the judge weighs, in the order of all nodes together.
+    /// The hash of the events that affect the verdict, in global order.
     weighed: Mix,
-    /// How many things it weighed.
+    /// The number of events in `weighed`.
     pub weighings: u32,
     /// The address of each message: from, to, number.
     addresses: Vec<u64>,
@@ -52,7 +54,7 @@ pub(super) struct Ear {
 }
 
 impl Ear {
-    /// An ear for so many nodes; with a setup it judges.
+    /// Creates a sink for `nodes` nodes. With a `setup`, the sink also judges the run.
     pub fn new(nodes: usize, setup: Option<&Setup>) -> Ear {
         Ear {
             lanes: vec![START; nodes],
@@ -64,8 +66,8 @@ impl Ear {
         }
     }
 
-    /// The order of the run so far: the same for two runs in which every node saw the same things
-    /// in the same order, and the judge did.
+    /// The fingerprint of the run so far. Two runs match if every node and the judge saw the same
+    /// events in the same order.
     pub fn order(&self) -> u64 {
         let mut all = self.weighed;
         self.lanes.iter().for_each(|lane| all.add(lane.0));
@@ -77,7 +79,7 @@ impl Ear {
         self.addresses.get(id.0 as usize).copied().unwrap_or_default()
     }
 
-    /// How many events it has heard.
+    /// The number of events received.
     pub fn heard(&self) -> u32 {
         self.next
     }
@@ -87,13 +89,13 @@ impl Ear {
         self.bench.as_ref().map(|b| b.so_far().harm()).unwrap_or_default()
     }
 
-    /// All that the judge says at the end.
+    /// Finishes the run and returns its judgement.
     pub fn close(self, end: Micros) -> Judgement {
         self.bench.map(|b| b.close(end)).unwrap_or_default()
     }
 }
 
-/// What the order of nodes among each other can make a difference for.
+/// Whether this statement's order relative to other nodes can affect the verdict.
 fn is_weighed(note: &Testimony) -> bool {
     use Testimony::{
         Accept, Begin, Believe, Close, Doubt, Free, Grant, Job, Learn, Reject, Void, Write,

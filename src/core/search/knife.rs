@@ -1,33 +1,34 @@
-//! The knife edge: the shortest pause (or cut, or delay) that does it, found by bisection.
+//! Threshold search: finds the shortest pause, cut or delay that reaches a goal such as harm. It
+//! bisects to the millisecond.
 
 use crate::judge::{CellId, Section, Testimony};
 use crate::run::{Compiled, Edit, Run, ScenarioError, Span};
 use crate::sim::{EventId, Micros, MsgId, ProcId, sort};
 
-/// The step of the search: an edge is told to the millisecond.
+/// The resolution of the threshold.
 const STEP: Micros = Micros::from_millis(1);
-/// The longest length that is tried.
+/// The longest fault duration to try.
 const LONGEST: Micros = Micros::from_secs(10 * 60);
 
-/// Into how many grains the length of the run is divided.
+/// The number of steps into which the initial scan divides the run's duration.
 const GRAINS: u64 = 400;
 
-/// How a search compiles the scenario under other edits.
+/// A callback that compiles the scenario with the given edits.
 pub type Compile<'s> = dyn Fn(&[String]) -> Result<Compiled, Vec<ScenarioError>> + 's;
 
-/// What a longer pause may bring about.
+/// The outcome that the threshold search looks for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Goal {
     /// Harm at the resource.
     Harm,
     /// A write that arrives when a newer grant exists, and is rejected.
     Rejected,
-    /// A write that arrives when a newer grant exists, whatever becomes of it.
+    /// A write that arrives when a newer grant exists, accepted or not.
     Stale,
 }
 
 impl Goal {
-    /// Whether it came about in this run.
+    /// Whether the run reaches this goal.
     pub fn is_met(self, run: &Run) -> bool {
         let verdict = &run.judgement.verdict;
         match self {
@@ -38,61 +39,63 @@ impl Goal {
     }
 }
 
-/// Two runs that differ by a millisecond of one length, one that does not do it and one that does.
+/// A threshold: two runs whose fault durations differ by one millisecond. Only the longer fault
+/// reaches the goal.
 #[derive(Debug)]
 pub struct Edge {
-    /// What was sought.
+    /// The goal of the search.
     pub goal: Goal,
-    /// The longest length below the edge.
+    /// The longest duration below the threshold.
     pub safe: Micros,
-    /// One millisecond more.
+    /// The duration one millisecond longer, which reaches the goal.
     pub harmful: Micros,
-    /// The edits of the run below the edge.
+    /// The edits of the run below the threshold.
     pub safe_edits: Vec<String>,
-    /// The edits of the run beyond it.
+    /// The edits of the run above the threshold.
     pub harmful_edits: Vec<String>,
-    /// The run below the edge.
+    /// The run below the threshold.
     pub safe_run: Run,
-    /// The run beyond it.
+    /// The run above the threshold.
     pub harmful_run: Run,
-    /// The two events whose order the millisecond turned around.
+    /// The two events that the extra millisecond reorders.
     pub swap: Option<Swap>,
-    /// How many runs it took.
+    /// The number of runs that the search took.
     pub runs: u32,
 }
 
-/// Two events that come in one order below the edge and in the other beyond it: operations at a
-/// resource, or such an operation and a grant.
+/// Two events that swap order at the threshold: two resource operations, or one operation and a
+/// grant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Swap {
-    /// What came first below the edge: its event in the run below, and in the run beyond.
+    /// The event that comes first below the threshold, as its ids in the runs below and above.
     pub first: (EventId, EventId),
-    /// What overtook it, likewise.
+    /// The event that overtakes it, in the same form.
     pub second: (EventId, EventId),
 }
 
-/// Why there is no edge.
+/// Why the search found no threshold.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NoEdge {
-    /// The edit with this index has no length.
+    /// The chosen edit has no duration.
     NoLength,
-    /// It comes about even with a length of nothing.
+    /// Even a duration of zero reaches the goal.
     Always,
-    /// No length up to the longest that was tried brings it about.
+    /// No duration up to this maximum reaches the goal.
     Never(Micros),
     /// A run could not be compiled.
     Wrong(Vec<ScenarioError>),
 }
 
-/// Finds the shortest length of the edit with this index that reaches the goal: everything else
-/// stays.
+/// Finds the shortest duration of the edit at `index` that reaches the goal. All other edits stay
+/// unchanged.
 ///
-/// The search tries a length at each grain of the run's own length, and the present one, until a run
-/// reaches the goal, and halves the gap from there. Where the goal comes and goes with the length,
-/// it finds the lowest edge, unless a whole window of lengths lies within a grain.
+/// The search scans durations in fixed fractions of the run's length, and includes the current
+/// duration. Once a run reaches the goal, the search bisects the last gap. If several ranges of
+/// durations reach the goal, it finds the lowest threshold. It can miss a range that lies entirely
+/// within one step.
 ///
 /// # Errors
-/// Why there is no edge to be found.
+/// The reason why no threshold was found.
 pub fn knife_edge(
     compile: &Compile<'_>,
     edits: &[String],
@@ -114,11 +117,11 @@ pub fn knife_edge(
     Err(NoEdge::Never(LONGEST))
 }
 
-/// The edge between a length that does not reach the goal and a longer one that does: for a goal that
-/// comes and goes with the length, which doubling may miss.
+/// Bisects between a duration that misses the goal and a longer one that reaches it. Use this when
+/// only a narrow range reaches the goal, which the initial scan may miss.
 ///
 /// # Errors
-/// Why there is no edge to be found.
+/// The reason why no threshold was found.
 pub fn knife_edge_between(
     compile: &Compile<'_>,
     edits: &[String],
@@ -130,7 +133,7 @@ pub fn knife_edge_between(
 }
 
 impl Search<'_> {
-    /// The lengths to try, in order: what is longer than the run is as long as the run.
+    /// The durations to try, in ascending order. All durations that outlast the run are equivalent.
     fn lengths(&self, run: &Run) -> Vec<Micros> {
         let plan = &run.compiled.plan;
         let whole = |length: u64| Micros(length / STEP.0 * STEP.0).max(STEP);
@@ -196,7 +199,7 @@ impl Search<'_> {
     }
 }
 
-/// Something whose place in the order counts, told apart from all others in any run of the scenario.
+/// An event whose order matters, with an identity that is stable across runs of the scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Deed {
     /// An operation at a resource, with the number of a write.
@@ -227,7 +230,7 @@ fn deeds(run: &Run, goal: Goal) -> Vec<(Deed, EventId)> {
     found
 }
 
-/// The first two that stand in another order.
+/// The first pair of events whose order differs between the runs.
 fn swap(safe: &Run, harmful: &Run, goal: Goal) -> Option<Swap> {
     let (safe, harmful) = (deeds(safe, goal), deeds(harmful, goal));
     let differs = safe.iter().zip(&harmful).position(|(a, b)| a.0 != b.0)?;

@@ -1,4 +1,5 @@
-//! Searching among runs: which change of a schedule makes the difference, and whether any does.
+//! Searches over many runs: the threshold search and the exhaustive search. They find which
+//! schedule change alters the outcome, if any does.
 
 mod ear;
 mod knife;

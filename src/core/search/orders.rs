@@ -1,17 +1,17 @@
-//! The lengths of a pause that change an order.
+//! Finds the pause durations at which a run's event order changes.
 //!
-//! A pause begins before an instruction and ends at a moment, its *return*. Until then the rest of
-//! the world goes on as if the process stood still for ever; from then on whatever the return brings
-//! about moves with it, microsecond for microsecond, and everything else stays where it is. So a run
-//! changes its order only where something that moves passes something that does not, at a node that
-//! handles both, or before the judge, who hears all nodes. From one return the next one at which that
-//! can happen is computed ([`Trace::until_next`]); in between the order is the same.
+//! A pause begins before an instruction and ends at its *resume time*. Until then, the rest of the
+//! world runs as if the pause never ended. Events caused by the resume shift with it, microsecond
+//! for microsecond. All other events stay fixed. So the order changes only when a shifting event
+//! passes a fixed one. Both must occur at the same node or matter to the judge, which sees all
+//! nodes. [`Trace::until_next`] computes the next resume time at which that can happen. The resume
+//! times in between form a *stretch* with one order.
 //!
-//! Two things can spoil that. What is compared without being awaited (a client that looks at its
-//! clock) turns once within such a stretch. And what waits for the later of two things (a message
-//! behind another one on its stream) stands still first and moves then. So the far end of a stretch is
-//! run too: where it is not what the beginning foretold, the stretch is halved until the bend is found,
-//! and another one begins there.
+//! Two things can break this prediction. A time comparison without a timer, such as a client
+//! checking its clock, can flip once within a stretch. An event that waits for the later of two
+//! others stays fixed at first and then shifts. A message behind another on its stream is an
+//! example. So the search also runs the far end of each stretch. If that run contradicts the
+//! prediction, bisection finds the change, and a new stretch begins there.
 
 use super::ear::Ear;
 use super::repeats::{Repeat, Tape, repeat};
@@ -22,12 +22,12 @@ use crate::systems::{Fact, Locks};
 
 use std::rc::Rc;
 
-/// A pause that ends with the run is as long as any longer one.
+/// An endless pause. All pauses that reach the end of the run are equivalent.
 const FOREVER: Micros = Micros(u64::MAX);
 /// A microsecond, the smallest step of time.
 const TICK: Micros = Micros(1);
 
-/// A world in which a process stands still before an instruction, with what was heard so far.
+/// A world with one process paused before an instruction, and the fingerprint so far.
 #[derive(Clone, Debug)]
 pub(super) struct Still {
     world: World<Locks>,
@@ -38,8 +38,8 @@ pub(super) struct Still {
 }
 
 impl Still {
-    /// Runs the scenario until the process is about to execute that instruction and stops there; none
-    /// where it never is.
+    /// Runs the scenario and pauses the process just before `step`. Returns `None` if the process
+    /// never reaches it.
     pub fn before(compiled: &Compiled, step: Step, setup: Option<&Setup>) -> Option<Still> {
         let (who, word, number) = step;
         let mut plan: Plan<Locks> = (*compiled.plan).clone();
@@ -65,7 +65,7 @@ impl Still {
         Some(Still { world, ear, who, from })
     }
 
-    /// Goes on to just before a moment, while the process stands still.
+    /// Advances to just before `at`, with the process still paused.
     pub fn go_to(&mut self, at: Micros) {
         while self.world.next_due().is_some_and(|due| due.at < at) && self.world.step(&mut self.ear)
         {
@@ -77,8 +77,8 @@ impl Still {
         self.ear.heard()
     }
 
-    /// What the run hears whose pause ends at this moment, and when that run ends. The moment is not
-    /// before the one that was gone to.
+    /// Runs a copy that resumes at `back`, and returns its sink and end time. `back` must not
+    /// precede the time passed to `go_to`.
     pub fn hear(&self, back: Micros) -> (Ear, Micros) {
         let (mut world, mut ear) =
             (self.world.clone().resuming_at(self.who, back), self.ear.clone());
@@ -86,7 +86,7 @@ impl Still {
         (ear, world.now())
     }
 
-    /// The same run with everything that was handled in it, or was still due at its end.
+    /// Like `hear`, but traces every queue entry that was handled or still pending at the end.
     fn trace(&self, back: Micros) -> (u64, Trace) {
         let (mut world, mut ear) =
             (self.world.clone().resuming_at(self.who, back), self.ear.clone());
@@ -113,8 +113,8 @@ impl Still {
         (ear.order(), trace)
     }
 
-    /// After this moment nothing happens any more while the process stands still, and no deadline
-    /// that it knows of is to come. And from when on what happens repeats itself.
+    /// The time after which no event and no deadline of the paused process remains. Also returns
+    /// when the world becomes periodic, if it does.
     fn last(&self) -> (Micros, Option<Repeat>) {
         let (mut still, mut tape) = (self.clone(), Tape::default());
         let mut last = still.from;
@@ -136,16 +136,17 @@ impl Still {
             last = last.max(due.at);
         }
         let repeat = repeat(&still.world, &tape, least);
-        // A whole second more, because whoever comes back then is alone, and reads better.
+        // Extend the pause to the next whole second. The process then resumes alone, and the result
+        // is easier to read.
         let second = Micros::from_secs(1);
         let last = last.plus(Micros(second.0 - last.since(still.from).0 % second.0));
         (last.min(still.world.until()), repeat)
     }
 }
 
-/// The list of what the judge weighs, beside those of the nodes.
+/// The pseudo-node for events that affect the verdict.
 const JUDGE: u16 = u16::MAX;
-/// The list of what all nodes meet at once: faults, and the end.
+/// The pseudo-node for events that affect all nodes: faults and the end of the run.
 const ALL: u16 = u16::MAX - 1;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -155,11 +156,11 @@ struct Entry {
     address: u64,
 }
 
-/// What was handled in a run, and by whom.
+/// The queue entries handled in a run, each with its node.
 #[derive(Clone, Default, Debug)]
 struct Trace {
     entries: Vec<(u16, Entry)>,
-    /// When the last thing was handled.
+    /// When the last entry was handled.
     last: Micros,
 }
 
@@ -168,7 +169,7 @@ impl Trace {
         self.entries.push((whom.unwrap_or(ALL), entry));
     }
 
-    /// The end of the run passes over every node.
+    /// Adds the end of the run for every node, and groups the entries by node.
     fn end(&mut self, until: Micros) {
         let place = self.entries.iter().position(|e| e.1.at > until).unwrap_or(self.entries.len());
         let end = Entry { at: until, what: (u32::MAX - 4, 0), address: 0 };
@@ -181,7 +182,7 @@ impl Trace {
         }
         sort_by_key(&mut lists, |list| list.0);
         for (node, entry) in self.entries.drain(..) {
-            // What concerns all nodes stands in each one's list.
+            // An entry that affects all nodes goes into every node's list.
             let whose = lists.iter_mut().filter(|list| node == ALL || list.0 == node);
             whose.for_each(|list| list.1.push(entry));
         }
@@ -189,9 +190,9 @@ impl Trace {
         self.entries = lists.into_iter().flat_map(each).collect();
     }
 
-    /// How many microseconds the return can come later until two things at one node meet: computed
-    /// from the same run with a return one microsecond later, by which everything either moved or
-    /// did not. None where nothing ever meets; an error where the order is another already.
+    /// How much later the resume can be before two entries at one node coincide. `later` is the
+    /// same run resumed one microsecond later, which shows the entries that shift. Returns `None`
+    /// if no entries ever coincide, and an error if the order already differs.
     fn until_next(&self, later: &Trace) -> Result<Option<Micros>, ()> {
         if self.entries.len() != later.entries.len() {
             return Err(());
@@ -214,8 +215,8 @@ impl Trace {
 }
 
 impl Trace {
-    /// Whether another run is the one that comes out when everything goes on moving as it began to:
-    /// `later` is a microsecond later, `then` so much.
+    /// Whether `then` matches the linear extrapolation from `self` and `later`. `later` resumes one
+    /// microsecond after `self`, and `then` resumes `so_much` after `self`.
     fn goes_on(&self, later: &Trace, so_much: Micros, then: &Trace) -> bool {
         let all = self.entries.iter().zip(&later.entries).zip(&then.entries);
         self.entries.len() == then.entries.len()
@@ -227,47 +228,47 @@ impl Trace {
     }
 }
 
-/// A stretch of lengths that lead to one order.
+/// A range of pause durations that give the same event order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Stretch {
-    /// The first of them.
+    /// The shortest duration in the range.
     pub from: Micros,
-    /// The order that they lead to.
+    /// The fingerprint of the order.
     pub order: u64,
 }
 
-/// Lengths that are not looked at, because those of one period before stand for them.
+/// Pause durations that the sweep skips because the preceding period represents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Skipped {
-    /// The first of them.
+    /// The first skipped duration.
     pub from: Micros,
-    /// The first that is looked at again.
+    /// The duration at which the sweep continues.
     pub to: Micros,
     /// The period.
     pub period: Micros,
 }
 
-/// Goes through the returns of a pause from the earliest to the latest.
+/// Scans the resume times of a pause from earliest to latest.
 #[derive(Clone, Debug)]
 pub(super) struct Sweep {
     still: Still,
-    /// The same as it was at first, and how many stretches of another sweep were found here too; none
-    /// where it goes its own way.
+    /// The initial state, and how many stretches of the lead sweep matched here. `None` once this
+    /// sweep has diverged.
     behind: Option<(Box<Still>, usize)>,
-    /// The next return to look at.
+    /// The next resume time to try.
     at: Micros,
     last: Micros,
-    /// Where the rest of the world repeats itself, until that is made use of.
+    /// The periodicity of the rest of the world, until `skip` consumes it.
     repeat: Option<Repeat>,
-    /// How long a run goes on after a return in which it does.
+    /// The longest time that a run continued after a resume in the periodic part.
     slowest: Micros,
-    /// The lengths that repeat what shorter ones brought about, a whole number of periods shorter.
+    /// The durations that behave like durations a whole number of periods shorter.
     pub skipped: Option<Skipped>,
-    /// What was found, in order; stretches that follow each other differ.
+    /// The stretches found, in order. Adjacent stretches have different event orders.
     pub found: Vec<Stretch>,
-    /// How many runs it took.
+    /// The number of runs so far.
     pub runs: u64,
-    /// How much was handled in all of them.
+    /// The number of entries handled in all those runs.
     pub work: u64,
 }
 
@@ -291,7 +292,7 @@ impl Sweep {
         })
     }
 
-    /// The longest pause that is looked at.
+    /// The longest pause that the sweep tries.
     pub fn longest(&self) -> Micros {
         self.last.since(self.still.from).max(TICK)
     }
@@ -311,10 +312,10 @@ impl Sweep {
         after.checked_sub(1).and_then(|i| self.found.get(i)).map_or(0, |s| s.order)
     }
 
-    /// Looks whether one more stretch of a sweep that is done is one of this world too, in which another
-    /// check is made. A check that has let everything pass has changed nothing, and it lets the same pass
-    /// wherever all comes in the same order: so one run says it of the whole stretch. Where one is another,
-    /// this world goes its own way.
+    /// Tests whether the next stretch of the finished sweep `lead` also holds under this world's
+    /// resource check. A check that accepted everything has changed nothing. It accepts the same
+    /// operations whenever the order is the same. So one run confirms the whole stretch. After a
+    /// mismatch, this sweep starts over independently.
     pub fn step_behind(&mut self, lead: &Sweep) {
         let Some((_, place)) = self.behind else { return self.step() };
         let Some(stretch) = lead.found.get(place) else {
@@ -335,7 +336,7 @@ impl Sweep {
         }
     }
 
-    /// Looks at one stretch.
+    /// Scans one stretch.
     pub fn step(&mut self) {
         let from = self.at;
         self.still.go_to(from);
@@ -366,8 +367,8 @@ impl Sweep {
         }
     }
 
-    /// Whoever comes back a whole number of periods later meets the same; only towards the end of the run
-    /// there is less time for what it brings about.
+    /// Skips whole periods, because a process that resumes whole periods later finds the same
+    /// state. Stops short of the run's end, where the effects of a resume have less time.
     fn skip(&mut self) {
         let until = self.still.world.until();
         let Some(Repeat { from, period }) = self.repeat else { return };
@@ -386,8 +387,8 @@ impl Sweep {
     }
 }
 
-/// The first moment after `from` and not after `to` for which this holds, if it holds at `to` and does
-/// not cease to hold.
+/// Bisects for the first time in `(from, to]` at which `holds` is true. The predicate must stay
+/// true from then on. Returns `None` if it is false at `to`.
 fn first(from: Micros, to: Micros, holds: &mut dyn FnMut(Micros) -> bool) -> Option<Micros> {
     if to <= from || !holds(to) {
         return None;

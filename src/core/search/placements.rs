@@ -1,12 +1,13 @@
-//! Proof in the small: every placement of one pause, run and judged under each check of the resource.
+//! Exhaustive search: runs and judges every placement of one pause under each resource check.
 //!
-//! The run without a pause is judged first: what happens there no pause is to blame for.
+//! The search first judges the run without a pause, so that no pause is blamed for that run's
+//! outcome.
 //!
-//! A placement is an instruction that a client's main program executes in the run where nobody is
-//! paused, and one length for each order that a length can bring about there ([`super::orders`]). The
-//! orders are told apart by the runs under all the checks at once, so that every check is tried with
-//! the same schedules and none is spared one. Where the order on resume makes a difference, both are
-//! tried.
+//! A placement is an instruction and a duration. The instructions are those that the clients' main
+//! programs execute in the run without a pause. Each gets one duration per reachable event order
+//! ([`super::orders`]). The search distinguishes orders under all checks together, so every check
+//! faces the same complete set of schedules. If the resume order makes a difference, the search
+//! tries both.
 
 use std::rc::Rc;
 
@@ -17,19 +18,19 @@ use crate::judge::Verdict;
 use crate::run::{Action, Compiled, Names, Scenario, ScenarioError};
 use crate::sim::{Discard, Micros, Set, Step, World, sort};
 
-/// The checks that are compared; that of the scenario itself comes to them where it is another.
+/// The resource checks to compare. The search adds the scenario's own check if it is not listed.
 pub const CHECKS: [&str; 3] = ["none", "token", "version"];
-/// How many instructions are tried.
+/// The maximum number of instructions to try.
 const MOST_PLACES: usize = 400;
-/// How much a search handles, in events of all its runs: so much until it knows the schedules, and as
-/// much again until it has tried them. Many times what a lesson needs.
+/// The work budget, in events over all runs. Enumerating the schedules gets this much, and trying
+/// them gets as much again. Lessons need only a small fraction.
 pub const MOST_WORK: u32 = 20_000_000;
 const CHECK: &str = "resource.check";
 const ORDER: &str = "resume.order";
 /// Both orders on resume.
 const ORDERS: [&str; 2] = ["program-first", "timers-first"];
 
-/// What is looked for in each run.
+/// The outcome that the search looks for in each run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Aim {
     /// Harm of any kind.
@@ -43,7 +44,7 @@ pub enum Aim {
 }
 
 impl Aim {
-    /// All of them with their words.
+    /// All aims with their names.
     pub const ALL: [(&'static str, Aim); 4] = [
         ("harm", Aim::Harm),
         ("corruption", Aim::Corruption),
@@ -62,12 +63,13 @@ impl Aim {
     }
 }
 
-/// A pause before an instruction, with a length that stands for all that lead to the same order.
+/// A pause before an instruction. Its duration represents all durations that give the same event
+/// order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Schedule {
     /// Which instruction: an index into [`Proof::places`].
     pub place: usize,
-    /// The order on resume is the other one of the two.
+    /// Whether the resume order is the opposite of the scenario's.
     pub turned: bool,
     /// How long the pause is.
     pub length: Micros,
@@ -75,37 +77,37 @@ pub struct Schedule {
     pub span: (Micros, Micros),
 }
 
-/// What came out under one check.
+/// The results under one resource check.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Row {
     /// The check.
     pub check: String,
-    /// What the run without a pause brings about; none before it is judged.
+    /// The outcome of the run without a pause. `None` until that run is judged.
     pub plain: Option<Plain>,
     /// How many schedules did harm.
     pub harmful: usize,
-    /// How many did it in each of the ways of [`Verdict::HARMS`].
+    /// How many schedules caused each of [`Verdict::HARMS`].
     pub kinds: [usize; 5],
-    /// How many brought about what was looked for.
+    /// How many schedules met the aim.
     pub met: usize,
     /// The first schedule that did harm.
     pub first: Option<usize>,
-    /// The first one for each kind of harm.
+    /// The first schedule for each kind of harm.
     pub firsts: [Option<usize>; 5],
-    /// The first one that brought about what was looked for.
+    /// The first schedule that met the aim.
     pub first_met: Option<usize>,
 }
 
-/// What a run brings about in which nobody is stopped.
+/// The outcome of the run without a pause.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Plain {
-    /// Whether it does harm in each of the ways of [`Verdict::HARMS`].
+    /// Whether the run causes each of [`Verdict::HARMS`].
     pub harm: [bool; 5],
-    /// Whether it brings about what is looked for.
+    /// Whether the run meets the aim.
     pub met: bool,
 }
 
-/// The search while it goes on: each [`Proof::step`] is a small part of it.
+/// An incremental exhaustive search. Each [`Proof::step`] does a small part of the work.
 #[derive(Debug)]
 pub struct Proof {
     /// The rows of the result, by check.
@@ -114,37 +116,37 @@ pub struct Proof {
     pub own: usize,
     /// The instructions before which a pause is placed, in the order of the run.
     pub places: Vec<Step>,
-    /// How many more there are, which are not tried.
+    /// How many further instructions the search skips.
     pub untried_places: usize,
     /// All schedules, once they are known.
     pub schedules: Vec<Schedule>,
-    /// How many of them have been tried.
+    /// How many schedules have been tried.
     pub tried: usize,
-    /// How many schedules were not tried, because the search had done all that it does.
+    /// How many schedules were skipped because the work budget ran out.
     pub untried_schedules: usize,
-    /// How many runs it took.
+    /// The number of runs so far.
     pub runs: u64,
-    /// How many events were handled in them ...
+    /// The number of events handled in those runs.
     pub work: u64,
-    /// ... and how many may be: [`MOST_WORK`].
+    /// The work budget, by default [`MOST_WORK`].
     pub most: u32,
-    /// It had done all that it does before it knew all schedules.
+    /// Whether the budget ran out before all schedules were enumerated.
     pub exhausted: bool,
-    /// The longest period in which the rest of the world repeats itself while somebody stands still, where
-    /// one period's returns stood for later ones.
+    /// The longest period that the search used to skip resume times. If the world is periodic
+    /// during a pause, one period represents the later ones.
     pub period: Option<Micros>,
-    /// The edits of the scenario that stopped a process, which were left out.
+    /// How many of the scenario's edits were left out because they stop a process.
     pub left_out: usize,
-    /// What everything is called.
+    /// The names used in the scenario.
     pub names: Rc<Names>,
     /// The seed of the runs.
     pub seed: u64,
-    /// Their latest end.
+    /// The time limit of the runs.
     pub until: Micros,
     aim: Aim,
     scenario: Rc<Scenario>,
     kept: Vec<String>,
-    /// By order on resume and check: the edits that set them, and the scenario under them.
+    /// For each resume order and check: the edits that select them, and the compiled scenario.
     worlds: Vec<(Vec<String>, Compiled)>,
     /// One for each world; none where the instruction is not executed under that check.
     sweeps: Vec<Option<Sweep>>,
@@ -155,10 +157,10 @@ pub struct Proof {
 }
 
 impl Proof {
-    /// Prepares the search in a scenario under these edits, those that stop a process left out.
+    /// Prepares the search for a scenario with these edits. Leaves out edits that stop a process.
     ///
     /// # Errors
-    /// What is wrong with the scenario.
+    /// The scenario's compile errors.
     pub fn new(
         compile: &Compile<'_>,
         edits: &[String],
@@ -217,13 +219,13 @@ impl Proof {
         Ok(proof)
     }
 
-    /// Whether this counts the runs of that scenario too: it is the same under the same edits, except
-    /// for those that stop a process or set the check.
+    /// Whether this search also covers `compiled`. The scenario and edits must match, except for
+    /// edits that stop a process or set the check or resume order.
     pub fn counts(&self, compiled: &Compiled) -> bool {
         compiled.scenario == self.scenario && kept(compiled) == self.kept
     }
 
-    /// Whether all schedules are known, so that their number is.
+    /// Whether all schedules have been enumerated.
     pub fn counted(&self) -> bool {
         self.next >= self.places.len() && self.sweeps.is_empty()
     }
@@ -243,7 +245,7 @@ impl Proof {
         self.rows.iter().position(|row| row.plain.is_none())
     }
 
-    /// What is looked for.
+    /// The outcome that the search looks for.
     pub fn aim(&self) -> Aim {
         self.aim
     }
@@ -261,7 +263,7 @@ impl Proof {
         !self.is_done()
     }
 
-    /// Ends a search that has done all that it does: what it knows and has tried so far counts.
+    /// Cuts the search short when the work budget runs out. The results so far remain valid.
     fn give_in(&mut self) {
         let most = u64::from(self.most);
         if self.counted() {
@@ -312,7 +314,8 @@ impl Proof {
         format!("pause {} before {word}#{number} for {length}", self.names.node(who).id)
     }
 
-    /// Finds the orders that a pause at one instruction can bring about, a stretch of lengths a time.
+    /// Finds the event orders that a pause at one instruction can cause, one stretch of durations
+    /// per call.
     fn sweep(&mut self) {
         if self.sweeps.is_empty() {
             let step = self.places[self.next];
@@ -321,7 +324,7 @@ impl Proof {
         }
         let open = |s: &Option<Sweep>| s.as_ref().is_some_and(|s| !s.is_done());
         let Some(index) = self.sweeps.iter().position(open) else { return self.merge() };
-        // The worlds under one order on resume stand together; the first of them goes ahead.
+        // Worlds with the same resume order are adjacent. The first one leads the others.
         let lead = index - index % self.rows.len();
         let (before, rest) = self.sweeps.split_at_mut(index);
         let Some(Some(sweep)) = rest.first_mut() else { return };
@@ -331,8 +334,8 @@ impl Proof {
         }
     }
 
-    /// Makes schedules of the stretches that were found at one instruction: a new one wherever the
-    /// order changes under any of the checks, unless these orders were there before.
+    /// Turns the stretches found at one instruction into schedules. A new schedule begins wherever
+    /// the order changes under any check, unless that combination of orders occurred before.
     fn merge(&mut self) {
         let sweeps = std::mem::take(&mut self.sweeps);
         let place = self.next - 1;
@@ -347,7 +350,7 @@ impl Proof {
                 let end = starts.get(index + 1).map_or(longest, |next| Micros(next.0 - 1));
                 let order = |s: &Option<Sweep>| s.as_ref().map_or(0, |s| s.order_at(*start));
                 if seen.insert(sweeps.iter().map(order).collect()) {
-                    // What is not looked at is the last that an order is shown by.
+                    // An order's span ends where skipped durations begin.
                     let skips = there().filter_map(|s| s.skipped).map(|s| s.from);
                     let end = skips
                         .filter(|from| start < from)
@@ -415,7 +418,7 @@ impl Row {
     }
 }
 
-/// What the judge hears of a run in which nobody is stopped.
+/// Runs and judges the scenario without a pause.
 fn heard(compiled: &Compiled) -> (Ear, Micros) {
     let mut world = World::new(compiled.plan.clone());
     let mut ear = Ear::new(compiled.plan.procs.len(), Some(&compiled.setup));
@@ -438,7 +441,7 @@ fn kept(compiled: &Compiled) -> Vec<String> {
     stay.map(ToString::to_string).collect()
 }
 
-/// The words that main programs execute in the run where nobody is stopped, in order.
+/// The instructions that main programs execute in the run without a pause, in order.
 fn executed(compiled: &Compiled) -> Vec<Step> {
     let mut world = World::new(compiled.plan.clone());
     world.call_roll();

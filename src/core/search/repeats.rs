@@ -1,15 +1,19 @@
-//! From when on the rest of the world only repeats itself while a process stands still.
+//! Periodicity detection: finds when the rest of the world starts repeating while one process is
+//! paused.
 //!
-//! Servers that keep one another company do so for ever. A pause that ends a whole round later meets the
-//! same, and what comes of it is the same, a round later. So the returns of one round stand for all, up to
-//! those after which the run has no time to come to its end.
+//! Servers that exchange heartbeats never go idle. A pause that ends one period later finds the
+//! same state and has the same effects, one period later. So the resume times of one period
+//! represent all later ones. The exception is a resume too late for its effects to finish within
+//! the run.
 //!
-//! It is read off what the world in fact does from there to the end of the run, event for event, to the
-//! microsecond and at least four times over; a single draw, fault or timer that does not fit begins it
-//! anew. What is compared without being awaited shows in no event. So deadlines that processes keep have to
-//! be over before, and whatever the process that stands still had set itself; and it has to have stood
-//! still for twice the longest span that any setting names. Messages that an edit names by their number are
-//! none of it, because rounds count them.
+//! Detection uses the actual events up to the end of the run. They must repeat exactly, to the
+//! microsecond, at least four times. One random draw, fault or timer that breaks the pattern
+//! restarts the count.
+//!
+//! A time comparison without a timer leaves no event. So the deadlines of all processes and the
+//! timers of the paused process must have passed first. The pause must also have lasted twice the
+//! longest duration in any setting. An edit that names a message by number disables detection,
+//! because message numbers grow with each period.
 
 use crate::run::kind;
 use crate::sim::{Event, MessageInfo, Micros, Pending, Sink, World};
@@ -18,29 +22,30 @@ use crate::systems::{Body, Fact, Locks};
 use super::ear::Mix;
 use crate::judge::Testimony;
 
-/// How often it has to be seen.
+/// The minimum number of repetitions.
 const TIMES: u64 = 4;
-/// How many events a round may have.
+/// The maximum number of events in a period.
 const LONGEST: usize = 400;
 
-/// The first number of a timer among what is due; behind it come others, and rarer things.
+/// The kind number of the first timer in a [`Pending`]. Higher numbers are other timers and rarer
+/// kinds.
 const TIMER: u32 = 2;
 
-/// What happens when, with no number that counts up.
+/// A timed log of event hashes. The hashes leave out increasing counters.
 #[derive(Default)]
 pub(super) struct Tape {
     words: Vec<(Micros, u64)>,
-    /// What each message is: from, to, name.
+    /// A hash of each message's sender, receiver and name.
     messages: Vec<u64>,
 }
 
 impl Tape {
-    /// Something is handled that may leave no other trace.
+    /// Logs a handled queue entry, which may emit no event.
     pub fn handled(&mut self, due: &Pending) {
         let mut word = Mix::default();
         word.word("handled");
         word.add(due.whom.map_or(u64::MAX, |p| u64::from(p.0)));
-        // Which of its timers it is counts up.
+        // Timer numbers increase, so all timers hash alike.
         word.add(u64::from(due.what.0.min(TIMER)));
         self.words.push((due.at, word.sum()));
     }
@@ -64,17 +69,17 @@ impl Sink<Locks> for Tape {
     }
 }
 
-/// A world that repeats itself.
+/// The periodicity of a world.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Repeat {
-    /// From this moment on.
+    /// When the repetition begins.
     pub from: Micros,
-    /// So often.
+    /// The length of one period.
     pub period: Micros,
 }
 
-/// Whether a world that has come to its end, and was heard on this tape, repeats itself from some moment
-/// on, which is not before this one.
+/// Finds the periodicity of a finished world from its `tape`. The result begins no earlier than
+/// `least`.
 pub(super) fn repeat(world: &World<Locks>, tape: &Tape, least: Micros) -> Option<Repeat> {
     let plan = world.plan();
     let end = plan.until;
@@ -94,13 +99,13 @@ pub(super) fn repeat(world: &World<Locks>, tape: &Tape, least: Micros) -> Option
     (end.since(from) >= Micros(TIMES * found.period.0)).then_some(Repeat { from, ..found })
 }
 
-/// The shortest period of the end of a tape, and from when on it holds.
+/// Finds the shortest period at the end of a tape, and when the repetition begins.
 fn periodic(words: &[(Micros, u64)], end: Micros) -> Option<Repeat> {
     let (last, earlier) = words.split_last()?;
     let candidates = earlier.iter().enumerate().rev().take(LONGEST);
     for (place, word) in candidates.filter(|(_, word)| word.1 == last.1) {
         let (period, count) = (last.0.since(word.0), earlier.len() - place);
-        // What would come next must not be missing already.
+        // The next expected entry must not be overdue at the end.
         let next = words.get(place + 1).map_or(last.0, |next| next.0).plus(period);
         if period == Micros::ZERO || next <= end {
             continue;
@@ -110,7 +115,8 @@ fn periodic(words: &[(Micros, u64)], end: Micros) -> Option<Repeat> {
             a.1 == b.1 && b.0.since(a.0) == period && a.0 <= b.0
         };
         let alike = pairs.take_while(same).count();
-        // The latest that does not fit; from behind it on all does. Before the first word was another silence.
+        // The repetition begins after the last mismatch. Without a mismatch it begins at the first
+        // entry, because the silence before that differs.
         let odd = (words.len() - count).checked_sub(alike + 1).and_then(|odd| words.get(odd));
         let first = words.first().map_or(end, |first| first.0);
         let from = odd.map_or(first, |odd| odd.0.plus(Micros(1)));
@@ -131,13 +137,13 @@ mod tests {
 
     #[test]
     fn what_repeats_itself_to_the_end_is_seen_and_nothing_else() {
-        // 7 and 8 every ten, from behind the 9 on.
+        // After the 9, the values 7 and 8 repeat every ten microseconds.
         let mut words = vec![(3, 7), (12, 9)];
         words.extend((2..9).flat_map(|n| [(n * 10 + 3, 7), (n * 10 + 5, 8)]));
         let whole = tape(&words);
         let found = Some(Repeat { from: Micros(13), period: Micros(10) });
         assert_eq!(periodic(&whole, Micros(90)), found);
-        // Too long a silence at the end, a word too many, one that comes too late.
+        // Not periodic: a long silence at the end, an extra entry, a late entry.
         assert_eq!(periodic(&whole, Micros(96)), None);
         for odd in [(84, 1), (85, 7)] {
             let mut other = words.clone();
