@@ -1,7 +1,7 @@
-//! The library behind a client's program: its words, its beliefs, its sections, its requests.
+//! The client process: runs a program's operations and tracks its beliefs, sections and requests.
 //!
-//! A system adds only how it talks to its servers ([`LockClient`]); what a client believes and what
-//! it does at the resource is the same for all of them.
+//! A system adds only the protocol for its servers ([`LockClient`]). Beliefs and resource
+//! operations are the same for all systems.
 
 use std::rc::Rc;
 
@@ -25,9 +25,9 @@ impl std::fmt::Debug for dyn LockClient {
     }
 }
 
-/// How a system's client library talks to its servers.
+/// A system's client library, which talks to the system's servers.
 ///
-/// It sends requests, and says through the [`Desk`] when a belief begins or ends.
+/// The library sends requests and tells the [`Desk`] when a belief begins or ends.
 pub trait LockClient {
     /// A copy for a keyframe or a fork.
     fn boxed(&self) -> Box<dyn LockClient>;
@@ -41,8 +41,8 @@ pub trait LockClient {
         mode: Mode,
         within: Option<Micros>,
     ) -> Flow;
-    /// A task does one step of taking a lock by itself. Programs have such words only where
-    /// [`super::System::stepless`] has no objection.
+    /// A task runs a single step of acquiring a lock. Programs contain such steps only if
+    /// [`super::System::stepless`] returns `None`.
     fn step(
         &mut self,
         _cx: &mut Cx<'_, Locks>,
@@ -54,10 +54,10 @@ pub trait LockClient {
     ) -> Flow {
         Flow::Done(Outcome::Refused)
     }
-    /// A task asks for more time.
+    /// A task renews its lock.
     fn renew(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, task: usize, lock: LockId)
     -> Flow;
-    /// A task ends its grant.
+    /// A task releases its lock.
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -65,11 +65,11 @@ pub trait LockClient {
         task: usize,
         lock: LockId,
     ) -> Flow;
-    /// The process starts, for the first time or again: a library that keeps a connection opens it.
+    /// The process starts or restarts. A library with a persistent connection opens it here.
     fn on_start(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut Desk) {}
-    /// The process ends in order, with its program: a library takes its leave.
+    /// The program has ended and the process exits cleanly. The library shuts down here.
     fn on_exit(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut Desk) {}
-    /// A message from a server, on that connection.
+    /// Handles a message from a server on the given connection.
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -79,18 +79,17 @@ pub trait LockClient {
     );
     /// A timer whose key came from [`Desk::key`].
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64);
-    /// That connection to a server is gone: what was asked on it, or on an older one, will not be
-    /// answered.
+    /// A connection to a server closed. Requests on this or an older connection will get no reply.
     fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, conn: ConnId);
-    /// The task whose wait a request belongs to, while it is open.
+    /// The task that waits for a pending request.
     fn task_of(&self, _request: u64) -> Option<usize> {
         None
     }
-    /// The task whose wait a message of a server is about to end, where it answers no request.
+    /// The task that a server's message will wake, if the message is not a reply.
     fn task_told(&self, _body: &Body) -> Option<usize> {
         None
     }
-    /// What the library shows beside what its desk does, at this reading of the clocks.
+    /// The library's own facts at these clock readings, shown beside the client state.
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
         Vec::new()
     }
@@ -106,7 +105,7 @@ impl Clone for Box<dyn LockClient> {
     }
 }
 
-/// Open requests of a lock library, with their time-outs.
+/// A lock library's pending requests and their timeouts.
 #[derive(Clone, Debug)]
 pub struct Requests<T> {
     open: Vec<(u64, T, Option<TimerId>)>,
@@ -119,7 +118,8 @@ impl<T> Default for Requests<T> {
 }
 
 impl<T> Requests<T> {
-    /// Keeps a request; with `within`, its timer comes back under [`Desk::key`] of its number.
+    /// Adds a request. With `within`, sets a timer whose key is [`Desk::key`] of the request
+    /// number.
     pub fn add(&mut self, cx: &mut Cx<'_, Locks>, number: u64, within: Option<Micros>, what: T) {
         let timer = within.map(|span| {
             let deadline = cx.clock(ClockKind::Mono).plus(span);
@@ -128,7 +128,8 @@ impl<T> Requests<T> {
         self.open.push((number, what, timer));
     }
 
-    /// Takes a request that was answered or timed out; an unknown one was given up before.
+    /// Removes a request that was answered or timed out. Returns `None` if it was abandoned
+    /// earlier.
     pub fn take(&mut self, cx: &mut Cx<'_, Locks>, number: u64) -> Option<T> {
         let index = self.open.iter().position(|r| r.0 == number)?;
         let (_, what, timer) = self.open.remove(index);
@@ -138,31 +139,32 @@ impl<T> Requests<T> {
         Some(what)
     }
 
-    /// Takes all requests of which this is true: their connection is gone.
+    /// Removes and returns all requests that match `lost`, for example after their connection
+    /// closed.
     pub fn take_where(&mut self, cx: &mut Cx<'_, Locks>, lost: impl Fn(&T) -> bool) -> Vec<T> {
         let lost: Vec<u64> = self.open.iter().filter(|r| lost(&r.1)).map(|r| r.0).collect();
         lost.into_iter().filter_map(|number| self.take(cx, number)).collect()
     }
 
-    /// An open request.
+    /// Looks up a pending request.
     pub fn get(&self, number: u64) -> Option<&T> {
         self.open.iter().find(|r| r.0 == number).map(|r| &r.1)
     }
 
-    /// Forgets all; timers die with the process.
+    /// Forgets all requests. Their timers die with the process.
     pub fn clear(&mut self) {
         self.open.clear();
     }
 }
 
-/// What a program does at a resource.
+/// An operation on a resource.
 #[derive(Clone, Debug)]
 enum Deed {
     /// Reads into a local.
     Read { place: usize },
-    /// Writes; the write's number is still to be given.
+    /// Writes a cell. The write's number is assigned later.
     Write(Write, Option<Rc<Condition>>),
-    /// Claims, and then at the next resource that the lock guards.
+    /// Claims this resource, then the next resource that the lock guards.
     Claim,
 }
 
@@ -180,7 +182,7 @@ struct OpenCall {
     section: Section,
     lock: LockId,
     home: ProcId,
-    /// The connection that it went on.
+    /// The connection that carried the request.
     conn: Option<ConnId>,
     call: Call,
     timer: TimerId,
@@ -192,10 +194,10 @@ pub struct Client {
     desk: Desk,
     library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
-    /// Which cells a lock is taken for.
+    /// The cells that each lock covers.
     under: Vec<(LockId, CellId)>,
     homes: Vec<ProcId>,
-    /// What stands in front of the resources, unless this client goes around it.
+    /// The gateway in front of the resources. This client may bypass it.
     gateway: Option<ProcId>,
     bypasses: bool,
     id: Rc<str>,
@@ -283,12 +285,12 @@ impl Client {
         Flow::Wait(Waiting { verb: name, on: home, until: Some(until) })
     }
 
-    /// A cell of the next resource that a lock is taken for, behind the resource of `after`.
+    /// A cell of the next resource that the lock covers, after the resource of `after`.
     fn next_home(&self, lock: LockId, after: Option<CellId>) -> Option<CellId> {
         let home = |cell: usize| self.homes.get(cell).copied();
         let past = after.and_then(|cell| home(usize::from(cell.0)));
         let cells = self.under.iter().filter(|u| u.0 == lock).map(|u| u.1);
-        // In the order of the resources, and each of them once.
+        // Visit the resources in order, each once.
         let behind = cells.filter(|c| past.is_none() || home(usize::from(c.0)) > past);
         behind.min_by_key(|c| (home(usize::from(c.0)), *c))
     }
@@ -304,7 +306,7 @@ impl Client {
     ) -> Flow {
         let value = value.eval(cx.locals());
         let condition = condition.as_ref().map(|condition| match condition.as_ref() {
-            // The client's own numbers are known where it sends; the cells where it arrives.
+            // The client binds its locals before sending. The resource reads the cells on arrival.
             Condition::Cells(expr) => {
                 let cells = self.homes.len();
                 let local = |p: usize| cx.locals().get(p.checked_sub(cells)?).copied();
@@ -365,7 +367,7 @@ impl Client {
             let outdated = matches!(why, Rejection::Version | Rejection::Unmet(_));
             self.desk.work.refused(cx, call.section, number, outdated);
         }
-        // Somebody else was granted the lock since, or the lock service says so.
+        // Another client has been granted the lock since, or the lock service denies this holder.
         if matches!(why, Rejection::Lower(_) | Rejection::NotHolder) {
             self.desk.doubt(cx, call.lock, BeliefEnd::Refused);
         }
@@ -376,8 +378,8 @@ impl Client {
             self.desk.work.unanswered(call.section, number);
         }
         cx.note(Testimony::Told(call.section, outcome));
-        // Whoever gives up waiting gives the connection up: the next request opens a fresh one,
-        // and what is on the old one may still arrive after it.
+        // A client that stops waiting abandons the connection. The next request opens a new one.
+        // Messages on the old connection may still arrive after that request.
         cx.hang_up(call.home, call.conn);
         cx.finish(call.task, outcome);
     }
@@ -536,8 +538,8 @@ impl Client {
     }
 }
 
-/// A service has said that the client does not hold the lock: its belief ends, and the task that asked
-/// learns it.
+/// Handles a reply that the client does not hold the lock. Ends the belief and tells the requesting
+/// task.
 pub(super) fn refused(
     cx: &mut Cx<'_, Locks>,
     desk: &mut Desk,
@@ -553,13 +555,14 @@ pub(super) fn refused(
     cx.finish(task, Outcome::Refused);
 }
 
-/// The time for a lock is over, and its last try has ended so: the program reads that it was too late.
+/// Ends an acquire that ran out of time. `how` is the last attempt's outcome. The program sees a
+/// timeout.
 pub(super) fn too_late(cx: &mut Cx<'_, Locks>, task: usize, lock: LockId, how: Outcome) {
     cx.note(Testimony::Answer(lock, Ask::Acquire, how));
     cx.finish(task, Outcome::Timeout);
 }
 
-/// The note that a request is sent.
+/// The testimony for sending a request.
 pub(super) fn asks(
     lock: LockId,
     ask: Ask,

@@ -1,4 +1,4 @@
-//! A client's books: what it believes, and the numbers of its requests.
+//! Client state: beliefs about locks, local deadlines and request numbers.
 
 use super::work::{Deed, Work};
 use super::{Locks, Settings};
@@ -7,39 +7,39 @@ use crate::judge::{
 };
 use crate::sim::{ClockKind, Cx, Local, Micros, Outcome, TimerId};
 
-/// What a client believes of one lock.
+/// A client's belief that it holds one lock.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Held {
     pub(super) token: Option<Token>,
-    /// When the client's own rule says that the grant is over, on the clock that it reads.
+    /// The client's own deadline for the grant, on its configured clock.
     pub(super) deadline: Option<Local>,
-    /// The timer that ends the belief then, where the client sets one.
+    /// The timer that ends the belief at the deadline, if the client sets one.
     timer: Option<TimerId>,
 }
 
-/// A client's books: beliefs, sections, numbers of requests. Shared with its lock library.
+/// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
 #[derive(Clone, Default, Debug)]
 pub struct Desk {
     pub(super) held: Vec<(LockId, Held)>,
-    /// The latest grant of each lock and its token; kept when the belief ends, because a careless
-    /// client goes on using it.
+    /// The latest grant and token of each lock. They outlive the belief, because a careless client
+    /// keeps using them.
     pub(super) last: Vec<(LockId, Grant, Option<Token>)>,
-    /// What its tasks are at work on.
+    /// The locks and sections of the client's tasks.
     pub(super) work: Work,
     requests: u64,
     life: u32,
-    /// What the client does when it learns that a lock is gone.
+    /// The client's reaction to a lost lock.
     pub(super) failure: Failure,
-    /// How it keeps its own deadline.
+    /// The settings for the client's own deadline.
     own: Own,
 }
 
-/// How a client keeps its own deadline.
+/// The settings for a client's own deadline.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Own {
-    /// The clock that it reads.
+    /// The clock that measures the deadline.
     pub(super) clock: ClockKind,
-    /// How much earlier the deadline is than the end of its lease.
+    /// The safety margin between the deadline and the lease's expiry.
     margin: Micros,
     /// Whether a timer ends the belief.
     timer: bool,
@@ -61,15 +61,15 @@ impl Default for Own {
     }
 }
 
-/// What a client does when it learns that a lock is gone.
+/// A client's reaction when it learns that a lock is lost.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Failure {
-    /// Its program goes on.
+    /// The program continues.
     #[default]
     CarryOn,
-    /// Its program ends.
+    /// The program ends.
     Stop,
-    /// Its program ends, and its handler takes back what it did.
+    /// The program ends, and a handler undoes its work.
     StopAndUndo,
 }
 
@@ -90,7 +90,7 @@ impl Desk {
         desk
     }
 
-    /// Settings changed; deadlines that are kept already stay.
+    /// Applies new settings. Existing deadlines do not change.
     pub(super) fn configure(&mut self, settings: &Settings) {
         self.failure = Failure::of(settings);
         self.own = Own::of(settings);
@@ -101,12 +101,12 @@ impl Desk {
         self.own.clock
     }
 
-    /// The key of the timer that ends the belief in a lock; requests have smaller ones.
+    /// The key of the timer that ends the belief in a lock. Request timers have smaller keys.
     const fn deadline_key(lock: LockId) -> u64 {
         1 << 63 | lock.0 as u64
     }
 
-    /// Keeps a deadline for a lock that is held: earlier by the margin, with a timer where one is set.
+    /// Sets a held lock's deadline, minus the margin. Starts a timer if configured.
     fn keep(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deadline: Option<Local>) {
         let (own, early) = (self.own, i64::try_from(self.own.margin.0).unwrap_or(i64::MAX));
         let deadline = deadline.map(|d| Local(d.0.saturating_sub(early)));
@@ -120,7 +120,7 @@ impl Desk {
         }
     }
 
-    /// A timer fired: true where it was one that ends a belief.
+    /// Handles a timer. Returns true if it was a deadline timer.
     pub(super) fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) -> bool {
         let own = self.held.iter().find(|h| Desk::deadline_key(h.0) == key).map(|h| h.0);
         if let Some(lock) = own {
@@ -152,7 +152,7 @@ impl Desk {
         request << 1
     }
 
-    /// Which life of the process this is; servers see each as another client.
+    /// The incarnation of the process. Servers treat each incarnation as a different client.
     pub fn life(&self) -> u32 {
         self.life
     }
@@ -167,8 +167,9 @@ impl Desk {
         self.last.iter().find(|l| l.0 == lock).map(|l| l.1)
     }
 
-    /// What a program reads when its release was carried out. Libraries say no to a client that had no
-    /// lock to release, whatever the request did to another's (redis-py raises a `LockError`).
+    /// The outcome that a program sees after its release was executed. Libraries report failure if
+    /// the client had no lock to release (redis-py raises a `LockError`). They do so even if the
+    /// request removed another client's lock.
     pub fn released(&self, lock: LockId) -> Outcome {
         if self.last_grant(lock).is_some() { Outcome::Ok } else { Outcome::Refused }
     }
@@ -200,7 +201,7 @@ impl Desk {
         self.keep(cx, lock, deadline);
     }
 
-    /// Forgets a lock that is held, and the timer that would end the belief in it.
+    /// Forgets a held lock and cancels its deadline timer.
     fn let_go(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         for timer in self.held.iter().filter(|h| h.0 == lock).filter_map(|h| h.1.timer) {
             cx.cancel(timer);
@@ -208,7 +209,7 @@ impl Desk {
         self.held.retain(|h| h.0 != lock);
     }
 
-    /// The client's belief ends, and with the last one of a section that section.
+    /// Ends the client's belief in a lock. A section ends with the belief in its last lock.
     pub fn doubt(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, why: BeliefEnd) {
         if !self.believes(lock) {
             return;
@@ -227,13 +228,14 @@ impl Desk {
         }
     }
 
-    /// A renewal was refused. The client believes on where its program takes no notice of that.
+    /// Handles a refused renewal. If the program ignores the refusal, the client still counts as
+    /// believing.
     pub(super) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         let heeded = self.failure != Failure::CarryOn || cx.takes_notice("lost");
         self.doubt(cx, lock, if heeded { BeliefEnd::Refused } else { BeliefEnd::Ignored });
     }
 
-    /// The client declares a lock lost, or a place in its queue.
+    /// The client gives up a lock, or its place in the lock's queue.
     pub(super) fn give_up(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         if self.believes(lock) {
             self.doubt(cx, lock, BeliefEnd::GivenUp);

@@ -1,17 +1,18 @@
-//! From which cells a write comes: those that its value and its condition were computed from. The judge
-//! needs it, because what a client has read stays read, wherever its lock begins and ends.
+//! Data-flow analysis: finds the cells that each write's value and condition depend on.
+//!
+//! The judge needs this because a client keeps the values it read across acquires and releases.
 
 use super::resource::Condition;
 use super::words::Op;
 use crate::judge::Cells;
 use crate::sim::{Expr, Instr, Line, Task};
 
-/// For each local of a client the cells that it was computed from.
+/// For each local of a client, the cells that it depends on.
 type Origins = Vec<Cells>;
 
-/// Tells each write where it comes from, on any way through the programs of one client.
+/// Annotates each write with its source cells, over all paths through one client's programs.
 pub fn link_origins(tasks: &mut [Task<Op>], locals: usize, cells: usize) {
-    // Tasks share their locals: each begins with what the others may have put there.
+    // Tasks share their locals. Each task starts with the origins that the others may have stored.
     let mut put: Vec<Origins> = vec![vec![Cells::default(); locals]; tasks.len()];
     loop {
         let before = put.clone();
@@ -28,7 +29,8 @@ pub fn link_origins(tasks: &mut [Task<Op>], locals: usize, cells: usize) {
     }
 }
 
-/// Goes through a program until nothing new is found. Returns what its own lines put into the locals.
+/// Analyses one program to a fixed point. Returns the origins that its own lines store in the
+/// locals.
 fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
     let mut put = vec![Cells::default(); first.len()];
     let mut at: Vec<Option<Origins>> = vec![None; lines.len() + 1];
@@ -71,7 +73,7 @@ fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
     put
 }
 
-/// The cells behind the locals that an expression names; places before the first local are no locals.
+/// The source cells of the locals in an expression. Indices below `first_local` are not locals.
 fn of(expr: &Expr, first_local: usize, now: &Origins) -> Cells {
     let mut cells = Cells::default();
     expr.places(&mut |place| {
@@ -82,7 +84,7 @@ fn of(expr: &Expr, first_local: usize, now: &Origins) -> Cells {
     cells
 }
 
-/// Adds what another way brings; true where that is new.
+/// Merges the origins from another path. Returns true if anything changed.
 fn join(known: &mut Origins, more: &Origins) -> bool {
     let mut new = false;
     for (known, more) in known.iter_mut().zip(more) {

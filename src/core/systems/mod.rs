@@ -1,8 +1,8 @@
-//! The simulated systems: lock services, the client library in front of them, the protected resource.
+//! The simulated systems: lock services, their client libraries and the protected resource.
 //!
-//! A system adds its own file and one line in [`Registry::standard`]. It describes itself in the
-//! closed set of [`Fact`]s and testifies in the closed set of [`Testimony`], so that diagram,
-//! inspector and judge need not know it.
+//! A new system adds its own files and one line in [`Registry::standard`]. A system shows its state
+//! as [`Fact`]s and reports events as [`Testimony`]. Both sets are closed, so the diagram,
+//! inspector and judge need not know any system.
 
 mod client;
 mod desk;
@@ -35,7 +35,7 @@ pub use words::{Op, Step, link_writes, parse_word};
 use crate::judge::{CellId, LockId, Testimony, Token};
 use crate::sim::{Actor, Domain, LineError, Micros, ProcId, Scanner, Set, instead};
 
-/// The domain of locks: what the simulator runs here.
+/// The simulator's domain for distributed locks.
 #[derive(Clone, Copy, Debug)]
 pub struct Locks;
 
@@ -52,30 +52,29 @@ impl Domain for Locks {
     }
 }
 
-/// What an observer of all processes knows at once, by system. It is for notes alone.
+/// The state of each system's omniscient observer. Used only for testimony.
 #[derive(Clone, Default, Debug)]
 pub struct Commons {
-    /// What each Redis has under the keys of locks.
+    /// The lock keys on each Redis server.
     polls: redis::Polls,
-    /// Who stands in the queue of each lock of a ZooKeeper ensemble.
+    /// The queue of each lock in a ZooKeeper ensemble.
     queues: zookeeper::Queues,
 }
 
-/// What a message carries: a name, the request it belongs to, the token where it has one, and the
-/// system's own typed content.
+/// A message payload: name, request number, optional token and the system's own typed content.
 #[derive(Clone, Debug)]
 pub struct Body {
-    /// The protocol's word for it.
+    /// The message's name in its protocol.
     pub name: &'static str,
     /// The number that a reply shares with its request.
     pub request: u64,
-    /// The token it carries, for the eye.
+    /// The message's token, for display.
     pub token: Option<Token>,
     spell: Option<Spell>,
     content: Rc<dyn Content>,
 }
 
-/// Writes a message out in full; `locks` are the names of the locks.
+/// Formats a message in full. `locks` are the lock names.
 pub type Spell = fn(body: &Body, locks: &[String]) -> Option<String>;
 
 /// Typed content of a message; every `'static` type is one.
@@ -100,13 +99,13 @@ impl Body {
         Body { token, ..self }
     }
 
-    /// The same message, which can be written out.
+    /// Attaches a formatter for the full text.
     #[must_use]
     pub fn spelled(self, spell: Spell) -> Body {
         Body { spell: Some(spell), ..self }
     }
 
-    /// What it says in full, where that is more than its name.
+    /// The full text, if the message has more to show than its name.
     pub fn in_full(&self, locks: &[String]) -> Option<String> {
         self.spell.and_then(|spell| spell(self, locks))
     }
@@ -118,19 +117,19 @@ impl Body {
     }
 }
 
-/// What a resource may ask a lock service, and the answer. A service that knows it answers with the
-/// number of the request; its word is about the moment in which it speaks.
+/// A resource's query to a lock service, or the reply. A service that supports the query replies
+/// with the same request number. The reply is true only for the moment it is sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Inquiry {
-    /// Does whoever has this token hold the lock?
+    /// Does this token belong to a current holder of the lock?
     Holds(LockId, Token),
     /// Yes or no.
     Answer(bool),
-    /// This server knows it no better than whoever asks: another one has to be asked.
+    /// This server does not know. The resource must ask another server.
     Unknown,
 }
 
-/// A piece of a fact; whoever shows it puts names to ids.
+/// A piece of a fact. The renderer resolves ids to names.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Piece {
@@ -146,51 +145,52 @@ pub enum Piece {
     Moment(Micros),
 }
 
-/// What a system shows of its state: a closed set, so that every picture can draw every system.
+/// A displayable part of a system's state. The set is closed, so every picture can draw every
+/// system.
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Fact {
-    /// A line of a table.
+    /// A table row.
     Row { key: Vec<Piece>, value: Vec<Piece> },
     /// A number between 0 and a maximum.
     Gauge { label: &'static str, value: u64, most: u64 },
-    /// A deadline that drains: the moment, none while its clock stands still, and the whole span, in
-    /// true time.
+    /// A countdown in true time: the deadline and the whole duration. `until` is `None` while the
+    /// clock is stopped.
     Ring { lock: LockId, until: Option<Micros>, span: Micros },
-    /// `m` of `n`, each with its answer: yes, no, or none yet.
+    /// An `m` of `n` vote. Each answer is yes, no or pending.
     Ticks { label: &'static str, answers: Vec<Option<bool>> },
-    /// Who waits, in order.
+    /// The waiting clients, in order.
     Queue { lock: LockId, waiting: Vec<ProcId> },
-    /// One waits for something of another; where it waits for any change of a queue, of the server that
-    /// has it.
+    /// `watcher` waits for a change from `of`. For a watch on a whole queue, `of` is the server
+    /// that stores the queue.
     Watch { watcher: ProcId, of: ProcId },
-    /// A place in the queue of a lock, with its number and the name of the record that stands for it; those
-    /// that hold the lock come first.
+    /// An entry in a lock's queue, with its number and its record's name. Holders come first.
     Seat { lock: LockId, client: ProcId, number: i64, name: Rc<str>, holds: bool },
-    /// A session, which of its client’s, that ends unless something is heard of it: at that moment, none while the clock stands
-    /// still; for how long it may be silent; and how much later than that the moment is at most, because
-    /// it is rounded up.
+    /// A session that expires unless the client is heard from. `which` numbers the client's
+    /// sessions. `until` is the expiry, or `None` while the clock is stopped. `span` is the session
+    /// timeout. `rounded` is the most that rounding adds to the expiry.
     Session { client: ProcId, which: u16, until: Option<Micros>, span: Micros, rounded: Micros },
     /// A clock that does not show true time, with the difference in microseconds.
     Clock { ahead_us: i64 },
 }
 
-/// Servers of which none grants alone: a picture shows them side by side under one name.
+/// Servers that grant a lock only together. Pictures show them side by side under one name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Group {
-    /// Their common name: `Redis masters`.
+    /// The group's name: `Redis masters`.
     pub name: &'static str,
-    /// What the label of each begins with; the rest tells them apart.
+    /// The common prefix of the servers' labels. The rest of a label identifies the server.
     pub each: &'static str,
 }
 
-/// What a server shows of a lock that it grants to nobody until a moment, which stands behind it.
+/// The label for a lock that a server grants to nobody until some moment. That moment follows the
+/// label.
 pub const CLOSED: &str = "nobody’s until";
 
-/// What a server keeps when it dies: the key of the lines that hold then.
+/// The key of the rows that show the state that survives a server's crash.
 pub const ON_DISK: &str = "on disk";
 
-/// How a number is written for people.
+/// The display format of a number.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Figures {
     /// `4294967300`.
@@ -198,108 +198,108 @@ pub enum Figures {
     Decimal,
     /// `0x200000000140001`.
     Hex,
-    /// Two in one, of 32 bits each: which time of a leader, and a count in it: `1:4`.
+    /// Two 32-bit halves, the leader's term and a counter within it: `1:4`.
     Pair,
 }
 
-/// How to read what is sent, for whoever draws it.
+/// Describes a system's messages for the diagram.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Traffic {
-    /// The names of messages that say only that their sender is there: no picture has room for them.
+    /// The names of heartbeat messages. Pictures omit them for lack of room.
     pub beats: &'static [&'static str],
-    /// What the servers say to one another about one change, where one of them leads: its proposal, the
-    /// others' word that they have logged it, its word that it is decided. All three carry the number of
-    /// the change as their token.
+    /// The three messages of a consensus round: the leader's proposal, the followers'
+    /// acknowledgement and the commit. All three carry the change number as their token.
     pub round: Option<[&'static str; 3]>,
-    /// What the field calls that number: `zxid`, `index`.
+    /// The system's name for the change number: `zxid`, `index`.
     pub change: &'static str,
-    /// How that number is written.
+    /// The display format of the change number.
     pub figures: Figures,
-    /// What the field calls the time of one leader: `epoch`, `term`.
+    /// The system's name for one leader's tenure: `epoch`, `term`.
     pub term: &'static str,
 }
 
-/// What a token is called that has no order: it can be told from others, and no more.
+/// The name for an unordered token, which can only be compared for equality.
 pub const UNORDERED: &str = "random value";
 
-/// A lock service's servers and its client library, by name.
+/// A named lock service: its servers and its client library.
 pub trait System: Sync {
     /// The name that scenarios use.
     fn name(&self) -> &'static str;
     /// One sentence for the schema.
     fn about(&self) -> &'static str;
-    /// What the field calls its token: `generation`, `zxid`, `revision`.
+    /// The system's name for its token: `generation`, `zxid`, `revision`.
     fn token_word(&self) -> &'static str;
-    /// The same under these settings, where one of them gives tokens another nature.
+    /// The token's name under these settings. Some settings change the kind of token.
     fn token_word_under(&self, _settings: &Settings) -> &'static str {
         self.token_word()
     }
-    /// How its tokens are written under these settings.
+    /// The display format of tokens under these settings.
     fn figures_under(&self, _settings: &Settings) -> Figures {
         Figures::Decimal
     }
-    /// What can be set beside the [`COMMON`] settings.
+    /// The system's own settings, in addition to [`COMMON`].
     fn settings(&self) -> &'static [Spec];
-    /// Settings that go together under one word.
+    /// Named bundles of settings.
     fn presets(&self) -> &'static [Preset] {
         &[]
     }
-    /// The rules that it keeps, each with where it comes from, by whose they are.
+    /// The rules that the system follows, with their evidence, grouped by kind of node.
     fn rules(&self) -> &'static [Rules] {
         &[]
     }
-    /// Its servers as a group, where they are one.
+    /// The group that the servers form, if any.
     fn group(&self) -> Option<Group> {
         None
     }
-    /// How its messages are to be read.
+    /// Describes the system's messages for the diagram.
     fn traffic(&self) -> Traffic {
         Traffic::default()
     }
-    /// Why its locks cannot be shared; none where they can.
+    /// The reason why the system has no shared locks, or `None` if it has them.
     fn exclusive(&self) -> Option<&'static str> {
         None
     }
-    /// Why a program cannot take its locks step by step, with `enter`, `list`, `watch` and `await`;
-    /// none where it can.
+    /// The reason why programs cannot use `enter`, `list`, `watch` and `await`, or `None` if they
+    /// can.
     fn stepless(&self) -> Option<&'static str> {
         Some("this system has no such steps")
     }
-    /// Why its servers cannot carry an order out, under any circumstances; none where they can.
+    /// The reason why the servers can never execute this admin command, or `None` if they can.
     fn cannot(&self, _settings: &Settings, order: Order) -> Option<&'static str> {
         Some(match order {
             Order::Lead { .. } => "there is no replica that could take a server’s place",
             Order::Evict(_) => "its servers throw out nothing that they were told",
         })
     }
-    /// Its servers: id, label, actor. The first of them is at the lane `first`, behind all clients.
+    /// Creates the servers as (id, label, actor). The first server takes lane `first`, after all
+    /// clients.
     fn servers(
         &self,
         settings: &Settings,
         locks: usize,
         first: ProcId,
     ) -> Vec<(String, String, Box<dyn Actor<Locks>>)>;
-    /// Which of its servers a resource can ask who holds a lock, in the order in which it turns to them.
+    /// The servers that a resource can ask who holds a lock, in the order to try them.
     fn witnesses(&self, servers: &[ProcId]) -> Vec<ProcId> {
         servers.first().copied().into_iter().collect()
     }
-    /// What a client process uses to talk to these servers.
+    /// Creates the client library that talks to these servers.
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient>;
 }
 
-/// The systems there are.
+/// The available systems.
 #[derive(Clone)]
 pub struct Registry {
     systems: Vec<&'static dyn System>,
 }
 
 impl Registry {
-    /// All systems of this edition: one line each.
+    /// All built-in systems.
     pub fn standard() -> Registry {
         Registry { systems: vec![&Lease, &redis::Redis, &redis::Redlock, &zookeeper::ZooKeeper] }
     }
 
-    /// These and one more.
+    /// Adds a system.
     #[must_use]
     pub fn with(mut self, system: &'static dyn System) -> Registry {
         self.systems.push(system);
@@ -326,41 +326,41 @@ pub struct Vocabulary {
     pub cells: Vec<String>,
     /// The lock that guards each cell.
     pub guards: Vec<LockId>,
-    /// The resource that holds each cell: its lane.
+    /// The lane of the resource that stores each cell.
     pub homes: Vec<ProcId>,
-    /// Why its locks cannot be shared; none where they can.
+    /// The reason why the system has no shared locks, or `None` if it has them.
     pub exclusive: Option<&'static str>,
-    /// Why a program cannot take its locks step by step; none where it can.
+    /// The reason why programs cannot acquire locks step by step, or `None` if they can.
     pub stepless: Option<&'static str>,
-    /// What stands in front of all resources, where something does.
+    /// The gateway in front of all resources, if any.
     pub gateway: Option<ProcId>,
-    /// Jobs, collected while programs are read.
+    /// Job names, collected while parsing programs.
     pub jobs: Vec<String>,
-    /// Under which locks programs read or write which cells, other than the locks that guard them;
-    /// collected in the same way.
+    /// Cells that programs access under a lock other than their guard. Collected while parsing
+    /// programs.
     pub under: Set<(LockId, CellId)>,
 }
 
 impl Vocabulary {
-    /// Reads the name of a lock.
+    /// Parses a lock name.
     ///
     /// # Errors
-    /// A name that does not exist, with those that do.
+    /// The name is unknown. The message suggests known names.
     pub fn lock(&self, s: &mut Scanner<'_>) -> Result<LockId, LineError> {
         lookup(s, &self.locks, "lock").map(|i| LockId(i as u16))
     }
 
-    /// Which cells each lock is taken for: those that it guards, and those that a program names it for.
+    /// The cells that each lock covers: those it guards, and those a program accesses under it.
     pub fn locked(&self) -> Vec<(LockId, CellId)> {
         let guards = self.guards.iter().enumerate();
         let guards = guards.map(|(cell, lock)| (*lock, CellId(cell as u16)));
         guards.chain(self.under.iter().copied()).collect()
     }
 
-    /// Reads the name of a cell.
+    /// Parses a cell name.
     ///
     /// # Errors
-    /// A name that does not exist, with those that do.
+    /// The name is unknown. The message suggests known names.
     pub fn cell(&self, s: &mut Scanner<'_>) -> Result<CellId, LineError> {
         lookup(s, &self.cells, "cell").map(|i| CellId(i as u16))
     }

@@ -1,31 +1,31 @@
-//! What is ordered of a server from outside, by an administrator or by whoever watches over all
-//! servers: the one way in which an edit reaches a lock service.
+//! Admin commands, which an administrator or a monitor sends to a server. They are the only way for
+//! an edit to reach a lock service.
 //!
-//! The simulator hands an order to its server and asks nothing; what it means is the system's business,
-//! which says beforehand what it cannot do ([`super::System::cannot`]) and, when the time has come,
-//! whether there is anything to do ([`crate::sim::Actor::heeds`]).
+//! The simulator delivers a command without interpreting it. The system rejects unsupported
+//! commands before the run ([`super::System::cannot`]). On delivery, the server says whether the
+//! command has any effect ([`crate::sim::Actor::heeds`]).
 
 use super::Body;
 use crate::judge::LockId;
 use crate::sim::ProcId;
 
-/// An order.
+/// An admin command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Order {
-    /// Take the place of that server: what you say counts from now on.
+    /// Failover: the receiving server replaces another server as primary.
     Lead {
-        /// Whose place.
+        /// The server to replace.
         after: ProcId,
-        /// Which of a run's orders of this kind it is, from 1: of two that were heard of, the later one
-        /// holds.
+        /// The failover's number in the run, from 1. If a node hears of two failovers, the later
+        /// one wins.
         number: u32,
     },
-    /// Throw out what you know of this lock.
+    /// Evicts the server's record of this lock.
     Evict(LockId),
 }
 
 impl Order {
-    /// The word for it, as edits have it.
+    /// The command's keyword in edits.
     pub const fn word(self) -> &'static str {
         match self {
             Order::Lead { .. } => "fail-over",
@@ -33,7 +33,7 @@ impl Order {
         }
     }
 
-    /// What reaches the server.
+    /// The message that the server receives.
     pub fn body(self) -> Body {
         Body::new(self.word(), 0, self)
     }

@@ -1,29 +1,30 @@
-//! Rules that the simulated systems keep, each with where it comes from.
+//! The rules that the simulated systems follow, and the evidence for each.
 
 use serde::{Deserialize, Serialize};
 
-/// What kind of evidence stands behind a rule or a claim. Closed: the page has a word for each.
+/// The kind of evidence for a rule or claim. The set is closed because the page has a label for
+/// each kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Basis {
-    /// A real server was asked, and this is what it did: server, version, step.
+    /// A recording of a real server, cited by server, version and step.
     Recorded,
-    /// The source code of a real system was read.
+    /// The source code of a real system.
     Source,
-    /// A document says it.
+    /// A document states the rule.
     Document,
-    /// It follows from what the others say; nobody says it in these words.
+    /// The rule follows from other evidence. No source states it directly.
     Inference,
-    /// People who know disagree.
+    /// Experts disagree.
     Disputed,
 }
 
 impl Basis {
-    /// All of them, in the order of the documentation.
+    /// All kinds, in documentation order.
     pub const ALL: [Basis; 5] =
         [Basis::Recorded, Basis::Source, Basis::Document, Basis::Inference, Basis::Disputed];
 
-    /// The word for it.
+    /// The keyword for this kind.
     pub const fn word(self) -> &'static str {
         match self {
             Basis::Recorded => "recorded",
@@ -35,42 +36,47 @@ impl Basis {
     }
 }
 
-/// A rule that a simulated system keeps.
+/// A rule that a simulated system follows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rule {
     /// The rule, in one sentence.
     pub says: &'static str,
-    /// What kind of evidence it rests on.
+    /// The kind of evidence.
     pub basis: Basis,
-    /// Where that is; of recordings, which servers were asked.
+    /// The citation. For recordings, the servers that were recorded.
     pub place: &'static str,
-    /// The steps of recordings that show it.
+    /// The recorded steps that show the rule.
     pub steps: &'static [Steps],
-    /// What of a run rests on it: kinds of events (`expire`), requests with their answers (`SET nil`),
-    /// what is refused (`refuse renew`), what is sent unasked (`send stream`); with a setting behind it
-    /// (`accept resource.check=token`), only where that has this value.
+    /// The parts of a run that depend on the rule. An entry is one of:
+    ///
+    /// - an event kind (`expire`)
+    /// - a request with its reply (`SET nil`)
+    /// - a refusal (`refuse renew`)
+    /// - an unsolicited message (`send stream`)
+    ///
+    /// A trailing setting (`accept resource.check=token`) limits the entry to that value.
     pub of: &'static [&'static str],
 }
 
 /// Rules of one kind of node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rules {
-    /// A word for them in addresses, lower-case.
+    /// The lower-case name used in URLs.
     pub name: &'static str,
-    /// Whose they are.
+    /// The heading, which names the kind of node.
     pub title: &'static str,
-    /// Each rule. New ones come last: their places are in addresses.
+    /// The rules. Append new ones, because URLs contain their positions.
     pub list: &'static [Rule],
 }
 
 /// Steps of a transcript, both ends included.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Steps {
-    /// Its folder and name, such as `redis-7.0/set_nx_px`.
+    /// The transcript's folder and name, such as `redis-7.0/set_nx_px`.
     pub transcript: &'static str,
-    /// The first one, from 1.
+    /// The first step, counted from 1.
     pub first: u16,
-    /// The last one.
+    /// The last step.
     pub last: u16,
 }
 
@@ -84,7 +90,7 @@ impl Rule {
         Rule { says, basis, place, steps: &[], of: &[] }
     }
 
-    /// What a real server was seen to do.
+    /// A rule observed on a real server.
     pub(super) const fn recorded(
         says: &'static str,
         servers: &'static str,
@@ -93,27 +99,27 @@ impl Rule {
         Rule { steps, ..Rule::new(says, Basis::Recorded, servers) }
     }
 
-    /// What source code says.
+    /// A rule taken from source code.
     pub(super) const fn source(says: &'static str, place: &'static str) -> Rule {
         Rule::new(says, Basis::Source, place)
     }
 
-    /// What a document says.
+    /// A rule taken from a document.
     pub(super) const fn document(says: &'static str, place: &'static str) -> Rule {
         Rule::new(says, Basis::Document, place)
     }
 
-    /// What follows from other rules.
+    /// A rule inferred from other rules.
     pub(super) const fn inference(says: &'static str, place: &'static str) -> Rule {
         Rule::new(says, Basis::Inference, place)
     }
 
-    /// What those who know disagree about.
+    /// A rule that experts disagree about.
     pub(super) const fn disputed(says: &'static str, place: &'static str) -> Rule {
         Rule::new(says, Basis::Disputed, place)
     }
 
-    /// The same rule, on which these parts of a run rest.
+    /// Sets the parts of a run that depend on this rule.
     #[must_use]
     pub(super) const fn under(self, of: &'static [&'static str]) -> Rule {
         Rule { of, ..self }
@@ -124,7 +130,7 @@ impl Rule {
 const TEXT: &str = "Distributed Locks and Fencing Tokens, “The lease expiration race”";
 const MODEL: &str = "Lockscope’s reference resource";
 
-/// Rules of the protected resource, whatever the lock service is.
+/// The rules of the protected resource. They apply with every lock service.
 pub const RESOURCE_RULES: Rules =
     Rules { name: "resource", title: "The protected resource", list: RESOURCE };
 

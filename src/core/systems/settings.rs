@@ -1,21 +1,21 @@
-//! What a scenario can set, with its default, its kind and one sentence of documentation.
+//! Scenario settings: keys, value types, defaults, presets and parsing.
 
 use std::fmt;
 
 use crate::sim::{ClockKind, Micros, Table, instead, list, meant};
 
-/// What values a setting takes.
+/// The value type of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
-    /// `250ms`, `3s`.
+    /// A duration: `250ms`, `3s`.
     Span,
-    /// The same, but not nothing: a lease of no time would end as it begins.
+    /// A non-zero duration. A zero-length lease would expire at once.
     Term,
-    /// The same, but not shorter than this.
+    /// A duration with this minimum.
     Least(Micros),
-    /// A whole number, not negative; with the name of a lock behind the key, for that lock.
+    /// A non-negative integer. `KEY.LOCK` sets it for a single lock.
     Number,
-    /// The same, and not above this.
+    /// A non-negative integer with this maximum. It can also be set per lock.
     UpTo(u64),
     /// One of these words.
     Choice(&'static [&'static str]),
@@ -23,29 +23,29 @@ pub enum Kind {
     Client,
 }
 
-/// A setting: its key, what it takes, its default, what it does.
+/// The definition of a setting: key, value type, default and description.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Spec {
     /// The dotted key.
     pub key: &'static str,
-    /// What it takes.
+    /// The value type.
     pub kind: Kind,
-    /// As one would write it.
+    /// The default, as written in a scenario.
     pub default: &'static str,
-    /// One sentence.
+    /// A one-sentence description.
     pub about: &'static str,
 }
 
-/// Settings that go together under one word of another setting: a client library, say.
+/// A bundle of settings selected by one value of another setting, for example a client library.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Preset {
-    /// The setting that names it.
+    /// The setting that selects the preset.
     pub key: &'static str,
-    /// The word for it.
+    /// The value that selects the preset.
     pub word: &'static str,
-    /// What it is, in a sentence or two.
+    /// A description in one or two sentences.
     pub about: &'static str,
-    /// Where that comes from.
+    /// The source for the preset.
     pub place: &'static str,
     /// The settings, each with its value.
     pub settings: &'static [(&'static str, &'static str)],
@@ -181,7 +181,7 @@ enum Value {
     Name(String),
 }
 
-/// What is wrong with a setting.
+/// An invalid setting.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SettingsError {
     /// There is no such key; the message lists those that exist.
@@ -209,7 +209,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Defaults of the common settings and these.
+    /// The defaults of the common settings and of `own`.
     pub fn defaults(own: &[Spec], presets: &'static [Preset]) -> Settings {
         let specs = [COMMON, own].concat();
         let mut settings = Settings { specs, presets, ..Settings::default() };
@@ -222,13 +222,13 @@ impl Settings {
         settings
     }
 
-    /// The same for a scenario with these locks.
+    /// Sets the scenario's lock names.
     #[must_use]
     pub fn with_locks(self, locks: &[String]) -> Settings {
         Settings { locks: locks.to_vec(), ..self }
     }
 
-    /// The number that `KEY.LOCK` is about, and the lock's name.
+    /// Splits `KEY.LOCK` into the numeric setting and the lock name.
     fn of_lock<'k>(&self, key: &'k str) -> Option<(&Spec, &'k str)> {
         let numbers = self.specs.iter().filter(|s| matches!(s.kind, Kind::Number | Kind::UpTo(_)));
         let mut named =
@@ -256,8 +256,8 @@ impl Settings {
         }
     }
 
-    /// Sets all of these from their texts, in an order that lets what is said of a setting alone hold
-    /// against what a preset says of it. Returns what is wrong, by key.
+    /// Parses and sets all pairs. Presets apply first, so explicit settings override them. Returns
+    /// the errors by key.
     pub fn set_all(&mut self, pairs: &Table<String, String>) -> Vec<(String, SettingsError)> {
         let names_preset = |key: &str| self.presets.iter().any(|preset| preset.key == key);
         let (first, then): (Vec<_>, Vec<_>) = pairs.iter().partition(|pair| names_preset(pair.0));
@@ -270,10 +270,10 @@ impl Settings {
         wrong
     }
 
-    /// Sets one value from its text, and with it whatever goes together under that word.
+    /// Parses and sets one value. If the value names a preset, applies that preset too.
     ///
     /// # Errors
-    /// An unknown key lists all keys; a value that does not fit says what would.
+    /// The key is unknown or the value is invalid. The message suggests valid keys or values.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), SettingsError> {
         let Some(spec) = self.specs.iter().find(|s| s.key == key) else {
             if let Some((spec, lock)) = self.of_lock(key) {
@@ -304,7 +304,7 @@ impl Settings {
         &self.specs
     }
 
-    /// A value as one would write it.
+    /// A value as written in a scenario.
     pub fn text(&self, key: &str) -> String {
         if let Some((spec, lock)) = self.of_lock(key) {
             let index = self.locks.iter().position(|l| l == lock);
@@ -319,7 +319,7 @@ impl Settings {
         }
     }
 
-    /// A span; zero for a key that is none.
+    /// A duration, or zero if the key is not a duration setting.
     pub fn span(&self, key: &str) -> Micros {
         match self.values.get(key) {
             Some(Value::Span(span)) => *span,
@@ -327,7 +327,7 @@ impl Settings {
         }
     }
 
-    /// A number; zero for a key that is none.
+    /// A number, or zero if the key is not a numeric setting.
     pub fn number(&self, key: &str) -> u64 {
         match self.values.get(key) {
             Some(Value::Number(number)) => *number,
@@ -335,12 +335,12 @@ impl Settings {
         }
     }
 
-    /// A number for the lock with this index; that of all locks where it has none of its own.
+    /// The number for the lock with this index. Falls back to the value for all locks.
     pub fn number_for(&self, key: &'static str, lock: usize) -> u64 {
         self.of_locks.get(&(key, lock)).copied().unwrap_or_else(|| self.number(key))
     }
 
-    /// A name; empty for a key that is none.
+    /// A name, or empty if the key is not a name setting.
     pub fn name(&self, key: &str) -> &str {
         match self.values.get(key) {
             Some(Value::Name(name)) => name,
@@ -348,7 +348,7 @@ impl Settings {
         }
     }
 
-    /// The clock that a setting names; the monotonic one for a key that is none.
+    /// The clock that a setting names. Defaults to the monotonic clock.
     pub fn clock(&self, key: &str) -> ClockKind {
         match self.word(key) {
             "wall" => ClockKind::Wall,
@@ -357,13 +357,13 @@ impl Settings {
         }
     }
 
-    /// The longest span that is set.
+    /// The longest duration among the settings.
     pub fn longest(&self) -> Micros {
         let span = |value: &Value| if let Value::Span(span) = value { *span } else { Micros::ZERO };
         self.values.values().map(span).max().unwrap_or_default()
     }
 
-    /// A word; empty for a key that is none.
+    /// The chosen word, or empty if the key is not a choice setting.
     pub fn word(&self, key: &str) -> &'static str {
         match self.values.get(key) {
             Some(Value::Word(word)) => word,
@@ -386,10 +386,10 @@ fn read(spec: &Spec, text: &str) -> Result<Value, String> {
                 _ => Ok(Value::Span(span)),
             }
         }
-        // Tokens are counted up from such a number and must not run over 64 bits.
+        // Tokens count up from such a number and must not overflow 64 bits.
         Kind::Number => whole(text, i64::MAX as u64),
         Kind::UpTo(most) => whole(text, most),
-        // Which clients there are is known to the scenario alone, which looks at it.
+        // Only the scenario knows its clients, so the scenario validates the name.
         Kind::Client => Ok(Value::Name(text.to_string())),
         Kind::Choice(words) => {
             words.iter().find(|w| **w == text).map(|w| Value::Word(w)).ok_or_else(|| {

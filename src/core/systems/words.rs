@@ -1,4 +1,4 @@
-//! The words of clients' programs: what they mean is in [`super::client`].
+//! The operations in client programs, and their parser. [`super::client`] executes them.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use super::resource::Condition;
 use crate::judge::{CellId, Cells, LockId, Mode};
 use crate::sim::{Expr, Instr, Line, LineError, Micros, Names, Scanner, local_name};
 
-/// A word of a client's program that is not control flow.
+/// An instruction of a client program, other than control flow.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the words are documented in lessons/README.md")]
 pub enum Op {
@@ -16,7 +16,7 @@ pub enum Op {
         mode: Mode,
         within: Option<Micros>,
     },
-    /// One step of taking a lock, where the system's library has steps.
+    /// One step of acquiring a lock, if the system's library supports steps.
     Step {
         lock: LockId,
         mode: Mode,
@@ -36,22 +36,22 @@ pub enum Op {
     },
     Read {
         cell: CellId,
-        /// The lock whose token it carries.
+        /// The lock whose token the read carries.
         lock: LockId,
         place: usize,
         within: Option<Micros>,
     },
     Write {
         cell: CellId,
-        /// The lock whose token it carries.
+        /// The lock whose token the write carries.
         lock: LockId,
         value: Expr,
-        /// What it demands of the cells. Places beyond them are the client's locals.
+        /// The write's condition on the cells. Indices past the cells refer to the client's locals.
         condition: Option<Rc<Condition>>,
         within: Option<Micros>,
-        /// Another write is to come before the section ends.
+        /// Another write follows before the section ends.
         more: bool,
-        /// Which cells the client has read for it.
+        /// The cells that the client read to compute this write.
         from: Cells,
     },
     Claim {
@@ -62,21 +62,21 @@ pub enum Op {
     Abort,
     Job {
         name: u16,
-        /// A write is to come: it is the job's effect. Otherwise the job has one of its own.
+        /// A write follows and counts as the job's effect. Otherwise the job has its own effect.
         writes: bool,
     },
 }
 
-/// The steps in which a program can take a lock by itself, where `acquire` does all of them.
+/// The individual steps of acquiring a lock. `acquire` runs all of them.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Step {
-    /// It puts its own record at the end of the lock's queue.
+    /// Appends the client's record to the lock's queue.
     Enter,
-    /// It reads the queue: is its own record the first?
+    /// Reads the queue to see whether the client's record is first.
     List,
-    /// It asks to be told when the record before its own is gone.
+    /// Asks for a notification when the preceding record is deleted.
     Watch,
-    /// It waits until it is told.
+    /// Waits for that notification.
     Await,
 }
 
@@ -84,7 +84,7 @@ impl Step {
     /// All steps, in the order of the recipe.
     pub const ALL: [Step; 4] = [Step::Enter, Step::List, Step::Watch, Step::Await];
 
-    /// The word for it.
+    /// The step's keyword.
     pub const fn word(self) -> &'static str {
         match self {
             Step::Enter => "enter",
@@ -96,7 +96,7 @@ impl Step {
 }
 
 impl Op {
-    /// The word itself.
+    /// The operation's keyword.
     pub fn verb(&self) -> &'static str {
         match self {
             Op::Acquire { .. } => "acquire",
@@ -118,17 +118,17 @@ impl Op {
     }
 }
 
-/// All words that a line can begin with: those that are read here are the first twelve.
+/// All keywords that can start a line. `parse_word` handles the first twelve itself.
 const WORDS: [&str; 26] = [
     "acquire", "renew", "release", "check", "give-up", "claim", "read", "write", "insert", "begin",
     "abort", "job", "enter", "list", "watch", "await", "work", "sleep", "let", "if", "goto",
     "loop", "repeat", "end", "break", "stop",
 ];
 
-/// Reads one word of a client's program.
+/// Parses one operation of a client program.
 ///
 /// # Errors
-/// What was found and what was expected, with its place in the line.
+/// A syntax error, with the found and expected text and the position in the line.
 pub fn parse_word(
     s: &mut Scanner<'_>,
     names: &mut Names,
@@ -191,13 +191,13 @@ pub fn parse_word(
     }
 }
 
-/// What to write in place of a word that no instruction begins with.
+/// The error for an unknown keyword, with a suggestion.
 fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
     let (word, what) = (s.peek_text(), s.peek_second());
     let near = s.expected_one("an instruction", &WORDS);
     let known = |names: &[String], name: &str| names.iter().any(|known| known == name);
     let object = what.starts_with(char::is_alphabetic);
-    // `end` stands alone: `send mail` is not meant as one.
+    // `end` takes no argument, so `send mail` is not a typo for it.
     let such = if near.message.ends_with('?') && !(object && near.message.ends_with("`end`?")) {
         return near;
     } else if let Some(cell) = [word, what].into_iter().find(|name| known(&vocabulary.cells, name))
@@ -211,8 +211,8 @@ fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
     s.expected(&format!("an instruction such as {such}"))
 }
 
-/// A step of taking a lock; only `enter` says whether it is to be shared, because the others are about
-/// the record that it made.
+/// Parses a lock step. Only `enter` takes a mode, because the other steps use the record that it
+/// creates.
 fn parse_step(
     s: &mut Scanner<'_>,
     vocabulary: &mut Vocabulary,
@@ -229,8 +229,8 @@ fn parse_step(
     Ok(Op::Step { lock, mode, step })
 }
 
-/// The lock under which a client reads or writes a cell: the one that guards it, unless the line names
-/// another. Two clients that do not take the same lock for one cell exclude nobody.
+/// Parses the lock for a read or write. The default is the lock that guards the cell. Clients that
+/// use different locks for one cell do not exclude each other.
 fn under(
     s: &mut Scanner<'_>,
     vocabulary: &mut Vocabulary,
@@ -245,7 +245,7 @@ fn under(
     Ok(lock)
 }
 
-/// Whether a lock is to be shared, where that can be.
+/// Parses an optional `shared`. Fails if the system has no shared locks.
 fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError> {
     let token = s.peek();
     if !s.accept("shared") {
@@ -262,7 +262,7 @@ fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError>
 
 fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId, LineError> {
     let name = s.peek_text();
-    // What cannot be meant as a lock is left to whoever reads on.
+    // Leave a word that cannot be a lock name to the caller.
     let other = ["shared", "within"].contains(&name)
         || !name.starts_with(char::is_alphabetic)
         || bare_limit(s).is_some();
@@ -272,8 +272,8 @@ fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId,
     vocabulary.lock(s)
 }
 
-/// What a write demands: that its cell is still at the version which the client read, or something
-/// of the cells beside it, and of the client's own locals.
+/// Parses a write's condition. `version` requires the version that the client read. Any other
+/// condition is an expression over the same resource's cells and the client's locals.
 fn condition(
     s: &mut Scanner<'_>,
     names: &Names,
@@ -286,7 +286,7 @@ fn condition(
     }
     let home = vocabulary.homes.get(usize::from(cell.0));
     let cells = vocabulary.cells.iter().zip(&vocabulary.homes);
-    // A cell of another resource has no name here: no write can look there.
+    // Hide the cells of other resources, because a write cannot test them.
     let here =
         |(name, at): (&String, _)| if Some(at) == home { name.clone() } else { String::new() };
     let mut known: Vec<String> = cells.map(here).collect();
@@ -304,7 +304,7 @@ fn within(s: &mut Scanner<'_>) -> Result<Option<Micros>, LineError> {
     }
 }
 
-/// A limit of time at the end of a line in the words of other tools: `5s`, `timeout 5s`, `timeout=5s`.
+/// Recognises a trailing timeout in other tools' syntax: `5s`, `timeout 5s`, `timeout=5s`.
 fn bare_limit<'a>(s: &Scanner<'a>) -> Option<&'a str> {
     let rest = s.rest().trim_end();
     let (word, span) = rest.split_once([' ', '=']).unwrap_or(("", rest));
@@ -313,12 +313,12 @@ fn bare_limit<'a>(s: &Scanner<'a>) -> Option<&'a str> {
     (named && Micros::parse(span).is_some()).then_some(span)
 }
 
-/// Tells each write, and each job, whether another write is to come before its section ends, on the way
-/// that the program takes from there when nothing turns it aside.
+/// Marks each write and job with whether another write follows in its section. The analysis takes
+/// no conditional branch.
 ///
-/// The judge needs it to see that a crash between two writes tore the section, and whether a job that
-/// was begun twice is done by what it writes. How often a loop will
-/// still run is not known here: the way leads out of it.
+/// The judge needs this to see that a crash between two writes tore the section. The mark also
+/// tells whether a job that began twice takes effect through its write. Loop counts are unknown
+/// here, so the analysis assumes that each loop exits.
 pub fn link_writes(lines: &mut [Line<Op>]) {
     for pc in 0..lines.len() {
         let names = matches!(lines[pc].instr, Instr::Call(Op::Job { .. }));
@@ -331,7 +331,7 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
     }
 }
 
-/// `of_job`: what is written after another job was named belongs to that one.
+/// With `of_job`, the search stops at the next job, because later writes belong to that job.
 fn another_write(lines: &[Line<Op>], mut pc: usize, of_job: bool) -> bool {
     while let Some(line) = lines.get(pc) {
         pc = match &line.instr {

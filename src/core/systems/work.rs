@@ -1,4 +1,4 @@
-//! What each task of a client is at work on: the locks that it has, its section, and what it knows.
+//! Section tracking for each task of a client: held locks, current section and known cell versions.
 
 use super::Locks;
 use crate::judge::{CellId, LockId, Section, SectionEnd, Testimony};
@@ -11,9 +11,9 @@ struct Written {
     cell: CellId,
     value: i64,
     number: u32,
-    /// Its last attempt was not answered, so that the next alike is a retry of it.
+    /// The last attempt got no reply, so the next matching write is a retry.
     unanswered: bool,
-    /// It was refused, so that it has certainly done nothing.
+    /// The write was refused, so it certainly had no effect.
     refused: bool,
 }
 
@@ -22,13 +22,13 @@ struct OpenSection {
     name: Section,
     closed: Option<SectionEnd>,
     written: Vec<Written>,
-    /// It has had a lock.
+    /// The section has held a lock.
     locked: bool,
-    /// What it has read before it had a lock.
+    /// The cells that the section read before it held a lock.
     read: Vec<CellId>,
 }
 
-/// What an operation is to the section before it.
+/// The kind of an operation. It decides whether the operation continues the previous section.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Deed {
     Read(CellId),
@@ -39,10 +39,10 @@ pub(super) enum Deed {
 #[derive(Clone, Debug)]
 struct TaskWork {
     task: u16,
-    /// The locks that it has taken and still believes in.
+    /// The locks that the task acquired and still believes it holds.
     locks: Vec<LockId>,
     section: Option<OpenSection>,
-    /// The version of each cell that it has read or written last.
+    /// The version of each cell that the task last read or wrote.
     known: Vec<(CellId, u32)>,
 }
 
@@ -50,18 +50,18 @@ struct TaskWork {
 #[derive(Clone, Default, Debug)]
 pub(super) struct Work {
     tasks: Vec<TaskWork>,
-    /// How many sections there were.
+    /// The number of sections so far.
     sections: u32,
-    /// The task that lost a lock last. What a handler does belongs to that one's section.
+    /// The task that last lost a lock. A handler's operations belong to that task's section.
     loser: u16,
-    /// The handler `undo` takes back what that task did.
+    /// The `undo` handler is undoing that task's work.
     undoing: bool,
-    /// The task that gave a lock back last.
+    /// The task that last released a lock.
     releaser: u16,
 }
 
 impl Work {
-    /// The task whose work a task does.
+    /// The state of a task. A handler uses the state of the task that last lost a lock.
     fn of(&mut self, cx: &Cx<'_, Locks>, task: usize) -> &mut TaskWork {
         let task = if cx.is_handler(task) { self.loser } else { task as u16 };
         let at = self.tasks.iter().position(|t| t.task == task).unwrap_or_else(|| {
@@ -91,7 +91,7 @@ impl Work {
         name
     }
 
-    /// A task gives its section up.
+    /// A task aborts its section.
     pub(super) fn abort(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
         self.of(cx, task).close(cx, SectionEnd::Aborted, false);
     }
@@ -103,8 +103,8 @@ impl Work {
         }
     }
 
-    /// A task has taken a lock. The lock joins the section of another one that the task has, or the
-    /// work that it had begun without a lock by reading.
+    /// A task has acquired a lock. The lock joins the current section if the task holds another
+    /// lock. It also joins a section that began with reads and no lock.
     pub(super) fn locked(&mut self, cx: &mut Cx<'_, Locks>, task: usize, lock: LockId) {
         let work = self.of(cx, task);
         let alone = work.locks.iter().all(|l| *l == lock);
@@ -118,13 +118,13 @@ impl Work {
         }
     }
 
-    /// A task gives a lock back.
+    /// A task releases a lock.
     pub(super) fn releases(&mut self, cx: &Cx<'_, Locks>, task: usize) {
         self.releaser = self.of(cx, task).task;
     }
 
-    /// The client no longer believes in a lock, and each section that has no other ends; `undo` says
-    /// that a handler now takes back what was done.
+    /// The client no longer believes it holds a lock. Ends each section that has no other lock.
+    /// `undo` means that a handler now undoes the work.
     pub(super) fn unlocked(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -143,16 +143,17 @@ impl Work {
             if !work.locks.is_empty() || undoing {
                 continue;
             }
-            // A task that shares the lock of another one loses it when that one gives it back.
+            // When two tasks share a lock and one releases it, the other loses it.
             let taken = why == SectionEnd::Released && work.task != releaser;
             work.close(cx, if taken { SectionEnd::Dropped } else { why }, false);
         }
     }
 
-    /// The section that an operation belongs to. What a task does outside of every lock belongs to
-    /// the section before it in two cases: a careless client goes on in one whose lock it has lost,
-    /// and a write after the release is still the same work. A task that reads again what it had read
-    /// without a lock begins anew.
+    /// The section that an operation belongs to.
+    ///
+    /// An operation outside every lock continues the previous section in two cases. Either a
+    /// careless client carries on after losing its lock, or a write follows the release. A task
+    /// starts a new section when it rereads a cell that it read without a lock.
     pub(super) fn section(&mut self, cx: &mut Cx<'_, Locks>, task: usize, deed: Deed) -> Section {
         let goes_on = |s: &&OpenSection| match s.closed {
             None => !matches!(deed, Deed::Read(cell) if s.read.contains(&cell)),
@@ -166,7 +167,7 @@ impl Work {
         }
     }
 
-    /// The number of a write in its section: that of an unanswered one which it repeats, or the next.
+    /// Numbers a write within its section. A retry reuses the number of the unanswered write.
     pub(super) fn number(
         &mut self,
         section: Section,
@@ -195,8 +196,8 @@ impl Work {
         written.filter(|w| w.number == number).for_each(|w| w.unanswered = true);
     }
 
-    /// A write was refused. Where its own condition or the version failed and nothing of its section
-    /// was written, whatever the task does next is another try, and another section.
+    /// Records a refused write. The section closes if the condition or version failed and the
+    /// section wrote nothing. The task's next operation then starts a new attempt in a new section.
     pub(super) fn refused(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -211,7 +212,7 @@ impl Work {
         }
     }
 
-    /// A task knows a cell's version from now on, by reading it or by writing.
+    /// Records the cell version that a task learned from a read or write.
     pub(super) fn know(&mut self, section: Section, cell: CellId, version: u32, read: bool) {
         if let Some(open) = self.named(section).filter(|s| read && !s.locked) {
             open.read.push(cell);
@@ -222,14 +223,14 @@ impl Work {
         }
     }
 
-    /// The version of a cell that a task knows: it may be another task that has read it for this one.
+    /// The cell version that a task knows. Falls back to a version that another task knows.
     pub(super) fn known(&self, section: Section, cell: CellId) -> Option<u32> {
         let own = self.tasks.iter().filter(|t| t.task == section.task);
         let others = self.tasks.iter().filter(|t| t.task != section.task);
         own.chain(others).flat_map(|t| &t.known).find(|k| k.0 == cell).map(|k| k.1)
     }
 
-    /// The process died: what it had in memory is gone, and it goes on counting.
+    /// Clears all state after a crash, except the section counter.
     pub(super) fn forget(&mut self) {
         *self = Work { sections: self.sections, ..Work::default() };
     }

@@ -1,4 +1,4 @@
-//! The client library of the lease service.
+//! The client library of the lease service: acquire, renew and release, with timeouts and retries.
 
 use super::{Reply, Request, TokenRule};
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
@@ -6,24 +6,24 @@ use crate::sim::{ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Wa
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
 use crate::systems::{Body, Desk, Locks, Settings};
 
-/// An acquire, renewal or release that waits for its answer.
+/// A pending acquire, renewal or release.
 #[derive(Clone, Copy, Debug)]
 struct Open {
     task: usize,
-    /// Its number; that of the acquire, where a token is fetched for what that was granted.
+    /// The request number. A token request keeps the number of its acquire.
     number: u64,
     lock: LockId,
     ask: Ask,
     mode: Mode,
     /// When this request was sent, on the clock that the client reads for its own deadline.
     sent: Local,
-    /// When the whole acquire gives up.
+    /// The deadline of the whole acquire.
     until: Option<Local>,
-    /// The grant that a token is fetched for, and when it is over by the client's own rule.
+    /// For a token request, the grant and the client's own deadline for it.
     granted: Option<(Grant, Option<Local>)>,
-    /// A refused acquire that will ask again when its timer fires.
+    /// The acquire was refused and will retry when its timer fires.
     resting: bool,
-    /// The connection that this request went on.
+    /// The connection that carried this request.
     conn: Option<ConnId>,
 }
 
@@ -40,7 +40,7 @@ pub(super) struct LeaseClient {
     release: Release,
 }
 
-/// From when a client counts its own deadline.
+/// The starting point of a client's own deadline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Counts {
     FromSend,
@@ -86,7 +86,7 @@ impl LeaseClient {
         let request = Request::Acquire { lock, mode, owner, queue: self.queue };
         let now = cx.clock(ClockKind::Mono);
         let left = open.until.map(|until| now.until(until));
-        // Whoever waits in the service's queue gets no answer for as long as it takes.
+        // A queued client may wait indefinitely, so the request timeout does not apply.
         let patience = if self.queue {
             left
         } else {
@@ -103,7 +103,7 @@ impl LeaseClient {
         self.open.add(cx, number, patience, open);
     }
 
-    /// When the client's own rule says that a lease is over which it asked for at `sent`.
+    /// The client's own deadline for a lease requested at `sent`.
     fn deadline(
         &self,
         cx: &Cx<'_, Locks>,
@@ -120,7 +120,7 @@ impl LeaseClient {
         Some(from.plus(ttl))
     }
 
-    /// Gives the lock up and says so.
+    /// Ends the belief and sends the release.
     fn send_release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -153,7 +153,7 @@ impl LeaseClient {
         open.conn = cx.connection(self.service);
         self.open.add(cx, number, within, open);
         let until = Some(cx.clock(ClockKind::Mono).plus(self.timeout));
-        // The program's own word, whatever the request is called.
+        // Show the program's keyword, not the request's name.
         let verb = if open.ask == Ask::Holder { "release" } else { name };
         Flow::Wait(Waiting { verb, on: self.service, until })
     }
@@ -178,8 +178,8 @@ impl LeaseClient {
         cx.finish(open.task, outcome);
     }
 
-    /// Asks again later, or gives up where the acquire's own time is over. `how` is how the last try
-    /// ended.
+    /// Schedules a retry, or gives up if the acquire has no time left. `how` is the last attempt's
+    /// outcome.
     fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, how: Outcome) {
         let (now, wait) = (cx.clock(ClockKind::Mono), self.retry);
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
@@ -189,7 +189,7 @@ impl LeaseClient {
         self.open.add(cx, number, Some(wait), Open { resting: true, ..open });
     }
 
-    /// The time for a lock is over.
+    /// Ends an acquire that ran out of time.
     fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: &Open, how: Outcome) {
         if how == Outcome::Timeout {
             LeaseClient::withdraw(cx, desk, open);
@@ -197,8 +197,7 @@ impl LeaseClient {
         too_late(cx, open.task, open.lock, how);
     }
 
-    /// Tells the service that nobody waits for this any more, on the connection on which it was asked, so
-    /// that the one cannot overtake the other.
+    /// Withdraws an acquire. Uses the acquire's connection, so the withdrawal cannot overtake it.
     fn withdraw(cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: &Open) {
         let Some(conn) = open.conn else { return };
         let (lock, owner, asked) = (open.lock, (cx.me(), desk.life()), open.number);
@@ -232,7 +231,7 @@ impl LeaseClient {
             return;
         }
         if !cx.waits(open.task) {
-            // The task that asked was stopped: no code of the client consumes the grant.
+            // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Closed));
             LeaseClient::withdraw(cx, desk, &open);
             return;
@@ -356,7 +355,8 @@ impl LockClient for LeaseClient {
         }
         cx.hang_up(self.service, open.conn);
         match open.ask {
-            // An unanswered try is an unknown; asking again is safe because re-entry is.
+            // An unanswered attempt has an unknown outcome. Retrying is safe because the lock is
+            // re-entrant.
             Ask::Acquire if open.until.is_none_or(|u| cx.clock(ClockKind::Mono) < u) => {
                 self.again_later(cx, desk, open, Outcome::Timeout);
             }
@@ -384,7 +384,7 @@ impl LockClient for LeaseClient {
         }
     }
 
-    /// Whatever still waits for a lock waits for nobody.
+    /// Withdraws all pending acquires, because no task waits for them any more.
     fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         let asks = |open: &Open| matches!(open.ask, Ask::Acquire | Ask::Token) && !open.resting;
         for open in self.open.take_where(cx, asks) {

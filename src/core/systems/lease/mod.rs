@@ -1,11 +1,14 @@
-//! A lease service: one server that grants a lock for a time, with a growing generation.
+//! A lease service: one server that grants time-limited locks with an increasing generation.
 //!
-//! Rules, all *inference* from what the well-known lease services share: the generation grows with
-//! every new grant of a lock and is durable; the service expires a lease by its own clock, at the
-//! moment of the last accepted grant or renewal plus the TTL; a renewal after that is refused and
-//! never re-creates; a re-entry by the present holder renews and keeps the generation. Two more
-//! ways to hand out a token are there to be compared: a random value that identifies its owner and
-//! has no order, and a counter that is incremented in a second step after the lock was set.
+//! All rules are *inferred* from the common behaviour of well-known lease services:
+//!
+//! - The generation is durable and increases with every new grant of a lock.
+//! - A lease expires on the service's clock, one TTL after the last accepted grant or renewal.
+//! - The service refuses a later renewal and never re-creates the lease.
+//! - Re-entry by the current holder renews the lease and keeps the generation.
+//!
+//! Other token schemes exist for comparison. One is a random value, which identifies its owner but
+//! has no order. Another is a counter that is incremented in a second step after the grant.
 
 mod client;
 mod service;
@@ -216,7 +219,7 @@ impl TokenRule {
     }
 }
 
-/// Who a client is to the service: a process in one of its lives.
+/// A client's identity at the service: its process and incarnation.
 type Owner = (ProcId, u32);
 
 #[derive(Clone, Copy, Debug)]
@@ -227,7 +230,7 @@ enum Request {
         owner: Owner,
         queue: bool,
     },
-    /// The client gives up waiting for what it asked for with this number; nobody waits for an answer.
+    /// Cancels the acquire with the number `asked`. The client expects no reply.
     Withdraw {
         lock: LockId,
         owner: Owner,
@@ -236,25 +239,25 @@ enum Request {
     Renew {
         lock: LockId,
         owner: Owner,
-        /// None from a client that was granted nothing.
+        /// `None` if the client never had a grant.
         grant: Option<Grant>,
-        /// It sets a lease again that is gone.
+        /// Re-creates the lease if it is gone.
         careless: bool,
     },
     Release {
         lock: LockId,
         owner: Owner,
         grant: Option<Grant>,
-        /// It ends whatever lease there is.
+        /// Ends any lease, regardless of its owner.
         careless: bool,
     },
-    /// Whether the lease of that grant is there.
+    /// Asks whether this grant's lease still exists.
     Holder {
         lock: LockId,
         owner: Owner,
         grant: Option<Grant>,
     },
-    /// For the token of a grant: a counter's next value, or the lock's newest generation.
+    /// Fetches a grant's token: a counter's next value, or the lock's newest generation.
     Token {
         lock: LockId,
         grant: Grant,
@@ -277,7 +280,7 @@ impl Request {
 
 #[derive(Clone, Copy, Debug)]
 enum Reply {
-    /// `waited` says that the grant comes out of the queue.
+    /// `waited` means that the request was queued before the grant.
     Granted {
         grant: Grant,
         token: Option<Token>,

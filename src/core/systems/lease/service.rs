@@ -1,4 +1,4 @@
-//! The lease service's server.
+//! The lease server: grants, queues, renews and expires leases.
 
 use std::collections::VecDeque;
 
@@ -15,15 +15,16 @@ struct Lessee {
     owner: Owner,
     mode: Mode,
     grant: Grant,
-    /// The grant by which its client knows it: an older one or none, where a renewal has set it.
+    /// The grant that the client knows. If a renewal created the lease, this is an older grant or
+    /// `None`.
     known_as: Option<Grant>,
-    /// The number of the request that it was granted for; 0 where nobody asked for it.
+    /// The number of the acquire request, or 0 if there was none.
     asked: u64,
     token: Option<Token>,
     deadline: Local,
     timer: TimerId,
-    /// When its deadline passed by a clock that was changed since. It stays over, whatever the
-    /// clock shows now: a timer that has come due is not taken back.
+    /// The moment the deadline passed, if the clock has changed since. The lease stays expired,
+    /// because a clock change never cancels a timer that is already due.
     over: Option<Micros>,
 }
 
@@ -43,23 +44,23 @@ struct LockState {
     closed_until: Option<Local>,
 }
 
-/// What survives every crash: how many grants each lock has seen, and the separate counter.
+/// Counters on disk: each lock's number of grants, and the separate token counter.
 #[derive(Clone, Default, Debug)]
 struct Ledger {
     grants: Table<LockId, u64>,
     counter: Table<LockId, u64>,
-    /// Random values, those that were drawn twice and thrown away included.
+    /// All random values drawn, including discarded duplicates.
     issued: Vec<(LockId, Token)>,
 }
 
-/// Where the leases are, and so which death they survive.
+/// The storage for leases. It decides which crashes they survive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Store {
-    /// Synced before anybody is told.
+    /// Synced to disk before any reply.
     Durable,
-    /// In the operating system's cache, which outlives the process and not the machine's power.
+    /// In the operating system's cache, which survives a process crash but not a power loss.
     Cached,
-    /// In the process.
+    /// In process memory.
     Memory,
 }
 
@@ -89,7 +90,7 @@ pub(super) struct Service {
     firsts: Vec<u64>,
     clock: ClockKind,
     delay: Micros,
-    /// Where leases and the last number are; who waits is known in memory only.
+    /// The storage for leases and the last token. The wait queue is always in memory only.
     store: Store,
     locks: Vec<LockState>,
     ledger: Disk<Ledger>,
@@ -125,14 +126,14 @@ impl Service {
 
     fn acquire(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, waiter: Waiter, queue: bool) {
         let Waiter { owner, mode, conn, request } = waiter;
-        // Re-entry: the lease is renewed and keeps its generation. A shared lease does not become an
-        // exclusive one so: that is a new request, which waits until every holder is gone.
+        // Re-entry renews the lease and keeps its generation. Re-entry cannot upgrade a shared
+        // lease. An upgrade is a new request, which waits until every holder is gone.
         let covers = |h: &Lessee| h.owner == owner && (h.mode == mode || h.mode == Mode::Exclusive);
         if let Some(index) = self.state(lock).holders.iter().position(covers) {
             self.extend(cx, lock, index);
             let lessee = self.state(lock).holders[index];
             let (grant, token, ttl) = (lessee.grant, lessee.token, self.ttl);
-            // Its client learns by which grant it holds the lock.
+            // The reply tells the client which grant it holds.
             let lessee = &mut self.state(lock).holders[index];
             (lessee.known_as, lessee.asked) = (Some(grant), request);
             let reply = Reply::Granted { grant, token, ttl, waited: false };
@@ -156,7 +157,8 @@ impl Service {
         }
     }
 
-    /// Why a client cannot have a lock now; in an exclusive mode, what there is of it that is not its own.
+    /// The reason why a client cannot have a lock now. Prefers another client's conflicting lease
+    /// to the client's own.
     fn reason(&self, cx: &Cx<'_, Locks>, lock: LockId, client: ProcId, mode: Mode) -> Reason {
         let state = &self.locks[usize::from(lock.0)];
         let mut holders = state.holders.iter().filter(|h| h.mode.conflicts(mode));
@@ -170,7 +172,8 @@ impl Service {
         }
     }
 
-    /// A client wants no longer what it asked for. What it was granted since, it will never use.
+    /// Cancels an acquire. Frees any lease already granted for it, because the client will never
+    /// use that lease.
     fn withdraw(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, owner: Owner, asked: u64) {
         let state = self.state(lock);
         state.waiting.retain(|w| (w.owner, w.request) != (owner, asked));
@@ -181,7 +184,7 @@ impl Service {
         self.admit(cx, lock);
     }
 
-    /// Ends a lease before its time.
+    /// Ends a lease before its expiry.
     fn free(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, index: usize, why: TruthEnd) {
         let lessee = self.state(lock).holders.remove(index);
         cx.cancel(lessee.timer);
@@ -195,7 +198,7 @@ impl Service {
         cx.send(waiter.conn, Body::new("granted", waiter.request, reply).with_token(token), None);
     }
 
-    /// Makes a lease; `asked` is the number of the request for it, 0 where a renewal sets it.
+    /// Creates a lease. `asked` is the request number, or 0 if a renewal creates the lease.
     fn lend(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -239,8 +242,8 @@ impl Service {
         Token(i64::try_from(number).unwrap_or(i64::MAX))
     }
 
-    /// A value that no other grant of the lock has. Real ones have 160 bits; four digits keep the
-    /// figure readable, and what matters is that they have no order.
+    /// A random value that is unique among the lock's grants. Real values have 160 bits. Four
+    /// digits keep the diagram readable and are just as unordered.
     fn random_token(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> Token {
         let issued = &mut self.ledger.write().issued;
         loop {
@@ -281,7 +284,7 @@ impl Service {
             }
             None if careless && self.state(lock).admits(Mode::Exclusive, now) => {
                 self.lend(cx, lock, (owner, Mode::Exclusive), false, 0);
-                // Its client hears nothing of a new grant.
+                // The client is not told about the new grant.
                 if let Some(lessee) = self.state(lock).holders.last_mut() {
                     lessee.known_as = grant;
                 }
@@ -322,7 +325,7 @@ impl Service {
         }
     }
 
-    /// Says whether the lease of that grant is there, at this moment.
+    /// Replies whether the grant's lease exists right now.
     fn holder(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -339,12 +342,12 @@ impl Service {
         cx.send(conn, Body::new(name, request, Reply::Holder(own)), None);
     }
 
-    /// Milliseconds by the service's wall clock. It goes back where that clock does.
+    /// The service's wall clock in milliseconds. The token decreases if that clock goes back.
     fn timestamp(&self, cx: &Cx<'_, Locks>) -> Token {
         Token(cx.clock(ClockKind::Wall).0.div_euclid(1_000))
     }
 
-    /// Gives a grant its token in a step of its own, which comes too late by nature.
+    /// Issues a grant's token in a separate step, which is inherently too late.
     fn late_token(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -371,7 +374,7 @@ impl Service {
         cx.send(conn, body, None);
     }
 
-    /// Says whether that token is a holder's, at this moment.
+    /// Replies whether the token belongs to a holder right now.
     fn inquired(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId, request: u64, asked: Inquiry) {
         let Inquiry::Holds(lock, token) = asked else { return };
         self.expire(cx, lock);
@@ -381,8 +384,8 @@ impl Service {
         cx.send(conn, body, None);
     }
 
-    /// Ends every lease that ran out. Each request looks first, because a service that was paused
-    /// reads its messages before its timers and must not renew what its clock says is over.
+    /// Ends every expired lease. Every request calls this first, because a resumed service handles
+    /// messages before timers. Otherwise the service could renew an expired lease.
     fn expire(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         let now = cx.clock(self.clock);
         let is_over = |h: &Lessee| h.over.is_some() || h.deadline <= now;
@@ -401,7 +404,7 @@ impl Service {
         }
     }
 
-    /// Loses every lease and the last number. Random values stay: nobody draws the same one twice.
+    /// Drops every lease and the counters. Keeps the random values, so none is issued twice.
     fn forget(&mut self, cx: &mut Cx<'_, Locks>) {
         for lock in &mut self.locks {
             for lessee in lock.holders.drain(..) {
@@ -415,7 +418,7 @@ impl Service {
         self.ledger.sync();
     }
 
-    /// Grants the lock to whoever waits longest, and on as long as the modes allow.
+    /// Grants the lock to waiters in arrival order, as long as their modes allow.
     fn admit(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         let now = cx.clock(self.clock);
         while let Some(waiter) = self.state(lock).waiting.front().copied() {
@@ -429,7 +432,7 @@ impl Service {
 }
 
 impl Lessee {
-    /// Whether it is what that client, in that life, calls its grant.
+    /// Whether this lease belongs to `owner`, who knows it as `grant`.
     fn is(&self, owner: Owner, grant: Option<Grant>) -> bool {
         (self.owner, self.known_as) == (owner, grant)
     }
@@ -480,14 +483,14 @@ impl Actor<Locks> for Service {
         }
     }
 
-    /// A lease of this lock may have run out, or its lock-delay.
+    /// A lease or the lock-delay of this lock may have expired.
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         let lock = LockId(key as u16);
         self.expire(cx, lock);
         self.admit(cx, lock);
     }
 
-    /// Whoever waited on that connection is gone.
+    /// Removes the waiters on the closed connection.
     fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, peer: ProcId, conn: ConnId) {
         for lock in (0..self.locks.len()).map(|index| LockId(index as u16)) {
             self.state(lock).waiting.retain(|w| w.owner.0 != peer || w.conn > conn);
@@ -497,7 +500,7 @@ impl Actor<Locks> for Service {
     }
 
     fn on_start(&mut self, cx: &mut Cx<'_, Locks>) {
-        // After a restart the leases are there, each with a new timer to its old deadline.
+        // After a restart, each surviving lease needs a new timer for its old deadline.
         for index in 0..self.locks.len() {
             for holder in &mut self.locks[index].holders {
                 holder.timer = cx.timer(self.clock, holder.deadline, index as u64);
@@ -505,8 +508,8 @@ impl Actor<Locks> for Service {
         }
     }
 
-    /// When a lease ends depends on the clock that it is counted by. So the service testifies anew
-    /// for each that will end at another moment than it would have.
+    /// A clock change can move a lease's expiry. The service testifies the new expiry of each
+    /// affected lease.
     fn on_clock(&mut self, cx: &mut Cx<'_, Locks>, before: &Clocks) {
         let (now, clock) = (cx.now(), before.get(self.clock));
         for lessee in self.locks.iter_mut().flat_map(|lock| &mut lock.holders) {

@@ -1,9 +1,9 @@
-//! A master with its replicas, as something watches over them that is not drawn (Sentinel, say): who
-//! takes a master's place on order, and how the others and the clients learn of it.
+//! Redis failover: promotes a replica on command and notifies the other servers and the clients.
 //!
-//! The watcher's word travels as messages of the new master, which can be late or cut off. A server that
-//! starts again says so to the others, in place of the questions that a watcher asks every second; who
-//! was there meanwhile tells it whom to follow.
+//! The monitor (for example Sentinel) is not drawn as a node. Its announcements travel as messages
+//! of the new master, so they can be delayed or cut off. A restarted server announces itself, which
+//! replaces the monitor's polling every second. The current master then tells that server whom to
+//! follow.
 
 use std::rc::Rc;
 
@@ -15,28 +15,28 @@ use crate::judge::{LockId, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Micros, ProcId};
 use crate::systems::{Body, Fact, Locks, Order, Piece};
 
-/// The servers of a master and its replicas. A server on its own is in none.
+/// A failover group: a master and its replicas. Empty for a standalone server.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Circle {
     /// All servers, this one included.
     pub servers: Rc<[ProcId]>,
-    /// How many clients there are; their lanes come first.
+    /// The number of clients. Their lanes come first.
     pub clients: u16,
-    /// The latest order to lead that this server has heard of. It is written down, as whose replica it
-    /// is: no death forgets it.
+    /// The latest failover that this server knows. Like the configured master, it survives every
+    /// crash.
     pub number: u32,
 }
 
 impl Circle {
-    /// Whether nobody else is there.
+    /// Whether the server is standalone.
     pub fn is_empty(&self) -> bool {
         self.servers.is_empty()
     }
 }
 
 impl Server {
-    /// The same server, as one of these: the first of them is the master, and the others are its
-    /// replicas.
+    /// Puts this server into a failover group. The first of `servers` is the master, and the others
+    /// are replicas.
     #[must_use]
     pub fn among(mut self, servers: Rc<[ProcId]>, place: usize) -> Server {
         let master = servers.first().copied();
@@ -46,7 +46,7 @@ impl Server {
         self
     }
 
-    /// What it shows of its place among the others.
+    /// The fact that shows the server's role.
     pub(super) fn rank(&self) -> Fact {
         let value = match self.upstream {
             None => vec![Piece::Word("master")],
@@ -59,7 +59,7 @@ impl Server {
         self.circle.servers.iter().copied().filter(|server| *server != me).collect()
     }
 
-    /// Whether an order means anything to it now.
+    /// Whether an admin command would have any effect now.
     pub(super) fn heeds_order(&self, order: &Order, now: Micros, clocks: &Clocks) -> bool {
         match order {
             // Only a replica of that master can take its place.
@@ -72,7 +72,7 @@ impl Server {
         }
     }
 
-    /// Carries an order out.
+    /// Executes an admin command.
     pub(super) fn obey(&mut self, cx: &mut Cx<'_, Locks>, order: Order) {
         match order {
             Order::Lead { after, number } => self.take_over(cx, after, number),
@@ -91,7 +91,7 @@ impl Server {
         self.changed(cx, &changes);
     }
 
-    /// Becomes the master, with what it has, and tells the others and all clients.
+    /// Becomes the master with the current keys. Notifies the other servers and all clients.
     fn take_over(&mut self, cx: &mut Cx<'_, Locks>, after: ProcId, number: u32) {
         if number <= self.circle.number || self.is_master() {
             return;
@@ -118,7 +118,7 @@ impl Server {
         };
     }
 
-    /// It is there again, and says so to the others: its own master hears it anyway.
+    /// Announces a restart to the other servers. This server's own master learns of it anyway.
     pub(super) fn say_hello(&mut self, cx: &mut Cx<'_, Locks>) {
         for other in self.others(cx.me()) {
             if self.start.master != Some(other) {
@@ -128,7 +128,7 @@ impl Server {
         }
     }
 
-    /// A word about who leads.
+    /// Handles a message about which server is the master.
     pub(super) fn heard_of_masters(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -144,7 +144,7 @@ impl Server {
             Stream::Hello(number) if self.is_master() && *number < own => {
                 self.tell_whom_to_follow(cx, from, Some(conn));
             }
-            // A master that nobody has replaced is there again.
+            // The master restarted and has not been replaced.
             Stream::Hello(_) if self.upstream.is_some_and(|u| u.master == from) => {
                 self.ask_for_everything(cx);
             }

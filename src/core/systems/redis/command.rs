@@ -1,62 +1,63 @@
-//! What a client may ask a simulated Redis, and what it answers: closed sets.
+//! The commands, replies and errors of the simulated Redis, as closed sets.
 //!
-//! Whoever reads commands as text does so outside (`replay`), and names what has no place here.
+//! The conformance code (`replay`) parses commands from text and reports those that are not
+//! modelled.
 
 use super::config::Setting;
 use super::scripts::Script;
 use super::text::Text;
 use crate::sim::ProcId;
 
-/// Whose server it is, and of which version: some answers differ.
+/// The server's product and version. Some replies depend on them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Version {
-    /// Valkey, which left Redis at 7.2.
+    /// Valkey, which forked from Redis at 7.2.
     pub valkey: bool,
     /// `704` is 7.4.
     pub number: u16,
 }
 
 impl Version {
-    /// The one of which most is recorded.
+    /// The version with the most recordings.
     pub const REDIS_7_0: Version = Version { valkey: false, number: 700 };
-    /// The first with a delete that compares.
+    /// The first Redis with a compare-and-delete command.
     pub const REDIS_8_4: Version = Version { valkey: false, number: 804 };
-    /// Recorded too.
+    /// A Valkey version that also has recordings.
     pub const VALKEY_9_1: Version = Version { valkey: true, number: 901 };
 
-    /// Whether it is at least this version of Redis, or this one of Valkey.
+    /// Whether the server has at least the given Redis or Valkey version.
     pub const fn since(self, redis: u16, valkey: u16) -> bool {
         self.number >= if self.valkey { valkey } else { redis }
     }
 
-    /// Whether `SET` knows `IFEQ`.
+    /// Whether `SET` supports `IFEQ`.
     pub const fn compares(self) -> bool {
         self.since(804, 801)
     }
 
-    /// Whether a command that may not be queued spoils the transaction in which it stands.
+    /// Whether a command that cannot be queued aborts its transaction.
     pub const fn spoils(self) -> bool {
         self.since(u16::MAX, 900)
     }
 
-    /// Whether a key that is given an end in the past counts as over, and is not even stored.
+    /// Whether a key with an expiry in the past expires at once, without being stored.
     pub const fn stores_no_past(self) -> bool {
         self.since(u16::MAX, 900)
     }
 
-    /// Whether a command that needs no memory can be queued where memory is short.
+    /// Whether a command that needs no memory can be queued when the server is out of memory.
     pub const fn queues_when_short(self) -> bool {
         self.since(u16::MAX, 900)
     }
 
-    /// Whether `WAIT` asks for every write before the connection's last command, and not only for
-    /// the connection's own.
+    /// Whether `WAIT` covers every write before the connection's last command, not only the
+    /// connection's own.
     pub const fn waits_for_all(self) -> bool {
         !self.since(702, 702)
     }
 }
 
-/// An error that a server answers with. Clients tell them apart by the first word.
+/// An error reply. Clients tell errors apart by the first word.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the texts say it")]
 pub enum Refusal {
@@ -90,7 +91,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The whole text, as the server writes it, without what it adds of the command.
+    /// The server's error text, without the details about the command.
     pub const fn text(self) -> &'static str {
         match self {
             Refusal::Unknown => "ERR unknown command",
@@ -129,68 +130,68 @@ impl Refusal {
         }
     }
 
-    /// Its kind: the first word.
+    /// The error code, which is the first word.
     pub fn kind(self) -> &'static str {
         self.text().split(' ').next().unwrap_or_default()
     }
 }
 
-/// When a `SET` sets.
+/// The condition of a `SET`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Only {
     /// Always.
     Always,
-    /// `NX`: where there is no such key.
+    /// `NX`: the key does not exist.
     Absent,
-    /// `XX`: where there is one.
+    /// `XX`: the key exists.
     Present,
-    /// `IFEQ`: where it has this value.
+    /// `IFEQ`: the key has this value.
     Equal(Text),
-    /// `IFNE`: where it has another value, or is not there.
+    /// `IFNE`: the key has another value or does not exist.
     Unequal(Text),
 }
 
-/// How long a key will be there.
+/// A key's lifetime.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Life {
-    /// For ever.
+    /// No expiry.
     Forever,
-    /// As long as before.
+    /// Keeps the current expiry.
     Kept,
-    /// So many milliseconds from now.
+    /// Expires this many milliseconds from now.
     For(i64),
-    /// Until the wall clock shows that, in milliseconds.
+    /// Expires at this wall-clock time, in milliseconds.
     Until(i64),
 }
 
-/// How a `SET` answers.
+/// The reply format of a `SET`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SetReply {
     /// `OK`, or nil.
     Plain,
     /// 1, or 0.
     Count,
-    /// The value before.
+    /// The previous value.
     Old,
 }
 
-/// `SET` with all that can stand behind it, and its older forms.
+/// `SET` with all its options, and its older forms.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SetCommand {
     /// The key.
     pub key: Text,
-    /// Its new value.
+    /// The new value.
     pub value: Text,
-    /// When.
+    /// The condition.
     pub only: Only,
-    /// For how long.
+    /// The lifetime.
     pub life: Life,
-    /// What it answers.
+    /// The reply format.
     pub reply: SetReply,
 }
 
 impl SetCommand {
-    /// The word for it, which tells a taken lock from a plain write.
+    /// The message name. It distinguishes an acquire from a plain write.
     const fn name(&self) -> &'static str {
         match (&self.only, self.life, self.reply) {
             (Only::Absent, Life::Forever, SetReply::Count) => "SETNX",
@@ -202,7 +203,7 @@ impl SetCommand {
 }
 
 impl Command {
-    /// `SET key value PX ms`, or with `NX`: how a lock is taken, or set again.
+    /// `SET key value PX ms`, optionally with `NX`. Acquires a lock or sets it again.
     pub fn set_for(key: Text, value: Text, only: Only, ms: i64) -> Command {
         let (life, reply) = (Life::For(ms), SetReply::Plain);
         Command::Set(Box::new(SetCommand { key, value, only, life, reply }))
@@ -212,13 +213,13 @@ impl Command {
 /// The conditions of `PEXPIRE` and its relatives.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Bounds {
-    /// `NX`: only where there is none.
+    /// `NX`: only if the key has no expiry.
     pub absent: bool,
-    /// `XX`: only where there is one.
+    /// `XX`: only if the key has an expiry.
     pub present: bool,
-    /// `GT`: only later; a key without an end ends later than all.
+    /// `GT`: only if the new expiry is later. No expiry counts as infinitely late.
     pub later: bool,
-    /// `LT`: only earlier.
+    /// `LT`: only if the new expiry is earlier.
     pub earlier: bool,
 }
 
@@ -241,11 +242,11 @@ pub enum Command {
     SetMany(Vec<(Text, Text)>, Only),
     GetMany(Vec<Text>),
     GetDel(Text),
-    /// None changes nothing. A wrong time is looked at only where there is such a key.
+    /// `None` keeps the expiry. An invalid time is an error only if the key exists.
     GetEx(Text, Result<Option<Life>, Refusal>),
     Append(Text, Text),
     Del(Vec<Text>),
-    /// Deletes where the value is that one, or is another.
+    /// Deletes the key if its value equals, or differs from, the given one.
     DelIf(Text, Only),
     Exists(Vec<Text>),
     /// `TTL`, `PTTL`, `EXPIRETIME`, `PEXPIRETIME`.
@@ -278,7 +279,7 @@ pub enum Command {
     DbSize,
     Flush,
     Eval(Script, Call),
-    /// None is the hash of a script that nobody has.
+    /// `None` stands for the hash of an unknown script.
     EvalSha(Option<Script>, Call),
     ScriptLoad(Script),
     ScriptExists(Vec<Option<Script>>),
@@ -306,20 +307,20 @@ pub enum Command {
         writes_only: bool,
     },
     Unpause,
-    /// To channels, or to patterns of them.
+    /// Subscribes to channels, or to patterns if the flag is set.
     Subscribe(Vec<Text>, bool),
-    /// None are all.
+    /// An empty list unsubscribes from all.
     Unsubscribe(Vec<Text>, bool),
     Publish(Text, Text),
     Configure(Vec<Setting>),
     Save,
-    /// Whether it saves first; none where the save points say it.
+    /// Whether to save first. With `None`, the save points decide.
     Shutdown(Option<bool>),
     ActiveExpire(bool),
-    /// No command of this version, or one with too many or too few arguments: it is refused before
-    /// anything else is looked at.
+    /// A command unknown to this version, or with the wrong number of arguments. The server refuses
+    /// it before any other check.
     Rejected(Refusal),
-    /// A command that fails by itself, once it is executed.
+    /// A command that fails only when it is executed.
     Malformed {
         refusal: Refusal,
         writes: bool,
@@ -327,7 +328,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// The word for it, as messages are named.
+    /// The message name.
     pub const fn name(&self) -> &'static str {
         match self {
             Command::Ping => "PING",
@@ -377,7 +378,7 @@ impl Command {
         }
     }
 
-    /// Whether the server counts it among those that write.
+    /// Whether the server classifies this as a write command.
     pub const fn writes(&self) -> bool {
         match self {
             Command::Malformed { writes, .. } => *writes,
@@ -398,13 +399,13 @@ impl Command {
         }
     }
 
-    /// Whether what it does can reach a replica: writes, scripts, messages.
+    /// Whether the command's effect can reach a replica: writes, scripts and published messages.
     pub const fn may_replicate(&self) -> bool {
         matches!(self, Command::Eval(..) | Command::EvalSha(..) | Command::Publish(..))
             || self.writes()
     }
 
-    /// Whether it can need memory.
+    /// Whether the command can allocate memory.
     pub const fn grows(&self) -> bool {
         match self {
             Command::Malformed { writes, .. } => *writes,
@@ -417,33 +418,33 @@ impl Command {
         }
     }
 
-    /// Whether it may not stand in a transaction.
+    /// Whether the command is forbidden in a transaction.
     pub const fn stands_alone(&self) -> bool {
         matches!(self, Command::Save | Command::Shutdown(_))
     }
 
-    /// Whether it is carried out at once inside a transaction.
+    /// Whether the command runs immediately, even inside a transaction.
     pub const fn is_never_queued(&self) -> bool {
         matches!(self, Command::Multi | Command::Exec | Command::Discard | Command::Watch(_))
     }
 }
 
-/// An answer.
+/// A server's reply.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reply {
-    /// A word such as `OK`.
+    /// A simple string such as `OK`.
     Word(&'static str),
     /// A number.
     Number(i64),
-    /// A text.
+    /// A bulk string.
     Bulk(Text),
-    /// No text.
+    /// The nil string.
     Nil,
-    /// No answers: a transaction that was not carried out.
+    /// The nil array: a transaction was not executed.
     NilArray,
-    /// Answers.
+    /// An array of replies.
     Array(Vec<Reply>),
-    /// No.
+    /// An error.
     Error(Refusal),
 }
 
@@ -451,7 +452,7 @@ impl Reply {
     /// `OK`.
     pub const OK: Reply = Reply::Word("OK");
 
-    /// What a key that may be missing is answered with.
+    /// A bulk string, or nil for a missing key.
     pub fn bulk(text: Option<Text>) -> Reply {
         text.map_or(Reply::Nil, Reply::Bulk)
     }
@@ -461,7 +462,7 @@ impl Reply {
         Reply::Number(i64::from(yes))
     }
 
-    /// The word for it, as messages are named.
+    /// The message name.
     pub fn name(&self) -> &'static str {
         match self {
             Reply::Word(word) => word,

@@ -1,4 +1,4 @@
-//! What takes the place of the rare commands in the page, which asks for none of them.
+//! Stubs for the Redis commands that the web build leaves out.
 
 use super::command::{Command, Reply};
 use super::engine::{Answer, Engine, Happened};
@@ -8,14 +8,14 @@ use crate::sim::{ConnId, Cx, ProcId};
 use crate::systems::Locks;
 
 impl Engine<'_> {
-    /// Nothing else is asked for.
+    /// The web build has no further key commands.
     pub(super) fn rare(&mut self, _: &Command) -> Option<Answer> {
         None
     }
 }
 
 impl Server {
-    /// Nothing else is asked for.
+    /// The web build has no pub/sub or configuration commands.
     pub(super) fn rare(
         &mut self,
         _: &mut Cx<'_, Locks>,
@@ -25,9 +25,9 @@ impl Server {
         None
     }
 
-    /// Nobody listens.
+    /// The web build has no subscribers.
     pub(super) fn tell(&mut self, _: &mut Cx<'_, Locks>, _: &[(Text, Happened)]) {}
 
-    /// Memory is never short.
+    /// The web build has no memory limit.
     pub(super) fn make_room(&mut self, _: &mut Cx<'_, Locks>) {}
 }

@@ -1,11 +1,11 @@
-//! What can be set of a server, and what it is set to.
+//! The runtime configuration of a Redis server.
 
 use std::rc::Rc;
 
 use super::persist::Persistence;
 use super::server::Start;
 
-/// What `CONFIG SET` changes here.
+/// A supported `CONFIG SET` parameter and its value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the settings")]
 pub enum Setting {
@@ -19,7 +19,7 @@ pub enum Setting {
     MaxMemoryPolicy(Policy),
 }
 
-/// When an append-only file is made durable.
+/// The fsync policy of the append-only file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the settings")]
 pub enum Fsync {
@@ -28,7 +28,7 @@ pub enum Fsync {
     No,
 }
 
-/// What is thrown out where memory is short.
+/// The eviction policy for a server that is out of memory.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the settings")]
 pub enum Policy {
@@ -37,7 +37,7 @@ pub enum Policy {
     AllKeys,
 }
 
-/// Which events of keys are told, and on which channels.
+/// The keyspace notification flags: which events are published, and on which channels.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Notify(pub u16);
 
@@ -46,18 +46,18 @@ impl Notify {
     pub const KEYSPACE: u16 = 1;
     /// On the channel of the event.
     pub const KEYEVENT: u16 = 2;
-    /// `del`, `expire`, `persist`, whatever the type.
+    /// Commands for any type: `del`, `expire`, `persist`.
     pub const GENERIC: u16 = 4;
     /// Commands on strings.
     pub const STRING: u16 = 8;
     /// Commands on lists.
     pub const LIST: u16 = 16;
-    /// A key was deleted because its time was over.
+    /// A key was deleted because it expired.
     pub const EXPIRED: u16 = 32;
-    /// A key was thrown out.
+    /// A key was evicted.
     pub const EVICTED: u16 = 64;
 
-    /// Reads `KEA` and the like; none where a letter has no meaning.
+    /// Parses flags such as `KEA`. Returns `None` for an unknown letter.
     pub fn parse(text: &str) -> Option<Notify> {
         let mut flags = 0;
         for letter in text.chars() {
@@ -78,13 +78,13 @@ impl Notify {
         Some(Notify(flags))
     }
 
-    /// Whether this is among it.
+    /// Whether this flag is set.
     pub const fn has(self, flag: u16) -> bool {
         self.0 & flag != 0
     }
 }
 
-/// What `CONFIG SET` changes.
+/// The current configuration, which `CONFIG SET` changes.
 #[derive(Clone, Debug)]
 #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "transcripts alone set some of it"))]
 pub(super) struct Config {

@@ -1,21 +1,20 @@
-//! The values under which a client takes its locks.
+//! Generates the random values that identify a client's lock attempts.
 
 use crate::sim::{Cx, Purpose, up_to};
 use crate::systems::Locks;
 
-/// What a client has drawn so far. What was drawn twice stands for a draw too, so that the next one is
-/// another.
+/// The values that a client has drawn. A duplicate also takes a slot, so the next draw differs.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Drawn(Vec<i64>);
 
 impl Drawn {
-    /// How many draws there were.
+    /// The number of draws so far.
     pub(super) fn count(&self) -> u64 {
         self.0.len() as u64
     }
 
-    /// A value that no other try of any client has. Real ones have 160 bits; four digits keep the
-    /// figure readable, and what matters is that they have no order.
+    /// A value that is unique among all attempts of all clients. Real values have 160 bits. Four
+    /// digits keep the diagram readable and are just as unordered.
     pub(super) fn value(&mut self, cx: &Cx<'_, Locks>) -> i64 {
         const CLIENTS: u64 = 64;
         loop {

@@ -1,11 +1,11 @@
-//! One command on a keyspace, at one reading of the wall clock: time stands still in it.
+//! The Redis command engine: executes one command on a keyspace at a fixed wall-clock time.
 
 use super::command::{Bounds, Command, Life, Only, Refusal, Reply, SetCommand, SetReply};
 use super::keyspace::{Entry, Keyspace, Value};
 use super::text::Text;
 
-/// What happened to a key. Replicas and files get the key as it is afterwards; whoever listens for
-/// events of keys gets the word.
+/// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the
+/// event's name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the events")]
 pub enum Happened {
@@ -21,12 +21,12 @@ pub enum Happened {
     RPush,
     RenameFrom,
     RenameTo,
-    /// All keys were thrown away at once, of which nobody is told.
+    /// All keys were flushed. Subscribers are not notified.
     Flushed,
 }
 
 impl Happened {
-    /// Whether the key is gone then.
+    /// Whether the event removes the key.
     pub const fn deletes(self) -> bool {
         matches!(
             self,
@@ -46,23 +46,23 @@ pub struct Engine<'a> {
     pub keys: &'a mut Keyspace,
     /// The wall clock, in milliseconds.
     pub now: i64,
-    /// Whether a key whose time is over is deleted where it is touched. A replica waits for its
-    /// master to do it, and to every reader the key is gone all the same.
+    /// Whether accessing an expired key deletes it. A replica waits for its master's delete, but
+    /// hides the key from readers.
     pub sweeps: bool,
-    /// Why a script may not write here.
+    /// The error for a script's write, if the server refuses writes.
     pub refused: Option<Refusal>,
-    /// Whether memory is short.
+    /// Whether the server is out of memory.
     pub short: bool,
-    /// Whether a key with an end in the past is not stored at all.
+    /// Whether a key with an expiry in the past is not stored at all.
     pub stores_no_past: bool,
-    /// What happened to which key, in order.
+    /// The keyspace events so far, in order.
     pub changes: Vec<(Text, Happened)>,
 }
 
 pub(super) type Answer = Result<Reply, Refusal>;
 
 impl Engine<'_> {
-    /// Executes a command on keys; none where it is about something else.
+    /// Executes a command on keys. Returns `None` for other commands.
     pub fn run(&mut self, command: &Command) -> Option<Reply> {
         Some(match self.answer(command)? {
             Ok(reply) => reply,
@@ -89,12 +89,12 @@ impl Engine<'_> {
         self.refused.map_or(Ok(()), Err)
     }
 
-    /// Whether a script may write what needs memory.
+    /// Whether a script may allocate memory.
     pub(super) fn may_grow(&self) -> Result<(), Refusal> {
         if self.short { Err(Refusal::Memory) } else { Ok(()) }
     }
 
-    /// Deletes a key whose time is over, where that is this server's business.
+    /// Deletes an expired key, if this server expires keys itself.
     pub(super) fn touch(&mut self, key: &Text) {
         if self.sweeps && self.keys.raw(key).is_some_and(|entry| entry.is_over(self.now)) {
             self.keys.put(key.clone(), None);
@@ -116,7 +116,7 @@ impl Engine<'_> {
         }
     }
 
-    /// The moment that a time to live ends; one that the clock cannot show is refused.
+    /// The absolute expiry for a lifetime. Fails if the time overflows.
     pub(super) fn end(&self, life: Life) -> Result<Option<i64>, Refusal> {
         match life {
             Life::Forever | Life::Kept => Ok(None),
@@ -135,7 +135,7 @@ impl Engine<'_> {
         let SetCommand { key, value, only, life, reply } = set;
         let end = self.end(*life)?;
         let old = match (reply, only) {
-            // Who compares or wants the old value wants a string; all others replace any type.
+            // Comparing or returning the old value requires a string. Other forms replace any type.
             (SetReply::Old, _) | (_, Only::Equal(_) | Only::Unequal(_)) => self.string(key)?,
             _ => None,
         };
@@ -164,7 +164,7 @@ impl Engine<'_> {
         })
     }
 
-    /// Deletes a key; false where there is none.
+    /// Deletes a key. Returns false if it does not exist.
     pub(super) fn delete(&mut self, key: &Text) -> bool {
         self.drop_as(key, Happened::Del)
     }
@@ -178,8 +178,8 @@ impl Engine<'_> {
         there
     }
 
-    /// Gives a key another end; false where there is no such key, or a condition does not hold. An
-    /// end that has passed deletes it.
+    /// Sets a key's expiry. Returns false if the key is missing or a condition fails. An expiry in
+    /// the past deletes the key.
     pub(super) fn expire(&mut self, key: &Text, life: Life, only: Bounds) -> Result<bool, Refusal> {
         let Some(end) = self.end(life)? else { return Ok(false) };
         let (now, sweeps) = (self.now, self.sweeps);
@@ -202,7 +202,7 @@ impl Engine<'_> {
         Ok(true)
     }
 
-    /// Adds to the number under a key, which keeps its end.
+    /// Adds to the number under a key and keeps its expiry.
     pub(super) fn add(&mut self, key: &Text, by: i64) -> Result<i64, Refusal> {
         let old = self.string(key)?.unwrap_or(Text::Number(0));
         let old = old.number().ok_or(Refusal::NotInteger)?;
@@ -212,7 +212,7 @@ impl Engine<'_> {
         Ok(sum)
     }
 
-    /// Deletes every key whose time is over: a round of the active expiry.
+    /// Runs an active expiry cycle, which deletes every expired key.
     pub fn sweep(&mut self) {
         let now = self.now;
         for key in self.keys.those(|entry| entry.is_over(now)) {
@@ -220,7 +220,7 @@ impl Engine<'_> {
         }
     }
 
-    /// Throws keys out: those with an end, or all.
+    /// Evicts the keys with an expiry, or all keys.
     pub fn evict(&mut self, all: bool) {
         for key in self.keys.those(|entry| all || entry.expires.is_some()) {
             self.keys.put(key.clone(), None);

@@ -1,4 +1,4 @@
-//! Masters and replicas: who follows whom, and how one takes the other's place.
+//! Replication roles: how a Redis server follows a master, feeds its replicas and hands over.
 
 use super::command::{Refusal, Reply};
 use super::config::Fsync;
@@ -12,14 +12,14 @@ use crate::systems::{Body, Locks};
 const BEAT: Micros = Micros::from_secs(1);
 
 impl Server {
-    /// Becomes the replica of that master. What it had is there until the master's keys come.
+    /// Becomes a replica of `master`. The old keys stay until the master's snapshot arrives.
     pub(super) fn follow(&mut self, cx: &mut Cx<'_, Locks>, master: ProcId) {
         if self.upstream.is_some_and(|u| u.master == master) {
             return;
         }
         self.leave_master(cx);
         for link in std::mem::take(&mut self.replicas) {
-            // Its own replicas have to ask anew.
+            // This server's own replicas must sync again.
             cx.send(link.conn, Body::new("close", 0, Packet::Close), None);
         }
         self.upstream = Some(Upstream { master, conn: None });
@@ -31,7 +31,7 @@ impl Server {
         }
     }
 
-    /// Becomes a master, with what it has.
+    /// Becomes a master and keeps the current keys.
     pub(super) fn lead(&mut self, cx: &mut Cx<'_, Locks>) {
         self.leave_master(cx);
         if let Some(beat) = self.alarms.beat.take() {
@@ -41,7 +41,7 @@ impl Server {
     }
 
     fn leave_master(&mut self, cx: &mut Cx<'_, Locks>) {
-        // Among others, a master that is known to be gone is not told.
+        // In a failover group, do not notify a master that is known to be gone.
         let told = |u: &Upstream| self.circle.is_empty() || u.conn.is_some();
         if let Some(upstream) = self.upstream.take().filter(told) {
             cx.ask(upstream.master, Body::new("close", 0, Packet::Close), None);
@@ -63,7 +63,7 @@ impl Server {
         }
     }
 
-    /// Once a second a replica says how far it is, or asks for its master again.
+    /// Once a second, a replica acknowledges its offset or reconnects to its master.
     pub(super) fn beat(&mut self, cx: &mut Cx<'_, Locks>) {
         self.alarms.beat = None;
         if self.upstream.is_some_and(|u| u.conn.is_none()) {
@@ -76,7 +76,7 @@ impl Server {
         }
     }
 
-    /// Tells the master how far this replica is.
+    /// Sends this replica's offset to the master.
     pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_, Locks>) {
         if let Some(conn) = self.upstream.and_then(|u| u.conn) {
             let ack = Stream::Ack(self.offset, self.files.synced);
@@ -84,7 +84,7 @@ impl Server {
         }
     }
 
-    /// Asks all replicas how far they are, if somebody waits to know.
+    /// Asks all replicas for their offsets, if a client waits for them.
     pub(super) fn ask_for_acks(&mut self, cx: &mut Cx<'_, Locks>) {
         if std::mem::take(&mut self.asks_for_acks) && !self.replicas.is_empty() {
             self.offset += 1;
@@ -95,7 +95,7 @@ impl Server {
         }
     }
 
-    /// Files and replicas get what happened.
+    /// Propagates a batch of changes to the files and the replicas.
     pub(super) fn spread(&mut self, cx: &mut Cx<'_, Locks>, batch: Batch) {
         let how = self.config.persistence.clone();
         self.files.append(&batch, self.offset, &how);
@@ -110,7 +110,7 @@ impl Server {
         self.plan_save(cx);
     }
 
-    /// A word of a master or a replica.
+    /// Handles a replication message.
     pub(super) fn heard(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -137,7 +137,7 @@ impl Server {
                 }
                 self.acknowledge(cx);
             }
-            // What an earlier master has sent is no news.
+            // Ignore changes from an earlier master.
             Stream::Change(batch, offset) if self.upstream.and_then(|u| u.conn) == Some(conn) => {
                 apply(&mut self.keys, batch);
                 self.offset = *offset;
@@ -147,7 +147,7 @@ impl Server {
                 self.spread(cx, batch.clone());
             }
             Stream::GetAck(offset) if self.upstream.and_then(|u| u.conn) == Some(conn) => {
-                // It answers before it counts the question.
+                // The replica replies before it adds the request to its offset.
                 self.acknowledge(cx);
                 self.offset = *offset;
             }
@@ -175,7 +175,7 @@ impl Server {
         self.sessions.iter_mut().for_each(|session| session.touched(key, gone));
     }
 
-    /// `ROLE`: what it is; of a master, how many replicas it has; of a replica, how its link is.
+    /// `ROLE`: the server's role, plus a master's replicas or a replica's link state.
     pub(super) fn role(&self) -> Reply {
         let word = |word: &'static str| Reply::Bulk(Text::Word(word.into()));
         match &self.upstream {
@@ -194,7 +194,7 @@ impl Server {
         }
     }
 
-    /// `FAILOVER`: writes are held until that replica has everything, and then it leads.
+    /// `FAILOVER`: pauses writes until the replica has caught up, then promotes it.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Locks>, to: Option<ProcId>) -> Reply {
         let there = |l: &&Link| l.online && to.is_none_or(|to| l.peer == to);
         let Some(link) = self.replicas.iter().find(there).copied() else {

@@ -1,56 +1,57 @@
-//! Keys with values and ends. Time comes from outside, in milliseconds of the server's wall clock.
+//! The Redis keyspace: keys, values and expiry times. Callers pass the time in milliseconds of the
+//! server's wall clock.
 
 use std::collections::VecDeque;
 
 use super::text::Text;
 use crate::sim::Table;
 
-/// What stands under a key.
+/// The value of a key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
     /// A string.
     Text(Text),
-    /// A list: enough of another type to be of the wrong one.
+    /// A list. It exists so that a key can have the wrong type.
     List(VecDeque<Text>),
 }
 
-/// A key's value, and when it ends.
+/// A key's value and expiry.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Entry {
     /// The value.
     pub value: Value,
-    /// The end, absolute, by the wall clock; none for a key that stays.
+    /// The absolute expiry on the wall clock, or `None` for a persistent key.
     pub expires: Option<i64>,
 }
 
 impl Entry {
-    /// Whether its time is over. In the very millisecond of its end a key is still there.
+    /// Whether the key has expired. A key still exists in the exact millisecond of its expiry.
     pub fn is_over(&self, now: i64) -> bool {
         self.expires.is_some_and(|end| now > end)
     }
 }
 
-/// All keys of a server, those included whose time is over and that nobody has touched since.
+/// All keys of a server, including expired keys that have not been deleted yet.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Keyspace(Table<Text, Entry>);
 
 impl Keyspace {
-    /// What stands under a key, over or not.
+    /// A key's entry, even if it has expired.
     pub fn raw(&self, key: &Text) -> Option<&Entry> {
         self.0.get(key)
     }
 
-    /// What a reader finds.
+    /// A key's entry, unless it has expired.
     pub fn live(&self, key: &Text, now: i64) -> Option<&Entry> {
         self.0.get(key).filter(|entry| !entry.is_over(now))
     }
 
-    /// The same, to be changed.
+    /// A key's mutable entry, unless it has expired.
     pub fn live_mut(&mut self, key: &Text, now: i64) -> Option<&mut Entry> {
         self.0.get_mut(key).filter(|entry| !entry.is_over(now))
     }
 
-    /// Gives a key this entry, or takes it away.
+    /// Sets a key's entry, or deletes the key for `None`.
     pub fn put(&mut self, key: Text, entry: Option<Entry>) -> Option<Entry> {
         match entry {
             Some(entry) => self.0.insert(key, entry),
@@ -58,12 +59,12 @@ impl Keyspace {
         }
     }
 
-    /// How many keys are kept, those included whose time is over.
+    /// The number of keys, including expired ones.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether there are no keys.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -73,17 +74,17 @@ impl Keyspace {
         self.0.iter()
     }
 
-    /// The earliest end of any key.
+    /// The earliest expiry of any key.
     pub fn earliest_end(&self) -> Option<i64> {
         self.0.values().filter_map(|entry| entry.expires).min()
     }
 
-    /// The keys for which this holds.
+    /// The keys whose entries match the predicate.
     pub fn those(&self, holds: impl Fn(&Entry) -> bool) -> Vec<Text> {
         self.0.iter().filter(|pair| holds(pair.1)).map(|pair| pair.0.clone()).collect()
     }
 
-    /// The keyspace without what is over: what a master takes from a snapshot.
+    /// A copy without expired keys, as a master loads it from a snapshot.
     #[must_use]
     pub fn without_over(&self, now: i64) -> Keyspace {
         let live = self.0.iter().filter(|pair| !pair.1.is_over(now));

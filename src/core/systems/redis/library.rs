@@ -1,8 +1,11 @@
-//! A client library for a lock on one Redis: by the book, and the ways in which it is done wrong.
+//! The client library for a lock on a single Redis, in its correct and its faulty variants.
 //!
-//! By the book: a fresh value for each try; SET NX PX; a deadline of its own counted from when it
-//! asked; release and extension by a script that compares; after a time-out the value is deleted if
-//! it was set after all.
+//! The documented algorithm:
+//!
+//! - Each attempt sends SET NX PX with a fresh value.
+//! - The client counts its own deadline from the moment it sent the request.
+//! - Release and extension use scripts that compare the value.
+//! - After a timeout, the client deletes its value in case it was set.
 
 use super::command::{Bounds, Call, Command, Life, Only, Refusal, Reply, SetCommand, SetReply};
 use super::drawn::Drawn;
@@ -18,63 +21,63 @@ use crate::sim::{
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
 use crate::systems::{Body, Desk, Locks, Settings};
 
-/// What an open request is for.
+/// The purpose of a pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Step {
-    /// It sets the key.
+    /// Sets the key.
     Set,
-    /// It gives the key an end, in a second request.
+    /// Sets the key's expiry in a second request.
     Expire,
-    /// It counts, in a second request.
+    /// Increments the token counter in a second request.
     Count,
-    /// It waits until replicas have it.
+    /// Waits until replicas have the key.
     Wait,
-    /// It reads whose the key is, before it deletes it.
+    /// Reads the key's value before deleting it.
     Look,
-    /// It extends.
+    /// Extends the lock.
     Extend,
-    /// It releases.
+    /// Releases the lock.
     Release,
-    /// It waits before the next try.
+    /// Backs off before the next attempt.
     Rest,
-    /// It deletes what a try may have set that nobody answered; nobody waits for it.
+    /// Deletes the key that an unanswered attempt may have set. No task waits for the reply.
     Clean,
-    /// It gives back what too few replicas have; nobody waits for it.
+    /// Releases a lock that too few replicas have. No task waits for the reply.
     Return,
-    /// It asks a replica, which it took for the master, whose replica it is; nobody waits for it.
+    /// Asks a server that turned out to be a replica for its master. No task waits for the reply.
     Role,
 }
 
-/// A request that waits for its answer.
+/// A pending request.
 #[derive(Clone, Copy, Debug)]
 struct Open {
     task: usize,
     lock: LockId,
     step: Step,
-    /// The value of this try.
+    /// The lock value of this attempt.
     value: i64,
-    /// When the try began, on the clock that the client reads for its own deadline.
+    /// The start of the attempt, on the clock that measures the client's own deadline.
     sent: Local,
-    /// For how long it asks, as the setting stood when the try began.
+    /// The requested TTL, fixed at the start of the attempt.
     ttl: Micros,
-    /// When the whole acquire gives up.
+    /// The deadline of the whole acquire.
     until: Option<Local>,
-    /// How many tries came before.
+    /// The number of earlier attempts.
     tries: u64,
-    /// The connection on which it was asked.
+    /// The connection that carried the request.
     conn: Option<ConnId>,
-    /// What was counted for it, where that is its token.
+    /// The counter value, if it serves as the token.
     counted: Option<i64>,
 }
 
 impl Open {
-    /// For how long it asks, in whole milliseconds.
+    /// The requested TTL in whole milliseconds.
     fn ms(&self) -> i64 {
         i64::try_from(self.ttl.0 / 1_000).unwrap_or(i64::MAX)
     }
 }
 
-/// How a lock is taken.
+/// The way a client acquires a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Taking {
     SetNxPx,
@@ -83,7 +86,7 @@ enum Taking {
     Script,
 }
 
-/// How it is given back.
+/// The way a client releases a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Giving {
     Compare,
@@ -91,7 +94,7 @@ enum Giving {
     GetThenDel,
 }
 
-/// How it is extended.
+/// The way a client extends a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Extending {
     Compare,
@@ -99,7 +102,7 @@ enum Extending {
     Set,
 }
 
-/// From when a client counts its own deadline.
+/// The starting point of a client's own deadline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Counts {
     FromSend,
@@ -112,10 +115,10 @@ enum Counts {
 pub(super) struct Library {
     /// The master, as far as this client knows.
     server: ProcId,
-    /// Which order to lead made it the master.
+    /// The number of the failover that promoted that master.
     number: u32,
     open: Requests<Open>,
-    /// The value under which each lock was taken last; a careless client goes on using it.
+    /// The value of each lock's latest acquire. A careless client keeps using it.
     values: Vec<(LockId, i64)>,
     drawn: Drawn,
     ttl: Micros,
@@ -127,7 +130,8 @@ pub(super) struct Library {
     taking: Taking,
     giving: Giving,
     extending: Extending,
-    /// For how many replicas it waits, for how long, and whether it minds that there are fewer.
+    /// `WAIT` settings: the number of replicas, the timeout, and whether a lower count fails the
+    /// attempt.
     replicas: i64,
     wait: Micros,
     minds: bool,
@@ -175,7 +179,7 @@ impl Library {
         let open = Open { conn: cx.connection(self.server), ..open };
         if open.step != Step::Clean {
             let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
-            // The server itself takes its time for WAIT.
+            // Add the time that the server may block in WAIT.
             let asked = if open.step == Step::Wait { self.wait } else { Micros::ZERO };
             let timeout = self.timeout.plus(asked);
             let patience = left.map_or(timeout, |left| left.min(timeout));
@@ -209,7 +213,7 @@ impl Library {
         self.send(cx, desk, command, open, asks(open.lock, Ask::Acquire, first, within));
     }
 
-    /// The same script for release and extension, with or without a comparison.
+    /// Builds the call of the release or extension script.
     fn script(script: Script, open: &Open) -> Command {
         let mut args = vec![Text::Number(open.value)];
         if script == Script::Extend {
@@ -243,7 +247,7 @@ impl Library {
         Flow::Wait(Waiting { verb, on: self.server, until })
     }
 
-    /// Gives the lock up and says so.
+    /// Ends the belief and sends the release.
     fn give(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
         desk.doubt(cx, open.lock, BeliefEnd::Released);
         let command = match self.giving {
@@ -254,9 +258,9 @@ impl Library {
         self.send(cx, desk, command, Open { step: Step::Release, ..open }, note);
     }
 
-    /// The value under which this client takes a lock for its own: that of its last grant, or, where it
-    /// was granted none, one that stands for nothing. Libraries that compare draw it beforehand
-    /// (Laravel's `Lock`, Redisson's `RLock`).
+    /// The client's value for a lock, from its latest grant. A client without a grant draws a value
+    /// that matches no key. Libraries that compare values draw one in advance (Laravel's `Lock`,
+    /// Redisson's `RLock`).
     fn own(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> i64 {
         let known = self.values.iter().find(|value| value.0 == lock).map(|value| value.1);
         known.unwrap_or_else(|| {
@@ -266,8 +270,8 @@ impl Library {
         })
     }
 
-    /// A try has ended so, and brought no lock: the client rests, each time for another while, and tries
-    /// again.
+    /// Schedules a retry after a random backoff, or gives up. `how` is the failed attempt's
+    /// outcome.
     fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, how: Outcome) {
         let ordinal = self.drawn.count();
         let jitter = up_to(cx.random(Purpose::Backoff, ordinal), self.jitter.0);
@@ -295,7 +299,7 @@ impl Library {
         Some(from.plus(open.ttl))
     }
 
-    /// The key is set: perhaps there is more to do before the lock is held.
+    /// The key is set. Sends any further request that the acquire needs.
     fn taken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, mut open: Open, reply: &Reply) {
         let counts = matches!(self.taking, Taking::Script | Taking::SetThenIncr);
         if let (true, Step::Set | Step::Count, Reply::Number(count)) = (counts, open.step, reply) {
@@ -322,10 +326,10 @@ impl Library {
     }
 
     fn holds(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, token: Option<Token>) {
-        // For the books: which grant it is that the client consumes.
+        // Look up the consumed grant, for testimony.
         let grant = cx.commons().polls.grant_of(open.lock, &Text::Number(open.value));
         let Some(grant) = grant.filter(|_| cx.waits(open.task)) else {
-            // The task that asked was stopped: no code of the client consumes the grant.
+            // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Closed));
             return;
         };
@@ -341,7 +345,7 @@ impl Library {
         !matches!(reply, Reply::Number(count) if *count >= self.replicas)
     }
 
-    /// Fewer replicas have the lock than the client wanted: it gives it back and tries again.
+    /// Too few replicas have the lock, so the client releases it and retries.
     fn short(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
         self.give_back(cx, desk, open);
         self.again_later(cx, desk, open, Outcome::Refused);
@@ -353,7 +357,7 @@ impl Library {
         self.send(cx, desk, command, Open { step: Step::Return, until: None, ..open }, note);
     }
 
-    /// A replica takes no writes: the client asks it whose replica it is.
+    /// A replica refused a write, so the client asks it for its master.
     fn mistaken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
         self.send(cx, desk, Command::Role, Open { step: Step::Role, ..open }, None);
         match open.step {
@@ -366,7 +370,7 @@ impl Library {
         }
     }
 
-    /// Another server is the master: what the old one was asked is given up.
+    /// Switches to a new master and abandons the requests to the old one.
     fn turn_to(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, server: ProcId) {
         let old = std::mem::replace(&mut self.server, server);
         if old == server {
@@ -428,7 +432,7 @@ impl Library {
         }
     }
 
-    /// Nobody answers: whether the command was carried out is unknown.
+    /// Handles a request without a reply. The command may or may not have run.
     fn unknown(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, outcome: Outcome) {
         match open.step {
             Step::Role => return,
@@ -537,7 +541,7 @@ impl LockClient for Library {
                     self.answered(cx, desk, open, reply);
                 }
             }
-            // Of two masters that it hears of, the later one counts.
+            // The master from the later failover wins.
             Some(Packet::Moved(number)) if *number > self.number => {
                 self.number = *number;
                 self.turn_to(cx, desk, from);

@@ -1,9 +1,12 @@
-//! Redlock: a client library that holds a lock where a majority of independent masters say so.
+//! The Redlock client library: holds a lock when a majority of independent masters grant it.
 //!
-//! By the book: a fresh value for each try, sent to all masters at once; when all have answered or
-//! were given up, the lock is held if a majority said yes and time is left, after what passed and
-//! what clocks may drift; whoever fails deletes its value everywhere, also where it believes that it
-//! was not set, and tries again after a random while.
+//! The documented algorithm:
+//!
+//! - Each attempt sends a fresh value to all masters at once.
+//! - The client waits until every master has answered or timed out.
+//! - Success needs a majority, and time left after subtracting elapsed time and clock drift.
+//! - After a failure, the client deletes its value everywhere, even where it seems unset.
+//! - The client then retries after a random delay.
 
 use super::command::{Bounds, Call, Command, Life, Only, Reply};
 use super::drawn::Drawn;
@@ -22,7 +25,7 @@ use crate::sim::{
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
 use crate::systems::{Body, Desk, Fact, Locks, Settings};
 
-/// What the library waits for.
+/// A pending request to a master, or the backoff before a retry.
 #[derive(Clone, Debug)]
 enum Open {
     Vote { round: u64, node: usize, conn: Option<ConnId> },
@@ -37,9 +40,9 @@ pub(super) struct Majority {
     rounds: Vec<Round>,
     counted: u64,
     drawn: Drawn,
-    /// The value under which each lock was taken last, and how often it was extended since.
+    /// For each lock, the value of the latest acquire and the number of extensions since.
     values: Vec<(LockId, i64, u64)>,
-    /// What the masters answered when it counted last, of each lock.
+    /// For each lock, the masters' answers at the latest count.
     last: Vec<(LockId, Vec<Option<bool>>)>,
     options: Options,
 }
@@ -73,7 +76,7 @@ impl Majority {
         }
     }
 
-    /// Begins a round: to all masters at once, or to the first of them.
+    /// Starts a round. Sends to all masters at once, or only to the first in sequential mode.
     fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round, first: bool) {
         self.counted += 1;
         let (settles, drift) = (round.aim == Aim::Settle, self.options.drift);
@@ -82,7 +85,7 @@ impl Majority {
             (Aim::Acquire, Counting::Last) => Micros(2 * self.span(lease).0),
             _ => lease,
         };
-        // Only those that said yes have a key of this client.
+        // Only the masters that said yes have this client's key.
         let unasked = |said: &Option<bool>| (*said != Some(true)).then_some(false);
         let answers = match settles {
             true => round.answers.iter().map(unasked).collect(),
@@ -103,7 +106,7 @@ impl Majority {
         }
     }
 
-    /// How long it waits for one master.
+    /// The timeout for one master.
     fn patience(&self, aim: Aim) -> Micros {
         match (aim, self.options.holder_patience) {
             (Aim::Acquire | Aim::Settle | Aim::Clean, _) | (_, Micros::ZERO) => {
@@ -113,7 +116,7 @@ impl Majority {
         }
     }
 
-    /// For how long a try may ask where its time to live runs from the last answer.
+    /// The time limit of an attempt when the TTL counts from the last reply.
     fn span(&self, lease: Micros) -> Micros {
         lease.min(Micros::from_millis(1_500 * self.masters.len() as u64))
     }
@@ -142,7 +145,7 @@ impl Majority {
         self.open.add(cx, number, Some(patience), Open::Vote { round: id, node, conn });
     }
 
-    /// A master has answered, or was given up.
+    /// Records a master's reply, or `None` if the client stopped waiting for it.
     fn heard(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -181,13 +184,13 @@ impl Majority {
         }
     }
 
-    /// Whether a try has asked for longer than it may.
+    /// Whether an attempt has exceeded its time limit.
     fn is_late(&self, round: &Round, now: Local) -> bool {
         let limited = self.options.counting == Counting::Last && round.aim == Aim::Acquire;
         limited && round.sent.until(now) >= self.span(round.lease)
     }
 
-    /// For how long the client may act from now on; none where it may not.
+    /// The remaining validity, or `None` if the client may not act.
     fn left(&self, round: &Round, now: Local) -> Option<Micros> {
         let elapsed = round.counts_from().until(now);
         let full = elapsed.plus(round.drift) == round.ttl;
@@ -221,12 +224,12 @@ impl Majority {
             Aim::Acquire if good => self.holds(cx, desk, &round, deadline),
             Aim::Acquire => {
                 self.promise(cx, desk, &round, Micros::ZERO);
-                // Where it is time that lacks, another try is no use unless it counts anew.
+                // If time ran out, a retry can only succeed by counting from a new start.
                 let goes_on = self.options.counting == Counting::Acquire && !enough;
                 let since = goes_on.then_some(round.counts_from());
                 let round = Round { since, failed: round.failure(), ..round };
                 if self.options.cleans && self.options.keeps_value {
-                    // What deletes the keys of this try would delete those of the next one, too.
+                    // Wait for the cleanup. Otherwise it could also delete the next attempt's keys.
                     let clean = Round { aim: Aim::Clean, resumes: true, ..round };
                     return self.begin(cx, desk, clean, true);
                 }
@@ -262,18 +265,18 @@ impl Majority {
         }
     }
 
-    /// Whether a master that does not answer is an error to the client, whatever the others said.
+    /// Whether one silent master is an error, regardless of the other replies.
     fn raises(&self, round: &Round) -> bool {
         self.options.raises || round.aim == Aim::Settle
     }
 
-    /// Deletes on all masters what a round has left.
+    /// Deletes a round's keys on all masters.
     fn clean(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round) {
         self.begin(cx, desk, Round { aim: Aim::Clean, ..round.clone() }, true);
     }
 
-    /// For the books: for how long from now the client can act at most, on a perfect clock; no longer
-    /// where it gives a try up.
+    /// Tells the observer how much longer the client may act, on a perfect clock. `span` is zero
+    /// for an abandoned attempt.
     fn promise(&self, cx: &mut Cx<'_, Locks>, desk: &Desk, round: &Round, span: Micros) {
         let (value, until) = (Text::Number(round.value), cx.now().plus(span));
         cx.commons().polls.promise(round.lock, value, until, desk.last_request());
@@ -286,15 +289,15 @@ impl Majority {
 
     fn holds(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round, deadline: Local) {
         if !cx.waits(round.task) {
-            // The task that asked was stopped: no code of the client consumes the grant.
+            // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Closed));
             return;
         }
-        // For the books: which grant it is that the client consumes.
+        // Look up the consumed grant. This is only for testimony.
         let known = cx.commons().polls.grant_of(round.lock, &Text::Number(round.value));
         let token = Some(Token(round.value));
         let grant = known.unwrap_or_else(|| {
-            // Its first keys were over before the last were set.
+            // The first keys expired before the last were set.
             let end = (Some(Micros::ZERO), TruthEnd::Expired(cx.now()));
             worthless(cx, (round.lock, cx.me()), token, end)
         });
@@ -305,7 +308,7 @@ impl Majority {
         cx.finish(round.task, Outcome::Ok);
     }
 
-    /// A try failed: the client rests, each time for another while, and tries again.
+    /// Schedules a retry after a random backoff, or gives up.
     fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round) {
         let jitter = up_to(cx.random(Purpose::Backoff, self.counted), self.options.jitter.0);
         let wait = self.options.retry.plus(Micros(jitter));
@@ -331,13 +334,13 @@ impl Majority {
         self.begin(cx, desk, Round { aim: Aim::Acquire, value, sent, ..round }, first);
     }
 
-    /// Whether the library wants a lock that it has returned, and has returned none.
+    /// Whether the library needs a lock handle but has never returned one.
     fn has_none(&self, lock: LockId) -> bool {
         self.options.wants_lock && self.values.iter().all(|value| value.0 != lock)
     }
 
-    /// The value under which this client takes a lock for its own, and how often it has extended that:
-    /// where it was granted none, a value that stands for nothing.
+    /// The client's value for a lock, and its number of extensions. A client without a grant draws
+    /// a value that matches no key.
     fn own(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> (i64, u64) {
         let known = self.values.iter().find(|value| value.0 == lock);
         let known = known.map(|value| (value.1, value.2));
@@ -413,7 +416,7 @@ impl LockClient for Majority {
         }
         let (value, extended) = self.own(cx, lock);
         if extended >= self.options.most_extensions {
-            // A lock that could be extended for ever would never be anybody else's.
+            // Unlimited extensions would starve other clients.
             let why = Reason::Extended(self.options.most_extensions);
             cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, why));
             return Flow::Done(Outcome::Refused);

@@ -1,11 +1,11 @@
-//! Redis and Valkey: servers that answer as recorded ones did.
+//! Simulated Redis and Valkey servers, matched against recordings, and their lock clients.
 //!
-//! One command, one script or one transaction is one instant, at one reading of the server's wall
-//! clock. Keys end at absolute moments of that clock. What is written reaches replicas later, and
-//! files by the server's own rules.
+//! Each command, script or transaction runs at a single reading of the server's wall clock. Keys
+//! expire at absolute times on that clock. Writes reach replicas asynchronously, and reach files
+//! according to the persistence settings.
 //!
-//! What no record, source or document says is not here: a command that is not in [`Command`] is
-//! named by whoever reads it, and never guessed.
+//! The model contains only behaviour backed by a recording, source code or a document. The parser
+//! reports a command outside [`Command`] as not modelled and never guesses.
 
 mod circle;
 mod command;

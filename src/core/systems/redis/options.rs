@@ -1,71 +1,70 @@
-//! The ways in which clients of Redlock differ, as the settings have them.
+//! The options of a Redlock client, read from the settings.
 
 use super::redlock::drift;
 use crate::sim::Micros;
 use crate::systems::Settings;
 
-/// When a client counts what the masters said.
+/// The moment when a client counts the masters' replies.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Deciding {
-    /// When all have answered or were given up.
+    /// After every master has answered or timed out.
     All,
-    /// As soon as a majority has said the same.
+    /// As soon as a majority has given the same answer.
     Same,
     /// As soon as a majority has said yes.
     Yes,
 }
 
-/// From when the time to live runs for a client.
+/// The moment from which a client counts the TTL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Counting {
-    /// From the beginning of the try that brought the lock.
+    /// The start of the successful attempt.
     Try,
-    /// From the beginning of the first try.
+    /// The start of the first attempt.
     Acquire,
-    /// From the last answer: then all keys get it anew.
+    /// The last reply. The client then resets the TTL of all its keys.
     Last,
 }
 
-/// What an extension is.
+/// The way a client extends a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Extending {
-    /// It moves the end of its own key.
+    /// Extends only the client's own key.
     Compare,
-    /// It sets the key again, too, where that is gone.
+    /// Also re-creates the key if it is gone.
     Set,
-    /// It does so as one more try: where it fails, all keys are deleted.
+    /// Like `Set`, but counts as another attempt. A failure deletes all of the client's keys.
     Acquire,
 }
 
-/// All of it.
+/// All options of a Redlock client.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Options {
     pub ttl: Micros,
     pub retry: Micros,
     pub jitter: Micros,
-    /// How long it waits for one master.
+    /// The timeout for one master.
     pub patience: Micros,
-    /// The same for what a holder asks; zero where it is as long.
+    /// The timeout for one master when extending or releasing. Zero means the same as `patience`.
     pub holder_patience: Micros,
     pub drift: Micros,
     pub most_extensions: u64,
     pub most_tries: u64,
-    /// It asks one master after another.
+    /// Whether the client asks the masters sequentially.
     pub in_turn: bool,
     pub deciding: Deciding,
     pub counting: Counting,
     pub extending: Extending,
-    /// Whether it looks if time is left.
+    /// Whether the client checks the remaining validity.
     pub checks: bool,
-    /// Whether it takes a lock of which no time at all is left.
+    /// Whether the client accepts a validity of exactly zero.
     pub nothing_is_enough: bool,
     pub keeps_value: bool,
-    /// Whether it deletes the keys of each try that failed, and not only of the last one.
+    /// Whether the client deletes its keys after every failed attempt, not only after the last.
     pub cleans: bool,
-    /// Whether a master that does not answer is an error, whatever the others said.
+    /// Whether one silent master is an error, regardless of the other replies.
     pub raises: bool,
-    /// It gives back and extends only what its `lock` has returned: without that there is nothing to call
-    /// it with.
+    /// Whether release and extend need the handle that the library's `lock` returns.
     pub wants_lock: bool,
 }
 

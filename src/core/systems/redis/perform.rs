@@ -1,4 +1,5 @@
-//! Carrying a command out, and what follows: transactions, waits, events of keys, the stream.
+//! Command execution on a Redis server: transactions, `WAIT`, active expiry and the propagation of
+//! changes.
 
 use super::command::{Command, Refusal, Reply};
 use super::engine::Happened;
@@ -13,7 +14,7 @@ use crate::systems::Locks;
 type Changes = Vec<(Text, Happened)>;
 
 impl Server {
-    /// Carries a command out; none where its answer comes later, or never.
+    /// Executes a command. Returns `None` if the reply comes later or never.
     pub(super) fn perform(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -61,7 +62,7 @@ impl Server {
         Some(Reply::OK)
     }
 
-    /// A command that can stand in a transaction too. It waits for nobody.
+    /// Executes a non-blocking command that may also be part of a transaction.
     fn carry_out(&mut self, cx: &mut Cx<'_, Locks>, command: &Command, all: &mut Changes) -> Reply {
         match command {
             Command::EvalSha(script, _)
@@ -120,7 +121,7 @@ impl Server {
         }
     }
 
-    /// The transaction, in one instant; not at all, where a watched key was changed or is over.
+    /// Executes the transaction atomically, unless a watched key changed or expired.
     fn exec(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId, peer: ProcId) -> Reply {
         let now = Server::now(cx);
         let session = self.session(conn, peer);
@@ -157,8 +158,7 @@ impl Server {
         Reply::Array(replies)
     }
 
-    /// What follows when keys were changed: whoever watches or listens learns it, the files and the
-    /// replicas get it.
+    /// Propagates key changes to watchers, subscribers, files and replicas.
     pub(super) fn changed(&mut self, cx: &mut Cx<'_, Locks>, changes: &Changes) {
         if changes.is_empty() {
             return;
@@ -174,7 +174,7 @@ impl Server {
         self.plan_sweep(cx);
     }
 
-    /// An administrator's command, which comes on no connection and is not answered.
+    /// Executes an administrator's command, which has no connection and gets no reply.
     pub(super) fn by_hand(&mut self, cx: &mut Cx<'_, Locks>, command: &Command) {
         let mut changes = Vec::new();
         self.carry_out(cx, command, &mut changes);
@@ -199,8 +199,8 @@ impl Server {
         }
     }
 
-    /// Waits for the earliest end of any key. The server looks ten times a second; in between
-    /// nothing would be found, so it is not simulated.
+    /// Sets a timer for the earliest key expiry. Redis checks ten times a second. Earlier cycles
+    /// would find nothing, so they are not simulated.
     pub(super) fn plan_sweep(&mut self, cx: &mut Cx<'_, Locks>) {
         let sweeps = self.config.active_expire && self.is_master() && self.paused.is_none();
         let end = self.keys.earliest_end().filter(|_| sweeps);
@@ -216,7 +216,7 @@ impl Server {
         });
     }
 
-    /// A key's time is over: it will be found in the next of the ten rounds a second.
+    /// A key has expired. Schedules the next of the ten expiry cycles a second.
     pub(super) fn plan_round(&mut self, cx: &mut Cx<'_, Locks>) {
         const ROUND: u64 = 100_000;
         let Some((end, _)) = self.alarms.sweep else { return };
@@ -226,7 +226,7 @@ impl Server {
         self.alarms.sweep = Some((end, cx.timer(ClockKind::Mono, next, alarm::SWEEP)));
     }
 
-    /// A round of the active expiry.
+    /// Runs an active expiry cycle.
     pub(super) fn round(&mut self, cx: &mut Cx<'_, Locks>) {
         self.alarms.sweep = None;
         let mut engine = self.engine(Server::now(cx));
@@ -236,7 +236,8 @@ impl Server {
         self.plan_sweep(cx);
     }
 
-    /// `WAIT`: how many replicas have what the connection wrote, at once or later.
+    /// `WAIT`: replies, now or later, with the number of replicas that have the connection's
+    /// writes.
     fn wait(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -279,7 +280,7 @@ impl Server {
         no_file.then_some(Refusal::NoAppendOnly)
     }
 
-    /// Inside a transaction a wait counts and goes on.
+    /// Inside a transaction, a wait returns the current count without blocking.
     fn wait_for_nobody(&mut self, conn: ConnId, peer: ProcId, command: &Command) -> Reply {
         let local = match command {
             Command::WaitAof { local, .. } => Some(*local > 0),
@@ -289,7 +290,8 @@ impl Server {
         self.unfit_wait(local).map_or_else(|| self.count(offset, local), Reply::Error)
     }
 
-    /// How many replicas have that much: of the stream for `WAIT`, in their files for `WAITAOF`.
+    /// The number of replicas that reached `offset`: in the stream for `WAIT`, on disk for
+    /// `WAITAOF`.
     fn reached(&self, offset: u64, files: bool) -> usize {
         let far = |l: &super::replica::Link| if files { l.durable } else { l.acked };
         self.replicas
@@ -298,7 +300,7 @@ impl Server {
             .count()
     }
 
-    /// Whether the server's own file has that much.
+    /// Whether the server's own append-only file is synced up to `offset`.
     fn is_durable(&self, offset: u64) -> bool {
         self.config.persistence.append_only && self.files.synced >= offset
     }
@@ -316,7 +318,7 @@ impl Server {
         }
     }
 
-    /// Something was acknowledged: whoever waited for it has an answer.
+    /// Replies to every wait that an acknowledgement has satisfied.
     pub(super) fn look_at_waits(&mut self, cx: &mut Cx<'_, Locks>) {
         let done: Vec<ConnId> = self
             .sessions
@@ -334,7 +336,7 @@ impl Server {
         }
     }
 
-    /// A wait is over: it is answered with what is, which may be less than was asked for.
+    /// Ends a wait. Replies with the current count, which may be lower than requested.
     pub(super) fn waited_enough(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn) else { return };
         if !matches!(session.blocked, Some(Blocked::Replicas { .. })) {

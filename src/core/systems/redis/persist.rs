@@ -1,4 +1,4 @@
-//! What is left of a server's keys after it died, and how they come back.
+//! Redis persistence: snapshots, the append-only file and recovery after a crash.
 
 use std::rc::Rc;
 
@@ -8,32 +8,32 @@ use super::keyspace::{Entry, Keyspace};
 use super::text::Text;
 use crate::sim::{CrashKind, Disk, Set};
 
-/// Keys as a command left them; none for one that is gone. Ends are absolute, so that neither a
-/// replica nor a restart counts them anew.
+/// The state of keys after a command, with `None` for a deleted key. Expiries are absolute, so
+/// neither replication nor a restart resets them.
 pub type Batch = Rc<[(Text, Option<Entry>)]>;
 
-/// The batch of what happened to keys, as they are now. Of a key to which more than one thing
-/// happened, the last state alone counts.
+/// Builds the batch for these changes. A key that changed several times appears once, in its final
+/// state.
 pub fn batch(changes: &[(Text, Happened)], keys: &Keyspace) -> Batch {
     let all: Set<&Text> = changes.iter().map(|change| &change.0).collect();
     all.iter().map(|key| ((*key).clone(), keys.raw(key).cloned())).collect()
 }
 
-/// Brings a keyspace to the state that a batch tells of.
+/// Applies a batch to a keyspace.
 pub fn apply(keys: &mut Keyspace, batch: &Batch) {
     for (key, entry) in batch.iter() {
         keys.put(key.clone(), entry.clone());
     }
 }
 
-/// How a server keeps its keys.
+/// A server's persistence settings.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Persistence {
-    /// Seconds and changes after which a snapshot is taken; none where it takes none by itself.
+    /// The save points, as (seconds, changes). Empty if the server takes no automatic snapshots.
     pub save: Rc<[(i64, u64)]>,
-    /// Whether it writes every change to a file before it answers.
+    /// Whether the server appends every change to a file before it replies.
     pub append_only: bool,
-    /// When that file is made durable.
+    /// The fsync policy of the append-only file.
     pub fsync: Fsync,
 }
 
@@ -44,14 +44,14 @@ impl Persistence {
     }
 }
 
-/// A server's files: the snapshot and the append-only file, each as the keys that it brings back.
+/// A server's snapshot and append-only file. Each is stored as the keyspace that it restores.
 #[derive(Clone, Debug)]
 pub struct Files {
     snapshot: Disk<Rc<Keyspace>>,
     log: Disk<Rc<Keyspace>>,
-    /// The end of the log that is durable, in changes of the server's life.
+    /// The log offset that is durable, counted in changes since the server started.
     pub synced: u64,
-    /// The same for what was written.
+    /// The log offset that has been written.
     pub written: u64,
     /// Changes since the last snapshot.
     pub dirty: u64,
@@ -63,20 +63,20 @@ impl Files {
         Files { snapshot: Disk::default(), log: Disk::default(), synced: 0, written: 0, dirty: 0 }
     }
 
-    /// Takes a snapshot, which is durable once it has its name.
+    /// Takes a snapshot. A snapshot is durable once it has its final file name.
     pub fn save(&mut self, keys: &Keyspace) {
         *self.snapshot.write() = Rc::new(keys.clone());
         self.snapshot.sync();
         self.dirty = 0;
     }
 
-    /// Begins the append-only file with all keys.
+    /// Rewrites the append-only file from all current keys.
     pub fn rewrite(&mut self, keys: &Keyspace) {
         *self.log.write() = Rc::new(keys.clone());
         self.sync();
     }
 
-    /// Writes a change: the operating system has it before the client has its answer.
+    /// Appends a change. It reaches the operating system before the client gets its reply.
     pub fn append(&mut self, batch: &Batch, offset: u64, how: &Persistence) {
         self.dirty += batch.len() as u64;
         if how.append_only {
@@ -88,20 +88,20 @@ impl Files {
         }
     }
 
-    /// Makes what was written durable.
+    /// Syncs the append-only file.
     pub fn sync(&mut self) {
         self.log.sync();
         self.synced = self.written;
     }
 
-    /// What is on disk after a death.
+    /// Drops the data that does not survive this crash.
     pub fn crash(&mut self, how: CrashKind) {
         self.snapshot.crash(how);
         self.log.crash(how);
     }
 
-    /// The keys that a start brings back. While the log is read nothing expires; a master leaves
-    /// out of a snapshot what is over by its clock.
+    /// Loads the keys at startup. No key expires while the log is read. A master skips snapshot
+    /// keys that have expired on its clock.
     pub fn load(&self, how: &Persistence, now: i64, master: bool) -> Keyspace {
         if how.append_only {
             return self.log.read().as_ref().clone();
@@ -153,14 +153,14 @@ mod tests {
         }
     }
 
-    /// What a reader finds under each key.
+    /// The unexpired keys and their entries.
     fn seen(keys: &Keyspace, now: i64) -> Vec<(Text, Entry)> {
         let live = keys.iter().filter(|pair| !pair.1.is_over(now));
         live.map(|(key, entry)| (key.clone(), entry.clone())).collect()
     }
 
-    /// Random commands until a crash; returns what was there, what was there at the last sync, and
-    /// what a restart finds, each as a reader sees it then.
+    /// Runs random commands, then crashes. Returns the live keys before the crash, at the last sync
+    /// and after the restart.
     fn crash(seed: u64, fsync: Fsync, how: CrashKind) -> [Vec<(Text, Entry)>; 3] {
         let append_only = true;
         let persistence = Persistence { save: Rc::new([]), append_only, fsync };

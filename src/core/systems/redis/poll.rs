@@ -1,22 +1,22 @@
-//! When a lock is held by the servers that have its key: by one alone, or by a majority of masters
-//! that know nothing of each other.
+//! An omniscient observer that tells the judge who holds a Redis lock. It covers a single server
+//! and a majority of independent masters.
 //!
-//! No process reads this: an observer who saw all masters at once would. A master says what its key
-//! is now; when that makes a majority, or ends one, it is said to the judge in the same event.
+//! No simulated process bases a decision on it. Each master reports the current state of its key.
+//! If that creates or ends a majority, the judge is told in the same event.
 
 use super::redlock::quorum;
 use super::text::Text;
 use crate::judge::{Grant, LockId, Token, TruthEnd};
 use crate::sim::{Micros, ProcId};
 
-/// What one master has under a lock's key.
+/// One master's value for a lock key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Vote {
     pub master: ProcId,
     pub value: Text,
-    /// Who set it.
+    /// The client that set the value.
     pub client: ProcId,
-    /// When the master's clock, as it runs now, will end it; none for a key without an end.
+    /// The expiry in true time, given the master's current clock. `None` for a key without expiry.
     pub gone: Option<Micros>,
 }
 
@@ -28,8 +28,7 @@ struct Seated {
     ends: Option<Micros>,
 }
 
-/// Until when the client that tries or extends with this value may act at most, by its own arithmetic,
-/// and the masters that have agreed to that.
+/// An attempt or extension with this value: the client's own deadline, and the masters that agreed.
 #[derive(Clone, Debug)]
 struct Promise {
     value: Text,
@@ -38,18 +37,19 @@ struct Promise {
     agreed: Vec<ProcId>,
 }
 
-/// Whether a majority of the masters has agreed to a try or an extension. One server alone always has.
+/// Whether a majority of the masters has agreed to an attempt or extension. A single server always
+/// has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Agreed {
-    /// Too few have, or nobody was asked.
+    /// Too few masters agreed, or none was asked.
     No,
-    /// It has with this word.
+    /// This vote completes the majority.
     Now,
-    /// It had before.
+    /// A majority had already agreed.
     Before,
 }
 
-/// What was granted once.
+/// A past or current grant.
 #[derive(Clone, Debug)]
 struct Granted {
     value: Text,
@@ -63,29 +63,29 @@ struct Granted {
 struct Poll {
     votes: Vec<Vote>,
     seated: Option<Seated>,
-    /// All that was ever granted.
+    /// All grants so far.
     grants: Vec<Granted>,
-    /// What clients can promise themselves.
+    /// The deadlines that clients computed for themselves.
     promises: Vec<Promise>,
 }
 
-/// What a vote changes.
+/// The effect of a vote.
 #[derive(Debug)]
 pub(super) struct Turn {
-    /// A majority is no more.
+    /// A majority ended.
     pub ended: Option<(Grant, TruthEnd)>,
-    /// It will end at another moment.
+    /// The majority's expiry moved.
     pub moved: Option<(Grant, Option<Micros>)>,
-    /// There is a new one, which will end then.
+    /// A new majority formed, with this expiry.
     pub made: Option<(ProcId, Text, Option<Micros>)>,
 }
 
-/// The polls of all locks.
+/// The observer's state for all locks.
 #[derive(Clone, Default, Debug)]
 pub struct Polls {
     of: Vec<(LockId, Poll)>,
-    /// The server that was ordered to take another one's place; none where the first master leads, or
-    /// where masters know nothing of each other.
+    /// The server promoted by a failover. `None` while the first master leads, or if masters are
+    /// independent.
     leader: Option<ProcId>,
 }
 
@@ -98,7 +98,7 @@ impl Polls {
         &mut self.of[place].1
     }
 
-    /// From now on the word of this server counts, and of no other.
+    /// From now on, only this server's keys count.
     pub(super) fn lead(&mut self, server: ProcId) {
         self.leader = Some(server);
         for (_, poll) in &mut self.of {
@@ -106,12 +106,12 @@ impl Polls {
         }
     }
 
-    /// Whether another server has this one's place.
+    /// Whether another server has replaced this one.
     pub(super) fn is_deposed(&self, server: ProcId) -> bool {
         self.leader.is_some_and(|leader| leader != server)
     }
 
-    /// A master says what its key is now; `why` an end is not brought about by time.
+    /// Records a master's current key. `why` is the reason if the majority ends without expiring.
     pub(super) fn vote(
         &mut self,
         (lock, masters): (LockId, usize),
@@ -123,7 +123,7 @@ impl Polls {
         self.of(lock).vote(quorum(masters), now, master, vote, why)
     }
 
-    /// The grant that the last turn has made.
+    /// Records the grant for the majority that the last vote created.
     pub(super) fn seat(
         &mut self,
         lock: LockId,
@@ -134,7 +134,7 @@ impl Polls {
         self.of(lock).seated = Some(Seated { value, grant, ends });
     }
 
-    /// A grant, whatever became of it.
+    /// Adds a grant to the history, regardless of its outcome.
     pub(super) fn remember(
         &mut self,
         lock: LockId,
@@ -151,7 +151,7 @@ impl Polls {
         }
     }
 
-    /// Whose value that is, and with which token.
+    /// The client and token that belong to a value.
     pub(super) fn owner_of(
         &mut self,
         lock: LockId,
@@ -171,15 +171,15 @@ impl Polls {
         self.of(lock).grants.iter().rev().find(|g| g.client == client).map(|g| g.grant)
     }
 
-    /// A client that tries or extends with this value will act until that moment at most.
-    /// It asks with requests that come after that one.
+    /// Records the client's own deadline for an attempt or extension with this value. Its requests
+    /// have numbers above `after`.
     pub(super) fn promise(&mut self, lock: LockId, value: Text, until: Micros, after: u64) {
         let poll = self.of(lock);
         poll.promises.retain(|promise| promise.value != value);
         poll.promises.push(Promise { value, until, after, agreed: Vec::new() });
     }
 
-    /// A master agrees to what a client tries or extends with this value.
+    /// Records that a master agrees to an attempt or extension with this value.
     pub(super) fn agrees(
         &mut self,
         (lock, masters): (LockId, usize),
@@ -190,7 +190,7 @@ impl Polls {
         let Some(promise) = promises.iter_mut().find(|promise| promise.value == *value) else {
             return Agreed::Before;
         };
-        // What an earlier try has sent comes late, and agrees to nothing.
+        // A late request from an earlier attempt does not count as agreement.
         let new = request > promise.after && !promise.agreed.contains(&master);
         if new {
             promise.agreed.push(master);
@@ -202,13 +202,13 @@ impl Polls {
         }
     }
 
-    /// For how long from now the client may act that has this value; none where it says nothing.
+    /// The remaining validity for the client with this value, or `None` if it declared no deadline.
     pub(super) fn promised(&mut self, lock: LockId, value: &Text, now: Micros) -> Option<Micros> {
         let promise = self.of(lock).promises.iter().find(|promise| promise.value == *value);
         promise.map(|promise| promise.until.since(now))
     }
 
-    /// The grant of a value that has its majority, and when that ends.
+    /// The grant and expiry of a value that has a majority.
     pub(super) fn seated(
         &mut self,
         lock: LockId,
@@ -220,8 +220,8 @@ impl Polls {
 }
 
 impl Poll {
-    /// When a value that enough masters have is left with too few, if nothing else happens: the end
-    /// of the one whose end leaves too few. None where there are too few already.
+    /// The moment when key expiry alone will end a value's majority. `None` if the value has no
+    /// majority.
     fn end_of(&self, value: &Text, quorum: usize) -> Option<Option<Micros>> {
         let mut ends: Vec<Option<Micros>> =
             self.votes.iter().filter(|vote| vote.value == *value).map(|vote| vote.gone).collect();
@@ -248,7 +248,7 @@ impl Poll {
             match (self.end_of(&seated.value, quorum), over) {
                 (_, Some(end)) => turn.ended = Some((seated.grant, TruthEnd::Expired(end))),
                 (None, None) => turn.ended = Some((seated.grant, why)),
-                // Its end was moved into the past; or too few are left but for what was over before.
+                // The expiry moved into the past, or too few unexpired keys are left.
                 (Some(Some(end)), None) if end <= now => {
                     let why = if kept { TruthEnd::Expired(end) } else { why };
                     turn.ended = Some((seated.grant, why));
@@ -281,7 +281,7 @@ mod tests {
     use super::*;
     use crate::sim::{EventId, Purpose, keyed, up_to};
 
-    /// Against counting by hand, over random votes, ends and losses of five masters.
+    /// Compares with a direct count, over random votes, expiries and losses on five masters.
     #[test]
     fn a_majority_is_there_exactly_as_long_as_more_than_half_of_the_masters_have_its_value() {
         for seed in 0..400 {

@@ -1,7 +1,7 @@
-//! Client libraries for Redlock as they are, each as the settings in which it differs.
+//! Presets that model real Redlock client libraries as settings.
 //!
-//! What a library does with an error of one master, with its own retries and its own clock is read in
-//! its source; what is not modelled is said in its words.
+//! Each library's error handling, retries and clock come from its source code. A preset's
+//! description names the behaviour that is not modelled.
 
 use crate::systems::Preset;
 
@@ -16,7 +16,7 @@ const fn profile(
     Preset { key: KEY, word, about, place, settings }
 }
 
-/// The words of all profiles, in the order in which they are shown.
+/// The names of all presets, in display order.
 pub(super) const WORDS: &[&str] = &[
     "by-the-book",
     "redlock-rb",
@@ -29,7 +29,8 @@ pub(super) const WORDS: &[&str] = &[
     "redlock-net",
 ];
 
-/// The profiles. The first is the official text, with the reference code’s allowance for clocks.
+/// The presets. The first follows the official description, with the reference code’s drift
+/// allowance.
 pub const PROFILES: &[Preset] = &[
     profile(
         "by-the-book",

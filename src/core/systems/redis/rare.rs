@@ -1,5 +1,5 @@
-//! Commands that no lock is made of: transcripts ask for them, and no page does, so that they are not
-//! downloaded.
+//! Redis commands that locks do not use. Only transcripts need them, so the web build leaves them
+//! out.
 
 use std::collections::VecDeque;
 
@@ -13,7 +13,7 @@ use crate::sim::{ConnId, Cx, ProcId};
 use crate::systems::{Body, Locks};
 
 impl Engine<'_> {
-    /// Executes what else there is; none for what is not about keys.
+    /// Executes the remaining key commands. Returns `None` for other commands.
     pub(super) fn rare(&mut self, command: &Command) -> Option<Answer> {
         Some(match command {
             Command::GetMany(keys) => {
@@ -83,7 +83,7 @@ impl Engine<'_> {
 
     fn get_and_expire(&mut self, key: &Text, life: Result<&Option<Life>, &Refusal>) -> Answer {
         if let (Ok(Some(life)), true) = (life, self.stores_no_past) {
-            // Valkey looks at the time first.
+            // Valkey validates the time first.
             self.end(*life)?;
         }
         let old = self.string(key)?;
@@ -183,8 +183,8 @@ impl Engine<'_> {
 }
 
 impl Server {
-    /// Carries out what concerns channels and settings: the answer, where there is one; none for any
-    /// other command.
+    /// Executes pub/sub and configuration commands, and returns their optional reply. Returns
+    /// `None` for other commands.
     pub(super) fn rare(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -215,7 +215,7 @@ impl Server {
         })
     }
 
-    /// Tells whoever listens what happened to keys.
+    /// Sends keyspace notifications to subscribers.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, Happened)]) {
         if self.config.notify != Notify::default() {
             for (key, what) in changes {
@@ -224,7 +224,7 @@ impl Server {
         }
     }
 
-    /// Tells of an event of a key, on the channels that the settings say.
+    /// Publishes one keyspace event on the configured channels.
     fn tell_of(&mut self, cx: &mut Cx<'_, Locks>, key: &Text, what: Happened) {
         let (kind, word) = match what {
             Happened::Set => (Notify::STRING, "set"),
@@ -335,8 +335,8 @@ impl Server {
         Reply::OK
     }
 
-    /// Throws keys out where memory is short. How much a key needs is not modelled: a limit is
-    /// passed always, or there is none.
+    /// Evicts keys when out of memory. Key sizes are not modelled, so any memory limit counts as
+    /// exceeded.
     pub(super) fn make_room(&mut self, cx: &mut Cx<'_, Locks>) {
         if self.config.max_memory == 0 || self.config.policy == Policy::NoEviction {
             return;
@@ -368,7 +368,7 @@ impl Config {
     }
 }
 
-/// Whether a pattern of `*`, `?` and other letters fits a channel.
+/// Whether a glob pattern with `*` and `?` matches a channel.
 fn matches(pattern: &Text, channel: &Text) -> bool {
     fn fits(pattern: &[u8], text: &[u8]) -> bool {
         match (pattern, text) {
@@ -384,12 +384,13 @@ fn matches(pattern: &Text, channel: &Text) -> bool {
     fits(pattern.to_string().as_bytes(), channel.to_string().as_bytes())
 }
 
-/// The answer to a subscription: what, to which channel, and how many there are now.
+/// A subscription reply: its kind, the channel and the current number of subscriptions.
 fn listening(what: &str, channel: Reply, count: i64) -> Reply {
     Reply::Array(vec![Reply::Bulk(Text::Word(what.into())), channel, Reply::Number(count)])
 }
 
-/// One command is confirmed once for each channel: the first time in the answer.
+/// Confirms one channel of a command. The first confirmation is the reply, and later ones are
+/// pushed.
 fn confirm(cx: &mut Cx<'_, Locks>, conn: ConnId, first: &mut Option<Reply>, reply: Reply) {
     match first {
         None => *first = Some(reply),

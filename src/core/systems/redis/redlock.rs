@@ -1,20 +1,19 @@
-//! The arithmetic of Redlock: how many masters are a majority, and for how long they are good.
+//! Redlock arithmetic: quorum size, clock drift allowance and validity time.
 
 use crate::sim::Micros;
 
-/// How many of so many masters are a majority.
+/// The smallest majority of `masters`.
 pub const fn quorum(masters: usize) -> usize {
     masters / 2 + 1
 }
 
-/// What the reference code allows for clocks that do not run alike: a hundredth of the time to
-/// live in whole milliseconds, a millisecond for the precision of ends, and another for very short
-/// ones.
+/// The reference code's clock drift allowance: 1% of the TTL in whole milliseconds, plus 2 ms. One
+/// millisecond covers expiry precision, and the other covers very short TTLs.
 pub const fn drift(ttl: Micros) -> Micros {
     Micros::from_millis(ttl.0 / 100_000 + 2)
 }
 
-/// For how long the holder may act, from the moment in which it looks: none where nothing is left.
+/// The holder's remaining validity time, or `None` if no time is left.
 pub fn validity(ttl: Micros, elapsed: Micros, drift: Micros) -> Option<Micros> {
     let left = ttl.since(elapsed).since(drift);
     (left > Micros::ZERO).then_some(left)

@@ -1,5 +1,4 @@
-//! Asynchronous replication: a master's stream of what happened to keys, and how far each replica
-//! has it.
+//! Asynchronous replication: the messages between master and replicas, and each link's state.
 
 use std::rc::Rc;
 
@@ -7,30 +6,31 @@ use super::keyspace::Keyspace;
 use super::persist::Batch;
 use crate::sim::{ConnId, ProcId};
 
-/// What masters and replicas say to each other.
+/// A message between a master and a replica.
 #[derive(Clone, Debug)]
 pub enum Stream {
-    /// A replica wants everything.
+    /// A replica requests a full sync.
     Sync,
     /// All keys, up to this offset.
     Snapshot(Rc<Keyspace>, u64),
     /// The next change, up to this offset.
     Change(Batch, u64),
-    /// A master wants to know how far the replica is. The question is part of the stream, which is
-    /// so long with it.
+    /// The master asks for the replica's offset. The request is part of the stream, and the given
+    /// offset includes it.
     GetAck(u64),
-    /// So far it is, and so far its file is durable.
+    /// The replica's offset, and the offset that is durable in its file.
     Ack(u64, u64),
-    /// Be the master: from a master that hands over, or from whoever watches over all.
+    /// Promotes the receiver. Sent by a master that hands over, or by an external monitor.
     Promote,
-    /// Be the sender's replica: it was ordered to lead, as the n-th of all.
+    /// Makes the receiver a replica of the sender, which was promoted by the failover with this
+    /// number.
     Follow(u32),
-    /// The sender is there again, and has heard of so many orders to lead.
+    /// The sender has restarted. The number is the latest failover that it knows.
     Hello(u32),
 }
 
 impl Stream {
-    /// The word for it, as messages are named.
+    /// The message name.
     pub const fn name(&self) -> &'static str {
         match self {
             Stream::Sync => "PSYNC",
@@ -48,25 +48,25 @@ impl Stream {
 /// A replica, as its master knows it.
 #[derive(Clone, Copy, Debug)]
 pub struct Link {
-    /// The connection that it opened.
+    /// The connection that the replica opened.
     pub conn: ConnId,
-    /// Who.
+    /// The replica.
     pub peer: ProcId,
-    /// It has said that it is there.
+    /// The replica has sent its first acknowledgement.
     pub online: bool,
-    /// How far it has said to be.
+    /// The acknowledged offset.
     pub acked: u64,
-    /// How far it has said its file to be.
+    /// The offset acknowledged as durable.
     pub durable: u64,
-    /// When it said so, in seconds of the master's wall clock.
+    /// The time of the last acknowledgement, in seconds of the master's wall clock.
     pub heard: i64,
 }
 
 /// A master, as its replica knows it.
 #[derive(Clone, Copy, Debug)]
 pub struct Upstream {
-    /// Who.
+    /// The master.
     pub master: ProcId,
-    /// The connection on which its keys came; none until they have.
+    /// The connection that delivered the master's snapshot, or `None` before that.
     pub conn: Option<ConnId>,
 }

@@ -1,18 +1,18 @@
-//! One question to all masters.
+//! A Redlock round: one request to all masters, and the count of their replies.
 
 use super::redlock::quorum;
 use crate::judge::{Ask, LockId};
 use crate::sim::{Local, Micros, Outcome};
 
-/// What a round of questions is for.
+/// The purpose of a round.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Aim {
     Acquire,
-    /// It gives the keys that it has set their full time.
+    /// Gives the keys that were just set their full TTL.
     Settle,
     Extend,
     Release,
-    /// It deletes what a failed try has left.
+    /// Deletes the keys of a failed attempt.
     Clean,
 }
 
@@ -26,7 +26,7 @@ impl Aim {
     }
 }
 
-/// One question to all masters, and what they answered so far.
+/// One request to all masters, and their replies so far.
 #[derive(Clone, Debug)]
 pub(super) struct Round {
     pub id: u64,
@@ -34,34 +34,33 @@ pub(super) struct Round {
     pub task: usize,
     pub lock: LockId,
     pub value: i64,
-    /// When it began, on the clock that the client reads.
+    /// The start of the round, on the client's configured clock.
     pub sent: Local,
-    /// From when the time to live runs for the client, if that was before it began.
+    /// The moment from which the client counts the TTL, if earlier than the round's start.
     pub since: Option<Local>,
-    /// For how long the client wants the lock, for how long its keys are set, and what it allows for
-    /// clocks, as the settings stood when it began: all its requests and its count go by these, whatever
-    /// is set meanwhile.
+    /// The wanted lock duration, the keys' TTL and the drift allowance. All three are fixed at the
+    /// round's start. Later setting changes affect neither its requests nor its count.
     pub lease: Micros,
     pub ttl: Micros,
     pub drift: Micros,
-    /// When the whole acquire gives up.
+    /// The deadline of the whole acquire.
     pub until: Option<Local>,
-    /// How many tries came before.
+    /// The number of earlier attempts.
     pub tries: u64,
-    /// How the last try ended, if it has brought no lock: by a no, without an answer, or too late.
+    /// The outcome of the last failed attempt: refused, unanswered or too late.
     pub failed: Outcome,
-    /// Whether the client rests and tries again when this has come to its end.
+    /// Whether the client backs off and retries after this round.
     pub resumes: bool,
-    /// Yes, no, or nothing yet; a master that was given up has said no.
+    /// Yes, no or pending for each master. A master that failed to answer counts as no.
     pub answers: Vec<Option<bool>>,
-    /// The next master, where they are asked one after another.
+    /// The index of the next master, if masters are asked sequentially.
     pub next: usize,
     /// The masters that did not answer.
     pub silent: Vec<usize>,
 }
 
 impl Round {
-    /// How a try has ended that brings no lock: was it the time that was missing, a yes, or an answer?
+    /// The outcome of a failed attempt: no time left, too many refusals or too few replies.
     pub fn failure(&self) -> Outcome {
         let (masters, no) =
             (self.answers.len(), self.answered().filter(|said| *said == Some(false)));
@@ -72,7 +71,7 @@ impl Round {
         }
     }
 
-    /// From when the time to live runs for the client.
+    /// The moment from which the client counts the TTL.
     pub fn counts_from(&self) -> Local {
         self.since.unwrap_or(self.sent)
     }
@@ -82,12 +81,12 @@ impl Round {
         (self.next..self.answers.len()).filter(|node| self.answers[*node].is_none())
     }
 
-    /// How many said that; a master that was given up has said no.
+    /// The number of masters with this answer. A master that failed to answer counts as no.
     pub fn count(&self, said: bool) -> usize {
         self.answers.iter().filter(|answer| **answer == Some(said)).count()
     }
 
-    /// The answers, in the order of the masters; none where there is none.
+    /// The answers in master order, with `None` for a missing one.
     pub fn answered(&self) -> impl Iterator<Item = Option<bool>> + '_ {
         self.answers.iter().enumerate().map(|(n, said)| said.filter(|_| !self.silent.contains(&n)))
     }

@@ -1,4 +1,4 @@
-//! The rules that the simulated Redis keeps, each with where it comes from.
+//! The rules that the simulated Redis and Redlock follow, and the evidence for each.
 
 use crate::systems::rules::steps;
 use crate::systems::{Rule, Rules};
@@ -7,7 +7,7 @@ use crate::systems::{Rule, Rules};
 pub const SERVER_RULES: Rules =
     Rules { name: "redis", title: "A Redis server and its clients", list: SERVER };
 
-/// Rules of Redlock: of the masters, which know nothing of it, and of its client.
+/// The rules of Redlock's client and masters. The masters are unaware of the algorithm.
 pub const REDLOCK_RULES: Rules =
     Rules { name: "redlock", title: "Redlock, its masters and its clients", list: REDLOCK };
 

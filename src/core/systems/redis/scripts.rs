@@ -1,5 +1,7 @@
-//! Three scripts that locks are made of, known by their exact text, and one that some libraries
-//! have. There is no Lua here: a text that is none of the three is not modelled.
+//! The Lua scripts for Redis locks, implemented in Rust.
+//!
+//! Three scripts are recognised by their exact text. A fourth models an extension that some
+//! libraries use. There is no Lua interpreter, so any other text is not modelled.
 
 use super::command::{Call, Life, Only, Refusal, Reply, SetCommand, SetReply};
 use super::engine::Engine;
@@ -12,18 +14,17 @@ pub enum Script {
     Release,
     /// Compare and set another time to live: the extension.
     Extend,
-    /// Set where there is none, and count: an acquire with a fencing token.
+    /// Set if absent, then increment a counter: an acquire with a fencing token.
     Acquire,
-    /// Compare and set another time to live, and set where there is none: an extension that takes a
-    /// lock again which is gone.
+    /// Compare and extend, or set if absent: an extension that re-creates a lost lock.
     Refresh,
 }
 
 impl Script {
-    /// Those that are known by their text.
+    /// The scripts that are recognised by their text.
     pub const ALL: [Script; 3] = [Script::Release, Script::Extend, Script::Acquire];
 
-    /// Its text.
+    /// The Lua source.
     pub const fn text(self) -> &'static str {
         match self {
             Script::Release => {
@@ -40,7 +41,7 @@ impl Script {
         }
     }
 
-    /// The SHA-1 of its text, by which `EVALSHA` names it.
+    /// The SHA-1 of the source, which `EVALSHA` uses.
     pub const fn sha(self) -> &'static str {
         match self {
             Script::Release => "b70c2384248f88e6b75b9f89241a180f856ad852",
@@ -50,7 +51,7 @@ impl Script {
         }
     }
 
-    /// The word for it, as messages are named.
+    /// The message name.
     pub const fn name(self) -> &'static str {
         match self {
             Script::Release => "compare and delete",
@@ -65,12 +66,12 @@ impl Script {
         Script::ALL.into_iter().find(|script| script.text() == text)
     }
 
-    /// The script with this SHA-1, in letters of either case.
+    /// The script with this SHA-1, ignoring case.
     pub fn of_sha(sha: &str) -> Option<Script> {
         Script::ALL.into_iter().find(|script| script.sha().eq_ignore_ascii_case(sha))
     }
 
-    /// Runs it. The whole of it is one instant; what it has written stays where it fails.
+    /// Runs the script atomically. A failure does not roll back earlier writes.
     pub(super) fn run(self, engine: &mut Engine<'_>, call: &Call) -> Reply {
         match self.result(engine, call) {
             Ok(reply) => reply,
@@ -132,9 +133,8 @@ impl Script {
     }
 }
 
-/// What is left of a number that goes through Lua: 53 significant bits, rounded to the nearest, to
-/// the even one of two; what is larger than any answer becomes the smallest. Tokens beyond 2^53
-/// repeat there.
+/// Rounds a number as a round trip through Lua does: 53 significant bits, nearest, ties to even. An
+/// overflow gives `i64::MIN`. So tokens above 2^53 can repeat.
 fn through_lua(number: i64) -> i64 {
     let size = number.unsigned_abs();
     let spare = (64 - size.leading_zeros()).saturating_sub(53);
@@ -153,7 +153,7 @@ fn through_lua(number: i64) -> i64 {
 mod tests {
     use super::*;
 
-    /// SHA-1 as FIPS 180-4 describes it: here alone, to hold the constants.
+    /// SHA-1 according to FIPS 180-4. Used only here, to verify the constants.
     fn sha1(text: &str) -> String {
         let mut state = [0x6745_2301_u32, 0xEFCD_AB89, 0x98BA_DCFE, 0x1032_5476, 0xC3D2_E1F0];
         let mut bytes = text.as_bytes().to_vec();

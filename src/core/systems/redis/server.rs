@@ -1,4 +1,5 @@
-//! A Redis server on the simulated network: connections, what it refuses, holds and carries out.
+//! The Redis server actor: handles connections, and refuses, postpones, queues or runs each
+//! command.
 
 use std::rc::Rc;
 
@@ -15,35 +16,35 @@ use super::witness::{Deed, Witness};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::{Body, Fact, Inquiry, Locks, Order, Settings};
 
-/// What travels between a client and a server.
+/// A message between a client and a server.
 #[derive(Clone, Debug)]
 pub enum Packet {
     /// A command.
     Ask(Rc<Command>),
-    /// Its answer.
+    /// The reply to a command.
     Answer(Reply),
-    /// What a server says unasked.
+    /// An unsolicited message from the server.
     Push(Reply),
-    /// The sender is the master now: it was ordered to lead, as the n-th of all.
+    /// The sender is now the master, through the failover with this number.
     Moved(u32),
-    /// The client closes the connection; what it sent before is read first.
+    /// The client closes the connection. The server reads earlier messages first.
     Close,
 }
 
-/// What a server is started with. What commands change is forgotten with the process.
+/// A server's startup configuration. Changes made by commands are lost when the process ends.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// Which server.
+    /// The product and version.
     pub version: Version,
-    /// How it keeps its keys.
+    /// The persistence settings.
     pub persistence: Persistence,
-    /// Whose replica it is.
+    /// The master, if this server is a replica.
     pub master: Option<ProcId>,
-    /// How long it stays out after a restart: it answers nobody, as if it were not there yet.
+    /// The restart delay. During this time the server ignores all messages.
     pub stays_out: Micros,
 }
 
-/// Writes, or everything, are held until then.
+/// An active `CLIENT PAUSE`, for writes or for all commands.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Paused {
     pub(super) until: i64,
@@ -51,7 +52,7 @@ pub(super) struct Paused {
     timer: TimerId,
 }
 
-/// A server.
+/// A Redis server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) start: Start,
@@ -59,42 +60,42 @@ pub struct Server {
     pub(super) keys: Keyspace,
     pub(super) files: Files,
     pub(super) sessions: Vec<Session>,
-    /// Which scripts it has in memory.
+    /// Which scripts are in the script cache.
     pub(super) scripts: [bool; 4],
-    /// How long its stream is.
+    /// The replication offset.
     pub(super) offset: u64,
     pub(super) upstream: Option<Upstream>,
     pub(super) replicas: Vec<Link>,
     pub(super) paused: Option<Paused>,
-    /// The connections that a pause holds, in the order in which they came.
+    /// The connections blocked by a pause, in arrival order.
     postponed: Vec<ConnId>,
-    /// It hands its place over to that replica as soon as it has everything.
+    /// The replica that takes over as soon as it has caught up.
     pub(super) handing_to: Option<ProcId>,
-    /// Its replicas are asked how far they are, once it is done with what came.
+    /// Whether to ask the replicas for their offsets after the current command.
     pub(super) asks_for_acks: bool,
-    /// What it says of its locks.
+    /// Reports the lock keys to the judge.
     pub(super) witness: Witness,
-    /// Whose command it carries out.
+    /// The context of the running command.
     pub(super) deed: Option<Deed>,
-    /// How long a lock is asked for, to show how much is left of it.
+    /// The requested lock TTL, used to display the remaining time.
     ttl: Micros,
-    /// It has been started before.
+    /// The server has been started before.
     was_started: bool,
-    /// It was restarted, and stays out for a while.
+    /// The server is in its restart delay.
     is_out: bool,
     /// Whether `SHUTDOWN` said to save.
     pub(super) parting: Option<bool>,
     pub(super) alarms: Alarms,
-    /// The master and the replicas among which it is.
+    /// The failover group that this server belongs to.
     pub(super) circle: Circle,
 }
 
-/// Timers of a server, and what they are planned for.
+/// A server's timers and their schedules.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Alarms {
-    /// The beat of ten a second began there.
+    /// The start of the expiry cycles, which run ten times a second.
     pub(super) began: Local,
-    /// The earliest end of a key, and the timer that waits for it.
+    /// The earliest key expiry and its timer.
     pub(super) sweep: Option<(i64, TimerId)>,
     pub(super) save: Option<TimerId>,
     pub(super) sync: Option<TimerId>,
@@ -102,7 +103,7 @@ pub(super) struct Alarms {
     pub(super) beat: Option<TimerId>,
 }
 
-/// Keys of timers; the waits of connections have larger ones.
+/// Timer keys. The keys for connections' waits start at `WAIT`.
 pub(super) mod alarm {
     pub(in super::super) const END: u64 = 0;
     pub(in super::super) const SWEEP: u64 = 1;
@@ -114,7 +115,7 @@ pub(super) mod alarm {
     pub(in super::super) const WAIT: u64 = 1 << 32;
 }
 
-/// What becomes of a command that has come.
+/// The server's decision about an incoming command.
 enum Fate {
     Refused(Refusal, bool),
     Postponed,
@@ -151,7 +152,7 @@ impl Server {
         }
     }
 
-    /// The same server, as one of so many masters that have the keys of so many locks.
+    /// Makes this server one of `masters` masters that store `locks` locks.
     #[must_use]
     pub fn with_locks(self, locks: usize, masters: usize, settings: &Settings) -> Server {
         let mut server = Server { witness: Witness::new(locks, masters), ..self };
@@ -159,7 +160,7 @@ impl Server {
         server
     }
 
-    /// Milliseconds of the server's wall clock: what every end is counted by.
+    /// The server's wall clock in milliseconds. Every expiry uses this clock.
     pub(super) fn now(cx: &Cx<'_, Locks>) -> i64 {
         cx.clock(ClockKind::Wall).0.div_euclid(1_000)
     }
@@ -184,12 +185,12 @@ impl Server {
         cx.send(conn, Body::new(reply.name(), request, Packet::Answer(reply)), None);
     }
 
-    /// The keys at this moment.
+    /// A command engine for the keys at time `now`.
     pub(super) fn engine(&mut self, now: i64) -> Engine<'_> {
         let refused = self.refuses_writes(now);
         let stores_no_past = self.start.version.stores_no_past();
         Engine {
-            // While clients are paused nothing is deleted, so that a replica can be waited for.
+            // No key is deleted during a pause, so a replica can catch up.
             sweeps: self.is_master() && self.paused.is_none(),
             keys: &mut self.keys,
             now,
@@ -200,7 +201,7 @@ impl Server {
         }
     }
 
-    /// Why nobody may write here now.
+    /// The error for writes, if the server currently refuses them.
     fn refuses_writes(&self, now: i64) -> Option<Refusal> {
         if !self.is_master() {
             return Some(Refusal::ReadOnly);
@@ -211,7 +212,7 @@ impl Server {
         few.then_some(Refusal::NoReplicas)
     }
 
-    /// The order in which a server looks at a command before it carries it out.
+    /// Runs the checks that precede a command, in Redis's order.
     fn fate(&mut self, cx: &Cx<'_, Locks>, conn: ConnId, peer: ProcId, command: &Command) -> Fate {
         let now = Server::now(cx);
         let (version, refuses) = (self.start.version, self.refuses_writes(now));
@@ -303,7 +304,7 @@ impl Server {
         }
     }
 
-    /// A command comes; it waits where an earlier one of its connection does.
+    /// Handles an incoming command. It queues behind any blocked command on the same connection.
     fn came(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -321,7 +322,7 @@ impl Server {
         self.ask_for_acks(cx);
     }
 
-    /// A connection waits for nothing any more: what came behind is looked at.
+    /// Serves the commands that queued while the connection was blocked.
     pub(super) fn unblock(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         loop {
             let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn) else { return };
@@ -334,8 +335,8 @@ impl Server {
         }
     }
 
-    /// Holds writes, or everything, until a moment of the wall clock. A second pause can make it
-    /// longer or stricter, not weaker.
+    /// Pauses writes, or all commands, until a wall-clock time. A second pause can only lengthen or
+    /// tighten the first.
     pub(super) fn pause(&mut self, cx: &mut Cx<'_, Locks>, until: i64, writes_only: bool) {
         let before = self.paused.filter(|p| p.until > Server::now(cx));
         if let Some(before) = self.paused {
@@ -348,7 +349,7 @@ impl Server {
         self.plan_sweep(cx);
     }
 
-    /// What was held goes on, in the order in which it came.
+    /// Ends the pause and serves the postponed commands in arrival order.
     pub(super) fn resume(&mut self, cx: &mut Cx<'_, Locks>) {
         let Some(paused) = self.paused.take() else { return };
         cx.cancel(paused.timer);
@@ -363,7 +364,7 @@ impl Server {
         self.plan_sweep(cx);
     }
 
-    /// Comes into service, with what its files bring back.
+    /// Loads the keys from disk and starts serving.
     fn join(&mut self, cx: &mut Cx<'_, Locks>) {
         let now = Server::now(cx);
         self.alarms.began = cx.clock(ClockKind::Mono);
@@ -391,7 +392,7 @@ impl Server {
         match body.get::<Packet>() {
             Some(Packet::Ask(command)) => self.came(cx, conn, from, body.request, command.clone()),
             Some(Packet::Close) => {
-                // What a closed connection waited for is never looked at.
+                // The pending commands of a closed connection never run.
                 self.sessions.retain(|s| s.conn != conn);
                 self.postponed.retain(|c| *c != conn);
                 self.replicas.retain(|l| l.conn != conn);
@@ -400,7 +401,7 @@ impl Server {
         }
     }
 
-    /// Starts anew: with the files, and with nothing that was in memory only.
+    /// Drops all in-memory state and keeps the files.
     fn forget(&mut self) {
         self.config = Config::of(&self.start);
         self.sessions.clear();
@@ -511,7 +512,7 @@ impl Actor<Locks> for Server {
     }
 
     fn busy(&self) -> bool {
-        // What a replica has ends when its master says so.
+        // A replica's keys are deleted only by its master.
         self.is_master() && self.keys.earliest_end().is_some()
     }
 
@@ -529,15 +530,15 @@ impl Actor<Locks> for Server {
     }
 }
 
-/// The place of a script among those in memory.
+/// A script's index in the script cache.
 pub(super) fn place_of(script: Script) -> usize {
     script as usize
 }
 
-/// The points at which Redis saves where nobody says otherwise.
+/// Redis's default save points.
 pub fn default_save() -> Rc<[(i64, u64)]> {
     Rc::new([(3_600, 1), (300, 100), (60, 10_000)])
 }
 
-/// The default of an append-only file.
+/// The default fsync policy of the append-only file.
 pub const DEFAULT_FSYNC: Fsync = Fsync::EverySecond;

@@ -1,4 +1,5 @@
-//! What a server keeps of one connection: its transaction, what it watches, what it waits for.
+//! A Redis server's per-connection state: transaction, watched keys, subscriptions and blocked
+//! commands.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -7,20 +8,20 @@ use super::command::Command;
 use super::text::Text;
 use crate::sim::{ConnId, ProcId, TimerId};
 
-/// Why a connection's next command is not looked at yet.
+/// The reason why a connection is blocked.
 #[derive(Clone, Debug)]
 pub enum Blocked {
-    /// `WAIT` or `WAITAOF`: for so many replicas to have that much of the stream.
+    /// `WAIT` or `WAITAOF` waits for replicas to reach an offset.
     Replicas {
-        /// Whose answer is open.
+        /// The number of the pending request.
         request: u64,
-        /// How many replicas it wants.
+        /// The required number of replicas.
         replicas: usize,
-        /// For `WAITAOF`: whether it wants the server's own file, too.
+        /// For `WAITAOF`: whether the server's own file must be synced too.
         local: Option<bool>,
-        /// The offset that they must have.
+        /// The offset that the replicas must reach.
         offset: u64,
-        /// What ends the wait; none where it waits for ever.
+        /// The timeout's timer, or `None` for an unlimited wait.
         timer: Option<TimerId>,
     },
     /// `CLIENT PAUSE` holds this command.
@@ -30,27 +31,27 @@ pub enum Blocked {
 /// A connection.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// Which.
+    /// The connection id.
     pub conn: ConnId,
-    /// Who is at its other end.
+    /// The process at the other end.
     pub peer: ProcId,
-    /// The commands of its transaction, from `MULTI` on.
+    /// The commands queued since `MULTI`.
     pub queue: Option<Vec<Rc<Command>>>,
-    /// One of them was refused, so that `EXEC` will be.
+    /// A command in the transaction was refused, so `EXEC` will fail.
     pub spoiled: bool,
-    /// The keys that it watches, and whether each was over when it began to.
+    /// The watched keys, and whether each had already expired at `WATCH`.
     pub watched: Vec<(Text, bool)>,
-    /// One of them was changed.
+    /// A watched key has changed.
     pub dirty: bool,
-    /// How far the stream was after its last write.
+    /// The replication offset after the connection's last write.
     pub offset: u64,
-    /// The channels that it listens to.
+    /// The subscribed channels.
     pub channels: Vec<Text>,
-    /// The patterns of channels that it listens to.
+    /// The subscribed channel patterns.
     pub patterns: Vec<Text>,
-    /// What it waits for.
+    /// The reason why the connection is blocked, if any.
     pub blocked: Option<Blocked>,
-    /// What came behind that.
+    /// The commands that arrived while the connection was blocked.
     pub held: VecDeque<(u64, Rc<Command>)>,
 }
 
@@ -72,29 +73,29 @@ impl Session {
         }
     }
 
-    /// Forgets the transaction and what was watched for it.
+    /// Clears the transaction and its watched keys. Returns the queued commands.
     pub fn forget_transaction(&mut self) -> Vec<Rc<Command>> {
         self.spoiled = false;
         self.unwatch();
         self.queue.take().unwrap_or_default()
     }
 
-    /// Watches nothing any more.
+    /// Stops watching all keys.
     pub fn unwatch(&mut self) {
         self.watched.clear();
         self.dirty = false;
     }
 
-    /// Watches a key; `over` says that it is there still and its time is over.
+    /// Watches a key. `over` means that the key has expired but is not deleted yet.
     pub fn watch(&mut self, key: &Text, over: bool) {
-        // Whoever is dirty already needs to watch nothing more.
+        // A dirty connection needs no further watches.
         if !self.dirty && self.watched.iter().all(|watched| watched.0 != *key) {
             self.watched.push((key.clone(), over));
         }
     }
 
-    /// A key was changed; `gone` says that it is there no more. The deletion of a key that was over
-    /// when it was watched changes nothing that the client has seen.
+    /// Records a key change. `gone` means that the key was deleted. Deleting a key that had already
+    /// expired at `WATCH` is invisible to the client.
     pub fn touched(&mut self, key: &Text, gone: bool) {
         match self.watched.iter_mut().find(|watched| watched.0 == *key) {
             Some((_, over)) if *over && gone => *over = false,
@@ -103,12 +104,12 @@ impl Session {
         }
     }
 
-    /// Whether it listens to anything: it may ask for nothing else then.
+    /// Whether the connection has subscriptions. A subscriber cannot send ordinary commands.
     pub fn listens(&self) -> bool {
         !self.channels.is_empty() || !self.patterns.is_empty()
     }
 
-    /// Whether a command has to stand in a queue: another one of the connection waits.
+    /// Whether a new command must queue behind an earlier one.
     pub fn is_busy(&self) -> bool {
         self.blocked.is_some() || !self.held.is_empty()
     }
@@ -121,8 +122,8 @@ mod tests {
     #[test]
     fn a_watched_key_spoils_a_transaction_when_it_changes_for_whoever_has_seen_it() {
         let key = Text::new("lock");
-        // Whether it was over when it was watched, what then happened (whether it was gone then),
-        // and whether the client has seen another state before.
+        // Each case: whether the key had expired at WATCH, whether each change deleted it, and the
+        // expected dirty flag.
         for (over, happened, dirty) in [
             (false, &[][..], false),
             (false, &[false][..], true),

@@ -1,4 +1,4 @@
-//! The commands that locks are made of, written out as somebody would type them.
+//! Formats Redis lock commands as a user would type them.
 
 use super::command::{Command, Life, Only, SetCommand, SetReply};
 use super::server::Packet;
@@ -7,7 +7,8 @@ use super::witness::LockKeys;
 use crate::judge::LockId;
 use crate::systems::Body;
 
-/// What a client asks, in full; none for what no lock is made of. Keys are called after their locks.
+/// The full text of a client's command, or `None` if locks do not use it. Keys are named after
+/// their locks.
 pub(super) fn spell(body: &Body, locks: &[String]) -> Option<String> {
     let Some(Packet::Ask(command)) = body.get::<Packet>() else { return None };
     let key = |key: &Text| name_of(key, locks);
@@ -43,11 +44,11 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
     format!("SET {key} {}{only}{life}", set.value)
 }
 
-/// What a key is called: after its lock, whose number it has in the simulation.
+/// A key's display name, with the lock's name instead of its internal number.
 fn name_of(key: &Text, locks: &[String]) -> String {
     let named = locks.iter().enumerate().find_map(|(number, name)| {
         let keys = LockKeys::of(LockId(number as u16));
-        // A lock that is called nothing else needs no first name.
+        // A lock named `lock` needs no prefix.
         let first = if name == "lock" { "" } else { "lock:" };
         match key {
             _ if *key == keys.lock => Some(format!("{first}{name}")),

@@ -1,5 +1,7 @@
-//! Redis as a lock service: one server, or a majority of masters, each with a library that is by the
-//! book or wrong in a known way.
+//! The Redis and Redlock systems: their settings, servers and client libraries.
+//!
+//! Redis uses one master, and Redlock a majority of masters. Settings select the correct client or
+//! a known faulty one.
 
 use std::rc::Rc;
 
@@ -352,10 +354,10 @@ impl System for Redlock {
     }
 }
 
-/// Why nobody shares a lock on a Redis.
+/// The reason why Redis has no shared locks.
 const EXCLUSIVE: &str = "a lock on Redis is one key, which one client has";
 
-/// The server at that place among several: `redis-a`, `Redis A`.
+/// Gives the server at this index its id and label: `redis-a`, `Redis A`.
 fn named(place: usize, server: Box<dyn Actor<Locks>>) -> (String, String, Box<dyn Actor<Locks>>) {
     let letter = char::from(b'a' + (place % 26) as u8);
     let label = format!("Redis {}", letter.to_ascii_uppercase());

@@ -1,10 +1,10 @@
-//! A string as Redis has them, of which no command makes a copy.
+//! The Redis string type. Commands share its bytes instead of copying them.
 
 use std::fmt;
 use std::rc::Rc;
 
-/// A key or a value. Whole numbers are kept as such, as Redis itself does: a text is a number
-/// exactly where Redis would read one, so that `INCR` and a time to live need no parsing.
+/// A key or value. Integers are stored as numbers, as in Redis. A string is a number exactly when
+/// Redis would parse it as one. So `INCR` and TTLs need no parsing.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Text {
     /// `7`, `-12`; never `+7`, `07` or ` 7`, which are words.
@@ -14,7 +14,7 @@ pub enum Text {
 }
 
 impl Text {
-    /// This text.
+    /// Creates a string, stored as a number if possible.
     pub fn new(text: &str) -> Text {
         match integer(text) {
             Some(number) => Text::Number(number),
@@ -22,7 +22,7 @@ impl Text {
         }
     }
 
-    /// The number that Redis reads in it.
+    /// The integer value, if Redis would parse one.
     pub fn number(&self) -> Option<i64> {
         match self {
             Text::Number(number) => Some(*number),
@@ -30,7 +30,7 @@ impl Text {
         }
     }
 
-    /// How many bytes it has.
+    /// The length in bytes.
     pub fn bytes(&self) -> i64 {
         match self {
             Text::Number(number) => {
@@ -51,7 +51,7 @@ impl fmt::Display for Text {
     }
 }
 
-/// Reads a number that is written in the only way in which Redis writes it.
+/// Parses an integer, but only in Redis's canonical form.
 fn integer(text: &str) -> Option<i64> {
     let digits = text.strip_prefix('-').unwrap_or(text);
     let canonical = match digits.as_bytes() {

@@ -1,7 +1,8 @@
-//! What a server says to the judge of those of its keys that are locks. It decides nothing.
+//! A Redis server's testimony: reports changes of lock keys to the judge. This code decides
+//! nothing.
 //!
-//! The server's record is the truth: from the command that set a key until the key is gone, holds
-//! another value, or is over by the server's clock.
+//! The server's record is the truth. A lock is held from the command that sets its key. It ends
+//! when the key is deleted, gets another value or expires on the server's clock.
 
 use super::command::{Command, Only, Reply};
 use super::engine::Happened;
@@ -16,9 +17,9 @@ use crate::systems::{Fact, Locks, Piece};
 /// The keys of a lock.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LockKeys {
-    /// The key that is there while somebody holds it.
+    /// The key that exists while a client holds the lock.
     pub lock: Text,
-    /// The counter that its fencing tokens come from.
+    /// The counter for the lock's fencing tokens.
     pub counter: Text,
 }
 
@@ -41,35 +42,36 @@ struct Held {
     token: Option<Token>,
 }
 
-/// One lock, as the server has it.
+/// The state of one lock on this server.
 #[derive(Clone, Debug)]
 struct Seat {
     keys: LockKeys,
     held: Option<Held>,
-    /// The value that was said last, and when it would end, where one server of several says it.
+    /// The value and expiry last reported. Used only with several masters.
     said: Option<(Text, Option<Micros>)>,
-    /// Who set each value first.
+    /// The client that first set each value.
     owners: Vec<(Text, ProcId)>,
 }
 
-/// The locks among a server's keys.
+/// Tracks the lock keys of one server.
 #[derive(Clone, Default, Debug)]
 pub struct Witness {
     seats: Vec<Seat>,
-    /// How many masters there are, of which this is one.
+    /// The number of masters, including this one.
     masters: usize,
 }
 
-/// What a command did, as far as its server knows it.
+/// The sender and intent of a command, as far as the server knows them.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Deed {
-    /// Who sent it.
+    /// The sender.
     pub by: ProcId,
-    /// Whether it asks for a lock; what sets a key otherwise takes the lock in silence.
+    /// Whether the command is an acquire. Any other command that sets the key takes the lock
+    /// silently.
     pub asks: bool,
-    /// Whether an end that it moves is one that its sender wants to move.
+    /// Whether the sender intends to extend the lock.
     pub extends: bool,
-    /// Which of its sender's requests it is.
+    /// The sender's request number.
     pub request: u64,
 }
 
@@ -83,7 +85,7 @@ impl Deed {
             Command::Exec => true,
             _ => false,
         };
-        // Whoever deletes one key of several moves the end of the majority, and wants no more time.
+        // Deleting one of several keys moves the majority's expiry, but is not an extension.
         let gives_back = match command {
             Command::Del(_) | Command::DelIf(..) | Command::GetDel(_) => true,
             Command::Eval(script, _) | Command::EvalSha(Some(script), _) => {
@@ -94,13 +96,13 @@ impl Deed {
         Deed { by, asks, extends: !asks && !gives_back, request }
     }
 
-    /// What nobody has asked for.
+    /// The context of a change that no client requested.
     pub(super) const fn nobodys(by: ProcId) -> Deed {
         Deed { by, asks: false, extends: false, request: 0 }
     }
 }
 
-/// The first reading of the wall clock at which a key with this end is gone.
+/// The first wall-clock reading at which a key with this expiry is gone.
 pub(super) fn gone_at(end: i64) -> Local {
     Local(end.saturating_add(1).saturating_mul(1_000))
 }
@@ -113,7 +115,7 @@ fn text(entry: Option<&Entry>) -> Option<&Text> {
 }
 
 impl Witness {
-    /// Of so many locks, at one of so many masters.
+    /// Tracks `locks` locks on one of `masters` masters.
     pub fn new(locks: usize, masters: usize) -> Witness {
         let seat = |number| Seat {
             keys: LockKeys::of(LockId(number as u16)),
@@ -124,7 +126,7 @@ impl Witness {
         Witness { seats: (0..locks).map(seat).collect(), masters }
     }
 
-    /// Keys were changed.
+    /// Reports changed keys.
     pub(super) fn changed(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -145,8 +147,8 @@ impl Witness {
         }
     }
 
-    /// The answer to a command: what of it is a refusal. One of several masters only says no: what
-    /// that means is its client's conclusion.
+    /// Reports a reply if it is a refusal. One of several masters only declines, and the client
+    /// decides the outcome.
     pub(super) fn answered(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -185,8 +187,8 @@ impl Witness {
         }
     }
 
-    /// The server is there again. As long as it was not, nobody could be told otherwise than before.
-    /// What it brings back can be nothing, or an older holder's.
+    /// Reports the locks after a restart. While the server was down, no client could see a change.
+    /// A recovered key may be missing or belong to an earlier holder.
     pub(super) fn restarted(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
@@ -206,7 +208,7 @@ impl Witness {
         }
     }
 
-    /// The server takes another one's place, with what it has.
+    /// Reports the server's locks after its promotion to master.
     pub(super) fn leads(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
         let (masters, me) = (self.masters, cx.me());
         cx.commons().polls.lead(me);
@@ -214,7 +216,7 @@ impl Witness {
             let lock = LockId(index as u16);
             let there = keys.live(&seat.keys.lock, now);
             let expires = there.and_then(|entry| entry.expires);
-            // Who set a key elsewhere, an observer knows.
+            // The observer knows which client set the key on the old master.
             seat.held = text(there).cloned().map(|value| {
                 let (client, token) =
                     cx.commons().polls.owner_of(lock, &value).unwrap_or((me, None));
@@ -225,12 +227,12 @@ impl Witness {
         }
     }
 
-    /// The server is a replica from now on: nothing that it has is its own word.
+    /// The server becomes a replica. Its keys are no longer authoritative.
     pub(super) fn steps_down(&mut self) {
         self.seats.iter_mut().for_each(|seat| seat.held = None);
     }
 
-    /// What a replica shows of its locks.
+    /// The facts about a replica's copies of the locks.
     pub(super) fn copies(
         &self,
         keys: &Keyspace,
@@ -255,11 +257,11 @@ impl Witness {
         facts
     }
 
-    /// The wall clock changed, and with it when each key will be over.
+    /// Reports the new expiry times after a wall-clock change.
     pub(super) fn clock_changed(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace) {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
-            // One that is over and was not deleted is there again where the clock went back.
+            // An expired key that was not yet deleted is live again if the clock went back.
             if seat.held.is_some() && keys.raw(&seat.keys.lock).is_some() {
                 let deed = Deed::nobodys(cx.me());
                 seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
@@ -267,7 +269,7 @@ impl Witness {
         }
     }
 
-    /// Whether that token is the holder's, at this moment.
+    /// Whether the token belongs to the holder right now.
     pub(super) fn holds(&self, lock: LockId, token: Token, keys: &Keyspace, now: i64) -> bool {
         self.seats.get(usize::from(lock.0)).is_some_and(|seat| {
             let there = keys.live(&seat.keys.lock, now).is_some();
@@ -275,7 +277,7 @@ impl Witness {
         })
     }
 
-    /// What the server shows of its locks.
+    /// The facts about a master's locks.
     pub(super) fn facts(&self, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
         let mut facts = Vec::new();
         let wall = clocks.get(ClockKind::Wall);
@@ -299,7 +301,7 @@ impl Witness {
 }
 
 impl Seat {
-    /// Compares what the key is now with what was said of it last.
+    /// Compares the key with its last reported state.
     fn look(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -334,7 +336,7 @@ impl Seat {
         self.vote(cx, lock, why, deed);
     }
 
-    /// Says what the key is now, and to the judge what follows from it.
+    /// Reports the key's state to the observer, and the consequences to the judge.
     fn vote(&mut self, cx: &mut Cx<'_, Locks>, lock: (LockId, usize), why: TruthEnd, deed: Deed) {
         let (me, now) = (cx.me(), cx.now());
         if cx.commons().polls.is_deposed(me) {
@@ -358,8 +360,8 @@ impl Seat {
             .map_or(Agreed::No, |v| cx.commons().polls.agrees(lock, v, (me, deed.request)));
         let mut turn = cx.commons().polls.vote(lock, now, me, vote, why);
         if cx.is_still() {
-            // A clock has changed under a server that is stopped: when the truth ends by it is a fact
-            // about the clock, and all else it says when it goes on.
+            // The clock changed while the server is stopped. Report only the new expiry, which is a
+            // fact about the clock. The server reports the rest when it resumes.
             if let Some((grant, TruthEnd::Expired(end))) = turn.ended {
                 cx.note(Testimony::Expires(grant, Some(end)));
             }
@@ -368,8 +370,9 @@ impl Seat {
         if let Some((grant, why)) = turn.ended {
             cx.note(Testimony::Free(grant, why));
         }
-        // A majority of the masters extends; and where it had come about of several tries, the last of
-        // them is promised more once a majority has agreed to it alone.
+        // An extension counts once a majority agrees to it. A majority may also consist of keys
+        // from several attempts. The last attempt extends that promise once it has a majority of
+        // its own.
         let extended = match (agreed, turn.made.is_some(), turn.moved.is_some()) {
             (Agreed::Now, false, _) => true,
             (Agreed::Before, _, moved) => deed.extends && moved,
@@ -380,12 +383,12 @@ impl Seat {
             let promised = cx.commons().polls.promised(lock.0, &value, now);
             cx.note(Testimony::Extend(grant, promised.or(own_term), ends, deed.by));
         } else if let Some((grant, ends)) = turn.moved {
-            // A further master counts, or a clock has changed.
+            // Another master now counts, or a clock changed.
             cx.note(Testimony::Expires(grant, ends));
         }
         if let Some((client, value, ends)) = turn.made {
             let promised = cx.commons().polls.promised(lock.0, &value, now);
-            // What masters have of several tries, no client was promised for as long as the last one.
+            // Keys from several attempts do not promise the last attempt's full validity.
             let most = ends.filter(|_| agreed == Agreed::No).map(|ends| ends.since(now));
             let promised = promised.map(|p| most.map_or(p, |most| p.min(most)));
             let grant = Grant(cx.note(Testimony::Grant {
@@ -402,7 +405,7 @@ impl Seat {
         }
     }
 
-    /// A server that does not know yet that another has its place sets a key: it grants what does not
+    /// Reports a grant by a master that does not yet know it was replaced. The grant does not
     /// count.
     fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deed: Deed) {
         let Some(held) = self.held.as_ref().filter(|_| deed.asks) else { return };
@@ -415,7 +418,7 @@ impl Seat {
         cx.commons().polls.remember(lock, (value, client), (grant, token));
     }
 
-    /// Says what one of several masters has, where that is something else than before.
+    /// Reports the key on one of several masters, if the key changed.
     fn say(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -444,7 +447,8 @@ impl Seat {
         cx.note(Testimony::Keep { lock, of, until, ended });
     }
 
-    /// Somebody counted in a request of its own: the count is the token of its last grant.
+    /// A client incremented the counter in a separate request. The count becomes the token of its
+    /// latest grant.
     fn mint(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, lock: LockId, by: ProcId) {
         let count = text(keys.raw(&self.keys.counter)).and_then(Text::number);
         let grant = cx.commons().polls.grant_by(lock, by);
@@ -458,8 +462,8 @@ impl Seat {
     }
 }
 
-/// A grant that ends as it is made: no majority ever had it at one time, or another server's word counts
-/// by now.
+/// Reports a grant that ends immediately. Either no majority ever had the key at once, or the
+/// server has been replaced.
 pub(super) fn worthless(
     cx: &mut Cx<'_, Locks>,
     (lock, client): (LockId, ProcId),
@@ -467,7 +471,8 @@ pub(super) fn worthless(
     (term, why): (Option<Micros>, TruthEnd),
 ) -> Grant {
     let (mode, asked, woken) = (Mode::Exclusive, true, false);
-    // What was over before is no grant beside another's; what a server says is one, counted or not.
+    // An already expired grant does not overlap another client's grant. A grant by a replaced
+    // master does, although it does not count.
     let expires = if let TruthEnd::Expired(end) = why { Some(end) } else { None };
     let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
     let grant = Grant(cx.note(grant));
@@ -475,7 +480,7 @@ pub(super) fn worthless(
     grant
 }
 
-/// How long a key with this end is promised from now on by its server's clock.
+/// The remaining TTL of a key with this expiry, on its server's clock.
 fn term(cx: &Cx<'_, Locks>, expires: Option<i64>) -> Option<Micros> {
     let now = cx.clock(ClockKind::Wall).0.div_euclid(1_000);
     let left = expires?.saturating_sub(now);

@@ -1,8 +1,8 @@
-//! A gateway: a node in front of a resource that cannot check. It checks and passes on.
+//! A fencing gateway: checks tokens and forwards operations to a resource that cannot check.
 //!
-//! What it does not do is the point: between its check and the resource's write lie its own gap and
-//! the way to the resource. Only where it lets one operation through at a time, and waits for the
-//! answer, can nothing slip in between; and whoever goes around it is checked by nobody.
+//! The check and the write are not atomic. The gateway's own delay and the network latency separate
+//! them. To prevent overtaking, the gateway must forward one operation at a time and wait for each
+//! reply. A client that bypasses the gateway is not checked at all.
 
 use std::collections::VecDeque;
 
@@ -17,7 +17,7 @@ use crate::systems::{Body, Fact, Locks, Piece, Settings};
 #[derive(Clone, Debug)]
 struct Item {
     request: Request,
-    /// Of a write, the message that it came as.
+    /// For a write, the message that carried it.
     msg: Option<MsgId>,
     conn: ConnId,
     number: u64,
@@ -33,7 +33,7 @@ impl Item {
         }
     }
 
-    /// The write, and the message that it came as.
+    /// The write and the message that carried it.
     fn write(&self) -> Option<(Operation, Write, MsgId)> {
         match &self.request {
             Request::Write(op, write, _) => self.msg.map(|msg| (*op, *write, msg)),
@@ -42,16 +42,16 @@ impl Item {
     }
 }
 
-/// What the gateway does with an operation that passed its check.
+/// The state of an operation that passed the check.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// It is about to pass it on.
+    /// Not forwarded yet.
     Checked(Item),
-    /// It waits for the resource's answer, and says it to the client that asked.
+    /// Forwarded. The gateway waits for the resource's reply and relays it to the client.
     PassedOn { way: Way, conn: ConnId, number: u64, patience: Option<TimerId> },
 }
 
-/// The resource that an operation went on to, and the connection that it went on.
+/// The resource and connection that an operation was forwarded to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Way {
     home: ProcId,
@@ -68,7 +68,7 @@ pub struct Gateway {
     serial: bool,
     /// The resource of each cell.
     homes: Vec<ProcId>,
-    /// Everything in memory: a restart forgets it.
+    /// Operations in progress. They are in memory only, so a restart loses them.
     stages: Vec<(u64, Stage)>,
     waiting: VecDeque<Item>,
     numbers: u64,
@@ -91,7 +91,7 @@ impl Gateway {
         gateway
     }
 
-    /// Takes up what waits, as far as one at a time allows.
+    /// Processes waiting operations. In serial mode, only one may be in progress.
     fn next(&mut self, cx: &mut Cx<'_, Locks>) {
         while !self.serial || self.stages.is_empty() {
             let Some(item) = self.waiting.pop_front() else { return };
@@ -143,7 +143,7 @@ impl Gateway {
             cx.timer(ClockKind::Mono, until, number << 1 | 1)
         });
         if !self.serial {
-            // Each operation has a stream of its own, so that none waits for another.
+            // Each operation uses its own connection, so none waits for another.
             cx.abandon(home);
         }
         let (conn, client) = (item.conn, item.number);
@@ -187,8 +187,8 @@ impl Actor<Locks> for Gateway {
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         match self.take(key >> 1) {
             Some(Stage::Checked(item)) => self.pass_on(cx, key >> 1, item),
-            // No answer came in time. It goes on with the next one, and what it had sent may still
-            // arrive: then even this gateway was overtaken.
+            // The request timed out, so continue with the next one. The old request may still
+            // arrive, so even a serial gateway can reorder writes.
             Some(Stage::PassedOn { way, .. }) => cx.hang_up(way.home, way.conn),
             None => {}
         }
@@ -225,7 +225,7 @@ impl Actor<Locks> for Gateway {
         self.serial = settings.word("gateway.order") == "serial";
     }
 
-    /// What was checked will be passed on.
+    /// Busy while an operation has yet to be forwarded.
     fn busy(&self) -> bool {
         !self.waiting.is_empty() || self.stages.iter().any(|s| matches!(s.1, Stage::Checked(_)))
     }

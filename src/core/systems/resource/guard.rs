@@ -1,45 +1,46 @@
-//! The check in front of a resource: what it compares, and the marks that it keeps.
+//! The fencing check: compares each token with the mark, usually the highest token seen.
 //!
-//! A resource has one, and so has a gateway; which of the two compares is a setting.
+//! The resource and the gateway each have a check. A setting decides which one is active.
 
 use super::Touch;
 use crate::judge::{LockId, Operation, Rejection, Token};
 use crate::sim::{CrashKind, Disk, Table};
 use crate::systems::{Fact, Piece, Settings};
 
-/// Where the check is done.
+/// The node that runs the check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Place {
-    /// In the resource itself.
+    /// The resource itself.
     Resource,
-    /// In a node in front of it.
+    /// A gateway in front of the resource.
     Gateway,
 }
 
-/// What is compared.
+/// The kind of check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Check {
     None,
-    /// The token with the highest one seen.
+    /// Compares the token with the highest one seen.
     Token(Tokens),
-    /// Only who has claimed is let in, and a claim counts unless its token is lower than the last.
+    /// Admits only the claimed token. A claim succeeds unless its token is lower than the last.
     Claim,
-    /// Only who has claimed last is let in: tokens are told apart, and have no order.
+    /// Admits only the token claimed last. Tokens are compared for equality, not order.
     LastClaim,
-    /// The version of the cell with the one that the writer read; where the data is.
+    /// Compares the cell's version with the version that the writer read. This check runs at the
+    /// data.
     Version,
-    /// The token with that of the present holder, whom the lock service knows.
+    /// Asks the lock service whether the token belongs to the current holder.
     Session,
-    /// Somebody in front compares.
+    /// Leaves the check to the gateway.
     Gateway,
 }
 
-/// In which way tokens are compared and kept.
+/// The variants of the token check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Tokens {
-    /// The same one may come again; the mark is kept with the data.
+    /// A token may repeat. The mark is stored with the data.
     Plain,
-    /// Each is used once.
+    /// Each token is valid once.
     Once,
     /// Compared now, applied later.
     Racy,
@@ -118,7 +119,7 @@ impl Guard {
         }
     }
 
-    /// Compares the token with the highest seen, and remembers it where it passes.
+    /// Compares the token with the highest seen, and stores it if it passes.
     fn compare(&mut self, lock: LockId, token: Token, once: bool) -> Result<(), Rejection> {
         match self.marks().get(&lock) {
             Some(highest) if token < *highest => return Err(Rejection::Lower(*highest)),
@@ -129,11 +130,11 @@ impl Guard {
         Ok(())
     }
 
-    /// Looks whether somebody claimed with this token, and nobody with a higher one.
+    /// Checks that this token is the currently claimed one.
     fn claimed(&self, lock: LockId, token: Token) -> Result<(), Rejection> {
         match self.marks().get(&lock) {
             Some(mark) if token == *mark => Ok(()),
-            // Where any claim counts, a lower token says nothing about who is newer.
+            // If every claim succeeds, a lower token does not mean an older holder.
             Some(mark) if token < *mark && self.check == Check::Claim => {
                 Err(Rejection::Lower(*mark))
             }
@@ -141,7 +142,7 @@ impl Guard {
         }
     }
 
-    /// Lets a token pass or not; `None` for the token where an operation carries none.
+    /// Accepts or rejects a token. `token` is `None` if the operation carries none.
     fn token(&mut self, touch: Touch, lock: LockId, token: Option<Token>) -> Result<(), Rejection> {
         let check = self.check;
         let looks = match check {
@@ -168,23 +169,23 @@ impl Guard {
         }
     }
 
-    /// Examines an operation; what only the data can tell is not examined here.
+    /// Checks an operation's token. Checks that need the data happen elsewhere.
     pub fn examine(&mut self, touch: Touch, op: &Operation) -> Result<(), Rejection> {
         self.token(touch, op.lock, op.token)
     }
 
-    /// Examines a token that somebody sends by hand, as that of a write.
+    /// Checks a manually sent token as if a write carried it.
     pub fn by_hand(&mut self, lock: LockId, token: Token) -> Result<(), Rejection> {
         match self.check {
-            // It has read nothing, so there is no version that it could know.
+            // The sender has read nothing, so it knows no version.
             Check::Version => Err(Rejection::Unread),
-            // Nobody was granted a lock for it.
+            // No grant stands behind this token.
             Check::Session => Err(Rejection::NotHolder),
             _ => self.token(Touch::Write, lock, Some(token)),
         }
     }
 
-    /// What is left after a crash.
+    /// Drops the state that does not survive this crash.
     pub fn crash(&mut self, how: CrashKind) {
         self.kept.crash(how);
         self.memory = Marks::new();

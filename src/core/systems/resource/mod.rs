@@ -1,10 +1,12 @@
-//! The protected resource: named cells with versions, the check in front of them, and the gateway
-//! that may stand before a resource which cannot check.
+//! The protected resource: named, versioned cells behind a fencing check or an optional gateway.
 //!
-//! Rules (inference from the requirement that a stale holder be refused): the resource remembers the
-//! highest token that it has accepted and refuses what is lower, check and apply are one atomic step,
-//! and the highest token is durable together with the data. Each of the other ways
-//! to check breaks one of these, so that it can be seen what it is good for.
+//! These rules are inferred from the requirement to refuse a stale holder:
+//!
+//! - The resource remembers the highest accepted token (the *mark*) and refuses lower ones.
+//! - Check and apply are one atomic step.
+//! - The mark is durable together with the data.
+//!
+//! Each alternative check breaks one rule, to show why that rule matters.
 
 mod gateway;
 mod guard;
@@ -19,25 +21,25 @@ use crate::sim::{EventId, Expr};
 pub use gateway::Gateway;
 pub use store::Resource;
 
-/// What a client asks of a resource.
+/// A request to a resource.
 #[derive(Clone, Debug)]
 pub enum Request {
-    /// The value of a cell.
+    /// Reads a cell.
     Read(Operation),
-    /// A write, and what it demands.
+    /// Writes a cell if the preconditions hold.
     Write(Operation, Write, Terms),
-    /// To raise the mark to the operation's token, and nothing else.
+    /// Only raises the mark to the operation's token.
     Claim(Operation),
-    /// Nothing but a token of a lock, sent by hand: it is compared and writes nothing.
+    /// A bare token, sent manually. The resource checks it and writes no cell.
     Try(LockId, Token),
 }
 
-/// What a write knows and demands of the cells, for the resource to look at as it writes.
+/// A write's preconditions. The resource evaluates them as it writes.
 #[derive(Clone, Debug)]
 pub struct Terms {
-    /// The version of its cell that the writer knows, where it knows one.
+    /// The cell version that the writer knows, if any.
     pub known: Option<u32>,
-    /// What must hold, or the write is refused.
+    /// The resource refuses the write unless this condition holds.
     pub condition: Option<Rc<Condition>>,
 }
 
@@ -48,12 +50,12 @@ pub enum Condition {
     Version,
     /// The cell was never written.
     Fresh,
-    /// This is not 0 over the cells, each at the place of its id.
+    /// The expression is non-zero. Its variables are the cells, indexed by id.
     Cells(Expr),
 }
 
 impl Condition {
-    /// The cells that the resource looks at for it, where the write is of that one.
+    /// The cells that this condition tests in a write to `cell`.
     pub fn tests(&self, cell: CellId) -> Cells {
         let mut tests = Cells::default();
         match self {
@@ -66,21 +68,21 @@ impl Condition {
     }
 }
 
-/// What a resource answers.
+/// A resource's reply.
 #[derive(Clone, Copy, Debug)]
 pub enum Reply {
-    /// The value and its version, and the event of serving.
+    /// The value, its version and the event that served the read.
     Value(i64, u32, EventId),
     /// The write made this version.
     Accepted(u32),
-    /// The mark stands at the claim's token.
+    /// The mark now equals the claim's token.
     Claimed,
     /// The operation was refused.
     Rejected(Rejection),
 }
 
 impl Reply {
-    /// A message with this answer to a request.
+    /// Wraps this reply in a message.
     fn body(self, request: u64, token: Option<Token>) -> Body {
         let name = match self {
             Reply::Value(..) => "value",
@@ -92,7 +94,7 @@ impl Reply {
     }
 }
 
-/// What an operation does.
+/// The kind of an operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Touch {
     Read,
@@ -100,7 +102,7 @@ enum Touch {
     Claim,
 }
 
-/// A request that carries nothing but a token, as somebody sends it by hand.
+/// A manually sent request that carries only a token.
 pub fn by_hand(lock: LockId, token: Token) -> Body {
     Body::new("token", 0, Request::Try(lock, token)).with_token(Some(token))
 }

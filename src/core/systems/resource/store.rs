@@ -1,4 +1,4 @@
-//! The resource itself: cells, their versions, and what is between check and apply.
+//! The resource server: stores versioned cells and tracks operations between check and apply.
 
 use super::guard::{Check, Guard, Place, Tokens};
 use super::{Condition, Reply, Request, Terms, Touch};
@@ -14,7 +14,7 @@ struct Cell {
     version: u32,
 }
 
-/// A write as it came, and where its answer goes.
+/// A received write and its reply address.
 #[derive(Clone, Debug)]
 struct Came {
     op: Operation,
@@ -25,14 +25,14 @@ struct Came {
     request: u64,
 }
 
-/// An operation whose check needs more than this step.
+/// An operation that waits for a timer or for the lock service.
 #[derive(Clone, Debug)]
 enum Parked {
     /// Checked; applied when its timer fires.
     Later(Came),
-    /// The lock service was asked whether its token is the holder's.
+    /// A write that waits for the lock service to confirm its token.
     Asked(Came),
-    /// The same, of a read.
+    /// A read that waits for the lock service to confirm its token.
     AskedRead(Operation, ConnId, u64),
 }
 
@@ -56,20 +56,20 @@ pub struct Resource {
     gap: Micros,
     timeout: Micros,
     data: Disk<Table<CellId, Cell>>,
-    /// Whom it asks who holds a lock: the first that answers.
+    /// The servers to ask who holds a lock. The first answer counts.
     services: Vec<ProcId>,
-    /// The place of the one that it asks first: the one that answered last, as with a client that stays
-    /// where it is connected.
+    /// The index of the server to ask first: the last one that answered. This models a client that
+    /// keeps its connection.
     at: usize,
-    /// In memory, in the order in which they came, each with its number, and how many servers were
-    /// asked about it before in vain.
+    /// Pending operations in arrival order, in memory only. Each has its number and its count of
+    /// failed queries.
     parked: Vec<(u64, Parked, usize)>,
     numbers: u64,
 }
 
 impl Resource {
-    /// A resource with these cells at their initial values; `services` are whom it can ask who holds
-    /// a lock, one after the other.
+    /// Creates a resource with these initial cell values. The resource asks `services` in turn who
+    /// holds a lock.
     pub fn new(
         settings: &Settings,
         services: Vec<ProcId>,
@@ -94,7 +94,7 @@ impl Resource {
 
     /// Keeps an operation until its timer fires, or the service answers before that.
     fn park(&mut self, cx: &mut Cx<'_, Locks>, what: Parked, tries: usize) -> u64 {
-        // Each server has its part of the whole time, as each has of a client's that connects.
+        // Each server gets an equal share of the timeout, as when a client connects.
         let each = self.timeout.0 / (self.services.len().max(1) as u64);
         let span = if what.asks() { Micros(each) } else { self.gap };
         self.numbers += 1;
@@ -109,8 +109,8 @@ impl Resource {
         Some((what, tries))
     }
 
-    /// Asks the lock service about an operation's token, after so many of its servers in vain; the
-    /// answer finds what was parked.
+    /// Asks the lock service about an operation's token and parks the operation until the reply.
+    /// `tries` counts the servers that already failed to answer.
     fn inquire(&mut self, cx: &mut Cx<'_, Locks>, what: Parked, tries: usize) {
         let op = *what.op();
         let Some(token) = op.token else {
@@ -120,14 +120,14 @@ impl Resource {
         let Some(service) =
             self.services.get(place).copied().filter(|_| tries < self.services.len())
         else {
-            // Who cannot ask, refuses.
+            // No server is left to ask, so refuse.
             return self.refuse(cx, &what, Rejection::Unasked);
         };
         let number = self.park(cx, what, tries);
         let body = Body::new("question", number, Inquiry::Holds(op.lock, token));
         let note = Some(Testimony::Inquire(op.lock, token));
         cx.ask(service, body.with_token(Some(token)), note);
-        // Each question has a stream of its own, so that no answer waits for another.
+        // Each query uses its own connection, so no reply waits for another.
         cx.abandon(service);
     }
 
@@ -200,7 +200,7 @@ impl Resource {
         self.apply(cx, &came);
     }
 
-    /// Whether a write may replace what is there now, by its version and by its own condition.
+    /// Checks a write's version and condition against the current cells.
     fn terms_hold(&self, op: &Operation, terms: &Terms) -> Result<(), Rejection> {
         let version = self.cell(op.cell).version;
         if self.guard.check == Check::Version {
@@ -227,7 +227,7 @@ impl Resource {
         unmet.map_or(Ok(()), |unmet| Err(Rejection::Unmet(unmet)))
     }
 
-    /// Looks at what the write demands and writes, in one step.
+    /// Checks the preconditions and writes, atomically.
     fn apply(&mut self, cx: &mut Cx<'_, Locks>, came: &Came) {
         if let Err(why) = self.terms_hold(&came.op, &came.terms) {
             return self.refuse(cx, &Parked::Later(came.clone()), why);
@@ -257,7 +257,7 @@ impl Actor<Locks> for Resource {
                 let (op, write, terms) = (*op, *write, terms.clone());
                 self.write(cx, Came { op, write, terms, msg, conn, request: body.request });
             }
-            // A token alone is sent by no client.
+            // Clients never send a bare token.
             _ => {}
         }
     }
@@ -272,7 +272,7 @@ impl Actor<Locks> for Resource {
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         match self.unpark(key) {
             Some((Parked::Later(came), _)) => self.apply(cx, &came),
-            // No answer.
+            // The query timed out.
             Some((what, tries)) => self.inquire(cx, what, tries + 1),
             None => {}
         }
@@ -294,7 +294,7 @@ impl Actor<Locks> for Resource {
         self.timeout = settings.span("request.timeout");
     }
 
-    /// What it has taken in it will answer.
+    /// Busy while a received operation still needs a reply.
     fn busy(&self) -> bool {
         !self.parked.is_empty()
     }
@@ -320,7 +320,7 @@ impl Actor<Locks> for Resource {
     }
 }
 
-/// A write that waits for something.
+/// The row that shows a pending write.
 pub(super) fn pending(key: &'static str, op: &Operation, write: &Write) -> Fact {
     let value = vec![
         Piece::Client(op.section.client),
