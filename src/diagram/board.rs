@@ -1,35 +1,36 @@
-//! Where labels find room: a board of boxes that must stay free and of lines that should.
+//! Collision index for label placement. Labels must avoid its boxes and should avoid its lines.
 
 use super::picture::{Anchor, Area, Point};
 
 /// The height of a row of the index.
 const ROW: i32 = 64;
-/// What a crossed line costs, in places of preference; and a dotted one, under which words stay legible.
+/// The penalty for crossing a line, in preference ranks. Dotted lines cost less because text stays
+/// legible.
 const CROSSING: i32 = 26;
 const DOTTED: i32 = 12;
 
-/// A place that a label may take.
+/// A candidate slot for a label.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Place {
     pub area: Area,
     pub anchor: Anchor,
-    /// In which of its forms the label fits here.
+    /// The index of the label form that fits this slot.
     pub block: usize,
 }
 
 impl Place {
-    /// What a label takes for itself: it keeps a little distance from all else.
+    /// The area that the label reserves, including a small margin.
     pub fn claim(&self) -> Area {
         let area = &self.area;
         Area { left: area.left - 3, top: area.top, right: area.right + 3, bottom: area.bottom + 1 }
     }
 }
 
-/// The occupied places of a picture.
+/// The occupied areas and lines of a picture.
 pub(super) struct Board {
     limits: Area,
     boxes: Vec<Area>,
-    /// Each with what it costs to cross it.
+    /// Lines with their crossing penalty.
     lines: Vec<(Point, Point, i32)>,
     box_rows: Vec<Vec<u32>>,
     line_rows: Vec<Vec<u32>>,
@@ -54,7 +55,7 @@ impl Board {
         row(top.max(0)).min(last)..(row(bottom.max(0)) + 1).min(last)
     }
 
-    /// Nothing may lie in this box.
+    /// Reserves a box so that no label overlaps it.
     pub fn block(&mut self, area: Area) {
         let id = self.boxes.len() as u32;
         self.boxes.push(area);
@@ -63,12 +64,12 @@ impl Board {
         }
     }
 
-    /// A label should not lie on this line.
+    /// Adds a line that labels should avoid.
     pub fn draw(&mut self, from: Point, to: Point) {
         self.cross(from, to, CROSSING);
     }
 
-    /// It may rather lie on this one, which is dotted.
+    /// Adds a dotted line, which has a lower crossing penalty.
     pub fn dot(&mut self, from: Point, to: Point) {
         self.cross(from, to, DOTTED);
     }
@@ -94,7 +95,7 @@ impl Board {
                 .all(|row| self.box_rows[row].iter().all(|i| !self.boxes[*i as usize].meets(area)))
     }
 
-    /// What the lines that cross a box cost.
+    /// The total penalty of the lines that cross a box.
     fn crossings(&self, area: &Area) -> i32 {
         let (mut seen, mut cost) = (Vec::<u32>::new(), 0);
         for row in self.rows(area.top, area.bottom) {
@@ -109,8 +110,8 @@ impl Board {
         cost
     }
 
-    /// The best of these places, the preferred first: free, and crossed by few lines; and whether a
-    /// line crosses it. Places are asked for only as long as one of them could still be better.
+    /// Picks the best free slot by rank and crossing penalty, and returns whether a line crosses
+    /// it. `places` is in order of preference. The search stops once no later slot can be better.
     pub fn choose(&self, places: impl Iterator<Item = Place>) -> Option<(Place, bool)> {
         let mut best: Option<(i32, Place, bool)> = None;
         for (rank, place) in places.enumerate() {
@@ -142,7 +143,7 @@ fn crosses((from, to): (Point, Point), area: &Area) -> bool {
     a.min(b) < area.bottom && a.max(b) > area.top
 }
 
-/// Where a line is at `x`.
+/// The y coordinate of a line at `x`.
 pub(super) fn height(from: Point, to: Point, x: i32) -> i32 {
     let run = i64::from(to.x - from.x);
     if run == 0 {

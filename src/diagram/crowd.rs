@@ -1,4 +1,5 @@
-//! Many clients: their lanes move close together under one head, and their bars become slim.
+//! Compact layout for runs with many clients: narrow lanes, one header, slim bars and bundled
+//! messages.
 
 use super::labels::{Spots, Want, single};
 use super::lanes::{BARS, COLUMN};
@@ -25,14 +26,14 @@ pub(super) struct Gauge {
     pub truth: [i32; 2],
     /// The edges of a flat cap.
     pub cap: [i32; 2],
-    /// How far all of it reaches.
+    /// The total extent of the bars.
     pub reach: i32,
-    /// How much further each more column does.
+    /// The extra width of each additional column.
     pub column: i32,
 }
 
 impl Gauge {
-    /// That of a run.
+    /// The bar measures for a run.
     pub fn of(run: &Run) -> Gauge {
         if is_crowd(run) {
             Gauge { belief: [13, 8], truth: [7, 3], cap: [14, 2], reach: 13, column: 12 }
@@ -43,21 +44,21 @@ impl Gauge {
     }
 }
 
-/// Whether there are so many clients that their lanes stand close together.
+/// Whether the run has enough clients to need the compact layout.
 pub(super) fn is_crowd(run: &Run) -> bool {
     run.names().of_kind(NodeKind::Client).count() > CROWD
 }
 
-/// The nearest and the furthest that two lanes of a crowd stand apart.
+/// The minimum and maximum distance between two lanes of a crowd.
 pub(super) const NARROW: [i32; 2] = [19, 44];
 
-/// What stands above the lanes of a crowd.
+/// The header text of a crowd.
 pub(super) fn label(run: &Run) -> String {
     format!("{} clients", run.names().of_kind(NodeKind::Client).count())
 }
 
-/// What stands beside it: the servers, where each change says how many it has woken, are seldom in sight with the
-/// first of a crowd.
+/// The running count of woken clients, shown in the crowd's header. The counts beside the servers
+/// are usually off screen while the first clients are visible.
 pub(super) fn sayings(story: &Story) -> Vec<Saying> {
     let told = |woken: &Woken| Saying {
         event: woken.event,
@@ -67,7 +68,7 @@ pub(super) fn sayings(story: &Story) -> Vec<Saying> {
     story.woken.iter().map(told).collect()
 }
 
-/// What tells one of a crowd apart.
+/// The short name of a client in a crowd.
 pub(super) fn name(run: &Run, node: ProcId, most: i32) -> String {
     let name = short(run, node);
     if width(&name, SIZE, false, false) <= most + 2 {
@@ -77,25 +78,26 @@ pub(super) fn name(run: &Run, node: ProcId, most: i32) -> String {
     }
 }
 
-/// What many say to one server in one instant or one burst, or it to them.
+/// A bundle of messages between many clients and one server, in one instant or burst.
 #[derive(Clone, Debug)]
 pub(super) struct Many {
-    /// The first of these sendings, whose mark shows all of them.
+    /// The first send event. Its mark represents the whole bundle.
     pub event: EventId,
-    /// The others.
+    /// The other send events.
     pub others: Vec<EventId>,
-    /// From whom to whom, and when each was sent and arrives.
+    /// Sender, receiver, send time and arrival time of each message.
     pub legs: Vec<(ProcId, ProcId, Micros, Micros)>,
     pub from: Micros,
     /// All were sent in one instant.
     pub at_once: bool,
     words: String,
-    /// It wakes them.
+    /// The messages wake waiting clients.
     wakes: bool,
 }
 
-/// Where one of several servers leads: what they say among themselves is drawn lightly, and between lanes
-/// that stand close no word has room. What many clients say or hear in one burst is taken together.
+/// Bundles the messages that a crowd sends or receives in one burst. Applies to consensus systems
+/// only. Messages between servers become light and unlabelled, because their lanes leave no room
+/// for text.
 pub(super) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
     let names = run.names();
     let mut all: Vec<Many> = Vec::new();
@@ -120,7 +122,7 @@ pub(super) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
         flight.spare = true;
         let (End::Arrives(at), None) = (flight.end, flight.held) else { continue };
         let (side, server) = if asked { (at, flight.to) } else { (flight.sent, flight.from) };
-        // Whom one change wakes are seen to be woken together.
+        // Bundle wake-ups by exact time, to show which clients one change wakes.
         let side = if wakes { side } else { Micros(side.0 / BURST.0) };
         let name = run.record.message(flight.id).body.name;
         let leg = (flight.from, flight.to, flight.sent, at);
@@ -150,8 +152,8 @@ pub(super) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
     all
 }
 
-/// Of what servers say to one another across a cut, the first that is held stands for all that waits
-/// behind it; returns the others, each with that one.
+/// Hides messages between servers that queue behind a message held at a cut. Returns each hidden
+/// send event with the held one that represents it.
 pub(super) fn behind(
     run: &Run,
     slow: Micros,
@@ -181,7 +183,7 @@ pub(super) fn behind(
 }
 
 impl Composer<'_> {
-    /// What many say or hear: thin lines, and one word with their number.
+    /// Lays out a message bundle: thin lines and one label with the count.
     pub(super) fn many(&mut self, many: &Many) {
         let point = |node: ProcId, at: Micros| Point { x: self.x(node), y: self.y(at) };
         let leg = |(from, to, sent, at): &(ProcId, ProcId, Micros, Micros)| {

@@ -1,4 +1,4 @@
-//! What draws each shape. Every sign is a path, never a glyph of some font.
+//! Converts shapes to drawing primitives. Every icon is a path, never a font glyph.
 
 use super::lanes::{HEADER, name_face};
 use super::paint::{Dash, Fill, Ink, Pen, Primitive, push_tenths};
@@ -11,12 +11,12 @@ use crate::judge::Standing;
 use crate::run::NodeKind;
 use crate::sim::Micros;
 
-/// How far the name of a crowd stands from its first lane's edge, which may be framed.
+/// The inset of a crowd's name from the edge of its first lane, which may have a frame.
 const INSET: i32 = 24;
-/// The size of the figures on a plate.
+/// The font size of the digits on a token plate.
 const FIGURES: i32 = 13;
 
-/// What draws a shape in a role, from the back to the front.
+/// The primitives that draw a shape in a role, from back to front.
 pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
     match shape {
         Shape::Lifeline { x, top, bottom, dashed } => {
@@ -86,7 +86,7 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
     }
 }
 
-/// The same for shapes that only some systems have.
+/// The primitives for shapes that only some systems have.
 fn more(shape: &Shape, role: Role) -> Vec<Primitive> {
     match shape {
         Shape::Round { legs, words, decides } => round(legs, words, *decides, role),
@@ -122,9 +122,8 @@ fn more(shape: &Shape, role: Role) -> Vec<Primitive> {
     }
 }
 
-/// What draws the header at a moment: the boxes with their names, what stands under them, and the
-/// dotted line that joins the lock to what it protects. Before anything has happened there is no
-/// moment, and nothing stands under a name.
+/// Draws the header: name boxes, status lines and the dotted line from the lock to its resource.
+/// Before the first event `at` is `None`, and no status is shown.
 pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     let mut drawn = Vec::new();
     for pair in picture.lanes.windows(2) {
@@ -161,7 +160,7 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     drawn
 }
 
-/// The common name of a group in one box, and under it what tells its lanes apart.
+/// Draws a group header: the group's name above the short name of each lane.
 fn common(picture: &Picture, head: &Head, at: Option<Micros>) -> Vec<Primitive> {
     let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
     let line = |x: i32, y: i32, words: &str, strong: bool| {
@@ -205,13 +204,14 @@ fn common(picture: &Picture, head: &Head, at: Option<Micros>) -> Vec<Primitive> 
     drawn
 }
 
-/// Thin lines with small heads, all of them one path: a straight line has no inside that its filling would show.
+/// Draws thin arrows as one filled path. Straight lines have no area, so only the heads show the
+/// fill.
 fn arrows(legs: &[[Point; 2]], tenths: i32, role: Role) -> Primitive {
     let mut data = String::new();
     for [from, to] in legs {
         let points = [*from, *to].map(|p| (p.x * 10, p.y * 10));
         trace(&mut data, Point::default(), &points);
-        // Where a line ends its head begins: there are many, and from here their numbers are short.
+        // Start the head at the line's end. Relative coordinates keep a path of many arrows short.
         let [(bx, by), (cx, cy)] = head(*from, *to, 50);
         data.push_str("m0 0");
         for (sign, n) in [('l', bx), (' ', by), (' ', cx - bx), (' ', cy - by)] {
@@ -224,7 +224,7 @@ fn arrows(legs: &[[Point; 2]], tenths: i32, role: Role) -> Primitive {
     Primitive::Path { data, pen, fill: Fill::Solid(role) }
 }
 
-/// Thin lines with small heads, and dots for the words that count.
+/// Draws a replication round: thin arrows, and dots for the acknowledgements.
 fn round(
     legs: &[[Point; 2]],
     words: &[Point],
@@ -247,7 +247,8 @@ fn round(
     drawn
 }
 
-/// Eyes, shut while they watch and open when they are told; and a curve from each to what it watches.
+/// Draws watches: an eye icon and a curve to the watched target. The eye opens when the watch
+/// fires.
 fn watch(ends: &[[Point; 2]], fired: bool, role: Role) -> Vec<Primitive> {
     let dash = if fired { Dash::Solid } else { Dash::Dashed };
     let (mut curves, mut drawn) = (String::new(), Vec::new());
@@ -264,7 +265,7 @@ fn watch(ends: &[[Point; 2]], fired: bool, role: Role) -> Vec<Primitive> {
     drawn
 }
 
-/// The places of a queue, side by side.
+/// Draws the entries of a queue side by side.
 fn queue(at: Point, seats: &[(String, bool)], more: usize, role: Role) -> Vec<Primitive> {
     let word = |x: i32, words: &str, anchor: Anchor, strong: bool| Words {
         text: words.into(),
@@ -377,7 +378,7 @@ fn bracket(area: &Area, role: Role) -> Primitive {
     Primitive::Path { data, pen: Some(pen(role, 15, Dash::Solid)), fill: Fill::None }
 }
 
-/// A slim bar; who it belongs to is told by its pattern, and by a letter beside it.
+/// A slim bar. Its pattern and a letter beside it identify the client.
 pub(super) fn kept(area: &Area, whose: u16, role: Role, outlined: bool) -> Primitive {
     let outline = Some(pen(role, 13, Dash::Solid)).filter(|_| outlined);
     match whose % 4 {
@@ -388,7 +389,7 @@ pub(super) fn kept(area: &Area, whose: u16, role: Role, outlined: bool) -> Primi
     }
 }
 
-/// Two waves across a lane, with the page between them: what lies behind is torn apart.
+/// Draws an axis break across a lane: two waves with the background colour between them.
 fn fold((left, right): (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
     let wave = |y: i32| {
         let mut data = String::new();
@@ -419,7 +420,7 @@ fn ladder(x: i32, top: i32, bottom: i32, role: Role) -> Vec<Primitive> {
     for y in (top + 8..bottom).step_by(8) {
         data.push_str(&format!("M{} {y}H{}", x - 5, x + 5));
     }
-    // The lifeline rests while its process does.
+    // Hide the lifeline while the process is paused.
     let clear = Area { left: x - 5, top, right: x + 5, bottom };
     vec![
         filled(&clear, None, Fill::Ground, 0),
@@ -485,10 +486,10 @@ fn arrow_head(from: Point, to: Point, long: i64, role: Role) -> Primitive {
     Primitive::Path { data, pen: None, fill: Fill::Solid(role) }
 }
 
-/// Its corners but the tip, seen from there, in tenths of a pixel.
+/// The two rear corners of an arrow head, relative to its tip, in tenths of a pixel.
 fn head(from: Point, to: Point, long: i64) -> [(i32, i32); 2] {
     let (dx, dy) = (i64::from(to.x - from.x), i64::from(to.y - from.y));
-    // The root in hundredths keeps the tenths right.
+    // Compute the length in hundredths so that the tenths are accurate.
     let length = ((dx * dx + dy * dy) * 10_000).isqrt().max(1);
     let along = |n: i64| n * 100 * long / length;
     let across = |n: i64| n * 100 * long * 2 / 5 / length;
@@ -497,7 +498,7 @@ fn head(from: Point, to: Point, long: i64) -> [(i32, i32); 2] {
     [corner(1), corner(-1)]
 }
 
-/// Where a message is lost: a cross, and a short bar behind it.
+/// The icon of a lost message: a cross with a short bar behind it.
 fn cross(at: Point, side: i32, role: Role) -> Primitive {
     let bar = side * 80;
     let strokes = [[(-45, -45), (45, 45)], [(-45, 45), (45, -45)], [(bar, -60), (bar, 60)]];

@@ -1,5 +1,4 @@
-//! Servers of which one leads: what they say about a change in one small figure, who leads when, and
-//! how long they had not heard of a session that ends.
+//! Marks for consensus systems: replication rounds, leader changes and session timeouts.
 
 use super::labels::{Face, Line, Want, blocks};
 use super::layout::Composer;
@@ -12,31 +11,30 @@ use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 
-/// What a leader and the others say about a change: its proposal, their words that it is logged, and its
-/// word that it is decided.
+/// The replication of one change: the leader's proposal, the acknowledgements and the commit.
 #[derive(Clone, Debug)]
 pub(super) struct Round {
     pub leader: ProcId,
-    /// The first of the messages, whose mark shows all of them; and the others.
+    /// The first send event. Its mark also represents the events in `others`.
     pub event: EventId,
     pub others: Vec<EventId>,
-    /// From whom to whom, and when it was sent and arrived.
+    /// Sender, receiver, send time and arrival time of each message.
     pub legs: Vec<(ProcId, ProcId, Micros, Micros)>,
-    /// When words arrived, and whose makes the majority.
+    /// The arrival times of acknowledgements. `decides` is the one that completes the majority.
     words: Vec<(MsgId, Micros)>,
     decides: Option<Micros>,
 }
 
-/// A majority has a change.
+/// A commit: a majority has logged a change.
 #[derive(Clone, Debug)]
 pub(super) struct Decision {
     pub event: EventId,
     pub at: Micros,
-    /// How many have it, of how many.
+    /// The number of servers that logged the change, and the total.
     pub have: [u32; 2],
 }
 
-/// What a server is to the others, from one moment on.
+/// A server's role from a given time on.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stand {
     pub node: ProcId,
@@ -44,7 +42,7 @@ pub(super) struct Stand {
     pub standing: Standing,
 }
 
-/// A session of which nothing was heard for too long.
+/// A session that timed out.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Lapse {
     pub event: EventId,
@@ -52,12 +50,12 @@ pub(super) struct Lapse {
     pub client: ProcId,
     pub which: u16,
     pub heard: Micros,
-    /// From when on it was too long.
+    /// The time at which the timeout elapsed.
     pub due: Micros,
     pub at: Micros,
 }
 
-/// When messages are sent and arrive that go their way undisturbed.
+/// Looks up the send and arrival times of undisturbed messages.
 struct Ways<'r> {
     run: &'r Run,
     held: Set<MsgId>,
@@ -82,8 +80,8 @@ impl<'r> Ways<'r> {
     }
 }
 
-/// Messages that say only that their sender is there, and their answers: no picture has room for them,
-/// unless something happens to them.
+/// Finds the heartbeats and heartbeat replies to hide. The diagram has room only for disturbed
+/// ones.
 pub(super) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
     let names = run.names().traffic.beats;
     let mut beats = Set::new();
@@ -96,7 +94,7 @@ pub(super) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
         let (id, body) = (MsgId(index as u32), &info.body);
         let asks = names.contains(&body.name);
         let answers = asked.contains(&(info.to, info.from, body.request));
-        // What servers say of themselves to one another is no more when it is late.
+        // Heartbeats between servers stay hidden even when they are late.
         let member = |node| run.names().member(node).is_some();
         let among = member(info.from) && member(info.to);
         if !(asks || answers) || !among && ways.quick(id).is_none() {
@@ -110,7 +108,8 @@ pub(super) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
     beats
 }
 
-/// What is still on its way to a client whose program has ended in good order: it misses nothing.
+/// Finds messages lost after their receiver's program ended normally. The client no longer needs
+/// them.
 pub(super) fn late(run: &Run) -> Set<MsgId> {
     let mut ends: Table<ProcId, EventId> = Table::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -126,7 +125,7 @@ pub(super) fn late(run: &Run) -> Set<MsgId> {
     late.map(|(index, _)| MsgId(index as u32)).collect()
 }
 
-/// What the servers say about each change, and which messages that are.
+/// Finds the replication rounds, their commits and the messages that belong to them.
 pub(super) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set<MsgId>) {
     let (mut rounds, mut decisions, mut messages) = (Vec::<Round>::new(), Vec::new(), Set::new());
     let Some(names) = run.names().traffic.round.filter(|_| run.names().led()) else {
@@ -172,12 +171,12 @@ pub(super) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set
     (rounds, decisions, messages)
 }
 
-/// What each server is to the others, in the order of time.
+/// The role changes of all servers, in time order.
 pub(super) fn stands(run: &Run) -> Vec<Stand> {
     let stands = run.record.events.iter().filter_map(|event| {
         let standing = match (event.note(), &event.what) {
             (Some(Testimony::Stand(standing)), _) => *standing,
-            // Whoever is dead leads nobody.
+            // A crashed server is not a leader.
             (_, What::Crash(_)) => Standing::Seeks,
             _ => return None,
         };
@@ -186,7 +185,7 @@ pub(super) fn stands(run: &Run) -> Vec<Stand> {
     stands.collect()
 }
 
-/// The sessions that ended because nothing was heard of them.
+/// The sessions that timed out.
 pub(super) fn lapses(run: &Run) -> Vec<Lapse> {
     let events = run.record.events.iter().enumerate();
     let lapses = events.filter_map(|(index, event)| match event.note() {
@@ -204,7 +203,8 @@ pub(super) fn lapses(run: &Run) -> Vec<Lapse> {
     lapses.collect()
 }
 
-/// `A’s session`, and which of them where it has had several before an event.
+/// Names a session: `A’s session`. Adds an ordinal if the client had several sessions before the
+/// event.
 pub(super) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
     let who = short(run, client);
     let before = event.0.checked_sub(1).map(EventId);
@@ -214,7 +214,7 @@ pub(super) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> 
     format!("{who}’s session")
 }
 
-/// The same of the session whose end was wanted last before an event.
+/// Names the client's last session that timed out before the event.
 pub(super) fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
     let mut before = run.record.events.iter().take(event.0 as usize).rev();
     let which = before.find_map(|event| match event.note() {
@@ -225,7 +225,7 @@ pub(super) fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
 }
 
 impl Composer<'_> {
-    /// What is said about each change: thin lines out, back and out again.
+    /// Lays out each replication round as thin lines: proposal, acknowledgements and commit.
     pub(super) fn rounds(&mut self) {
         for round in &self.story.rounds {
             let point = |node: ProcId, at: Micros| Point { x: self.x(node), y: self.y(at) };
@@ -246,7 +246,7 @@ impl Composer<'_> {
         }
         for (index, decision) in self.story.decisions.iter().enumerate() {
             let next = self.story.decisions.get(index + 1);
-            // Of many that come close together, the last one's figure stands for all.
+            // In a burst of commits, label only the last one.
             if self.crowd && next.is_some_and(|next| next.at.since(decision.at) < BURST) {
                 continue;
             }
@@ -260,8 +260,8 @@ impl Composer<'_> {
         }
     }
 
-    /// How long nothing was heard of a session that ends: a bar in its client's pattern, and dotted what
-    /// came on top because its end is rounded up.
+    /// Lays out the silence before a session timeout as a bar in the client's pattern. A dotted
+    /// part shows the time added by rounding up the expiry.
     pub(super) fn lapses(&mut self) {
         for lapse in &self.story.lapses {
             let x = self.x(lapse.node);

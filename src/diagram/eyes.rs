@@ -1,5 +1,5 @@
-//! A run through the eyes of one node: its own lane by its own clock; the other lanes are fog, and
-//! what it sent goes nowhere that it could see.
+//! The diagram from one node's perspective, timed by its own clock. The other lanes are shaded, and
+//! sent messages have no visible arrival.
 
 use super::lanes::{BARS, name_face};
 use super::palette::Role;
@@ -15,18 +15,18 @@ use crate::sim::{EventId, Local, Micros, MsgId, ProcId};
 const HEADER: i32 = 60;
 /// The width of the axis.
 const AXIS: i32 = 62;
-/// How much lower the next thing of the same instant stands.
+/// The vertical distance between two observations of the same instant.
 const NEXT: i32 = 24;
-/// How far two instants lie apart at least and at most.
+/// The minimum and maximum vertical distance between two instants.
 const NEAR: i32 = 30;
 const FAR: i32 = 64;
-/// A gap longer than this is written out.
+/// A gap longer than this is labelled with its duration.
 const LONG: i64 = 2_500_000;
-/// How much a line slants between a lane and the fog.
+/// The vertical drop of a message line between the node's lane and a shaded lane.
 const SLANT: i32 = 10;
 
-/// Lays out what a node has seen. The events of the marks count what was seen, from 0: in this
-/// picture there is nothing that another run with the same history would not have.
+/// Lays out a node's observations. The marks' event ids are indices into `seen`, from 0. Two runs
+/// with the same local history therefore give the same picture.
 pub fn through_eyes(run: &Run, node: ProcId, seen: &[Seen], width: i32) -> Picture {
     let (lanes, width) = lanes(run, width);
     let own = lanes.iter().find(|l| l.node == node).map_or(AXIS, |l| l.x);
@@ -63,7 +63,8 @@ pub fn through_eyes(run: &Run, node: ProcId, seen: &[Seen], width: i32) -> Pictu
     drawn.finish(!seen.is_empty())
 }
 
-/// The lanes as wide apart as there is room; all names, because it knows that the others exist.
+/// Spreads the lanes over the width. All lanes have names, because the node knows that the others
+/// exist.
 fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
     let nodes = &run.names().nodes;
     let count = nodes.len() as i32;
@@ -91,7 +92,7 @@ struct Drawn<'r> {
     own: i32,
     width: i32,
     marks: Vec<Mark>,
-    /// The height of what is being drawn.
+    /// The y coordinate of the current observation.
     y: i32,
 }
 
@@ -107,7 +108,7 @@ impl Drawn<'_> {
         self.push(index, role, Shape::Words(words));
     }
 
-    /// Goes down to the next thing, and writes its time where that is another one.
+    /// Moves down to the next observation, and labels its time if the time changed.
     fn go_to(&mut self, index: usize, last: Option<Local>, now: Local) {
         let passed = last.map(|last| now.0 - last.0);
         self.y += match passed {
@@ -136,7 +137,7 @@ impl Drawn<'_> {
         let peer = if sends { info.to } else { info.from };
         let there = self.lanes.iter().find(|l| l.node == peer).map_or(self.width, |l| l.x);
         let side = (there - self.own).signum();
-        // Where the fog begins: beyond it nobody here knows anything.
+        // Stop at the edge of the shaded lane. The node sees nothing beyond it.
         let edge = there - side * 14;
         let (here, fog) = (self.own, edge);
         let track = if sends {
@@ -153,7 +154,7 @@ impl Drawn<'_> {
         self.words(index, Role::Ink, text, Point { y: middle.y - 1, ..middle }, Anchor::Middle);
     }
 
-    /// A line of words beside the lane, on the side that has room.
+    /// Adds a label beside the lane, on the side that has room.
     fn say(&mut self, index: usize, note: Option<&Testimony>, words: &str) {
         let role = match note {
             Some(Testimony::Reject(..)) => Role::Fenced,
@@ -222,7 +223,7 @@ impl Drawn<'_> {
     }
 }
 
-/// The messages of this picture are counted with what was seen.
+/// Numbers a message by the index of its observation.
 fn msg_number(index: usize) -> MsgId {
     MsgId(index as u32)
 }

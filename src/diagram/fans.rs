@@ -1,5 +1,5 @@
-//! Fans: one question to several servers, and their answers. Each arrow is a mark of its own, and one
-//! label speaks for all that say the same.
+//! Groups a request to several servers and their replies into a fan-out. Each arrow is its own
+//! mark, but equal messages share one label.
 
 use super::routine::{Exchange, Routine};
 use super::several::Tally;
@@ -8,12 +8,12 @@ use crate::judge::{Ask, LockId, Testimony, Token};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, MsgId, ProcId, Table, What};
 
-/// A question of a client to several servers, and their answers.
+/// A client's request to several servers, and their replies.
 pub(super) struct Fan {
     client: ProcId,
-    /// What it asks for, whether for the first time, and of which lock.
+    /// The kind of request, whether it is the first attempt, and the lock.
     ask: Option<(Ask, bool, LockId)>,
-    /// When it was asked first.
+    /// The send time of the first message.
     sent: Micros,
     name: &'static str,
     token: Option<Token>,
@@ -21,7 +21,7 @@ pub(super) struct Fan {
     back: Vec<MsgId>,
 }
 
-/// All fans of a run, in the order of time; none where no servers grant together.
+/// All fan-outs of a run, in time order. Empty unless the system is a majority lock.
 pub(super) fn fans(run: &Run) -> Vec<Fan> {
     let names = run.names();
     let mut fans: Vec<Fan> = Vec::new();
@@ -64,11 +64,11 @@ pub(super) fn fans(run: &Run) -> Vec<Fan> {
     fans
 }
 
-/// Tries that were refused and changed nothing, each but the first of its acquire: the question, what
-/// its client deletes after it, and all answers.
+/// Finds refused acquire retries that changed nothing. Each includes the request, the client's
+/// cleanup and all replies.
 pub(super) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
     let record = &run.record;
-    // What servers said of each message: no, or that something is another's now.
+    // For each message: the server's refusals, and whether its record of the lock changed.
     let mut said: Table<MsgId, (Vec<EventId>, bool)> = Table::new();
     let mut counts: Table<(ProcId, LockId, Micros), EventId> = Table::new();
     for (index, event) in record.events.iter().enumerate() {
@@ -114,7 +114,7 @@ pub(super) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
     found
 }
 
-/// Lets one arrow of each fan speak for all. What takes longer than `slow` speaks for itself.
+/// Gives the arrows of each fan-out a shared label. Replies slower than `slow` keep their own.
 pub(super) fn unite(
     run: &Run,
     (fans, tallies): (&[Fan], &[Tally]),
@@ -141,7 +141,7 @@ pub(super) fn unite(
         let mut back = drawn(&fan.back, flights);
         back.retain(|index| flights.get(*index).is_some_and(quick));
         let soft = matches!(fan.ask, Some((Ask::Release, ..)));
-        // What comes after its client has counted is no part of what it counted.
+        // Replies that arrive after the client's count are not part of that count.
         let counted = tallies.iter().find(|t| (t.node, t.from) == (fan.client, fan.sent));
         let in_time = |index: &usize| match (flights.get(*index).map(|f| f.end), counted) {
             (Some(End::Arrives(at)), Some(tally)) => at <= tally.at,
@@ -154,7 +154,7 @@ pub(super) fn unite(
     }
 }
 
-/// One arrow says what all these answers say.
+/// Summarises these replies in one label.
 fn answers(run: &Run, flights: &mut [Flight], arrows: &[usize], soft: bool) {
     let mut said: Vec<(String, usize)> = Vec::new();
     for index in arrows {
@@ -169,8 +169,9 @@ fn answers(run: &Run, flights: &mut [Flight], arrows: &[usize], soft: bool) {
     speak(flights, arrows, None, &said);
 }
 
-/// The first of these arrows that arrives gets the words, the others none. Of a question that is the
-/// one that goes furthest, or the first of those that go one after another, of the answers the one that comes from nearest: above it there is room.
+/// Labels only the first of these arrows that arrives. For requests, that is the longest arrow, or
+/// the earliest if they are sent in sequence. For replies, it is the arrow from the nearest server.
+/// These arrows have room above them.
 fn speak(flights: &mut [Flight], arrows: &[usize], plate: Option<Token>, said: &[(String, usize)]) {
     let whole = |index: &&usize| {
         let flight = flights.get(**index);

@@ -1,4 +1,4 @@
-//! Messages and the cuts that they meet, laid out.
+//! Lays out message arrows and network cuts.
 
 use super::labels::{Face, Spots, Want, blocks, single};
 use super::layout::Composer;
@@ -9,11 +9,11 @@ use super::words::short;
 use crate::narrate;
 use crate::sim::{EventId, Micros, MsgId, ProcId, sort_by_key};
 
-/// How far beside a lane of a group its cut stands, and how long the line is.
+/// The distance of a cut from a grouped lane, and the length of its line.
 const NEAR: i32 = 22;
 const STUB: i32 = 30;
 
-/// How far from a lane a way ends that ends at none.
+/// The minimum distance from any lane for an arrow that ends between lanes.
 const CLEAR: i32 = 18;
 
 impl Composer<'_> {
@@ -22,7 +22,7 @@ impl Composer<'_> {
         let names = self.run.names();
         let both = [a, b].iter().all(|node| names.member(*node).is_some());
         if let Some(member) = self.member_of(a, b).filter(|_| !both) {
-            // Beside the very lane: what stands close to it is not cut.
+            // Draw next to this lane, because its close neighbours are not cut.
             return self.x(member) - NEAR;
         }
         let (low, high) = (a.min(b), a.max(b));
@@ -31,7 +31,7 @@ impl Composer<'_> {
         (self.x(left) + self.x(right) - self.reach(right)) / 2 + 4
     }
 
-    /// The one of the two that stands in a group.
+    /// The first of the two nodes that belongs to a server group.
     fn member_of(&self, a: ProcId, b: ProcId) -> Option<ProcId> {
         [a, b].into_iter().find(|node| self.run.names().member(*node).is_some())
     }
@@ -41,7 +41,7 @@ impl Composer<'_> {
         let both = [cut.from, cut.to].iter().all(|n| self.run.names().member(*n).is_some());
         let x = self.between(cut.from, cut.to);
         let (top, end) = (self.y(cut.at), self.y(cut.until));
-        // Among lanes that stand close, the line would be a wall before all those behind it.
+        // In a group, a full-length line would seem to cut off all lanes behind it.
         let bottom = if member.is_some() { end.min(top + STUB) } else { end };
         let shape = Shape::Cut { x, top, bottom };
         let taken = self.board.is_free(&shape.bounds());
@@ -77,7 +77,7 @@ impl Composer<'_> {
         self.wants.push(Want { event, role, from, face, spots, turn: 5, y: top, needed });
     }
 
-    /// Which servers are cut off from which in one instant, said once: `A cut from B, C`.
+    /// One label for all simultaneous cuts between servers: `A cut from B, C`.
     fn cut_apart(&self, cut: &Severed) -> Option<Face> {
         let names = self.run.names();
         let pairs = self.story.cuts.iter().filter_map(|c| {
@@ -101,7 +101,7 @@ impl Composer<'_> {
         Some(blocks(&[vec![format!("{these} {far}")], vec![these, far]], false))
     }
 
-    /// What is cut off from a client in one instant, said once: `D, E cut from A`.
+    /// One label for all servers cut off from a client at once: `D, E cut from A`.
     fn cut_off(&self, cut: &Severed, member: ProcId) -> Option<Face> {
         let client = if member == cut.from { cut.to } else { cut.from };
         let one_way = |c: &Severed| if c.both { 0 } else { 1 + u8::from(c.from == client) };
@@ -137,7 +137,7 @@ impl Composer<'_> {
             let x = x - clear * (far - tail.x).signum();
             let at_point = Point { x, y: self.y(at).max(tail.y + 1) };
             track.push(at_point);
-            // Beside lanes that stand close, the line of one that never goes on would look like a lane.
+            // In a group, the vertical line of a message held forever would look like another lane.
             if clear > 0 || flight.end != End::Open {
                 track.push(Point { x, y: self.y(until).max(at_point.y + 1) });
             }
@@ -177,13 +177,13 @@ impl Composer<'_> {
         self.push(flight.event, role, sent, arrives, shape);
     }
 
-    /// A place on a way that no lane passes: what is lost on the way is not lost at somebody else's.
+    /// Moves `x` away from any lane, so that a message does not seem lost at an unrelated node.
     fn off_lanes(&self, x: i32) -> i32 {
         let near = self.picture.lanes.iter().find(|lane| (lane.x - x).abs() < CLEAR);
         near.map_or(x, |lane| lane.x + CLEAR)
     }
 
-    /// The end of an arrow: the lifeline, or the edge of the sign that it brings about.
+    /// The end of an arrow: the lifeline, or the edge of the sign that the message causes.
     fn head(&self, flight: &Flight, signs: &[(MsgId, Point, i32)], point: Point) -> Point {
         match signs.binary_search_by_key(&flight.id, |s| s.0) {
             Ok(found) => {
@@ -195,7 +195,7 @@ impl Composer<'_> {
         }
     }
 
-    /// Words beside a point that lies on no lane.
+    /// Requests a label beside a point between lanes.
     fn remark(&mut self, event: EventId, from: Micros, at: Point, words: &str, turn: u8) {
         let face = single(words);
         let spots = Spots::Beside { at, right: 12, left: 12, down: 0 };
@@ -203,7 +203,7 @@ impl Composer<'_> {
         self.wants.push(Want { event, role, from, face, spots, turn, y, needed: true });
     }
 
-    /// The stretches between lanes that a track crosses, those in its middle first.
+    /// The gaps between lanes that a track crosses, ordered from sender to receiver.
     pub(super) fn stretches(&self, track: &[Point]) -> Vec<(i32, i32)> {
         let (Some(first), Some(last)) = (track.first(), track.last()) else { return Vec::new() };
         let (left, right) = (first.x.min(last.x), first.x.max(last.x));
@@ -219,15 +219,15 @@ impl Composer<'_> {
             stretches.reverse();
         }
         if self.across() {
-            // Words rather stand across a lifeline than not at all.
+            // A label across a lifeline is better than no label.
             stretches.insert(0, (left + 9, right - 12));
         }
         stretches
     }
 
     fn flight_words(&mut self, flight: &Flight, track: &[Point], fate: Fate) {
-        // Near the receiver the lines of one sender are furthest apart in meaning, and near the
-        // sender those of several senders are; the pass over the board decides.
+        // One sender's arrows are easiest to tell apart near the receivers. Several senders' arrows
+        // are easiest to tell apart near the senders. Label placement decides.
         let mut stretches = self.stretches(track);
         let (event, from, y) = (flight.event, flight.sent, track.first().map_or(0, |p| p.y));
         if let Some(token) = flight.plate {
@@ -255,7 +255,7 @@ impl Composer<'_> {
             let spots = Spots::Along { track: track.to_vec(), stretches };
             let needed = !flight.soft && !flight.spare;
             let turn = match flight.many {
-                // It speaks for all of them, and has but one place.
+                // A shared label has only one possible position, so place it early.
                 true => 1,
                 false if flight.soft => 6,
                 false => 5,
@@ -265,8 +265,8 @@ impl Composer<'_> {
         if let (End::Arrives(at), None) = (flight.end, flight.held)
             && at.since(flight.sent) > self.slow
         {
-            // Somebody held it: the arrow alone does not say that this took longer than others. Among
-            // other arrows the words have to say which.
+            // The arrow alone does not show that the message was delayed. The label names the
+            // message to distinguish it from nearby arrows.
             let takes = format!("takes {}", narrate::span(at.since(flight.sent)));
             let what = match flight.words.as_str() {
                 "" => self.run.record.message(flight.id).body.name,

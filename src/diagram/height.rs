@@ -1,4 +1,5 @@
-//! From time to height: room for busy instants, folds for idle ones, and the axis.
+//! The time axis: maps time to y coordinates. Busy moments get extra room, and idle stretches are
+//! folded.
 
 use super::lanes::tick;
 use super::palette::Role;
@@ -8,34 +9,34 @@ use super::text::SIZE;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, Set};
 
-/// The height of a second, where nothing needs more.
+/// The default height of one second.
 const SECOND: u64 = 40;
 /// The height of a fold.
 const FOLD: i32 = 64;
 
-/// A map between time and height that stays as it is while a hand moves an edge of the run along it.
+/// A time-to-height map that stays fixed while the learner drags an edge of a fault.
 ///
-/// What lies before the edge does not change with it, so it need not move either.
+/// Events before the edge do not depend on it, so they need not move.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Frozen {
     knots: Vec<Knot>,
 }
 
 impl Frozen {
-    /// The map of a picture up to the edge at `edge`, and below that the one of `beyond`: a run in
-    /// which the edge never comes.
+    /// Uses the picture's map up to `edge`, then the map of `beyond`. `beyond` is a run in which
+    /// the edge never occurs.
     pub fn of(picture: &Picture, edge: Micros, beyond: &Run) -> Frozen {
         let mut kept: Vec<Knot> = picture.knots.iter().copied().filter(|k| k.at <= edge).collect();
         let story = Story::of(beyond);
         let own = knots(&story, 0, &[], None);
-        // The end of that run says nothing: below the last thing that happens time runs evenly.
+        // Ignore the end of that run. After its last event the axis is linear.
         let all = own.len().saturating_sub(1);
         let rest = own.partition_point(|k| k.at <= edge);
         let last = kept.last().copied().unwrap_or(Knot { at: Micros::ZERO, y: 0 });
         let mut before = rest.checked_sub(1).and_then(|i| own.get(i)).copied().unwrap_or(last);
         let mut y = last.y;
         for (index, knot) in own.iter().enumerate().take(all).skip(rest) {
-            // The first of them counts from the edge, and not from whatever came before it there.
+            // Measure the first knot from the edge, not from its predecessor in `beyond`.
             let first = index == rest && knot.at.since(last.at) < knot.at.since(before.at);
             y += if first {
                 linear(last.at, knot.at).max(story.least(last.at))
@@ -48,7 +49,7 @@ impl Frozen {
         Frozen { knots: kept }
     }
 
-    /// One map for two pictures: wherever one of them needs room, the other leaves it.
+    /// A common map for two pictures. Each interval gets the larger of its two heights.
     pub fn both(one: &Picture, other: &Picture) -> Frozen {
         let moments: Set<Micros> = one.knots.iter().chain(&other.knots).map(|k| k.at).collect();
         let mut knots: Vec<Knot> = Vec::new();
@@ -114,8 +115,8 @@ pub(super) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
     Some(Micros(before.at.0 + passed as u64))
 }
 
-/// The knots of a run; `extra` is room that labels asked for after each moment. Up to the moment
-/// that comes with a frozen map, that one holds.
+/// Computes the knots of a run. `extra` is the room that labels need after each moment. A frozen
+/// map takes precedence up to the moment paired with it.
 pub(super) fn knots(
     story: &Story,
     top: i32,

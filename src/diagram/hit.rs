@@ -1,9 +1,9 @@
-//! Which mark lies under a finger.
+//! Hit testing: finds the mark under a click or touch.
 
 use super::picture::{Area, Mark, Point, Shape};
 
-/// The mark that a press at this point means: the nearest one within reach, of several the smallest.
-/// What only lies behind others, such as a lifeline, is never meant.
+/// The nearest mark within `reach` of the point. The smallest mark wins a tie. Background marks
+/// such as lifelines never match.
 pub fn hit<'m>(marks: impl Iterator<Item = &'m Mark>, at: Point, reach: i32) -> Option<&'m Mark> {
     let near = marks.filter_map(|mark| {
         let away = distance(mark, at)?;
@@ -12,7 +12,7 @@ pub fn hit<'m>(marks: impl Iterator<Item = &'m Mark>, at: Point, reach: i32) -> 
     near.min_by_key(|(away, extent, _)| (*away, *extent)).map(|(_, _, mark)| mark)
 }
 
-/// How far a point is from a mark that can be meant.
+/// The distance from a point to a mark, or `None` for a background mark.
 fn distance(mark: &Mark, at: Point) -> Option<i32> {
     match &mark.shape {
         Shape::Lifeline { .. }
@@ -48,14 +48,14 @@ fn from_area(area: &Area, at: Point) -> i32 {
     beside.max(above)
 }
 
-/// The distance from a stretch of line, in whole pixels.
+/// The distance from a line segment, in whole pixels.
 fn from_line(from: Point, to: Point, at: Point) -> i32 {
     let wide = |n: i32| i64::from(n);
     let (dx, dy) = (wide(to.x - from.x), wide(to.y - from.y));
     let (px, py) = (wide(at.x - from.x), wide(at.y - from.y));
     let length = (dx * dx + dy * dy).max(1);
     let along = (px * dx + py * dy).clamp(0, length);
-    // The nearest point of the line, a thousandth of a pixel at a time.
+    // The offset from the nearest point of the segment, in thousandths of a pixel.
     let (nx, ny) =
         (px * 1_000 - dx * along * 1_000 / length, py * 1_000 - dy * along * 1_000 / length);
     ((nx * nx + ny * ny).isqrt() / 1_000) as i32

@@ -1,4 +1,4 @@
-//! The signs, each as paths around a point, in tenths of a pixel.
+//! The diagram's icons. Each is a set of paths around a point, in tenths of a pixel.
 
 use super::draw::{filled, pen, through};
 use super::paint::{Dash, Fill, Ink, Pen, Primitive, tenths};
@@ -7,7 +7,7 @@ use super::picture::{Area, Point, Shape, TICK};
 use crate::judge::Ballot;
 use crate::sim::Halt;
 
-/// What draws a sign.
+/// The primitives that draw an icon.
 pub(super) fn icon(shape: &Shape, at: Point, role: Role) -> Vec<Primitive> {
     let thin = pen(role, 15, Dash::Solid);
     match shape {
@@ -152,7 +152,7 @@ fn corruption(at: Point, role: Role) -> Vec<Primitive> {
     ]
 }
 
-/// A square of which only one half is whole.
+/// A torn square with one solid half.
 fn torn(at: Point, role: Role) -> Vec<Primitive> {
     let whole = [(-85, -85), (15, -85), (-20, -45), (20, -5), (-20, 40), (15, 85), (-85, 85)];
     let missing = [(45, -85), (85, -85), (85, 85), (45, 85), (10, 40), (50, -5), (10, -45)];
@@ -162,7 +162,7 @@ fn torn(at: Point, role: Role) -> Vec<Primitive> {
     ]
 }
 
-/// Two strokes for a pause, a moon for a host that sleeps, a star of ice for a frozen machine.
+/// Two strokes for a pause, a moon for a suspended host, a snowflake for a frozen machine.
 fn stopped(how: Halt, at: Point, role: Role) -> Vec<Primitive> {
     let around = disc(at, 80, pen(role, 15, Dash::Solid));
     let lines = |lines: &[&[(i32, i32)]], width| stroke(at, lines, pen(role, width, Dash::Solid));
@@ -192,7 +192,7 @@ fn stopped(how: Halt, at: Point, role: Role) -> Vec<Primitive> {
     }
 }
 
-/// The eyes of those that watch, open or shut.
+/// The eye icons of watches, open or shut.
 pub(super) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive> {
     let line = Some(pen(role, 14, Dash::Solid));
     let (mut lids, mut lashes, mut pupils) = (String::new(), String::new(), String::new());
@@ -218,7 +218,7 @@ pub(super) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive
             Primitive::Path { data: pupils, pen: None, fill: Fill::Solid(role) },
         ];
     }
-    // What lies behind must not look like a part of it.
+    // Clear the background so that other lines do not look like part of the icon.
     let ground = Pen { ink: Ink::Ground, tenths: 45, dash: Dash::Solid };
     let clear = Primitive::Path { data: lids.clone(), pen: Some(ground), fill: Fill::None };
     vec![clear, Primitive::Path { data: lids + &lashes, pen: line, fill: Fill::None }]
@@ -236,7 +236,7 @@ fn restart(at: Point, role: Role) -> Vec<Primitive> {
     ]
 }
 
-/// A box for each answer, side by side from a corner on.
+/// A row of boxes, one per reply, starting at the top left corner.
 fn boxes(ballot: Ballot, at: Point, role: Role) -> Vec<Primitive> {
     let place = |index: i32| Point { x: at.x + TICK * index + TICK / 2, y: at.y + TICK / 2 };
     let boxes = ballot.answers().enumerate();
@@ -285,7 +285,7 @@ const TURN: [(i32, i32); 25] = [
     (0, -70),
 ];
 
-/// What is left of a span as a thick arc that ends at the top; the rest of the circle is thin.
+/// Draws the remaining time as a thick arc that ends at the top. The rest of the circle is thin.
 fn ring(at: Point, left: Option<u16>, role: Role) -> Vec<Primitive> {
     let Some(left) = left else {
         return vec![disc(at, 70, pen(role, 20, Dash::Dotted))];
@@ -297,8 +297,8 @@ fn ring(at: Point, left: Option<u16>, role: Role) -> Vec<Primitive> {
     std::iter::once(thin).chain(arc).collect()
 }
 
-/// What is left of a session: a thick arc, and behind it a thin double one for what its end is rounded up
-/// by.
+/// Draws a session's remaining time as a thick arc. A dotted arc shows the time added by rounding
+/// up.
 fn session(at: Point, left: Option<[u16; 2]>, role: Role) -> Vec<Primitive> {
     let Some(left) = left else {
         return vec![disc(at, 70, pen(role, 20, Dash::Dotted))];

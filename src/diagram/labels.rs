@@ -1,4 +1,4 @@
-//! Labels: what they say, where they may stand, and the pass that gives each a place of its own.
+//! Label placement: generates candidate slots and gives each label one that is free.
 
 use super::board::{Board, Place, height};
 use super::palette::Role;
@@ -9,7 +9,7 @@ use crate::sim::{EventId, Micros, sort_by_key};
 
 /// The height of a token's plate.
 pub(super) const PLATE: i32 = 20;
-/// The size of a token's figures.
+/// The font size of a token's digits.
 pub(super) const FIGURES: i32 = 13;
 
 /// A line of a label.
@@ -19,26 +19,26 @@ pub(super) struct Line {
     pub strong: bool,
 }
 
-/// What a label draws.
+/// The content of a label.
 #[derive(Clone, Debug)]
 pub(super) enum Face {
-    /// The same words in different numbers of lines; a place refers to one of them.
+    /// Alternative forms of the same text, with different line breaks. A slot selects one.
     Blocks(Vec<Vec<Line>>),
     /// A token.
     Plate(String),
-    /// Who stands in a queue, and how many more.
+    /// The visible entries of a queue, and the number of hidden ones.
     Seats(Vec<(String, bool)>, usize),
-    /// What several servers answered, and lines under it.
+    /// The votes of several servers, with text below.
     Ballot(Ballot, Vec<Vec<Line>>),
 }
 
-/// Where a label may stand.
+/// The candidate slots of a label.
 #[derive(Clone, Debug)]
 pub(super) enum Spots {
-    /// At these places, the preferred first.
+    /// Explicit slots, in order of preference.
     Given(Vec<Place>),
-    /// To the right and to the left of a point, this far away; for a span, also further down its
-    /// lane, to this height.
+    /// Right or left of a point, at these distances. A span's label may also move down as far as
+    /// `down`.
     Beside { at: Point, right: i32, left: i32, down: i32 },
     /// Above and below a line, between the lanes.
     Along { track: Vec<Point>, stretches: Vec<(i32, i32)> },
@@ -47,7 +47,7 @@ pub(super) enum Spots {
 }
 
 impl Spots {
-    /// Places that are given one by one.
+    /// The explicit slots. Empty for the other variants.
     pub fn given(self) -> Vec<Place> {
         match self {
             Spots::Given(places) => places,
@@ -56,24 +56,25 @@ impl Spots {
     }
 }
 
-/// A label that wants a place.
+/// A request to place a label.
 #[derive(Clone, Debug)]
 pub(super) struct Want {
     pub event: EventId,
     pub role: Role,
     pub from: Micros,
     pub face: Face,
-    /// Where.
+    /// The candidate slots.
     pub spots: Spots,
-    /// Who chooses first: the smallest.
+    /// The priority. Lower values are placed first.
     pub turn: u8,
-    /// Where room is made if there is none.
+    /// The y coordinate at which to add room if no slot is free.
     pub y: i32,
-    /// Without it the picture would be wrong: room is made for it. The others are left out.
+    /// The label is required, so the layout makes room for it. Other labels are dropped if they do
+    /// not fit.
     pub needed: bool,
 }
 
-/// Words as blocks of lines, strong or not.
+/// Builds a label from alternative forms, each a list of lines.
 pub(super) fn blocks(words: &[Vec<String>], strong: bool) -> Face {
     let line = |text: &String| Line { text: text.clone(), strong };
     Face::Blocks(words.iter().map(|w| w.iter().map(line).collect()).collect())
@@ -84,7 +85,7 @@ pub(super) fn single(text: &str) -> Face {
     Face::Blocks(vec![vec![Line { text: text.into(), strong: false }]])
 }
 
-/// Words broken into lines of at most this width, as far as their spaces allow.
+/// Wraps lines at spaces to at most this width, where possible.
 fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
     let mut out: Vec<Line> = Vec::new();
     for line in lines {
@@ -92,7 +93,7 @@ fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
         for word in line.text.split(' ') {
             let last = out.last_mut().filter(|_| begun);
             let longer = last.as_ref().map(|l| format!("{} {word}", l.text));
-            // A number keeps its unit, and a sign stays with what it follows.
+            // Never break before a unit or a symbol.
             let clings = word.len() <= 2 && !word.starts_with(|c: char| c.is_ascii_digit());
             match (last, longer) {
                 (Some(last), Some(longer))
@@ -109,7 +110,7 @@ fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
 }
 
 impl Face {
-    /// The same with one more form, the last resort: its first words in lines of at most this width.
+    /// Adds a fallback form: the first form wrapped to this width.
     pub fn or_wrapped(self, most: i32) -> Face {
         match self {
             Face::Blocks(mut forms) if forms.len() < FORMS => {
@@ -120,12 +121,12 @@ impl Face {
         }
     }
 
-    /// How many forms it has.
+    /// The number of alternative forms.
     pub fn forms(&self) -> usize {
         self.count()
     }
 
-    /// The size of one of its blocks.
+    /// The width and height of one form.
     pub fn size(&self, block: usize) -> (i32, i32) {
         match self {
             Face::Plate(text) => (width(text, FIGURES, true, true) + 10, PLATE),
@@ -152,24 +153,24 @@ impl Face {
     }
 }
 
-/// The most forms of a label.
+/// The maximum number of forms of a label.
 const FORMS: usize = 3;
 
-/// How far beside a height a label may stand, the nearest first.
+/// The vertical offsets to try for a label, nearest first.
 const OFFSETS: [i32; 11] = [0, 8, -8, 14, -14, 20, -20, 28, -28, 38, -38];
 
 /// The sizes of a label's forms; it has at most three.
 type Sizes = [Option<(i32, i32)>; FORMS];
 
-/// A place with its middle at this height, to the right of `x` or to the left.
+/// A slot centred on `y`, to the right or left of `x`.
 fn at_side(size: (i32, i32), block: usize, x: i32, y: i32, anchor: Anchor) -> Place {
     let (wide, high) = size;
     let (left, top) = (if anchor == Anchor::Start { x } else { x - wide }, y - high / 2);
     Place { area: Area { left, top, right: left + wide, bottom: top + high }, anchor, block }
 }
 
-/// Places to the right of a point, then to the left, as near to its height as possible; and then
-/// further down on the right.
+/// Slots right of a point, then left, nearest to its height first. Slots further down on the right
+/// follow.
 fn beside(
     sizes: Sizes,
     at: Point,
@@ -187,7 +188,7 @@ fn beside(
             OFFSETS.into_iter().flat_map(move |off| forms(sizes, x, at.y + off, anchor))
         })
     };
-    // The third form is for want of a better one: it says less.
+    // The third form says less, so it is the last resort.
     let [first, second, third] = sizes;
     let full = [first, second, None];
     let lower = (at.y + 16..down).step_by(14).take(24);
@@ -204,8 +205,8 @@ fn beside(
     near(full).chain(lower).chain(under).chain(near([None, None, third]))
 }
 
-/// Places above and below a line for one form of a label, in each of these free stretches, the preferred
-/// stretch first.
+/// Slots above and below a line for one form of a label. `stretches` lists free gaps in order of
+/// preference.
 fn along<'a>(
     (block, (wide, high)): (usize, (i32, i32)),
     track: &'a [Point],
@@ -226,7 +227,7 @@ fn along<'a>(
     })
 }
 
-/// Places on a line.
+/// Slots on a line.
 fn upon<'a>(
     (wide, high): (i32, i32),
     track: &'a [Point],
@@ -243,7 +244,7 @@ fn upon<'a>(
     })
 }
 
-/// The heights of a track at two places of one of its legs.
+/// The y coordinates of a track at two x positions within one segment.
 fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
     track.windows(2).find_map(|leg| {
         let (from, to) = (leg[0], leg[1]);
@@ -252,7 +253,8 @@ fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
     })
 }
 
-/// Gives each label the best place that is left; returns the heights at which room is missing.
+/// Gives each label the best free slot. Returns the y coordinates of required labels that did not
+/// fit.
 pub(super) fn place(
     mut wants: Vec<Want>,
     board: &mut Board,
@@ -270,10 +272,10 @@ pub(super) fn place(
             continue;
         };
         board.block(place.claim());
-        // On the wash of a band only ink keeps its contrast.
+        // Only the ink colour has enough contrast on a tinted band.
         let inside = bands.iter().any(|b| b.meets(&place.area));
         let role = if inside { Role::Ink } else { want.role };
-        // What stands along an arrow appears when time has come as far, not when the arrow starts.
+        // An arrow's label appears when the playhead reaches the label, not when the arrow starts.
         let rides = matches!(want.spots, Spots::Along { .. } | Spots::Upon { .. });
         let middle = (place.area.top + place.area.bottom) / 2;
         let from = if rides { want.from.max(time_of(middle)) } else { want.from };
@@ -332,13 +334,13 @@ fn draw(want: &Want, place: &Place, role: Role, halo: bool, marks: &mut Vec<Mark
     }
 }
 
-/// How wide the boxes of a ballot are, and how far under their top the words begin. The third form,
-/// for want of room, has words alone.
+/// The width of a ballot's boxes, and the vertical offset of the text. The third form omits the
+/// boxes to save room.
 fn boxed(ballot: Ballot, block: usize) -> (i32, i32) {
     if block < 2 { (TICK * ballot.counts()[2] as i32, TICK + 1) } else { (0, 0) }
 }
 
-/// Lines of words at a place.
+/// Emits lines of text in a slot.
 fn written(lines: &[Line], place: &Place, halo: bool, mut push: impl FnMut(Shape)) {
     let area = &place.area;
     let x = match place.anchor {

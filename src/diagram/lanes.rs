@@ -1,4 +1,4 @@
-//! Where lanes stand and what stands under their names while time passes.
+//! Lane layout: the x position and header of each node, and its status line over time.
 
 use super::crowd::{self, Gauge, NARROW, is_crowd};
 use super::picture::{Area, Head, Lane, Saying};
@@ -17,29 +17,29 @@ pub(super) const HEADER: i32 = 60;
 pub(super) const NAME: i32 = 13;
 /// How far the bars of one column reach to the left of the lifeline.
 pub(super) const BARS: i32 = 32;
-/// How much further each more column reaches.
+/// The extra width of each additional column.
 pub(super) const COLUMN: i32 = 28;
-/// How much further the times of a try reach.
+/// The extra width for the timing marks of a lock attempt.
 pub(super) const ASIDE: i32 = 10;
-/// The distance between two lanes of a group, and how far the marks of one reach to the left.
+/// The distances between grouped lanes, and the leftward extent of such a lane's marks.
 const CLOSE: i32 = 40;
 const CLOSER: i32 = 32;
 const CLOSEST: i32 = 26;
 const SLIM: i32 = 16;
-/// What the words at the last lane need.
+/// The right margin for the labels of the last lane.
 const RIGHT: i32 = 112;
-/// The least distance between two lanes where nothing presses.
+/// The minimum distance between two lanes when there is enough room.
 const NEAREST: i32 = 104;
-/// The same two on the narrowest page.
+/// The right margin and lane distance on narrow pages.
 const TIGHT_RIGHT: i32 = 48;
 const SNUG_RIGHT: i32 = 72;
 const TIGHTEST: i32 = 70;
-/// The same of two clients where there are several of them beside a group; and what else then makes way.
+/// With this many clients beside a server group, the reduced distances and margin below may apply.
 const SEVERAL: i32 = 5;
 const ELBOW: i32 = 52;
 const ELBOW_GROUP: i32 = 66;
 const ELBOW_RIGHT: i32 = 52;
-/// A header of this width holds its name in full; beyond it, headers move apart first.
+/// A header of this width fits a full name. Extra width first goes to the gaps between headers.
 const FULL_HEADER: i32 = 100;
 /// A header narrower than this has its name in smaller and lighter letters.
 const SMALL_HEADER: i32 = 104;
@@ -60,8 +60,7 @@ pub(super) fn reach(run: &Run, lane: &Lane, story: &Story) -> i32 {
     gauge.reach + 3 + story.aside() + story.pitch() * columns.unwrap_or(0)
 }
 
-/// The common name of a group, how many lanes it has, and how far apart they stand at least, so that
-/// the name has room above them.
+/// A group's name, its lane count, and the minimum lane distance at which the name fits.
 fn group(run: &Run, tight: bool) -> (String, i32, i32) {
     let names = run.names();
     let nodes = (0..names.nodes.len()).map(|index| ProcId(index as u16));
@@ -76,9 +75,9 @@ fn group(run: &Run, tight: bool) -> (String, i32, i32) {
 
 /// How lanes are spread over a width.
 struct Spread {
-    /// Where the first stands.
+    /// The x coordinate of the first lane.
     first: i32,
-    /// How far apart two stand, two clients, two of a group, and two of a crowd.
+    /// Lane distances: by default, between clients, within a group and within a crowd.
     spacing: i32,
     clients: i32,
     close: i32,
@@ -90,8 +89,8 @@ struct Spread {
     width: i32,
 }
 
-/// Spreads the lanes of a run between the axis and a width. Where they need more, they move together if
-/// they may be tight, and then the width grows.
+/// Spreads the lanes between the axis and `width`. If they do not fit, they move closer where
+/// allowed. After that the picture grows wider.
 fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Spread {
     let names = run.names();
     let mut columns = vec![0; names.nodes.len()];
@@ -112,11 +111,11 @@ fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Sprea
     let gaps = (names.nodes.len() as i32 - 1 - inner - crowd).max(1);
     let first_to_last = |gap, close| gaps * (gap + story.pitch() * most) + inner * close;
     let roomy = first + RIGHT + first_to_last(NEAREST, CLOSE.max(least)) + crowd * narrow;
-    // Lanes that stand in a group make way first, so that all others are in sight.
+    // Compress grouped lanes first, so that all other lanes stay visible.
     let snug = tight || members > 0;
     let short = if snug { (roomy - width).max(0) } else { 0 };
     let right = (RIGHT - short / 2).max(if tight { TIGHT_RIGHT } else { SNUG_RIGHT });
-    // Where there are many clients, the servers have what they say of them on their right.
+    // With a crowd, the servers need room on their right for labels about the clients.
     let nearest = if snug && crowd == 0 { TIGHTEST } else { NEAREST };
     let close = match (tight, short) {
         (true, _) => CLOSEST,
@@ -144,7 +143,8 @@ fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Sprea
     Spread { first, spacing, clients: spacing, close, narrow, half, crowd: crowd > 0, width }
 }
 
-/// The lanes of a run between the axis and a width. Those of a group stand close together, under one head.
+/// Lays out the lanes between the axis and `width`. Grouped lanes sit close together under one
+/// header.
 pub(super) fn lanes(
     run: &Run,
     story: &Story,
@@ -186,7 +186,7 @@ pub(super) fn lanes(
         let label = match member {
             Some(name) => name.to_string(),
             None if crowded => crowd::name(run, proc, narrow),
-            // Where a whole name has no room, what tells it apart has.
+            // If the full name does not fit, keep its distinguishing part.
             None if width_of(&node.label, size, strong, false) > most => {
                 cut_short(run, proc, most, size, strong)
             }
@@ -215,9 +215,9 @@ fn head(lanes: &[Lane], kind: NodeKind, label: String, sayings: Vec<Saying>) -> 
     Some(Head { area: Area { right, ..first }, label, sayings })
 }
 
-/// Makes words fit under a name.
+/// Shortens a status line to fit its header.
 fn shorten(saying: &mut Saying, most: i32) {
-    // Where a value and its name have little room, the sign between them goes first.
+    // Drop the equals sign first.
     if width_of(&saying.text, SIZE, false, false) > most {
         saying.text = saying.text.replace(" = ", " ");
     }
@@ -228,7 +228,7 @@ fn shorten(saying: &mut Saying, most: i32) {
     saying.text = fit(&saying.text, most, SIZE, false);
 }
 
-/// How wide the axis is: as wide as the longest moment that it shows.
+/// The width of the axis, set by its longest time label.
 pub(super) fn axis(run: &Run) -> i32 {
     width_of(&tick(Micros(run.end.0 / 100_000 * 100_000 + 100_000)), SIZE, false, true).max(40) + 14
 }
@@ -241,7 +241,7 @@ pub(super) fn tick(at: Micros) -> String {
     }
 }
 
-/// What stands under each name, as it is known event by event.
+/// Builds the status line of each lane, event by event.
 struct Sayings<'r> {
     run: &'r Run,
     said: Table<ProcId, Vec<Saying>>,
@@ -275,7 +275,7 @@ impl Sayings<'_> {
             if let Some(note) = event.note() {
                 sayings.hear(id, event.node, note);
             }
-            // Nothing that is said of a dead process changes that it is down.
+            // A crashed process keeps the status "down" until it restarts.
             match event.what {
                 What::Crash(_) => {
                     sayings.down.insert(event.node);
@@ -306,7 +306,7 @@ impl Sayings<'_> {
             self.say(EventId(0), node, if checks { "checks" } else { "passes on" }.into());
         }
         for node in names.of_kind(NodeKind::Resource) {
-            // Of several cells, the one that the invariant speaks of first is what it is all about.
+            // Prefer the first cell that the invariant mentions, because it matters most.
             let setup = &self.run.compiled.setup;
             let own = |cell: &usize| names.homes.get(*cell) == Some(&node);
             let first = setup.invariant.as_ref().and_then(|i| i.first_var()).filter(own);
@@ -392,10 +392,11 @@ impl Sayings<'_> {
         }
     }
 
-    /// A grant has ended: what is said of who granted it, and of whoever still believes in it.
+    /// Updates the status of the servers when a grant ends, and of a client that still believes in
+    /// it.
     fn freed(&mut self, id: EventId, node: ProcId, grant: Grant) {
         let known = self.tokens.get(&grant).copied();
-        // Another server than the one that granted it may be the one that ends it.
+        // One server may end a grant that another server made.
         let other = known.map(|known| known.0).filter(|other| *other != node);
         for server in [Some(node), other].into_iter().flatten() {
             self.held.entry(server).or_default().retain(|g| *g != grant);
@@ -408,12 +409,12 @@ impl Sayings<'_> {
         }
     }
 
-    /// A client in a line under a name: a figure and an arrow may stand before it.
+    /// A client's name for a status line, shortened to leave room for a token and an arrow.
     fn named(&self, client: ProcId) -> String {
         cut_short(self.run, client, 64, SIZE, false)
     }
 
-    /// What one of several servers has.
+    /// Shows one server's own record of a majority lock.
     fn keeps(&mut self, id: EventId, node: ProcId, of: Option<(ProcId, Option<Token>)>) {
         let text = match of {
             None => "free".into(),
@@ -465,7 +466,8 @@ impl Sayings<'_> {
 
     fn service(&mut self, id: EventId, node: ProcId) {
         if self.run.names().member(node).is_some() && !self.run.names().led() {
-            // It says what it has itself; a grant is none of its own.
+            // A server of a majority lock shows only its own record. No single server owns the
+            // grant.
             return;
         }
         let held = self.held.get(&node).cloned().unwrap_or_default();

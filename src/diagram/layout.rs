@@ -1,4 +1,4 @@
-//! From a run to a picture.
+//! The layout pass: turns a run into a space-time diagram of positioned marks.
 
 use super::board::{Board, Place};
 use super::crowd::{Gauge, is_crowd};
@@ -15,15 +15,15 @@ use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Set, What, sort, sort_by_key};
 
-/// How often a picture is laid out anew because labels lacked room.
+/// The maximum number of layout passes. Each retry adds room for labels that did not fit.
 const ROUNDS: usize = 4;
 /// On a page narrower than this, lanes move together so that all of them are in sight.
 const NARROW: i32 = 560;
-/// How wide a line of words is at most, where words have to be broken.
+/// The maximum width of a wrapped line.
 pub(super) const SHORT_LINE: i32 = 60;
-/// Between lanes that stand this far apart, most words have room.
+/// Most labels fit between lanes this far apart.
 const ROOMY: i32 = 112;
-/// How much room is made where a label found none.
+/// The height added for a label that did not fit.
 const ROOM: i32 = 14;
 
 /// Lays a run out.
@@ -31,8 +31,8 @@ pub fn layout(run: &Run, layout: &Layout) -> Picture {
     laid_out(run, layout, None)
 }
 
-/// Lays a run out while a hand moves an edge of it: everything up to that moment stands where it
-/// stood, the edge lies where the map says, and only what comes after it finds its place anew.
+/// Lays out a run during a drag. `map` fixes all heights up to and including the dragged edge. Only
+/// later events move.
 pub fn layout_frozen(run: &Run, layout: &Layout, map: &Frozen, edge: Micros) -> Picture {
     laid_out(run, layout, Some((map, edge)))
 }
@@ -65,7 +65,7 @@ fn laid_out(run: &Run, layout: &Layout, frozen: Option<(&Frozen, Micros)>) -> Pi
     Composer::compose(run, &story, &signs, layout, knots(&extra)).0
 }
 
-/// A picture while it is put together.
+/// Builds a picture.
 pub(super) struct Composer<'r> {
     pub(super) run: &'r Run,
     pub(super) story: &'r Story,
@@ -75,13 +75,13 @@ pub(super) struct Composer<'r> {
     pub(super) wants: Vec<Want>,
     bands: Vec<Area>,
     pub(super) reaches: Vec<i32>,
-    /// A message that travels longer than this says so.
+    /// A message slower than this is labelled with its travel time.
     pub(super) slow: Micros,
-    /// The left edge of all that is not the axis.
+    /// The left edge of the area beside the axis.
     left: i32,
-    /// The lanes have moved together: words are broken into short lines where they do not fit.
+    /// The lanes are compressed, so labels wrap where they do not fit.
     pub(super) tight: bool,
-    /// There are so many clients that their lanes stand close together.
+    /// The run has many clients, so their lanes are close together.
     pub(super) crowd: bool,
     gauge: Gauge,
 }
@@ -205,7 +205,7 @@ impl<'r> Composer<'r> {
             let member = self.run.names().member(node).is_some();
             let close = self.tight && member || self.across();
             if close || self.crowd && client {
-                // Between lanes that stand as close as this no words would ever have room.
+                // No label fits between lanes this close, so labels may cross the lifeline.
                 self.board.draw(Point { x, y: top }, Point { x, y: bottom });
             } else {
                 self.board.block(Area { left: x - 2, top, right: x + 2, bottom });
@@ -280,7 +280,7 @@ impl<'r> Composer<'r> {
                 }
             }
         }
-        // How long it lasts is known when it is over.
+        // Show the duration only after the overlap ends.
         let (role, y, spots) = (Role::Ink, band.top, Spots::Given(places));
         self.wants.push(Want { event, role, from: to, face, spots, turn: 2, y, needed: true });
     }
@@ -317,7 +317,7 @@ impl<'r> Composer<'r> {
         self.waits();
     }
 
-    /// How long clients wait, up to the truth that ends their waiting.
+    /// Lays out each client's wait, up to the grant that ends it.
     fn waits(&mut self) {
         let truths = self.story.bars.iter().filter(|b| b.kind == IntervalKind::Truth);
         let mut truths: Vec<(ProcId, Micros)> = truths.map(|b| (b.client, b.from)).collect();
@@ -325,7 +325,7 @@ impl<'r> Composer<'r> {
         let mut told = Set::new();
         for wait in &self.story.waits {
             let x = self.x(wait.node);
-            // Its outline makes way for the truth that ends the waiting.
+            // End the outline where the truth bar begins.
             let next = truths.partition_point(|t| *t <= (wait.node, wait.from));
             let granted = truths.get(next).filter(|t| t.0 == wait.node);
             let to = granted.map_or(wait.to, |t| t.1.min(wait.to));
@@ -334,22 +334,22 @@ impl<'r> Composer<'r> {
             let area = Area { left: x - left, top, right: x - right, bottom };
             self.push(wait.event, Role::Muted, wait.from, Some(wait.to), Shape::Waiting { area });
             if self.tight || self.crowd || self.across() {
-                // A dotted outline bears words across it, where there is no other room for them.
+                // Labels may cross the dotted outline if they fit nowhere else.
                 for x in [area.left, area.right] {
                     self.board.dot(Point { x, y: top }, Point { x, y: bottom });
                 }
             } else {
                 self.board.block(area);
             }
-            // Where lanes stand close, a client's first wait says what its outline means; the words of
-            // another would only lie on a neighbour's lifeline.
+            // With close lanes, label only a client's first wait. More labels would cover a
+            // neighbour's lifeline.
             if !self.crowd && (told.insert(wait.node) || !self.across()) {
                 self.beside(wait, wait.from, "waiting", 12, 4);
             }
         }
     }
 
-    /// Work that no lock covers stands where the truth would stand that covers it.
+    /// Lays out work without a lock, in the position of the truth bar.
     fn sections(&mut self) {
         for section in &self.story.sections {
             let x = self.x(section.node);
@@ -363,14 +363,15 @@ impl<'r> Composer<'r> {
         }
     }
 
-    /// Whether words may stand across lifelines: where lanes stand close and each has much to say.
+    /// Whether labels may cross lifelines. Consensus systems with close lanes need this for their
+    /// many labels.
     pub(super) fn across(&self) -> bool {
         let close = |pair: &[Lane]| !pair[1].grouped && pair[1].x - pair[0].x < ROOMY;
         let narrow = self.tight || self.picture.lanes.windows(2).any(close);
         self.run.names().led() && narrow && !self.crowd
     }
 
-    /// A label's face, which may be broken into short lines where lanes have moved together.
+    /// Adds a wrapped form to a label if the lanes are compressed.
     pub(super) fn face(&self, face: Face) -> Face {
         if self.tight || self.across() { face.or_wrapped(SHORT_LINE) } else { face }
     }
@@ -380,7 +381,7 @@ impl<'r> Composer<'r> {
         self.board.block(area);
     }
 
-    /// Words of a span, near its beginning or anywhere along it.
+    /// Requests a span's label, near its start or anywhere along it.
     fn beside(&mut self, stretch: &Stretch, from: Micros, words: &str, right: i32, turn: u8) {
         let (top, down) = (self.y(stretch.from), self.y(stretch.to));
         let at = Point { x: self.x(stretch.node), y: top + 2 };
@@ -419,7 +420,7 @@ impl<'r> Composer<'r> {
     fn fold(&mut self, fold: &Fold) {
         let y = (self.y(fold.from) + self.y(fold.to)) / 2;
         let at = self.picture.time_of(y);
-        // Whole waves of 16 px, which cover the bars of a client and are even about the others.
+        // Use whole waves of 16 px. They cover a client's bars and are centred on other lanes.
         let lanes = self.picture.lanes.iter().zip(&self.reaches);
         let across: Vec<(i32, i32)> = lanes
             .map(|(lane, reach)| match lane.kind {
@@ -440,7 +441,7 @@ impl<'r> Composer<'r> {
         };
         lines.extend(tell(fold.refused, "refused try", "refused tries"));
         lines.extend(tell(fold.renewed, "renewal", "renewals"));
-        // Where there is room for it.
+        // These details appear only if they fit.
         let beats = tell(fold.beats, "heartbeat", "heartbeats");
         let more: Vec<String> = beats.into_iter().chain(fold.rests.map(apart)).collect();
         let face = if more.is_empty() {
@@ -469,8 +470,8 @@ impl<'r> Composer<'r> {
         self.wants.push(Want { event, role, from: at, face, spots, turn: 1, y, needed: true });
     }
 
-    /// Places the signs, each on its lane at its moment or just under an earlier one; returns where
-    /// the messages that they answer end.
+    /// Places each sign on its lane at its time, or just below an earlier sign. Returns the end
+    /// points of the messages that caused the signs.
     fn signs(&mut self, signs: &[Sign]) -> Vec<(MsgId, Point, i32)> {
         let mut ends = Vec::new();
         let mut free = vec![i32::MIN; self.picture.lanes.len()];
@@ -512,10 +513,10 @@ impl<'r> Composer<'r> {
     }
 }
 
-/// How long the arrow is of what comes from outside, sideways.
+/// The horizontal length of an arrow that comes from outside the diagram.
 const HAND: i32 = 52;
 
-/// What lies on what.
+/// The z-order of a shape. Higher layers are drawn on top.
 fn layer(shape: &Shape) -> u8 {
     match shape {
         Shape::Band { .. } => 0,

@@ -1,4 +1,4 @@
-//! A run in miniature: the strip under the scrubber and on the home page.
+//! The thumbnail of a run, shown under the scrubber and on the home page.
 
 use super::draw::{filled, level, pen, through};
 use super::paint::{Dash, Fill, Ink, Pen, Primitive};
@@ -14,7 +14,7 @@ use crate::sim::Micros;
 /// The height of the row of marks under the bars.
 const MARKS: i32 = 12;
 
-/// The height of the strip of one of several servers.
+/// The height of one server's strip in a majority lock.
 const STRIP: i32 = 2;
 
 /// Bars and signs that stand closer than this look like one.
@@ -26,9 +26,9 @@ pub fn miniature_x(run: &Run, width: i32, at: Micros) -> i32 {
     (u128::from(at.0.min(run.end.0)) * width.max(0) as u128 / end) as i32
 }
 
-/// Belief and truth of each client over time, from left to right, the overlaps behind them, and
-/// under them the pauses, the writes and the harm. Each with the moment before which it would give away
-/// what nobody has seen; what is cut off where the present is comes with the very beginning.
+/// Draws each client's belief and truth from left to right, with overlaps behind them. A row below
+/// shows pauses, writes and harm. Each primitive comes with the time from which it may appear
+/// without revealing unseen events. Primitives that are clipped at the playhead have time zero.
 pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)> {
     let story = Story::of(run);
     let x = |at: Micros| miniature_x(run, width, at);
@@ -85,7 +85,7 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
     drawn
 }
 
-/// The pauses and the signs, each from its own moment on.
+/// The pauses and signs, each with the time at which it appears.
 fn marks(run: &Run, story: &Story, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
     let x = |at: Micros| miniature_x(run, width, at);
     let mut drawn = Vec::new();
@@ -115,7 +115,7 @@ fn marks(run: &Run, story: &Story, width: i32, y: i32) -> Vec<(Micros, Primitive
     drawn
 }
 
-/// What each of several servers has, a thin strip each.
+/// The records of a majority lock, one strip per server.
 fn strips<'s>(run: &Run, story: &'s Story) -> Vec<Vec<&'s Kept>> {
     if story.kept.is_empty() {
         return Vec::new();
@@ -124,7 +124,7 @@ fn strips<'s>(run: &Run, story: &'s Story) -> Vec<Vec<&'s Kept>> {
     servers.map(|node| story.kept.iter().filter(|kept| kept.node == node).collect()).collect()
 }
 
-/// The strips, from this height on.
+/// Draws the strips, starting at `top`.
 fn striped(strips: &[Vec<&Kept>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<Primitive> {
     let mut drawn = Vec::new();
     for (place, kept) in strips.iter().enumerate() {
@@ -138,8 +138,8 @@ fn striped(strips: &[Vec<&Kept>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<Pr
     drawn
 }
 
-/// Bars with their edges. Those of one kind that nobody could tell apart become one, so that the
-/// miniature of a long run stays as small as it looks.
+/// Returns bars with their left and right edges. Merges bars of one kind that are too close to
+/// distinguish. This keeps the element count of a long run small.
 fn joined(bars: &[Bar], x: impl Fn(Micros) -> i32) -> Vec<(&Bar, i32, i32)> {
     let mut out: Vec<(&Bar, i32, i32)> = Vec::new();
     for bar in bars {
@@ -164,7 +164,7 @@ fn pause_sign(at: Point) -> [Primitive; 2] {
     })
 }
 
-/// A sign, small: told apart by its outline as well as by its colour.
+/// A small icon for a sign. Icons differ in outline as well as in colour.
 fn mark(kind: Kind, role: Role, at: Point) -> Option<Primitive> {
     let thin = Some(pen(role, 15, Dash::Solid));
     let shaped = |points: &[(i32, i32)], pen: Option<Pen>, fill: Fill| {

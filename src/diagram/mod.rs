@@ -1,8 +1,8 @@
-//! A run laid out as marks: geometry only, in whole pixels.
+//! Space-time diagrams: lays out a run as marks. All geometry is in whole pixels.
 //!
-//! [`layout`] gives a [`Picture`] of lanes and [`Mark`]s. [`paths`] says what draws a mark, and
-//! [`Primitive::element`] which element of SVG that is: the page and the file of [`svg`] draw the
-//! very same. [`still`] is a part of the picture as it stands at a moment.
+//! [`layout`] returns a [`Picture`] of lanes and [`Mark`]s. [`paths`] converts a mark to
+//! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
+//! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
 
 mod board;
 mod crowd;

@@ -1,58 +1,59 @@
-//! From shapes to primitives, and from primitives to elements of SVG: one source for page and file.
+//! Drawing primitives and their conversion to SVG elements. The page and exported files share this
+//! code.
 
 use super::palette::Role;
 use super::picture::{Anchor, Point};
 use crate::narrate;
 
-/// What fills a primitive.
+/// The fill of a primitive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fill {
-    /// Nothing.
+    /// No fill.
     None,
-    /// The page's own colour: hides what lies behind.
+    /// The background colour, which hides anything behind it.
     Ground,
     /// The colour of a role.
     Solid(Role),
-    /// A thin wash of it.
+    /// A translucent tint of a role's colour.
     Tint(Role),
-    /// Diagonal lines of it.
+    /// Diagonal hatching in a role's colour.
     Hatch(Role),
 }
 
-/// How a line is broken.
+/// The dash pattern of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dash {
-    /// Not at all.
+    /// A continuous line.
     Solid,
-    /// Into points.
+    /// Dots.
     Dotted,
-    /// Into short lines.
+    /// Short dashes.
     Dashed,
 }
 
-/// What draws a line.
+/// The colour of a line or text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ink {
     /// The colour of a role.
     Role(Role),
-    /// The page's own colour.
+    /// The background colour.
     Ground,
-    /// A hairline that only separates.
+    /// The colour of separator lines.
     Hairline,
 }
 
-/// A pen.
+/// A stroke style.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pen {
-    /// With which colour.
+    /// The colour.
     pub ink: Ink,
-    /// How wide, in tenths of a pixel.
+    /// The width, in tenths of a pixel.
     pub tenths: i32,
-    /// How broken.
+    /// The dash pattern.
     pub dash: Dash,
 }
 
-/// What there is to draw with.
+/// A drawing primitive.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Primitive {
@@ -77,16 +78,16 @@ pub enum Primitive {
     },
 }
 
-/// An element of SVG or of a document: what the page builds nodes from and files are written from.
+/// An SVG or HTML element. Both DOM nodes and exported files are built from it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Element {
-    /// `line`, `path`, `svg`, `p`; empty for words that stand beside elements.
+    /// The tag name, such as `line`, `path`, `svg` or `p`. Empty for a text node.
     pub tag: &'static str,
-    /// Its attributes.
+    /// The attributes, as names and values.
     pub attributes: Vec<(&'static str, String)>,
-    /// What it contains.
+    /// The child elements.
     pub children: Vec<Element>,
-    /// The text that it contains.
+    /// The text content.
     pub text: String,
 }
 
@@ -103,7 +104,7 @@ impl Element {
         self
     }
 
-    /// The element with these in it, behind what it has.
+    /// Appends child elements.
     #[must_use]
     pub fn holding(mut self, children: impl IntoIterator<Item = Element>) -> Element {
         self.children.extend(children);
@@ -132,9 +133,10 @@ impl Ink {
 }
 
 impl Primitive {
-    /// The element that draws it. Colours are classes: `s-ROLE` for lines, `f-ROLE` for areas and
-    /// letters, `t-ROLE` for a wash, with `ground` and `hairline` beside the roles; `f-none` leaves
-    /// an area empty, and `h-ROLE` fills it with the pattern `hatch-ROLE` of [`defs`].
+    /// Converts the primitive to an SVG element. Colours are classes: `s-ROLE` for strokes,
+    /// `f-ROLE` for fills and text, `t-ROLE` for tints. `ground` and `hairline` can take the place
+    /// of a role. `f-none` leaves an area empty. `h-ROLE` fills it with the pattern `hatch-ROLE` of
+    /// [`defs`].
     pub fn element(&self) -> Element {
         match self {
             Primitive::Line { from, to, pen } => drawn(Element::new("line"), Some(pen), None)
@@ -180,7 +182,7 @@ impl Primitive {
     }
 }
 
-/// The class and the pen of an element that is drawn or filled.
+/// Adds the colour classes and stroke attributes to an element.
 fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
     let mut classes = Vec::new();
     classes.extend(pen.map(|p| p.ink.line()));
@@ -206,15 +208,15 @@ fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
     element
 }
 
-/// Tenths of a pixel as SVG writes them.
+/// Formats tenths of a pixel as an SVG number.
 pub(super) fn tenths(n: i32) -> String {
     let mut text = String::new();
     push_tenths(&mut text, n);
     text
 }
 
-/// The same at the end of a text. A picture of many has thousands of numbers, and `format!` takes longer than all else
-/// that draws them.
+/// Appends tenths of a pixel as an SVG number. A large picture has thousands of numbers, and
+/// `format!` would dominate the rendering time.
 pub(super) fn push_tenths(text: &mut String, n: i32) {
     let (whole, rest) = (n.unsigned_abs() / 10, n.unsigned_abs() % 10);
     if n < 0 {
@@ -238,7 +240,7 @@ fn digit(n: u32) -> char {
     char::from(b'0' + n as u8)
 }
 
-/// In which roles areas may be hatched.
+/// The roles that have a hatch pattern.
 pub(super) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
 
 /// The patterns that hatched areas refer to.

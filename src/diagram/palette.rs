@@ -1,19 +1,19 @@
-//! The colours of the marks: one hue a meaning, in a light and a dark set.
+//! The light and dark colour palettes. Each meaning has one hue.
 
-/// What a mark means. Shape, pattern and word say it too; colour only repeats it.
+/// The meaning of a mark. Colour only repeats what shape, pattern and label already show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Role {
-    /// Lines and words without a meaning of their own.
+    /// Neutral lines and text.
     Ink,
-    /// What stands back: axis, folds, pauses, waiting.
+    /// Secondary marks: axis, folds, pauses, waiting.
     Muted,
     /// A lock that is held, a write that was accepted.
     Hold,
-    /// A belief without truth behind it, and what came too late without doing harm.
+    /// A belief that is no longer true, or a late but harmless operation.
     Stale,
-    /// Two believers, and harm.
+    /// Overlapping beliefs, and harm.
     Danger,
-    /// Refused, and safe for it.
+    /// An operation that was safely rejected.
     Fenced,
 }
 
@@ -38,13 +38,13 @@ impl Role {
 /// A set of colours, each as 0xRRGGBB.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Palette {
-    /// The page.
+    /// The page background.
     pub ground: u32,
-    /// Boxes that lie on the page.
+    /// The background of boxes.
     pub surface: u32,
-    /// Hairlines that only separate.
+    /// Separator lines.
     pub hairline: u32,
-    /// One colour a role, in the order of [`Role::ALL`].
+    /// One colour per role, in the order of [`Role::ALL`].
     pub roles: [u32; 6],
 }
 

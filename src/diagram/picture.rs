@@ -1,4 +1,4 @@
-//! What a laid-out run is: lanes, marks, and the map between time and height.
+//! The data model of a diagram: lanes, marks, shapes and the time-to-height map.
 
 use super::height;
 use super::palette::Role;
@@ -10,17 +10,17 @@ use crate::sim::{EventId, Halt, Micros, MsgId, ProcId};
 /// How large text and signs are.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Scale {
-    /// For a reader before a screen: the smallest text is 12 px.
+    /// For a screen: the smallest text is 12 px.
     #[default]
     Page,
-    /// For a room before a wall: the smallest text is 20 px.
+    /// For a projector: the smallest text is 20 px.
     Wall,
 }
 
-/// What a layout may be asked for.
+/// The layout options.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Layout {
-    /// The width of the picture in pixels; a narrower one than the lanes need becomes wider.
+    /// The requested width in pixels. The picture grows if the lanes need more.
     pub width: i32,
     /// How large text and signs are.
     pub scale: Scale,
@@ -32,7 +32,7 @@ impl Default for Layout {
     }
 }
 
-/// A place in a picture, in pixels.
+/// A position in a picture, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Point {
     /// From the left.
@@ -44,13 +44,13 @@ pub struct Point {
 /// A box in a picture, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Area {
-    /// Its left edge.
+    /// The left edge.
     pub left: i32,
-    /// Its top edge.
+    /// The top edge.
     pub top: i32,
-    /// Its right edge.
+    /// The right edge.
     pub right: i32,
-    /// Its bottom edge.
+    /// The bottom edge.
     pub bottom: i32,
 }
 
@@ -64,30 +64,30 @@ impl Area {
     }
 }
 
-/// The line under a lane's name, from one moment on.
+/// The status line under a lane's name, from a given time on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Saying {
-    /// From when.
+    /// The time at which the status begins.
     pub from: Micros,
-    /// The event that made it so.
+    /// The event that set the status.
     pub event: EventId,
     /// `holds 42`, `42 → B`, `highest seen 42`.
     pub text: String,
 }
 
-/// The common name above the lanes of a group.
+/// The shared header of a group of lanes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Head {
     /// The box around the names of its lanes.
     pub area: Area,
-    /// Its name.
+    /// The group's name.
     pub label: String,
-    /// What stands beside the name, in the order of time.
+    /// The status texts beside the name, in time order.
     pub sayings: Vec<Saying>,
 }
 
 impl Head {
-    /// What stands beside the name at that moment, and since when.
+    /// The status at that time, with its start.
     pub fn saying(&self, at: Micros) -> Option<&Saying> {
         let next = self.sayings.partition_point(|s| s.from <= at);
         next.checked_sub(1).and_then(|i| self.sayings.get(i))
@@ -97,33 +97,33 @@ impl Head {
 /// A lane: a node's header box and its lifeline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
-    /// Whose.
+    /// The node that the lane shows.
     pub node: ProcId,
-    /// What it is.
+    /// The kind of node.
     pub kind: NodeKind,
-    /// Where its lifeline runs.
+    /// The x coordinate of the lifeline.
     pub x: i32,
     /// The header box.
     pub header: Area,
-    /// Its name; of one in a group, what tells it apart.
+    /// The node's name. In a group, only the distinguishing part.
     pub label: String,
-    /// It stands under a common name.
+    /// Whether the lane is under a group header.
     pub grouped: bool,
-    /// What stands under the name, in the order of time.
+    /// The status lines, in time order.
     pub sayings: Vec<Saying>,
-    /// What it is to the other servers from when on, where one of them leads.
+    /// The server's consensus roles, each with its start time.
     pub stands: Vec<(Micros, Standing)>,
 }
 
 impl Lane {
-    /// What stands under the name at that moment.
+    /// The status line at that time.
     pub fn saying(&self, at: Micros) -> &str {
         let next = self.sayings.partition_point(|s| s.from <= at);
         let last = next.checked_sub(1).and_then(|i| self.sayings.get(i));
         last.map_or("", |s| s.text.as_str())
     }
 
-    /// The last moment up to this one at which what stands under the name changed; the beginning, if none did.
+    /// The time of the last status or role change up to `at`, or zero if there was none.
     fn turned(&self, at: Micros) -> Micros {
         let said = self.sayings.partition_point(|s| s.from <= at);
         let said = said.checked_sub(1).and_then(|i| self.sayings.get(i)).map(|s| s.from);
@@ -132,55 +132,55 @@ impl Lane {
         said.max(stood).unwrap_or_default()
     }
 
-    /// What it is to the other servers at that moment.
+    /// The server's consensus role at that time.
     pub fn stand(&self, at: Micros) -> Option<Standing> {
         let next = self.stands.partition_point(|s| s.0 <= at);
         next.checked_sub(1).and_then(|i| self.stands.get(i)).map(|s| s.1)
     }
 }
 
-/// How a line of text stands to its point.
+/// The horizontal alignment of text relative to its anchor point.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Anchor {
-    /// It begins there.
+    /// The text starts at the point.
     Start,
-    /// Its middle is there.
+    /// The text is centred on the point.
     Middle,
-    /// It ends there.
+    /// The text ends at the point.
     End,
 }
 
-/// A run of words at a place; `y` is the baseline.
+/// A positioned line of text. `y` is the baseline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Words {
-    /// What it says.
+    /// The text to show.
     pub text: String,
-    /// The point that it is anchored to, on its baseline.
+    /// The anchor point, on the baseline.
     pub at: Point,
-    /// How it stands to that point.
+    /// The alignment relative to the anchor point.
     pub anchor: Anchor,
-    /// The size of the letters, in pixels.
+    /// The font size, in pixels.
     pub size: i32,
-    /// Heavier than its surroundings.
+    /// Whether the text is bold.
     pub strong: bool,
-    /// Figures in a column: a fixed width.
+    /// Whether the font is monospaced, so that digits line up.
     pub mono: bool,
-    /// A rim of the page's colour keeps a line that crosses them away from the letters.
+    /// Whether an outline in the background colour separates the letters from crossing lines.
     pub halo: bool,
 }
 
-/// What becomes of a message.
+/// The outcome of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fate {
-    /// It arrives.
+    /// The message arrives.
     Arrives,
-    /// It is lost on its way.
+    /// The message is lost in transit.
     Lost,
-    /// It is still on its way when the run ends.
+    /// The message is still in flight when the run ends.
     Open,
 }
 
-/// The drawing of a mark. Closed: the page and the file draw every case through [`super::paths`].
+/// The shape of a mark. The page and exported files draw every variant through [`super::paths`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Shape {
@@ -192,9 +192,9 @@ pub enum Shape {
     Fold { across: Vec<(i32, i32)>, y: i32 },
     /// Two or more believers: a band behind the lanes, with dotted edges and a bracket.
     Band { area: Area },
-    /// A client believes: an outlined, hatched bar.
+    /// A client believes that it holds the lock: an outlined, hatched bar.
     Belief { area: Area },
-    /// The service says so: a solid bar.
+    /// A client holds the lock according to the service: a solid bar.
     Truth { area: Area },
     /// Where a promise ends: a tick beside the bars.
     PromiseEnd { left: i32, right: i32, y: i32 },
@@ -206,27 +206,29 @@ pub enum Shape {
     Waiting { area: Area },
     /// A client is at work without any lock: an empty bar.
     Section { area: Area },
-    /// One of several servers has the lock as this client's: a slim bar in that client's pattern.
+    /// One server of a majority lock records this client as holder: a slim bar in the client's
+    /// pattern.
     Kept { area: Area, whose: u16 },
-    /// From the first question of a try to its decision: a thin bracket.
+    /// A lock attempt from its first request to its decision: a thin bracket.
     Stopwatch { left: i32, right: i32, top: i32, bottom: i32 },
-    /// For how long a client may act by its own arithmetic: a slim empty bar.
+    /// The validity time that a client computed: a slim empty bar.
     Valid { area: Area },
-    /// What several servers answered: a box each, with a tick, a stroke, or nothing in it. The corner
-    /// is the upper left one.
+    /// The servers' votes: one box each, with a tick, a stroke or nothing. `at` is the top left
+    /// corner.
     Ballot { at: Point, ballot: Ballot },
-    /// One of several servers says yes: a small box with a tick.
+    /// A server votes yes: a small box with a tick.
     Yes { at: Point },
-    /// It says no: a small box with a stroke.
+    /// A server votes no: a small box with a stroke.
     No { at: Point },
-    /// A client asks again, after a rest: a rung across the outline of its waiting.
+    /// A client retries after a delay: a line across its waiting outline.
     Rung { left: i32, right: i32, y: i32 },
-    /// A deadline that drains: what is left of its span, in thousandths; none while its clock stands.
+    /// A countdown to a deadline. `left` is the remaining share in thousandths, or `None` while the
+    /// clock is stopped.
     Ring { at: Point, left: Option<u16> },
-    /// Words on a filled plate, in the page's own colour.
+    /// Text in the background colour on a filled plate.
     Plaque { area: Area, text: String },
-    /// A session that drains: what is left of it and of what comes on top because its end is rounded up,
-    /// in thousandths of both; nothing while its clock stands.
+    /// A countdown to a session's expiry. `left` holds the remaining timeout and the remaining
+    /// round-up, in thousandths of the whole. `None` means that the clock is stopped.
     Session { at: Point, left: Option<[u16; 2]> },
     /// A paused span: a ladder on the lifeline.
     Ladder { x: i32, top: i32, bottom: i32 },
@@ -234,9 +236,9 @@ pub enum Shape {
     PauseSign { at: Point, how: Halt },
     /// A clock was stepped, or runs at another rate: a clock's face.
     ClockFace { at: Point },
-    /// A message: a track whose height is its time, so that it is wherever the track crosses the
-    /// height of the present moment. `soft` draws an answer that says nothing new more lightly. Its
-    /// words and its plate are marks of their own. A lost one ends at a cross.
+    /// A message arrow. Height is time, so the message is where its track crosses the playhead.
+    /// `soft` draws a routine reply more lightly. The label and token plate are separate marks. A
+    /// lost message ends at a cross.
     Message {
         id: MsgId,
         track: Vec<Point>,
@@ -245,19 +247,20 @@ pub enum Shape {
         fate: Fate,
         soft: bool,
     },
-    /// A message is held at this point until the way heals.
+    /// A message is held at this point until the cut heals.
     Held { at: Point },
     /// A token in a rounded plate, centred there.
     Plate { at: Point, text: String, width: i32 },
-    /// Words.
+    /// A line of text.
     Words(Words),
     /// The resource accepts a write: a filled square with a tick.
     Accepted { at: Point },
-    /// It accepts a write that came late and did no harm by itself: the same square, outlined and hatched.
+    /// The resource accepts a stale write that did no harm by itself: an outlined square with a
+    /// tick.
     StaleAccepted { at: Point },
     /// A job was done once more: two stacked squares.
     Duplicate { at: Point },
-    /// It refuses an operation: an octagon with a shield and a slash.
+    /// The resource rejects an operation: an octagon with a shield and a slash.
     Rejected { at: Point },
     /// Harm: a starburst with an exclamation mark.
     Corruption { at: Point },
@@ -267,63 +270,63 @@ pub enum Shape {
     Crash { at: Point },
     /// A dead process starts again: a turning arrow.
     Restart { at: Point },
-    /// The way between two lanes is cut: a jagged line from one moment to another.
+    /// A network cut between two lanes: a jagged line over its duration.
     Cut { x: i32, top: i32, bottom: i32 },
-    /// A way is whole again.
+    /// A network cut heals.
     Heal { at: Point },
-    /// Nothing is known of what happens there: a wash, dotted at its edges.
+    /// A lane that the chosen node cannot observe: a tinted area.
     Fog { area: Area },
-    /// A way between two nodes; dotted where it only joins a lock to what it guards.
+    /// A network link between two nodes. A dotted line only joins a lock to the resource it guards.
     Link { from: Point, to: Point, dotted: bool },
     /// A node's box.
     Box { area: Area },
-    /// Something reaches a lane from outside of the picture: a short dashed arrow to the edge of its sign.
+    /// An input from outside the diagram: a short dashed arrow to the edge of its sign.
     Hand { from: Point, to: Point },
     /// Something changed that has no sign of its own: a small diamond.
     Notice { at: Point },
-    /// What a leader and the other servers say about a change: thin lines out, back and out again. Where
-    /// another's word arrives is a dot, and a larger one where it makes the majority.
+    /// A replication round: thin lines for proposal, acknowledgements and commit. A dot marks each
+    /// acknowledgement. A larger dot marks the one that completes the majority.
     Round { legs: Vec<[Point; 2]>, words: Vec<Point>, decides: Option<Point> },
-    /// One watches another, or several do from one moment on: an eye and a dashed curve each; when they
-    /// are told, the eyes open and the curves are solid. Both ends in one place have no curve.
+    /// Watches that start together: an eye and a dashed curve each. When they fire, the eyes open
+    /// and the curves are solid. A watch with identical ends has no curve.
     Watch { ends: Vec<[Point; 2]>, fired: bool },
-    /// What many send to one, or one to many, in one instant: a thin line each.
+    /// Simultaneous messages from many nodes to one, or from one to many: a thin line each.
     Fan { legs: Vec<[Point; 2]> },
-    /// Nothing is heard of a client's session: a slim bar in that client's pattern.
+    /// A client's session is silent: a slim bar in that client's pattern.
     Silent { area: Area, whose: u16 },
-    /// Who stands in a queue, a box each, whoever holds the lock in a filled one, and how many more. The
-    /// corner is the upper left one.
+    /// A lock queue: one box per entry, filled for holders, then the count of hidden entries. `at`
+    /// is the top left corner.
     Seats { at: Point, seats: Vec<(String, bool)>, more: usize },
 }
 
 /// One mark of a picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Mark {
-    /// The event that it shows. Every event has a sentence.
+    /// The event that the mark shows. Every event has a sentence.
     pub event: EventId,
-    /// What it means.
+    /// The meaning, which selects the colour.
     pub role: Role,
-    /// What it looks like.
+    /// The shape to draw.
     pub shape: Shape,
-    /// The first moment at which it is visible.
+    /// The time at which the mark appears.
     pub from: Micros,
-    /// The end of its span, where it has one.
+    /// The end time, if the mark shows a span.
     pub until: Option<Micros>,
-    /// The box that it lies in.
+    /// The bounding box.
     pub bounds: Area,
 }
 
-/// The side of a box with an answer in it.
+/// The side length of a vote box.
 pub(super) const TICK: i32 = 12;
-/// The height of a place in a queue.
+/// The height of a queue entry.
 pub(super) const SEAT: i32 = 17;
 
-/// How wide a place in a queue is that has this name on it.
+/// The width of a queue entry with this name.
 pub(super) fn seat_width(name: &str) -> i32 {
     (text::width(name, text::SIZE, true, false) + 6).max(SEAT)
 }
 
-/// How many more there are, in words.
+/// The label for the number of hidden entries.
 pub(super) fn more_words(more: usize) -> String {
     if more == 0 { String::new() } else { format!("+{more}") }
 }
@@ -338,7 +341,7 @@ pub(super) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
     wide + if more.is_empty() { 0 } else { 4 + text::width(&more, text::SIZE, false, false) }
 }
 
-/// The box around lines, with so much room.
+/// The bounding box of these lines, padded by `room`.
 fn around(lines: &[[Point; 2]], room: i32) -> Area {
     let points = || lines.iter().flatten();
     Area {
@@ -349,7 +352,7 @@ fn around(lines: &[[Point; 2]], room: i32) -> Area {
     }
 }
 
-/// What is said of a queue in which nobody stands.
+/// The label of an empty queue.
 pub(super) const NOBODY: &str = "nobody queues";
 
 impl Shape {
@@ -358,7 +361,7 @@ impl Shape {
         Area { left: at.x - 9, top: at.y - 6, right: at.x + 9, bottom: at.y + 6 }
     }
 
-    /// The box that it lies in.
+    /// The bounding box.
     pub fn bounds(&self) -> Area {
         let upright = |x: i32, reach: i32, top: i32, bottom: i32| Area {
             left: x - reach,
@@ -424,7 +427,7 @@ impl Shape {
         }
     }
 
-    /// The box of what is nothing but a box, or lines.
+    /// The bounding box of a shape made only of boxes or lines.
     fn area(&self) -> Option<Area> {
         Some(match self {
             Shape::Band { area }
@@ -450,7 +453,7 @@ impl Shape {
         })
     }
 
-    /// The place of a sign, and how far it reaches from there.
+    /// The centre and radius of an icon.
     fn sign(&self) -> Option<(Point, i32)> {
         let (at, reach) = match self {
             Shape::PauseSign { at, .. }
@@ -472,8 +475,8 @@ impl Shape {
         Some((*at, reach))
     }
 
-    /// Where a message is when the play head is at this height; none before it leaves and after it
-    /// arrived.
+    /// A message's position when the playhead is at `y`. `None` before it is sent and after it
+    /// arrives.
     pub fn on_track(&self, y: i32) -> Option<Point> {
         let Shape::Message { track, .. } = self else { return None };
         let pair = track.windows(2).find(|p| p[0].y <= y && y < p[1].y.max(p[0].y + 1))?;
@@ -484,8 +487,8 @@ impl Shape {
 }
 
 impl Mark {
-    /// Whether it grows while time passes: the page clips it at the play head. The others appear
-    /// whole at [`Mark::from`].
+    /// Whether the mark grows over time, so that the page clips it at the playhead. Other marks
+    /// appear whole at [`Mark::from`].
     pub fn grows(&self) -> bool {
         matches!(
             self.shape,
@@ -508,33 +511,33 @@ impl Mark {
     }
 }
 
-/// A point of the map between time and height; between two of them it is linear.
+/// A point of the time-to-height map. The map is linear between two knots.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Knot {
     /// The moment.
     pub at: Micros,
-    /// Its height.
+    /// The y coordinate.
     pub y: i32,
 }
 
 /// A run, laid out.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Picture {
-    /// Its width.
+    /// The width in pixels.
     pub width: i32,
-    /// The width that it was laid out for. Where lanes need more, the picture is wider.
+    /// The requested width. The picture is wider if the lanes need more.
     pub room: i32,
-    /// Its height, header included.
+    /// The height in pixels, including the header.
     pub height: i32,
-    /// How much of the height the header takes; lifelines begin there.
+    /// The height of the header. Lifelines begin there.
     pub header_height: i32,
     /// How large text and signs are.
     pub scale: Scale,
     /// The lanes, from left to right.
     pub lanes: Vec<Lane>,
-    /// The common names of lanes that stand close together.
+    /// The headers of lane groups.
     pub heads: Vec<Head>,
-    /// The marks, in the order of their tops.
+    /// The marks, in drawing order.
     pub marks: Vec<Mark>,
     /// Events that have no mark of their own, each with the event whose mark shows them, sorted.
     pub shared: Vec<(EventId, EventId)>,
@@ -553,7 +556,7 @@ impl Picture {
         height::time_of(&self.knots, y).unwrap_or_default()
     }
 
-    /// The last moment up to this one at which what stands under or beside the names changed. The header is the same from there on.
+    /// The time of the last header change up to `at`. The header is constant between the two.
     pub fn turned(&self, at: Micros) -> Micros {
         let heads = self.heads.iter().filter_map(|head| head.saying(at)).map(|said| said.from);
         self.lanes.iter().map(|lane| lane.turned(at)).chain(heads).max().unwrap_or_default()
@@ -565,7 +568,7 @@ impl Picture {
         found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
     }
 
-    /// The marks that meet a stretch of height, in drawing order.
+    /// The marks that intersect a vertical range, in drawing order.
     pub fn marks_between(&self, top: i32, bottom: i32) -> impl Iterator<Item = &Mark> + '_ {
         self.marks.iter().filter(move |m| m.bounds.bottom >= top && m.bounds.top <= bottom)
     }

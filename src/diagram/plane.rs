@@ -1,5 +1,5 @@
-//! The plane of servers of which one leads: the queue with its numbers and who watches whom in it, the
-//! clocks of sessions, and many clients in small boxes.
+//! Topology view of consensus systems: the lock queue, watches, session countdowns and compact
+//! boxes for many clients.
 
 use super::palette::Role;
 use super::picture::{Anchor, Area, Point, Shape, Words};
@@ -12,16 +12,16 @@ use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId};
 use crate::systems::Fact;
 
-/// A place in a queue: its box, and the room above it for who watches whom.
+/// The size of a queue entry's box, and the room above it for watches.
 const WIDE: i32 = 34;
 const HIGH: i32 = 34;
 const ABOVE: i32 = 20;
-/// What stands before the first place.
+/// The width of the label before the first entry.
 const LABEL: i32 = 46;
-/// One of many clients.
+/// The size of a client's box in a crowd.
 const CELL: [i32; 2] = [38, 28];
 
-/// A place in a queue as one server knows it.
+/// A queue entry as one server knows it.
 struct Place {
     client: ProcId,
     number: i64,
@@ -29,7 +29,7 @@ struct Place {
 }
 
 impl Plane<'_> {
-    /// What a server is to the others by now.
+    /// A server's current consensus role.
     pub(super) fn standing(&self, node: ProcId) -> Option<Standing> {
         let last = self.last.filter(|_| !self.world.is_down(node))?;
         let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
@@ -39,7 +39,7 @@ impl Plane<'_> {
         })
     }
 
-    /// The server that knows most: the one that leads, or the first that is there.
+    /// The best-informed server: the leader, or else the first running server.
     fn leader(&self) -> Option<ProcId> {
         let servers = || self.run.names().of_kind(NodeKind::Service);
         let up = |node: &ProcId| !self.world.is_down(*node);
@@ -47,7 +47,8 @@ impl Plane<'_> {
         servers().filter(up).find(leads).or_else(|| servers().find(up))
     }
 
-    /// Keeps room for the queue under the servers, where there ever is one; returns where the rest begins.
+    /// Reserves room below the servers if the run ever has a queue. Returns the y coordinate below
+    /// that room.
     pub(super) fn line(&mut self, above: i32, left: i32, right: i32) -> i32 {
         let events = self.run.record.events.iter();
         let most = events.filter_map(|event| match event.note() {
@@ -66,7 +67,7 @@ impl Plane<'_> {
         ((right - left - LABEL) / WIDE).max(1)
     }
 
-    /// Where the n-th place of the queue stands.
+    /// The box of the queue entry at `index`.
     fn seat(&self, index: usize) -> Area {
         let fitting = self.fitting(self.queue.left, self.queue.right);
         let (row, column) = (index as i32 / fitting, index as i32 % fitting);
@@ -75,7 +76,7 @@ impl Plane<'_> {
         Area { left, top, right: left + WIDE - 4, bottom: top + HIGH }
     }
 
-    /// The queue as it stands, and who watches whom in it.
+    /// Draws the current queue and its watches.
     pub(super) fn seats(&mut self) {
         let (Some(server), true) = (self.leader(), self.queue != Area::default()) else { return };
         if self.last.is_none() {
@@ -124,7 +125,7 @@ impl Plane<'_> {
         self.push(event, Role::Muted, Shape::Words(words));
     }
 
-    /// Who watches whom, above the places; what has just fired is solid.
+    /// Draws the watches above the queue entries. A watch that has just fired is solid.
     fn arcs(&mut self, places: &[Place]) {
         let top = |node: ProcId| {
             let index = places.iter().position(|place| place.client == node)?;
@@ -145,7 +146,7 @@ impl Plane<'_> {
                 Some(of) => top(of),
                 None => Some(whole),
             };
-            // Whose place is gone already has none to point to.
+            // The watched entry may already be gone.
             let to = to.unwrap_or(Point { x: whole.x + 24, y: from.y });
             let event = fired.map_or(glance.event, |fired| fired.0);
             arcs.push((event, from, to, fired.is_some()));
@@ -157,13 +158,14 @@ impl Plane<'_> {
         }
     }
 
-    /// What is left of a client's session as the leader counts it, in the corner of its box.
+    /// Draws the remaining session time, as the leader counts it, in the corner of the client's
+    /// box.
     pub(super) fn session(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Client || self.last.is_none() {
             return;
         }
         let Some(server) = self.leader() else { return };
-        // Of several, the one that the client has now.
+        // Use the client's latest session.
         let found = self.world.facts(server).into_iter().filter_map(|fact| match fact {
             Fact::Session { client, which, until, span, rounded } if client == node => {
                 Some((which, until, span, rounded))
@@ -185,7 +187,7 @@ impl Plane<'_> {
         self.push(event, Role::Hold, Shape::Session { at, left });
     }
 
-    /// Gives each of many clients a small box; returns how far down they reach.
+    /// Gives each client of a crowd a small box. Returns the y coordinate below the boxes.
     pub(super) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
         let [cell, high] = CELL;
         let each = (wide / cell).max(1);
@@ -201,8 +203,8 @@ impl Plane<'_> {
         reach + 10
     }
 
-    /// One of many clients: its name, and what it believes and the service says; returns what is said of
-    /// it beside that.
+    /// Draws the name, belief and truth of a client in a crowd. Returns a suffix for its status
+    /// text.
     pub(super) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
         let name = cut_short(self.run, node, CELL[0] - 18, SIZE, true);
         let at = Point { x: area.right - 5, y: area.top + 16 };

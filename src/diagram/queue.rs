@@ -1,5 +1,4 @@
-//! The queue of a lock where clients keep it themselves: who stands in it, who watches whom, and whom a
-//! change wakes.
+//! Marks for client-managed lock queues: queue entries, watches and wake-up counts.
 
 use std::rc::Rc;
 
@@ -12,9 +11,9 @@ use crate::judge::{LockId, Seat, Testimony};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, Table};
 
-/// How many places of a queue are drawn; of the others their number is said.
+/// The number of queue entries to draw. The rest appear as a count.
 const DRAWN: usize = 6;
-/// Whoever comes that soon after another comes with them.
+/// Events closer together than this belong to one burst.
 pub(super) const BURST: Micros = Micros::from_millis(150);
 
 /// The queue of a lock from one moment on.
@@ -25,7 +24,7 @@ pub(super) struct Turn {
     pub seats: Rc<[Seat]>,
 }
 
-/// A client will be told when another's place is gone, or when anything changes.
+/// A client's watch on another client's queue entry, or on the whole queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Glance {
     pub event: EventId,
@@ -33,11 +32,11 @@ pub(super) struct Glance {
     pub watcher: ProcId,
     pub server: ProcId,
     pub of: Option<ProcId>,
-    /// The event in which it was told, when that left and when it came.
+    /// The notification's event, send time and arrival time.
     pub fired: Option<(EventId, Micros, Micros)>,
 }
 
-/// How many a change has woken, and how many were woken until then.
+/// The number of clients that one change woke, and the running total.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Woken {
     pub event: EventId,
@@ -46,7 +45,7 @@ pub(super) struct Woken {
     pub all: u32,
 }
 
-/// The queues of all locks, in the order of time.
+/// The queue states of all locks, in time order.
 pub(super) fn turns(run: &Run) -> Vec<Turn> {
     let events = run.record.events.iter().enumerate();
     let turns = events.filter_map(|(index, event)| match event.note() {
@@ -59,7 +58,7 @@ pub(super) fn turns(run: &Run) -> Vec<Turn> {
     turns.collect()
 }
 
-/// Who watches whom, in the order of time.
+/// All watches, in time order.
 pub(super) fn glances(run: &Run) -> Vec<Glance> {
     let mut open: Table<(LockId, ProcId), usize> = Table::new();
     let mut glances: Vec<Glance> = Vec::new();
@@ -87,8 +86,7 @@ pub(super) fn glances(run: &Run) -> Vec<Glance> {
     glances
 }
 
-/// How many each change has woken: all that are told between two changes of a queue in which somebody
-/// leaves it.
+/// Counts the clients that each change woke. A new count starts whenever a client leaves a queue.
 pub(super) fn woken(run: &Run) -> Vec<Woken> {
     let mut woken: Vec<Woken> = Vec::new();
     let (mut all, mut anew) = (0, true);
@@ -116,11 +114,11 @@ pub(super) fn woken(run: &Run) -> Vec<Woken> {
     woken
 }
 
-/// Eyes that are drawn together.
+/// Watches that are drawn as one mark.
 #[derive(Default)]
 struct Sight {
     first: Option<EventId>,
-    /// From when on all of them are what they are.
+    /// The time of the latest watch event in the mark.
     shown: Micros,
     ends: Vec<[Point; 2]>,
 }
@@ -134,9 +132,9 @@ impl Sight {
 }
 
 impl Composer<'_> {
-    /// Who watches whom: a dashed line with an eye at the watcher's end; when it is told, the eye opens
-    /// and the line is solid. What begins in one instant is one mark, of many clients what begins in one
-    /// burst.
+    /// Lays out watches as dashed lines with an eye at the watcher's end. When a watch fires, the
+    /// eye opens and the line is solid. Watches of one instant share a mark. In a crowd, watches of
+    /// one burst do.
     pub(super) fn glances(&mut self) {
         let burst = |at: Micros| Micros(if self.crowd { at.0 / BURST.0 } else { at.0 });
         let mut marks: Table<(bool, Micros, ProcId, bool), Sight> = Table::new();
@@ -150,7 +148,8 @@ impl Composer<'_> {
             marks.entry(key).or_default().add(glance.event, glance.at, ends);
             let Some((event, left, came)) = glance.fired else { continue };
             let from = Point { x, y: self.y(came) };
-            // Of a whole queue the server tells, and its arrow is there already.
+            // A watch on the whole queue needs no curve: the server's notification already has an
+            // arrow.
             let to = match glance.of {
                 Some(_) => Point { x: far, y: self.y(left) },
                 None => from,
@@ -167,14 +166,14 @@ impl Composer<'_> {
         }
     }
 
-    /// How many places of a queue have room beside the servers.
+    /// The number of queue entries that fit beside the servers.
     fn drawn(&self) -> usize {
         let names = self.run.names();
         let served = |lane: &&Lane| names.node(lane.node).kind == NodeKind::Service;
         let last = self.picture.lanes.iter().rfind(served);
         let next = last.and_then(|l| self.picture.lanes.get(usize::from(l.node.0) + 1));
         let (Some(last), Some(next)) = (last, next) else { return DRAWN };
-        // A queue may stand across the next lifeline where words may.
+        // A queue may cross the next lifeline if labels may.
         let room = match self.across() {
             true => self.picture.width - last.x - 14 - 8,
             false => next.x - self.reach(next.node) - last.x - 14 - 30,
@@ -184,8 +183,8 @@ impl Composer<'_> {
         usize::try_from(room / widest).unwrap_or(1).clamp(2, DRAWN)
     }
 
-    /// The queue as it stands after each change, and how many each change has woken. Of many clients that
-    /// come one after the other, the last one's coming is enough.
+    /// Lays out the queue and the wake-up count after each change. When a crowd joins in a burst,
+    /// only the last state is shown.
     pub(super) fn turns(&mut self) {
         let most = self.drawn();
         for (index, turn) in self.story.turns.iter().enumerate() {
@@ -215,7 +214,7 @@ impl Composer<'_> {
             let y = self.y(woken.at);
             let spots = self.in_column(&face, y + 24);
             let (event, from, role) = (woken.event, woken.at, Role::Ink);
-            // One at a time is no news.
+            // The count is optional if no change wakes more than one client.
             let needed = most > Some(1);
             self.wants.push(Want { event, role, from, face, spots, turn: 2, y, needed });
         }

@@ -1,4 +1,4 @@
-//! The rests of a client between its tries: a ladder where each is drawn anew or grows.
+//! Marks for a client's retry delays, shown when they vary through jitter or backoff.
 
 use super::labels::{Spots, Want, single};
 use super::lanes::BARS;
@@ -11,7 +11,7 @@ use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
-/// The rests of each client that does not always rest alike, in the order of time.
+/// The retry delays of each client whose delays vary, in time order.
 pub(super) fn rests(run: &Run) -> Vec<Stretch> {
     let mut all: Table<ProcId, Vec<Stretch>> = Table::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -33,12 +33,12 @@ pub(super) fn rests(run: &Run) -> Vec<Stretch> {
     found
 }
 
-/// How long a rest is, in whole milliseconds: nobody reads more of it.
+/// The length of a delay, rounded to whole milliseconds for display.
 pub(super) fn long(rest: &Stretch) -> Micros {
     Micros((rest.to.since(rest.from).0 + 500) / 1_000 * 1_000)
 }
 
-/// The shortest and the longest of the rests that end between two moments, where they differ.
+/// The shortest and longest delay that end between two times, if they differ.
 pub(super) fn range(rests: &[Stretch], from: Micros, to: Micros) -> Option<(Micros, Micros)> {
     let inside = rests.iter().filter(|rest| from < rest.to && rest.to < to).map(long);
     let (least, most) = inside.fold((Micros(u64::MAX), Micros::ZERO), |(least, most), span| {
@@ -59,7 +59,7 @@ pub(super) fn apart((least, most): (Micros, Micros)) -> String {
 }
 
 impl Composer<'_> {
-    /// A rung where each rest ends, and how long it was.
+    /// Marks the end of each delay with a line, and labels its length.
     pub(super) fn rests(&mut self) {
         let moments = &self.story.moments;
         let seen = |at: &Micros| moments.binary_search(at).is_ok();
@@ -75,7 +75,7 @@ impl Composer<'_> {
             let (left, face) = (self.reach(rest.node) + 2, self.face(single(&words)));
             let spots = Spots::Beside { at, right: 12, left, down };
             let (event, role, from, turn) = (rest.event, Role::Muted, rest.to, 7);
-            // The rung alone says that it was tried again.
+            // The label is optional, because the line already shows the retry.
             self.wants.push(Want { event, role, from, face, spots, turn, y: top, needed: false });
         }
     }

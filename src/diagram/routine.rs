@@ -1,4 +1,4 @@
-//! Exchanges that repeat what was seen before, and which of them disappear in folds.
+//! Finds repeated request-reply exchanges and decides which ones to hide in folds of the time axis.
 
 use super::fans::Fan;
 use super::story::IDLE;
@@ -6,7 +6,7 @@ use crate::judge::{Ask, Testimony};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, sort, sort_by_key};
 
-/// A request and its answer that repeat what was seen before.
+/// The kind of a repeated exchange.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Routine {
     Refused,
@@ -16,7 +16,7 @@ pub(super) enum Routine {
 #[derive(Clone, Debug)]
 pub(super) struct Exchange {
     pub messages: Vec<MsgId>,
-    /// What else was said in it that would have a mark of its own.
+    /// Other events of the exchange that would have their own marks.
     pub events: Vec<EventId>,
     pub routine: Option<Routine>,
     pub from: Micros,
@@ -24,7 +24,7 @@ pub(super) struct Exchange {
 }
 
 impl Exchange {
-    /// The moments at which something of it is drawn.
+    /// The send and arrival times of the exchange's messages.
     fn moments<'r>(&'r self, run: &'r Run) -> impl Iterator<Item = Micros> + 'r {
         self.messages.iter().flat_map(move |id| {
             let info = run.record.message(*id);
@@ -33,17 +33,17 @@ impl Exchange {
         })
     }
 
-    /// Whether an idle stretch between two moments that are drawn holds it entirely.
+    /// Whether the stretch between two drawn moments is idle and contains the whole exchange.
     fn lies_within(&self, (from, to): (Micros, Micros)) -> bool {
         from < self.from && self.to < to && to.since(from) >= IDLE
     }
 }
 
-/// Keeps of the exchanges those that an idle stretch holds entirely, and adds the moments of the others
-/// to those that are drawn, sorted.
+/// Keeps only the exchanges that lie entirely within an idle stretch. Adds the times of the others
+/// to `moments`, sorted.
 ///
-/// An exchange that is drawn makes the stretches beside it shorter, so that the next one may have to
-/// be drawn as well: a way from the front and one from the back follow each such chain to its end.
+/// Drawing an exchange shortens the neighbouring stretches, which may force the next exchange to be
+/// drawn too. A forward and a backward pass follow each such chain to its end.
 pub(super) fn draw(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<Micros>) {
     loop {
         let before = exchanges.len();
@@ -66,7 +66,7 @@ pub(super) fn draw(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<M
     }
 }
 
-/// The moments around one.
+/// The known moments on either side of `at`.
 fn around(known: &[Micros], at: Micros) -> (Micros, Micros) {
     let next = known.partition_point(|m| *m < at);
     let before = next.checked_sub(1).and_then(|i| known.get(i)).copied();
@@ -75,7 +75,7 @@ fn around(known: &[Micros], at: Micros) -> (Micros, Micros) {
 }
 
 fn from_front(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: &mut Vec<Micros>) {
-    // Of what was drawn on this way: the last moment that lies behind, and those that lie ahead.
+    // Moments drawn in this pass: the last one before the current exchange, and those still ahead.
     let (mut passed, mut ahead) = (Micros::ZERO, Vec::new());
     exchanges.retain(|exchange| {
         ahead.retain(|at: &Micros| {
@@ -98,7 +98,7 @@ fn from_front(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn:
 }
 
 fn from_back(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: &mut Vec<Micros>) {
-    // Whatever is drawn on this way lies behind the exchanges that are still to come.
+    // Every moment drawn in this pass is later than the start of the remaining exchanges.
     let mut least = Micros(u64::MAX);
     exchanges.reverse();
     exchanges.retain(|exchange| {
@@ -113,10 +113,10 @@ fn from_back(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: 
     exchanges.reverse();
 }
 
-/// Refused polls and accepted renewals, each but the first of its kind, in the order of time.
+/// Refused polls and accepted renewals in time order, except the first of each kind.
 pub(super) fn exchanges(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
     let record = &run.record;
-    // A request's number counts for its client; its answer repeats it.
+    // Request numbers are per client. A reply carries the number of its request.
     let mut answers: Table<(ProcId, ProcId, u64), MsgId> = Table::new();
     for (index, info) in record.messages.iter().enumerate() {
         if info.copy_of.is_none() {

@@ -1,5 +1,5 @@
-//! Servers that grant together, in a row on the plane; what a deadline has left, and what a client that
-//! asks has been answered.
+//! Topology view of a server group: server cards, expiry countdowns, vote counts and message
+//! labels.
 
 use super::palette::Role;
 use super::picture::{Anchor, Area, Point, Shape, TICK, Words};
@@ -15,11 +15,11 @@ use crate::systems::{Fact, Piece};
 const CARD: i32 = 64;
 const NAME: i32 = 20;
 
-/// What messages say that are on their way, and how many say it.
+/// The label of one or more equal messages in flight.
 pub(super) struct Said {
     pub event: EventId,
     pub name: String,
-    /// The number that they carry, as it is written.
+    /// The formatted token that the messages carry.
     pub token: Option<String>,
     pub held: bool,
     pub way: [Point; 3],
@@ -31,7 +31,7 @@ pub(super) struct Said {
 }
 
 impl Said {
-    /// Adds it to what others say, or to the number of those who say the same.
+    /// Adds this label to the list, or increments the count of an equal label.
     pub fn join(self, said: &mut Vec<Said>) {
         let same = |s: &Said| (s.of, &s.name, s.held) == (self.of, &self.name, self.held);
         match said.iter_mut().find(|s| s.of.is_some() && same(s)) {
@@ -45,9 +45,9 @@ impl Said {
 }
 
 impl Plane<'_> {
-    /// Writes what messages say beside their ways.
+    /// Draws the labels beside their messages.
     pub(super) fn say(&mut self, said: Vec<Said>) {
-        // What servers say among themselves has its line, and its sentence in the log.
+        // Messages between servers get no label. They have a line, and a sentence in the log.
         let told = said.into_iter().filter(|said| !said.among);
         for (row, said) in told.enumerate() {
             let mut words = said.name;
@@ -65,8 +65,7 @@ impl Plane<'_> {
         }
     }
 
-    /// Gives each of several servers a card in a row, to the right of the clients and above all else;
-    /// returns how much lower the rest stands.
+    /// Places the server cards in a row at the top, right of the clients. Returns the height used.
     pub(super) fn row(&mut self, servers: &[ProcId], left: i32, right: i32) -> i32 {
         let Some(group) = self.run.names().group.filter(|_| !servers.is_empty()) else { return 0 };
         let left = left + if right < 550 { 14 } else { 36 };
@@ -84,7 +83,7 @@ impl Plane<'_> {
         top + CARD
     }
 
-    /// A server's card: its name, whose the lock is there, and what is left of its time.
+    /// Draws a server's card: its name, the holder it has recorded and the remaining time.
     pub(super) fn card(&mut self, node: ProcId, area: Area, name: &str, event: EventId) {
         let middle = (area.left + area.right) / 2;
         let strong = |text: String, at: Point, anchor: Anchor| {
@@ -142,7 +141,7 @@ impl Plane<'_> {
         }
     }
 
-    /// What a server's deadline has left, as a ring that drains.
+    /// Draws the time until a server's deadline as a countdown ring.
     pub(super) fn rings(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Service || self.world.is_down(node) || self.last.is_none() {
             return;
@@ -176,7 +175,7 @@ impl Plane<'_> {
         self.push(event, Role::Hold, Shape::Ring { at, left: until.map(share) });
     }
 
-    /// What a client that asks several servers has been answered, above its box.
+    /// Draws the votes that a client has received, above its box.
     pub(super) fn ticks(&mut self, node: ProcId, area: Area) {
         let answers = self.world.facts(node).into_iter().find_map(|fact| match fact {
             Fact::Ticks { answers, .. } => Some(answers),

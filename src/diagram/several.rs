@@ -1,5 +1,4 @@
-//! Servers of which none grants alone: what each of them has and until when, and how a client counts
-//! their answers.
+//! Marks for majority locks such as Redlock: each master's record, and the client's vote count.
 
 use super::board::Place;
 use super::labels::{Face, Line, Spots, Want, blocks};
@@ -16,7 +15,7 @@ use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
-/// Whose a lock is at one of several servers, from when to when.
+/// An interval in which one server records a client as the holder.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Kept {
     pub node: ProcId,
@@ -25,11 +24,11 @@ pub(super) struct Kept {
     pub event: EventId,
     pub from: Micros,
     pub to: Micros,
-    /// The event that shows its end, where its client did not bring that about.
+    /// The event that shows the end, unless the client released the lock.
     pub cap: Option<EventId>,
 }
 
-/// A client counts answers: from when it asked to when it decides.
+/// A client's vote count, from its request to its decision.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Tally {
     pub node: ProcId,
@@ -40,13 +39,13 @@ pub(super) struct Tally {
     pub ballot: Ballot,
     pub elapsed: Micros,
     pub left: Option<Micros>,
-    /// Until when it may act, or until it lets go, or counts again.
+    /// The end of the validity time, or an earlier release or recount.
     pub good: Option<Micros>,
-    /// Which of its grants it is that the others stand to the right of.
+    /// The column of the client's bars that the count is drawn beside, from the right.
     pub column: i32,
 }
 
-/// What each of several servers has, in the order of time.
+/// The lock records of all servers, in time order.
 pub(super) fn kept(run: &Run) -> Vec<Kept> {
     let mut open: Table<(ProcId, LockId), (Kept, Option<Micros>)> = Table::new();
     let mut all = Vec::new();
@@ -82,7 +81,7 @@ pub(super) fn kept(run: &Run) -> Vec<Kept> {
         }
     }
     for (_, (kept, ends)) in open {
-        // Nobody has asked since it was over.
+        // The record may have expired without a later request noticing it.
         let over = ends.filter(|end| *end <= run.end);
         all.push(Kept { to: over.unwrap_or(run.end), cap: over.map(|_| kept.event), ..kept });
     }
@@ -91,7 +90,7 @@ pub(super) fn kept(run: &Run) -> Vec<Kept> {
     all
 }
 
-/// All counts of a run, in the order of time.
+/// All vote counts of a run, in time order.
 pub(super) fn tallies(run: &Run) -> Vec<Tally> {
     let mut asked: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
     let mut all: Vec<(Tally, LockId)> = Vec::new();
@@ -104,7 +103,7 @@ pub(super) fn tallies(run: &Run) -> Vec<Tally> {
             Some(Testimony::Count(lock, ask, ballot, elapsed, left)) => {
                 let (began, from) = asked.get(&(node, *lock, *ask)).copied().unwrap_or((id, at));
                 if *ask == Ask::Renew && left.is_some() {
-                    // From here on another moment counts.
+                    // The renewal replaces the previous validity time.
                     let last = all.iter_mut().rev().find(|t| t.0.node == node && t.1 == *lock);
                     if let Some(good) = last.and_then(|t| t.0.good.as_mut()) {
                         *good = at.min(*good);
@@ -132,7 +131,7 @@ pub(super) fn tallies(run: &Run) -> Vec<Tally> {
     all.into_iter().map(|t| t.0).collect()
 }
 
-/// Until when a client may act that decides now: by its own arithmetic, unless it lets go before.
+/// The end of the validity time that a client computes at `at`, or its earlier release.
 fn until(run: &Run, whose: (ProcId, LockId), at: Micros, left: Micros) -> Option<Micros> {
     let mut promises = run.judgement.intervals.iter().filter(|i| {
         let his = (i.client, i.lock) == whose && i.kind == IntervalKind::Promise;
@@ -143,7 +142,7 @@ fn until(run: &Run, whose: (ProcId, LockId), at: Micros, left: Micros) -> Option
     Some(at.plus(left).min(let_go).min(run.end))
 }
 
-/// What is left of promises that were broken, where no bar of its own shows how long they are.
+/// The remainders of broken promises, for systems that have no validity bar to show them.
 pub(super) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
     if run.names().counted() {
         return Vec::new();
@@ -158,7 +157,7 @@ pub(super) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
         let promise = of(IntervalKind::Promise, *grant)?;
         let own = |b: &&Bar| b.kind == IntervalKind::Truth && b.event == truth.began;
         let bar = bars.iter().find(own)?;
-        // What its client is granted next stands in its place.
+        // The client's next grant takes over the column.
         let same = |b: &&Bar| (b.client, b.column) == (bar.client, bar.column);
         let later = bars.iter().filter(same).map(|b| b.from).filter(|from| *from > truth.to);
         let to = later.fold(promise.to.min(run.end), Micros::min);
@@ -168,7 +167,7 @@ pub(super) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
 }
 
 impl Composer<'_> {
-    /// What is left of promises that were broken: an empty bar goes on where the solid one ends.
+    /// Lays out the remainder of each broken promise as an empty bar after the solid one.
     pub(super) fn broken(&mut self) {
         for bar in &self.story.broken {
             let x = self.x(bar.client) - self.story.pitch() * bar.column;
@@ -179,7 +178,7 @@ impl Composer<'_> {
         }
     }
 
-    /// What each of several servers has: a slim bar in the pattern of its client, and whose it is.
+    /// Lays out each server's lock records as slim bars in the holder's pattern.
     pub(super) fn kept(&mut self) {
         for kept in &self.story.kept {
             let x = self.x(kept.node) - 9 * i32::from(kept.lock.0.min(2));
@@ -195,7 +194,7 @@ impl Composer<'_> {
         }
     }
 
-    /// Whose each of these bars is, right under its beginning.
+    /// Labels each record's bar with its holder, just below its start.
     pub(super) fn owners(&mut self) {
         for kept in &self.story.kept {
             let x = self.x(kept.node);
@@ -219,7 +218,7 @@ impl Composer<'_> {
         }
     }
 
-    /// How long each try took, how many said yes, and for how long that is good.
+    /// Lays out each lock attempt's duration, vote count and validity time.
     pub(super) fn tallies(&mut self) {
         for tally in &self.story.tallies {
             let x = self.x(tally.node);
@@ -239,7 +238,7 @@ impl Composer<'_> {
         }
     }
 
-    /// What a client counted, and what follows from it.
+    /// Requests the label with a client's vote count and its result.
     fn verdict(&mut self, tally: &Tally, x: i32, y: i32) {
         let face = Face::Ballot(tally.ballot, told(tally));
         let far = x - self.reach(tally.node) - 2;
@@ -252,7 +251,7 @@ impl Composer<'_> {
                 block,
             };
             let (right, left) = (x + 10, far - wide);
-            // Under the decision where it can be, and no further away than it must.
+            // Prefer slots below the decision, nearest first.
             let under = (y + 4..y + 64).step_by(6).map(|top| (right, top));
             let beside = (y - high..y + 40).step_by(8);
             places.extend(under.chain(beside.flat_map(|y| [(right, y), (left, y)])).map(place));
@@ -264,11 +263,11 @@ impl Composer<'_> {
 }
 
 impl Composer<'_> {
-    /// The words of a sign, and where they may stand.
+    /// A sign's label and its candidate slots.
     pub(super) fn signed(&self, sign: &Sign, at: Point, reach: i32) -> (Face, Spots) {
         if let Some(name) = self.run.names().member(sign.node) {
-            // Between lanes that stand close there is no room: the words say whose they are. Where one
-            // leads, what becomes of a lock is no single server's.
+            // Labels do not fit between grouped lanes, so each label names its server. In a
+            // consensus system, grants and their ends belong to no single server.
             let note = self.run.record.event(sign.event).note();
             let common = matches!(note, Some(Testimony::Grant { .. } | Testimony::Free(..)));
             let mut words = sign.words.clone();
@@ -290,7 +289,7 @@ impl Composer<'_> {
         (face, Spots::Beside { at, right, left, down: 0 })
     }
 
-    /// Places across the lanes of a group, where nothing stands between them.
+    /// Slots across the lanes of a group, usable where the gaps are empty.
     fn among(&self, face: &Face, y: i32, left: i32) -> Vec<Place> {
         let mut places = Vec::new();
         for block in 0..face.forms() {
@@ -306,7 +305,7 @@ impl Composer<'_> {
         places
     }
 
-    /// Places to the right of the servers, and nowhere else.
+    /// Slots to the right of the servers only.
     pub(super) fn right_of(&self, face: &Face, y: i32) -> Spots {
         match self.outside(face, y) {
             Spots::Given(places) => {
@@ -317,8 +316,8 @@ impl Composer<'_> {
         }
     }
 
-    /// Places to the right of the servers, also further down, before any other: what stands there in a
-    /// column is looked for there.
+    /// Slots that prefer the right of the servers, even further down. Readers expect these labels
+    /// in one column.
     pub(super) fn in_column(&self, face: &Face, y: i32) -> Spots {
         let mut places = self.outside(face, y).given();
         if !self.crowd {
@@ -334,7 +333,7 @@ impl Composer<'_> {
         Spots::Given(places)
     }
 
-    /// Places to the right of a group of lanes, and then to the left of it.
+    /// Slots to the right of a lane group, then to its left.
     pub(super) fn outside(&self, face: &Face, y: i32) -> Spots {
         let servers = |lane: &&super::picture::Lane| lane.kind == NodeKind::Service;
         let grouped = || self.picture.lanes.iter().filter(servers);
@@ -358,7 +357,7 @@ impl Composer<'_> {
     }
 }
 
-/// The same words in lines of three widths.
+/// The text of a vote count in three widths.
 fn told(tally: &Tally) -> Vec<Vec<Line>> {
     let [yes, _, of] = tally.ballot.counts();
     let line = |text: String, strong| Line { text, strong };

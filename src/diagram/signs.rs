@@ -1,4 +1,5 @@
-//! The signs of single events: what was accepted, rejected, harmed, crashed, changed.
+//! Chooses the icon and label for single events, such as writes, rejections, harm, crashes and
+//! setting changes.
 
 use super::palette::Role;
 use super::picture::{Point, Shape};
@@ -11,7 +12,7 @@ use crate::narrate;
 use crate::run::{Action, NodeKind, Run, kind};
 use crate::sim::{CrashKind, Event, EventId, Limit, Micros, MsgId, ProcId, Set, Table, What};
 
-/// Which sign.
+/// The kind of icon.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Kind {
     Accepted,
@@ -25,14 +26,14 @@ pub(super) enum Kind {
     Restart,
     Notice,
     Clock,
-    /// One of several servers says yes, or no.
+    /// A server's vote in a majority lock.
     Yes,
     No,
-    /// Words alone.
+    /// A label without an icon.
     Bare,
 }
 
-/// A sign with its words.
+/// An event's icon and label.
 #[derive(Clone, Debug)]
 pub(super) struct Sign {
     pub kind: Kind,
@@ -40,14 +41,14 @@ pub(super) struct Sign {
     pub event: EventId,
     pub at: Micros,
     pub node: ProcId,
-    /// The message that brought it about ends at the edge of the sign.
+    /// The message that caused the event. Its arrow ends at the edge of the icon.
     pub message: Option<MsgId>,
-    /// The same words in different numbers of lines, the best first.
+    /// Alternative line breaks of the label, best first.
     pub words: Vec<Vec<String>>,
     pub strong: bool,
-    /// It comes from nobody in the picture.
+    /// The event was injected by hand, not sent by a node.
     pub by_hand: bool,
-    /// The picture is wrong without these words; the others go where there is no room.
+    /// The label is required. Other labels are dropped if they do not fit.
     pub needed: bool,
 }
 
@@ -67,7 +68,7 @@ impl Kind {
         }
     }
 
-    /// The shape at a place.
+    /// The icon's shape at a position.
     pub fn shape(self, at: Point) -> Option<Shape> {
         Some(match self {
             Kind::Accepted => Shape::Accepted { at },
@@ -88,7 +89,7 @@ impl Kind {
     }
 }
 
-/// What the judge found, by event.
+/// The judge's findings, indexed by event.
 #[derive(Default)]
 struct Clues {
     harmed: Set<EventId>,
@@ -124,7 +125,7 @@ impl Clues {
                 Finding::Duplicate { .. } => {
                     clues.twice.insert(event);
                 }
-                // Where nothing compares tokens, none has to be above another.
+                // Token order matters only if something compares tokens.
                 Finding::TokenRegress { .. } if !run.compares_tokens(event) => {}
                 Finding::TokenRegress { .. } => {
                     clues.regress.insert(event);
@@ -230,7 +231,7 @@ fn of_note(
         Testimony::Free(grant, why @ TruthEnd::Expired(at)) => {
             let words = [ending(run, id, *grant, *why), narrate::moment(*at)];
             let made = sign(id, event, Kind::Expired, Role::Ink, &[&words[0], &words[1]]);
-            // A paused service says so only when it goes on; the truth ended at its deadline.
+            // A paused service reports the expiry only on resume. The truth ended at the deadline.
             Some(Sign { at: *at, strong: true, ..made })
         }
         Testimony::Free(grant, why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten)) => {
@@ -256,11 +257,11 @@ fn of_note(
     }
 }
 
-/// What is said of sessions, and by servers of which one leads.
+/// The signs for session states and consensus roles.
 fn of_ensemble(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony) -> Option<Sign> {
     let make = |kind, role, words: &[&str]| Some(sign(id, event, kind, role, words));
     match note {
-        // Who leads from the start is said at the head of its lane.
+        // The lane header already shows the initial leader.
         Testimony::Stand(_) if event.at == Micros::ZERO => None,
         Testimony::Stand(Standing::Leads(term)) => {
             make(Kind::Notice, Role::Ink, &["leads,", &format!("{} {term}", run.names().term())])
@@ -277,7 +278,7 @@ fn of_ensemble(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimon
     }
 }
 
-/// What one of several servers says.
+/// The signs for one server of a majority lock.
 fn of_several(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony) -> Option<Sign> {
     let make = |kind, role, words: &[&str]| Some(sign(id, event, kind, role, words));
     match note {
@@ -298,7 +299,7 @@ fn of_several(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony
     }
 }
 
-/// The request of a client that brings an event about.
+/// The client request that caused an event.
 fn asked(run: &Run, event: &Event<Testimony>) -> Option<MsgId> {
     let cause = event.causes.iter().next().map(|cause| run.record.event(cause))?;
     match cause.what {
@@ -307,7 +308,7 @@ fn asked(run: &Run, event: &Event<Testimony>) -> Option<MsgId> {
     }
 }
 
-/// Why a client believes no longer, where no other mark says it.
+/// The reason why a belief ended, unless another mark shows it.
 fn no_longer(why: BeliefEnd) -> Option<&'static [&'static str]> {
     match why {
         BeliefEnd::Deadline => Some(&["own deadline", "passed"]),
@@ -337,7 +338,7 @@ fn accepted(
         (true, false) if clues.twice.contains(&id) => {
             make(Kind::Duplicate, Role::Stale, &[&format!("{late} accepted,"), "done twice"])
         }
-        // Of one write among others that do harm nobody can say that it did none.
+        // If the run has harm, this write cannot safely be called harmless.
         (true, false) if run.judgement.verdict.harmed() => {
             make(Kind::StaleAccepted, Role::Stale, &[&late, "accepted"])
         }
@@ -413,7 +414,7 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
                 _ => None,
             });
             let [key, value] = set.map_or(["a setting", "changes"], |s| s.map(String::as_str));
-            // A setting belongs to no process; its notice stands where it is felt.
+            // A setting belongs to no process. Show the change on the lane that it affects.
             let felt =
                 if key.starts_with("resource.") { NodeKind::Resource } else { NodeKind::Service };
             let node = run.names().of_kind(felt).next().unwrap_or(event.node);
@@ -427,7 +428,7 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
     }
 }
 
-/// Whether a refusal is one that a token caused, so that the resource has seen a higher one.
+/// The higher token that the resource has seen, if that caused the rejection.
 pub(super) fn seen(why: Rejection) -> Option<Token> {
     match why {
         Rejection::Lower(seen) => Some(seen),

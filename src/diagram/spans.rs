@@ -1,4 +1,5 @@
-//! Stretches of lanes: pauses, deaths, waits, cuts, and work that no lock covers.
+//! Finds the intervals shown on lanes: pauses, downtime, waits, network cuts and work without a
+//! lock.
 
 use super::story::{Bar, Severed, Story, Stretch};
 use crate::judge::{Ask, IntervalKind, Section, Testimony};
@@ -6,7 +7,7 @@ use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
 
 impl Story {
-    /// Pauses, deaths, waits and cuts.
+    /// Collects pauses, downtime, waits and cuts.
     pub(super) fn spans(&mut self, run: &Run) {
         let mut open: Table<(u8, ProcId), usize> = Table::new();
         let mut waiting: Table<ProcId, (Stretch, bool)> = Table::new();
@@ -62,7 +63,7 @@ impl Story {
             self.waits.extend(refused.then_some(stretch));
         }
         sort_by_key(&mut self.waits, |w| w.event);
-        // Two pauses that meet are one.
+        // Drop pauses of zero length.
         self.pauses.retain(|p| p.from < p.to);
     }
 
@@ -100,7 +101,7 @@ impl Story {
         }
     }
 
-    /// Sections whose client believes to hold nothing when they begin: work without a lock.
+    /// Collects work without a lock: sections that begin while their client believes it holds none.
     pub(super) fn sections(&mut self, run: &Run) {
         let mut open: Table<Section, usize> = Table::new();
         for (index, event) in run.record.events.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! A picture as it stands at a moment, cropped to what matters.
+//! Renders a cropped, static SVG of the diagram at one moment.
 
 use super::draw::{filled, header, level, paths, pen};
 use super::paint::{Dash, Element, Fill, Ink, Pen, Primitive};
@@ -9,43 +9,44 @@ use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros};
 
-/// How much room stays above the first moment and under the last one.
+/// The margin above the first moment and below the last.
 const MARGIN: i32 = 14;
-/// How far under the present moment something may begin that is already so, and that has just come about.
+/// How far below the playhead a visible mark may start. `NEWS` applies to marks that have just
+/// appeared.
 const AHEAD: i32 = 24;
 const NEWS: i32 = 96;
-/// How far an outline stands off its mark.
+/// The gap between a mark and its highlight outline.
 const OFF: i32 = 3;
 
-/// Which still picture.
+/// The options for a still picture.
 ///
-/// It has no ids of its own, so that many may stand on one page. Hatched areas refer to the patterns
-/// of [`super::defs`], which the page holds once.
+/// A still has no element ids, so one page can hold many. Hatched areas refer to the patterns of
+/// [`super::defs`], which the page includes once.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Still {
-    /// The play head: what comes later is not drawn. Without one, the whole run is.
+    /// The playhead. Later marks are not drawn. `None` draws the whole run.
     pub at: Option<Micros>,
-    /// The upper edge of the crop, in pixels of the picture; otherwise where its lanes begin.
+    /// The top of the crop, in picture pixels. Defaults to the start of the lanes.
     pub top: Option<i32>,
-    /// The lower edge; otherwise as far down as anything is drawn.
+    /// The bottom of the crop. Defaults to just below the lowest visible mark.
     pub bottom: Option<i32>,
-    /// A moment to which a line is drawn across.
+    /// A moment to mark with a horizontal line.
     pub rule: Option<Micros>,
     /// The signs, bars and arrows of these events are outlined.
     pub highlight: Vec<EventId>,
-    /// What it is called by those who cannot see it; otherwise what stands under the names.
+    /// The accessible name. Defaults to the status lines of the lanes.
     pub name: Option<String>,
 }
 
 impl Still {
-    /// What happened between two moments, as it stands at the later one.
+    /// A crop between two moments, with the playhead at the later one.
     pub fn between(picture: &Picture, from: Micros, to: Micros) -> Still {
         let top = (picture.y_of(from) - MARGIN).max(picture.header_height);
         Still { at: Some(to), top: Some(top), ..Still::default() }
     }
 }
 
-/// The picture at that moment: the names with what is so, and below them the marks within the crop.
+/// Renders the header with its current status lines, and below it the marks within the crop.
 pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let at = still.at;
     let head = at.map(|at| Head::of(picture, at));
@@ -60,7 +61,7 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let lowest = whole.iter().map(|m| m.bounds.bottom).max().unwrap_or(0);
     let top = still.top.unwrap_or(picture.header_height);
     let bottom = still.bottom.unwrap_or((y.max(lowest) + MARGIN).min(picture.height)).max(top + 1);
-    // Of a sign or a word, a half says nothing.
+    // Omit icons and labels that the crop would cut.
     let inside = |m: &&&Mark| m.bounds.top >= top && m.bounds.bottom <= bottom || m.grows();
     let lit = |m: &Mark| still.highlight.contains(&m.event);
     let (names, wide) = (picture.header_height, picture.width);
@@ -89,7 +90,7 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
         .holding(header(picture, Some(at.unwrap_or(run.end))).iter().map(Primitive::element))
 }
 
-/// The names above empty lifelines of that height, for a hand to draw between them.
+/// Renders the header and empty lifelines of that height, for learners to draw on.
 pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
     let (wide, top) = (picture.width, picture.header_height - MARGIN);
     let upright = |x: i32, ink: Pen| Primitive::Line {
@@ -109,7 +110,7 @@ pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
         .holding(lanes.chain([axis]).chain(header(picture, None)).map(|p| p.element()))
 }
 
-/// Whether a mark ends at the play head: a message that has arrived does not.
+/// Whether a mark is clipped at the playhead. A message that has arrived is not.
 fn grows_still(mark: &Mark, at: Option<Micros>) -> bool {
     match (&mark.shape, at) {
         (Shape::Message { arrives: Some(arrives), .. }, Some(at)) => *arrives > at,
@@ -117,7 +118,7 @@ fn grows_still(mark: &Mark, at: Option<Micros>) -> bool {
     }
 }
 
-/// The present moment.
+/// A time cursor: a horizontal line and a plate with the time.
 struct Head {
     at: Micros,
     y: i32,
@@ -132,13 +133,13 @@ impl Head {
         Head { at, y, words, plate: Area { left: 0, top: y - 10, right, bottom: y + 10 } }
     }
 
-    /// Whether a mark stands where time has come, and not under the plate.
+    /// Whether the cursor has reached a mark and its plate does not cover the mark.
     fn leaves(&self, mark: &Mark) -> bool {
         let ahead = if mark.from == self.at && !mark.grows() { NEWS } else { AHEAD };
         mark.bounds.top <= self.y + ahead && !self.covers(mark)
     }
 
-    /// Whether the plate lies over these words.
+    /// Whether the plate covers this label.
     fn covers(&self, mark: &Mark) -> bool {
         matches!(mark.shape, Shape::Words(_)) && mark.bounds.meets(&self.plate)
     }
@@ -162,12 +163,12 @@ impl Head {
     }
 }
 
-/// What draws a mark, and its outline if it is the one that counts.
+/// The elements of a mark, with an outline if the mark is highlighted.
 fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Element> {
-    // What only begins has nothing yet to draw a line around.
+    // A span that has just begun is too short to outline.
     let lit = lit && !(mark.grows() && mark.bounds.top + OFF > head);
     let mut drawn = match &mark.shape {
-        // The line of the present moment must not strike words through.
+        // The playhead line must not strike through text.
         Shape::Words(words) if mark.bounds.top < head && mark.bounds.bottom > head => {
             paths(&Shape::Words(Words { halo: true, ..words.clone() }), mark.role)
         }
@@ -209,7 +210,7 @@ fn beneath(arrow: &[Primitive]) -> Vec<Primitive> {
     vec![along(Ink::Role(Role::Ink), 90), along(Ink::Ground, 55)]
 }
 
-/// A message that is on its way; one that only leaves, if it is what counts.
+/// The dot of a message in flight. A message that is just leaving gets one only if highlighted.
 fn dot(mark: &Mark, now: Micros, y: i32, lit: bool) -> Option<Primitive> {
     let Shape::Message { sent, .. } = &mark.shape else { return None };
     let leaves = *sent == now;
@@ -218,7 +219,7 @@ fn dot(mark: &Mark, now: Micros, y: i32, lit: bool) -> Option<Primitive> {
     Some(Primitive::Circle { at, tenths: 45, pen: ring, fill: Fill::Ground })
 }
 
-/// The moment, and what stands under each name.
+/// The default accessible name: the time and each lane's status.
 fn name(run: &Run, picture: &Picture, at: Option<Micros>) -> String {
     let moment = at.unwrap_or(run.end);
     let mut name = format!("Space-time diagram at {}.", narrate::moment(moment));

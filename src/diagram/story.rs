@@ -1,4 +1,4 @@
-//! What of a run is worth a mark: messages on their way, spans, and the stretches that are folded.
+//! Builds the scene: the messages, spans and folded idle stretches of a run that get a mark.
 
 use super::crowd::{self, Gauge, Many, is_crowd};
 use super::ensemble::{self, Decision, Lapse, Round, Stand};
@@ -13,14 +13,14 @@ use crate::narrate::figure;
 use crate::run::{Run, kind};
 use crate::sim::{Event, EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
 
-/// How long nothing must happen for a stretch to be folded.
+/// The minimum idle time for a stretch to be folded.
 pub(super) const IDLE: Micros = Micros::from_millis(2_500);
-/// The least height between two moments at which something is drawn; and where there are many clients.
+/// The minimum height between drawn moments: by default, in a crowd, and after a message bundle.
 const HOP: i32 = 20;
 const CLOSE_HOP: i32 = 9;
 const WIDE_HOP: i32 = 36;
 
-/// A message that travels longer than this says so.
+/// The travel time above which a message is labelled as slow.
 pub(super) fn slow(run: &Run) -> Micros {
     let settings = &run.compiled.settings;
     let usual = settings.span("link.delay").plus(settings.span("link.jitter"));
@@ -31,12 +31,12 @@ pub(super) fn slow(run: &Run) -> Micros {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum End {
     Arrives(Micros),
-    /// Lost; `far` where the receiver's side lost it.
+    /// Lost at this time. The flag is true if the loss was at the receiver.
     Lost(Micros, bool),
     Open,
 }
 
-/// A message on its way.
+/// A message to draw.
 #[derive(Clone, Debug)]
 pub(super) struct Flight {
     pub id: MsgId,
@@ -45,17 +45,17 @@ pub(super) struct Flight {
     pub event: EventId,
     pub sent: Micros,
     pub end: End,
-    /// Held at a cut from ... until, with the event of that.
+    /// The start, end and event of a hold at a network cut.
     pub held: Option<(Micros, Micros, EventId)>,
     pub words: String,
     pub plate: Option<Token>,
-    /// An answer that says nothing new.
+    /// A routine reply, drawn lightly.
     pub soft: bool,
-    /// It is one of several that go or come together.
+    /// The message is part of a fan-out.
     pub many: bool,
-    /// Another of them says already that it is lost, or held.
+    /// Another message of the fan-out already has the "lost" or "held" label.
     pub hushed: bool,
-    /// Its words go where there is no room for them.
+    /// The label is dropped if it does not fit.
     pub spare: bool,
 }
 
@@ -67,11 +67,11 @@ pub(super) struct Bar {
     pub event: EventId,
     pub from: Micros,
     pub to: Micros,
-    /// How many columns further to the left it stands.
+    /// The column index, counted leftwards from the lifeline.
     pub column: i32,
-    /// The truth behind it has ended.
+    /// The belief continues after its truth has ended.
     pub stale: bool,
-    /// It ran out by itself or was ended by time.
+    /// The event for the end cap, if the bar ended without a release.
     pub cap: Option<EventId>,
 }
 
@@ -82,11 +82,11 @@ pub(super) struct Stretch {
     pub event: EventId,
     pub from: Micros,
     pub to: Micros,
-    /// The event that ended it, where one did.
+    /// The event that ended the span, if any.
     pub ended: Option<EventId>,
 }
 
-/// A cut way.
+/// A network cut.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Severed {
     pub from: ProcId,
@@ -98,7 +98,7 @@ pub(super) struct Severed {
     pub healed: Option<EventId>,
 }
 
-/// An idle stretch, and what repeats in it.
+/// A folded idle stretch, with counts of the exchanges that it hides.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fold {
     pub from: Micros,
@@ -107,11 +107,11 @@ pub(super) struct Fold {
     pub refused: u32,
     pub renewed: u32,
     pub beats: u32,
-    /// The shortest and the longest rest between its refused tries, where they differ.
+    /// The shortest and longest retry delay in the fold, if they differ.
     pub rests: Option<(Micros, Micros)>,
 }
 
-/// All that a picture shows, without a place.
+/// The scene: everything that a picture shows, without positions.
 #[derive(Debug, Default)]
 pub(super) struct Story {
     pub flights: Vec<Flight>,
@@ -123,43 +123,43 @@ pub(super) struct Story {
     pub downs: Vec<Stretch>,
     pub cuts: Vec<Severed>,
     pub folds: Vec<Fold>,
-    /// What is left of broken promises.
+    /// The remainders of broken promises.
     pub broken: Vec<Bar>,
-    /// What each of several servers has.
+    /// Each server's records of a majority lock.
     pub kept: Vec<Kept>,
-    /// How clients count their answers.
+    /// The clients' vote counts.
     pub tallies: Vec<Tally>,
-    /// The rests of a client between two tries, where they are not all alike.
+    /// The retry delays of clients whose delays vary.
     pub rests: Vec<Stretch>,
-    /// What servers say about changes, where one of them leads.
+    /// The replication rounds of a consensus system.
     pub rounds: Vec<Round>,
     pub decisions: Vec<Decision>,
     pub stands: Vec<Stand>,
     pub lapses: Vec<Lapse>,
-    /// Queues, who watches whom in them, and whom they wake.
+    /// Queue states, watches and wake-up counts.
     pub turns: Vec<Turn>,
     pub glances: Vec<Glance>,
     pub woken: Vec<Woken>,
-    /// What waits behind something that is held, and that.
+    /// Messages queued behind a held message, each paired with that message.
     behind: Vec<(EventId, EventId)>,
-    /// What many say to one, or one says to many.
+    /// Message bundles between a crowd and one server.
     pub crowded: Vec<Many>,
-    /// Moments in which many send: under them there is more room.
+    /// Moments at which many messages are sent. They get extra room below.
     pub wide: Set<Micros>,
-    /// Messages that say only that their sender is there.
+    /// Hidden heartbeat messages.
     beats: Set<MsgId>,
-    /// How far each more column of bars reaches.
+    /// The width of each additional column of bars.
     column: i32,
-    /// The least height between two moments.
+    /// The minimum height between two moments.
     hop: i32,
-    /// What was said in exchanges that disappear in folds.
+    /// The events of exchanges hidden in folds.
     pub quiet: Set<EventId>,
     /// The moments at which something is drawn, in order.
     pub moments: Vec<Micros>,
 }
 
 impl Story {
-    /// Reads a run.
+    /// Builds the scene of a run.
     pub fn of(run: &Run) -> Story {
         let hop = if is_crowd(run) { CLOSE_HOP } else { HOP };
         let (column, beats) = (Gauge::of(run).column, ensemble::beats(run, slow(run)));
@@ -205,17 +205,17 @@ impl Story {
         shared
     }
 
-    /// How much further to the left each more column of bars reaches.
+    /// The horizontal distance between columns of bars.
     pub fn pitch(&self) -> i32 {
         self.column + self.aside()
     }
 
-    /// The least height under a moment.
+    /// The minimum height below a moment.
     pub fn least(&self, at: Micros) -> i32 {
         if self.wide.contains(&at) { WIDE_HOP } else { self.hop }
     }
 
-    /// The room that the times of a try take beside the bars, where there are any.
+    /// The width of the timing marks of lock attempts, or zero if there are none.
     pub fn aside(&self) -> i32 {
         if self.tallies.is_empty() { 0 } else { ASIDE }
     }
@@ -230,7 +230,7 @@ impl Story {
             .collect();
         // A belief that ends in the instant in which it began has no height.
         let lasting = intervals.iter().filter(|i| i.from < i.to);
-        // Which grant stands in which column of a client: the first that is free.
+        // Each grant takes the first free column of its client.
         let mut columns: Table<ProcId, Vec<(Micros, EventId)>> = Table::new();
         for interval in lasting {
             let (client, grant) = (interval.client, interval.grant.0);
@@ -286,8 +286,7 @@ impl Story {
         }
     }
 
-    /// Finds the moments that are drawn and the stretches that are folded; returns the messages
-    /// that disappear in folds.
+    /// Finds the moments to draw and the stretches to fold. Returns the messages hidden in folds.
     fn time(&mut self, run: &Run, mut exchanges: Vec<Exchange>) -> Set<MsgId> {
         let mut routine = vec![false; run.record.messages.len()];
         for id in exchanges.iter().flat_map(|e| &e.messages).chain(self.beats.iter()) {
@@ -309,7 +308,7 @@ impl Story {
         exchanges.iter().flat_map(|e| e.messages.iter().copied()).collect()
     }
 
-    /// The ends of spans, which are drawn whatever events there are.
+    /// The moments that are always drawn, such as the ends of spans.
     fn always(&self, run: &Run) -> Vec<Micros> {
         let mut moments = vec![Micros::ZERO, run.end];
         moments.extend(self.bars.iter().flat_map(|b| [b.from, b.to.min(run.end)]));
@@ -442,7 +441,7 @@ fn is_drawn(event: &Event<Testimony>) -> bool {
     }
 }
 
-/// The token of a grant by the event of the grant, for words.
+/// A grant's token, formatted for a label.
 pub(super) fn token_words(run: &Run, grant: crate::judge::Grant) -> String {
     kind::token_of(&run.record, grant).map_or_else(String::new, |t| figure(run.names(), t))
 }

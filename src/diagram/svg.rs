@@ -1,4 +1,4 @@
-//! A picture as a file that stands alone.
+//! Exports a picture as a standalone SVG file with styles and a legend.
 
 use std::fmt::Write;
 
@@ -118,7 +118,7 @@ fn write(out: &mut String, element: &Element) {
     let _ = writeln!(out, "</{}>", element.tag);
 }
 
-/// A text as markup shows it, between tags and in the quotes of an attribute.
+/// Escapes text for use between tags or in a quoted attribute.
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
@@ -127,7 +127,7 @@ pub fn escape(text: &str) -> String {
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
-            // XML has none of these.
+            // XML forbids these characters.
             '\u{fffe}' | '\u{ffff}' => {}
             c if c < ' ' && c != '\n' && c != '\t' => {}
             c => out.push(c),
@@ -136,7 +136,7 @@ pub fn escape(text: &str) -> String {
     out
 }
 
-/// A sample of a mark, how wide it is, and what it means.
+/// A legend entry: a sample mark, its width and its meaning.
 struct Entry {
     swatch: Swatch,
     wide: i32,
@@ -195,7 +195,7 @@ impl Swatch {
     }
 }
 
-/// The samples of marks that only servers have of which none grants alone.
+/// The legend entries for majority locks and consensus systems.
 fn several(run: &Run, picture: &Picture) -> Vec<Entry> {
     let mut entries = Vec::new();
     let has = |wanted: &dyn Fn(&Shape) -> bool| picture.marks.iter().any(|m| wanted(&m.shape));
@@ -258,7 +258,7 @@ fn several(run: &Run, picture: &Picture) -> Vec<Entry> {
     entries
 }
 
-/// What the patterns mean, for those that the picture has; and how high that is.
+/// Draws the legend for the patterns that the picture uses. Also returns its height.
 fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
     let has =
         |wanted: fn(&Shape, Role) -> bool| picture.marks.iter().any(|m| wanted(&m.shape, m.role));

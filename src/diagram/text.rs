@@ -1,13 +1,13 @@
-//! How wide words are, estimated from a fixed table so that a layout is the same everywhere.
+//! Estimates text width from a fixed table, so that layouts are the same on every platform.
 //!
-//! The table is of DejaVu Sans, the widest of the fonts that system stacks resolve to: what fits by
-//! it fits by the others.
+//! The table describes DejaVu Sans, the widest font that system font stacks resolve to. Text that
+//! fits in this font also fits in the others.
 
 use super::picture::{Anchor, Area, Words};
 
 /// The height of a line of text of 12 px.
 pub(super) const LINE: i32 = 15;
-/// The size of words.
+/// The default font size.
 pub(super) const SIZE: i32 = 12;
 
 /// Advances of U+0020 to U+007E in thousandths of the size.
@@ -19,7 +19,7 @@ const REGULAR: [i32; 95] = [
     278, 975, 634, 612, 635, 635, 412, 521, 393, 634, 592, 818, 592, 592, 525, 637, 337, 637, 838,
 ];
 
-/// The same for strong text.
+/// The advances for bold text.
 const STRONG: [i32; 95] = [
     349, 457, 521, 838, 696, 1002, 873, 307, 458, 458, 523, 838, 380, 416, 380, 366, 696, 696, 696,
     696, 696, 696, 696, 696, 696, 696, 400, 400, 838, 838, 838, 581, 1000, 774, 763, 734, 831, 684,
@@ -28,11 +28,11 @@ const STRONG: [i32; 95] = [
     343, 1042, 712, 688, 716, 716, 494, 596, 479, 712, 652, 924, 646, 652, 583, 712, 366, 712, 838,
 ];
 
-/// Every advance of the fixed-width stack.
+/// The advance of every monospaced character.
 const MONO: i32 = 603;
-/// A letter of another alphabet, of plain and of strong text: what words of them have on average, and a little more.
+/// The advance of a non-ASCII letter, regular and bold. Both are slightly above the average.
 const LETTER: [i32; 2] = [750, 850];
-/// Anything else that the tables do not have.
+/// The advance of any other character.
 const OTHER: i32 = 1000;
 
 /// How wide a text is at most, in pixels.

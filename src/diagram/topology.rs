@@ -1,5 +1,5 @@
-//! A moment of a run on a plane: clients on the left, the service and the resource that its lock
-//! guards on the right, and what is on its way between them.
+//! The topology view: one moment of a run as nodes, links and messages in flight. Clients are on
+//! the left. The lock service and the resource are on the right.
 
 use super::crowd::is_crowd;
 use super::ensemble::beats;
@@ -24,34 +24,34 @@ const EDGE: i32 = 10;
 /// How far the ends of two links lie apart at a box.
 const PORT: i32 = 16;
 
-/// Where a node stands.
+/// A positioned node.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Spot {
-    /// Which.
+    /// The node's id.
     pub node: ProcId,
-    /// Its box.
+    /// The node's box.
     pub area: Area,
-    /// Its name.
+    /// The node's name.
     pub label: String,
-    /// What is said of it in a few words.
+    /// A short status text.
     pub says: String,
 }
 
-/// A moment on a plane.
+/// The topology view of one moment.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Topology {
-    /// Its width.
+    /// The width in pixels.
     pub width: i32,
-    /// Its height.
+    /// The height in pixels.
     pub height: i32,
     /// The nodes.
     pub spots: Vec<Spot>,
-    /// What is drawn, from the back to the front.
+    /// The marks, from back to front.
     pub marks: Vec<Mark>,
 }
 
-/// Lays out the moment of a world. `lanes` say what stands under each name while time passes; `last`
-/// is the last event that has happened.
+/// Lays out the current state of a world. `lanes` supplies the status lines. `last` is the last
+/// event that has happened.
 pub fn topology(
     run: &Run,
     lanes: &[Lane],
@@ -75,9 +75,9 @@ pub(super) struct Plane<'r> {
     pub(super) world: &'r World<Locks>,
     pub(super) last: Option<EventId>,
     pub(super) out: Topology,
-    /// There are so many clients that each has but a small box.
+    /// The run has many clients, so each gets only a small box.
     pub(super) crowd: bool,
-    /// Where the places of queues stand.
+    /// The area reserved for queue entries.
     pub(super) queue: Area,
 }
 
@@ -145,12 +145,12 @@ impl Plane<'_> {
         self.run.names().node(node).kind
     }
 
-    /// The two ends of the link between a client and whom it talks to, the client's first; of two
-    /// servers, that of the first one.
+    /// The two ends of the link between two nodes. The end at `client` comes first, even if that
+    /// node is a server.
     fn ends(&self, client: ProcId, peer: ProcId) -> Option<(Point, Point)> {
         let (from, to) = (self.spot(client)?.area, self.spot(peer)?.area);
         if self.is_member(client) && self.is_member(peer) {
-            // Two servers of a row speak along its foot.
+            // Links between servers run along the bottom of their row.
             let foot = |area: Area| Point {
                 x: (area.left + area.right) / 2,
                 y: area.bottom + if from.left < to.left { 5 } else { 9 },
@@ -192,7 +192,7 @@ impl Plane<'_> {
         found.map_or(EventId(0), |(i, _)| EventId(i as u32))
     }
 
-    /// The ways between nodes, and where they are cut.
+    /// Draws the network links and their cuts.
     fn links(&mut self) {
         let clients: Vec<ProcId> = self.run.names().of_kind(NodeKind::Client).collect();
         let peers: Vec<ProcId> = self
@@ -206,7 +206,7 @@ impl Plane<'_> {
         let talk = [clients, before.collect()].concat();
         for client in talk {
             let own = self.kind(client);
-            // A gateway talks to what stands behind it.
+            // A gateway links only to resources.
             let behind =
                 |p: &&ProcId| own == NodeKind::Client || self.kind(**p) == NodeKind::Resource;
             for peer in peers.iter().filter(behind).copied().collect::<Vec<_>>().iter() {
@@ -326,7 +326,7 @@ impl Plane<'_> {
             for (row, text) in words.iter().filter(|w| !w.is_empty()).take(2).enumerate() {
                 let at = Point { x, y: area.top + 41 + 18 * row as i32 };
                 let role = if row == 0 { self.role(node) } else { Role::Muted };
-                // Where there is no room for a moment, the word before it is the news.
+                // If the time does not fit, keep the state word before it.
                 let short = text.split(" to ").next().unwrap_or_default();
                 let fits = width_of(text, SIZE, false, false) <= most;
                 let text = if fits { text.clone() } else { fit(short, most, SIZE, false) };
@@ -351,8 +351,7 @@ impl Plane<'_> {
         }
     }
 
-    /// What a client believes and what the service says of it, as the bars that the diagram has;
-    /// returns the room that they take.
+    /// Draws a client's belief and truth with the same bars as the diagram. Returns their width.
     fn bars(&mut self, node: ProcId, area: Area) -> i32 {
         if self.kind(node) != NodeKind::Client {
             return 0;
@@ -375,7 +374,7 @@ impl Plane<'_> {
         34
     }
 
-    /// A second line of words: what stands still or is down, who waits, until when.
+    /// The second status line: a stop and its end, or the expiry time and waiting clients.
     fn more(&self, node: ProcId) -> Option<String> {
         self.last?;
         if self.world.is_down(node) {
@@ -410,7 +409,7 @@ impl Plane<'_> {
         }
     }
 
-    /// What is on its way, as far as it has come.
+    /// Draws the messages in flight, each up to its current position.
     fn flights(&mut self) {
         let Some(last) = self.last else { return };
         let now = self.world.now();
@@ -422,7 +421,7 @@ impl Plane<'_> {
             let Some(info) = messages.get(index) else { continue };
             let at = |id: EventId| self.run.record.event(id).at;
             let ended = info.delivered.or(info.lost).filter(|e| *e <= last);
-            // What has just arrived is still shown.
+            // A message that has just arrived is still shown.
             if ended.is_some_and(|e| at(e) < now) {
                 continue;
             }
@@ -458,10 +457,10 @@ impl Plane<'_> {
             self.push(event, role, Shape::Message { id, track, sent, arrives, fate, soft });
             let name = if words.is_empty() { info.body.name.to_string() } else { words };
             let held = held && fate == Fate::Open;
-            // One label speaks for all that say the same to servers that stand in a row.
+            // Equal messages to or from a server group share one label.
             let (asks, tells) = (self.is_member(info.to), self.is_member(info.from));
             let of = match (self.crowd, asks) {
-                // One of many clients is not worth a word of its own.
+                // In a crowd, group by server so that clients get no individual labels.
                 (true, true) | (false, false) => info.to,
                 _ => info.from,
             };
@@ -473,7 +472,7 @@ impl Plane<'_> {
         self.say(said);
     }
 
-    /// Whether it wakes somebody who waits.
+    /// Whether the message wakes a waiting client.
     fn wakes(&self, sent: EventId) -> bool {
         matches!(self.run.record.event(sent).note(), Some(Testimony::Wake(..)))
     }
@@ -482,8 +481,8 @@ impl Plane<'_> {
         self.run.names().member(node).is_some()
     }
 
-    /// Where a message's words stand: above the middle of the way that it has come, and where a box is
-    /// in the way, further along, so that no edge runs through them.
+    /// Positions a message's label above the middle of the path travelled so far. If a box is
+    /// there, the label moves along the link so that no edge crosses it.
     pub(super) fn beside_way(
         &self,
         words: &str,
@@ -506,11 +505,11 @@ impl Plane<'_> {
         };
         let all = [middle].into_iter().chain(along);
         let found = all.map(|p| placed(&p)).find(free);
-        // Among the boxes of many clients, words would only be in the way.
+        // In a crowd, drop the label rather than cover client boxes.
         found.or((!self.crowd).then(|| placed(&middle)))
     }
 
-    /// The way of a message: above the link where it asks, below it where it answers.
+    /// A message's path: above the link for a request, below it for a reply.
     fn way(&self, from: ProcId, to: ProcId) -> Option<(Point, Point)> {
         let lower = |p: Point, by: i32| Point { x: p.x, y: p.y + by };
         if self.kind(from) == NodeKind::Client || self.kind(to) != NodeKind::Client {

@@ -1,4 +1,4 @@
-//! The few words that stand beside marks.
+//! Short label texts for messages, nodes, rejections and ended grants.
 
 use super::ensemble::lapsed;
 use super::story::token_words;
@@ -9,7 +9,7 @@ use crate::run::{NodeKind, Run, kind};
 use crate::sim::{EventId, MessageInfo, MsgId, ProcId, What};
 use crate::systems::Body;
 
-/// What a message's label says, the token on its plate, and whether it only answers.
+/// A message's label, the token on its plate, and whether it is a routine reply.
 pub(super) fn message(
     run: &Run,
     id: MsgId,
@@ -20,7 +20,7 @@ pub(super) fn message(
     if let Some(note) = sent.note() {
         return match note {
             Testimony::Read(op) => {
-                // A token that the resource does not look at is not shown as if it counted.
+                // Show the token only if the resource checks it.
                 let reads = run.compiled.settings.word("resource.reads") == "token";
                 (cell(run, "read", op.cell), op.token.filter(|_| reads), false)
             }
@@ -44,7 +44,7 @@ pub(super) fn message(
         };
     }
     let cause = sent.causes.iter().next().map(|c| record.event(c));
-    // Whoever passes an answer on says what the answer said.
+    // A forwarded reply keeps the label of the original.
     if let Some(What::Deliver(answer)) = cause.map(|c| &c.what)
         && record.message(*answer).body.name == info.body.name
     {
@@ -87,8 +87,8 @@ pub(super) fn short(run: &Run, node: ProcId) -> String {
     short.unwrap_or(&node.label).to_string()
 }
 
-/// The same in so much room. Of names that begin alike the end is left, which tells them apart: `Paym… 1` for
-/// `Payment worker 1`.
+/// Shortens a name to a width. Names with a common prefix keep their distinguishing end: `Paym… 1`
+/// for `Payment worker 1`.
 pub(super) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: bool) -> String {
     let (name, nodes) = (short(run, node), run.names().nodes.len() as u16);
     let cut = fit(&name, most, size, strong);
@@ -97,7 +97,7 @@ pub(super) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: b
     }
     let others = (0..nodes).map(|other| short(run, ProcId(other))).filter(|other| *other != name);
     let alike = others.filter(|other| fit(other, most, size, strong) == cut);
-    // The word from which on they differ.
+    // Find the first word in which the names differ.
     let differ = |other: String| {
         let same = name.char_indices().zip(other.chars()).find(|((_, a), b)| a != b);
         let at = same.map_or(name.len().min(other.len()), |((at, _), _)| at);
@@ -111,7 +111,7 @@ pub(super) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: b
     fit(&format!("{}{end}", fit(begin, room, size, strong)), most, size, strong).trim().into()
 }
 
-/// A refusal, in one line and in two.
+/// The two parts of a rejection's label, for one line or two.
 pub(super) fn refusal(
     run: &Run,
     token: Option<Token>,
@@ -136,7 +136,7 @@ pub(super) fn refusal(
     [reason, "rejected".into()]
 }
 
-/// What became of a grant, for the service's lane.
+/// The label for the end of a grant, on the service's lane.
 pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     let token = token_words(run, grant);
     let lock = kind::lock(&run.record, grant.0, run.record.event(grant.0));
@@ -155,7 +155,7 @@ pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> 
                 format!("{} ends", ended.unwrap_or_default())
             }
             TruthEnd::Removed(by) => format!("{} removes {holder}’s place", short(run, by)),
-            // A client took for a grant what is none; its place in the queue is as it was.
+            // The client wrongly assumed a grant. Its queue entry is unchanged.
             _ if run.names().node(run.record.event(grant.0).node).kind == NodeKind::Client => {
                 "granted by nobody".into()
             }
