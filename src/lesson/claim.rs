@@ -1,13 +1,13 @@
-//! Assertions: what a lesson claims of a run, and the events that its beats stand on.
+//! Parses and evaluates lesson assertions, and the event references that anchor beats.
 //!
 //! ```text
 //! stale_accepted == 1 and balance == 90          figures of the verdict, metrics, cells at the end
-//! invariant_broken == null                       the figure does not arise in this run
+//! invariant_broken == null                       the figure does not apply to this run
 //! expire client-a#1 before write client-a#1      order of events
 //! accept client-a#1 token 41 value 90 at 13.2s   an event and facts about it
 //! no reject client-a                             an event that must not happen
 //! setting resource.check token                   a setting, from the start to the end
-//! at most 2 faults                               how much was broken
+//! at most 2 faults                               a limit on the number of faults
 //! ```
 
 use std::fmt;
@@ -17,15 +17,15 @@ use crate::judge::Testimony;
 use crate::run::{Action, Names, Run, kind};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
 
-/// An event by its kind, the node or client that it is about, and its number among those.
+/// A reference to an event by kind, node and occurrence number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct EventRef {
     /// One of [`kind::KINDS`].
     pub kind: &'static str,
-    /// The node in which it happens, or the client that it is about; of a message that is lost or
-    /// held up, either end.
+    /// The node where the event happens, or the client that it concerns. For a lost or held
+    /// message, either end matches.
     pub node: ProcId,
-    /// Which of them, from 1.
+    /// The occurrence number, from 1.
     pub number: u32,
 }
 
@@ -37,7 +37,7 @@ enum Fact {
     Value(i64),
 }
 
-/// What an assertion claims.
+/// A parsed assertion.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Claim(Form);
 
@@ -45,23 +45,23 @@ pub struct Claim(Form);
 enum Form {
     /// The expression is not 0; its variables are figures and then cells.
     Holds(Expr),
-    /// The figure at this index is null, or (false) is not.
+    /// The figure at this index is null if the flag is true, and not null otherwise.
     Null(usize, bool),
-    /// These events happen in this order, and facts hold of each.
+    /// These events happen in this order, and each has the given facts.
     Happen(Vec<(EventRef, Vec<Fact>)>),
     /// The event does not happen.
     Never(EventRef),
-    /// The setting has this value all the time.
+    /// The setting has this value for the whole run.
     Setting(String, String),
-    /// No more than so many edits break something.
+    /// At most this many edits are faults.
     AtMost(usize),
 }
 
 impl EventRef {
-    /// Reads `grant client-a#1`; without a number, the first is meant.
+    /// Parses a reference such as `grant client-a#1`. The number defaults to 1.
     ///
     /// # Errors
-    /// An unknown kind or node, with those that exist.
+    /// The kind or node is unknown. The message lists valid ones.
     pub fn parse(text: &str, names: &Names) -> Result<EventRef, LineError> {
         let mut s = Scanner::new(text);
         let event = EventRef::scan(&mut s, names)?;
@@ -111,7 +111,7 @@ impl EventRef {
         format!("{} {}#{}", self.kind, names.node(self.node).id, self.number)
     }
 
-    /// What there is of its node instead, in the order of the run.
+    /// Lists the event kinds that the node does have, in run order, for an error message.
     fn others(&self, run: &Run) -> String {
         let mut kinds = Vec::new();
         for event in run.record.events.iter().filter(|event| event.node == self.node) {
@@ -123,7 +123,7 @@ impl EventRef {
         format!("; `{}` has {}", run.names().node(self.node).id, list(kinds))
     }
 
-    /// Why the event is not in this run.
+    /// Explains why the event is not in this run.
     fn absence(&self, run: &Run) -> String {
         let of = format!("{} {}", self.kind, run.names().node(self.node).id);
         match self.all(run).count() {
@@ -134,20 +134,20 @@ impl EventRef {
     }
 }
 
-/// The event that a beat or a prediction stands on in this run.
+/// Finds the event that a beat or prediction is anchored to.
 ///
 /// # Errors
-/// Why it is not there: the line cannot be read here, or no such event happened.
+/// The reference cannot be parsed for this run, or the event did not happen.
 pub fn anchor(run: &Run, text: &str) -> Result<EventId, String> {
     let event = EventRef::parse(text, run.names()).map_err(|e| e.to_string())?;
     event.find(run).ok_or_else(|| event.absence(run))
 }
 
 impl Claim {
-    /// Reads an assertion about runs with these names.
+    /// Parses an assertion about runs with these names.
     ///
     /// # Errors
-    /// What was found and what was expected, with its place in the line.
+    /// A syntax error, with the found text, the expected text and the position in the line.
     pub fn parse(text: &str, names: &Names) -> Result<Claim, LineError> {
         let mut s = Scanner::new(text);
         let form = Form::scan(&mut s, names)?;
@@ -155,10 +155,10 @@ impl Claim {
         Ok(Claim(form))
     }
 
-    /// Whether it holds of this run.
+    /// Checks the assertion against a run.
     ///
     /// # Errors
-    /// What the run gave instead.
+    /// The assertion fails. The message gives the actual result.
     pub fn test(&self, run: &Run) -> Result<(), String> {
         match &self.0 {
             Form::Holds(expr) => holds(expr, run),
@@ -182,7 +182,7 @@ impl Claim {
         }
     }
 
-    /// The event with which it has come true, for one that speaks of events that happen.
+    /// The event that completes the assertion, if it asserts that events happen.
     pub fn comes_true(&self, run: &Run) -> Option<EventId> {
         match &self.0 {
             Form::Happen(events) => events.last().and_then(|(event, _)| event.find(run)),
@@ -190,7 +190,7 @@ impl Claim {
         }
     }
 
-    /// Whether it speaks of what came out, which only the figures say.
+    /// Whether the assertion tests the run's final figures.
     pub fn is_figure(&self) -> bool {
         matches!(self.0, Form::Holds(_) | Form::Null(..))
     }
@@ -279,7 +279,7 @@ impl Form {
     }
 }
 
-/// The names that expressions know: figures, then cells.
+/// The variables of assertion expressions: figures, then cells.
 fn variables(names: &Names) -> impl Iterator<Item = &str> {
     FIGURES.iter().map(|f| f.key).chain(names.cells.iter().map(String::as_str))
 }
@@ -336,7 +336,7 @@ fn shown(index: usize, given: Option<u64>) -> String {
     given.map_or_else(|| format!("{key} == null"), |n| format!("{key} == {n}"))
 }
 
-/// Whether these events happen in this order, with what is said of each.
+/// Checks that these events happen in this order, each with its facts.
 fn happen(events: &[(EventRef, Vec<Fact>)], run: &Run) -> Result<(), String> {
     let mut last: Option<(EventRef, EventId)> = None;
     for (event, facts) in events {
@@ -385,8 +385,8 @@ fn or_none(what: &str, given: Option<impl fmt::Display>) -> String {
     given.map_or_else(|| format!("without a {what}"), |g| format!("{what} {g}"))
 }
 
-/// What an event reads, writes, or (for a check) answers: 1 for yes; of a count, for how many microseconds
-/// the client may act.
+/// The value that an event reads or writes. A check gives 1 for yes. A vote count gives the
+/// validity time in microseconds.
 fn value_of(run: &Run, note: Option<&Testimony>) -> Option<i64> {
     match note? {
         Testimony::Write(_, write) | Testimony::Accept(_, write, ..) => Some(write.value),

@@ -1,4 +1,5 @@
-//! A debate whose claims are runs, and a label that a design has to earn.
+//! Debates and design challenges in lessons. Runs demonstrate each claim, and attacks test each
+//! design.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,83 +8,83 @@ use crate::judge::Verdict;
 use crate::run::{self, Run};
 use crate::systems::Registry;
 
-/// A point that somebody makes in a debate, with the runs that show what is to it.
+/// A point in a debate, with the runs that demonstrate it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Point {
-    /// Its name among the points: `K4`.
+    /// The point's id: `K4`.
     pub id: String,
-    /// Who makes it; a debate has two of them.
+    /// The speaker. A debate has two.
     pub by: String,
-    /// What it is about, in a few words.
+    /// A short title.
     pub title: String,
-    /// What is claimed, in our words.
+    /// The claim, paraphrased.
     pub claim: String,
-    /// The runs that show it, the most telling first.
+    /// The runs that demonstrate the claim, clearest first.
     pub runs: Vec<Shown>,
-    /// The points of the other one that it answers, by their names.
+    /// The ids of the opponent's points that this point answers.
     #[serde(default)]
     pub answers: Vec<String>,
-    /// What whoever made it gave up in the exchange.
+    /// The speaker's concession in the exchange, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub gave_up: Option<String>,
-    /// The evidence for who said so, by its id.
+    /// The id of the evidence that attributes the claim to the speaker.
     pub evidence: String,
 }
 
-/// A run that shows what is to a point.
+/// A run that demonstrates a point.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Shown {
     /// The variant.
     pub variant: Line,
-    /// What its run shows, in a sentence.
+    /// One sentence about what the run shows.
     pub shows: String,
 }
 
-/// What comes of it where this or that may fail: the end of a debate.
+/// One conclusion of a debate: the outcome under a given failure assumption.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Ruling {
-    /// What may fail.
+    /// The failure assumption.
     pub when: String,
-    /// The variant whose run shows what comes of it where two at once would be wrong.
+    /// The variant that shows the outcome when two holders would corrupt data.
     pub correctness: Line,
-    /// The variant whose run shows it where two at once would be wasteful.
+    /// The variant that shows the outcome when two holders would only waste work.
     pub efficiency: Line,
-    /// What follows.
+    /// The conclusion.
     pub says: String,
 }
 
-/// A label that a design has to earn: it stays as long as no attack does harm.
+/// A design challenge. A design keeps the label as long as no attack causes harm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Pin {
-    /// What the label says.
+    /// The label's text.
     pub label: String,
     /// The variants whose schedules are tried on the design.
     pub attacks: Vec<Line>,
-    /// The defence without which it falls off, and with which it stays: its edit.
+    /// The edit of the defence that is necessary and sufficient to keep the label.
     pub needs: Line,
 }
 
-/// What came of a run, in the figures that a debate about locks turns on.
+/// The result of a run, reduced to the figures that matter in a debate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Outcome {
     /// Promises that the service ended too early.
     pub broken: u64,
-    /// Promises that an operation of their holder came after.
+    /// Promises that ended before an operation of their holder arrived.
     pub outlived: u64,
-    /// Grants while another's promise stood.
+    /// Grants made while another client's promise was open.
     pub double: u64,
     /// Late writes that the resource refused.
     pub refused: u64,
-    /// Operations of a rightful holder that it refused.
+    /// Operations of a rightful holder that the resource refused.
     pub rightful: u64,
     /// Whether a job was done twice.
     pub twice: bool,
-    /// Whether something is wrong afterwards: what harm there is besides work done twice.
+    /// Whether there was harm other than duplicate work.
     pub wrong: bool,
 }
 
 impl Outcome {
-    /// Out of a verdict.
+    /// Extracts the outcome from a verdict.
     pub fn of(verdict: &Verdict) -> Outcome {
         let [corrupted, lost, torn, broken, twice] = verdict.harm();
         Outcome {
@@ -97,7 +98,7 @@ impl Outcome {
         }
     }
 
-    /// Whether it did harm of any kind.
+    /// Whether the run caused any harm.
     pub fn harmed(&self) -> bool {
         self.wrong || self.twice
     }
@@ -112,7 +113,7 @@ impl Lesson {
         self.debate.iter().enumerate().find(|(_, point)| point.id == id)
     }
 
-    /// Who makes the first point of the debate: the others are the other one's.
+    /// The speaker of the first point. Points by another speaker are the opponent's.
     pub fn opens(&self) -> &str {
         self.debate.first().map_or("", |point| point.by.as_str())
     }
@@ -128,7 +129,7 @@ impl Lesson {
         self.defences.iter().map(|defence| edits.contains(&defence.edit.text)).collect()
     }
 
-    /// The edits of an attack on a design: what the variant does, and the defences that are on.
+    /// The edits of an attack on a design: the variant's schedule plus the enabled defences.
     pub fn attack(&self, variant: &str, design: &[bool]) -> Vec<String> {
         let is_defence = |edit: &&Line| self.defences.iter().any(|d| d.edit.text == edit.text);
         let done = self.variant(variant).map(|v| v.edits.iter()).into_iter().flatten();
@@ -137,21 +138,21 @@ impl Lesson {
         schedule.chain(on).map(|edit| edit.text.clone()).collect()
     }
 
-    /// What comes of a variant's schedule and clients under these edits; none if they cannot be run.
+    /// The outcome of a variant's scenario with these edits, or `None` if they do not compile.
     pub fn outcome(&self, variant: &str, edits: &[String]) -> Option<Outcome> {
         let scenario = self.scenario_of(self.variant(variant)?);
         let compiled = run::compile(&scenario, edits, &Registry::standard()).ok()?;
         Some(Outcome::of(&Run::of(compiled).judgement.verdict))
     }
 
-    /// What comes of a variant as it stands in the file.
+    /// The outcome of a variant with its own edits.
     pub fn outcome_of(&self, variant: &str) -> Option<Outcome> {
         let edits: Vec<String> =
             self.variant(variant)?.edits.iter().map(|edit| edit.text.clone()).collect();
         self.outcome(variant, &edits)
     }
 
-    /// What comes of an attack on a design.
+    /// The outcome of an attack on a design.
     pub fn outcome_of_attack(&self, variant: &str, design: &[bool]) -> Option<Outcome> {
         self.outcome(variant, &self.attack(variant, design))
     }

@@ -1,15 +1,15 @@
-//! The figures of a run by name: verdict and metrics, with their definitions.
+//! The names and definitions of the verdict figures and metrics that assertions can use.
 
 use crate::judge::Judgement;
 
 /// A figure that assertions can name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Figure {
-    /// Its key in JSON and in assertions.
+    /// The key in JSON and in assertions.
     pub key: &'static str,
-    /// Whether it is of the verdict; otherwise it is a metric.
+    /// True for a verdict figure, false for a metric.
     pub verdict: bool,
-    /// What it counts, in one sentence.
+    /// A one-sentence definition.
     pub about: &'static str,
 }
 
@@ -92,7 +92,7 @@ pub const FIGURES: &[Figure] = &[
     metric("paused_us", "Time for which processes stood still in pauses, added up."),
 ];
 
-/// The value of every figure, in the order of [`FIGURES`]; `None` where it does not arise.
+/// The value of every figure, in the order of [`FIGURES`]. `None` if a figure does not apply.
 pub fn figures(judgement: &Judgement) -> Vec<Option<u64>> {
     let (verdict, metrics) = (judgement.verdict.figures(), judgement.metrics.figures());
     let value = |f: &Figure| {

@@ -1,4 +1,4 @@
-//! A run as a few small integers, for the list of lessons.
+//! Thumbnail data for the lesson list: a run reduced to a few small integers.
 
 use crate::judge::{Finding, IntervalKind, Testimony, TruthEnd};
 use crate::run::{NodeKind, Run};
@@ -7,51 +7,51 @@ use crate::sim::{EventId, Micros, ProcId, What};
 /// The whole run is this many units long.
 const LENGTH: u64 = 1000;
 
-/// A run in miniature. All moments count from 0 at its start to 1000 at its end.
+/// The thumbnail of a run. Times are scaled from 0 at the start to 1000 at the end.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Miniature {
-    /// The moment of the end in microseconds.
+    /// The end time in microseconds.
     pub end_us: u64,
     /// Clients in lane order.
     pub lanes: Vec<Lane>,
-    /// What a learner would stop at, in the order of time.
+    /// The notable events, in time order.
     pub marks: Vec<TinyMark>,
 }
 
 /// A client's lane.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
-    /// What it is called.
+    /// The client's display name.
     pub label: String,
-    /// When the service said that it holds a lock.
+    /// Intervals in which the client held a lock according to the service.
     pub truth: Vec<(u32, u32)>,
-    /// When it believed so.
+    /// Intervals in which the client believed that it held a lock.
     pub belief: Vec<(u32, u32)>,
-    /// When it was at work without any lock.
+    /// Intervals in which the client worked without a lock.
     pub work: Vec<(u32, u32)>,
-    /// When it was paused or down.
+    /// Intervals in which the client was paused or down.
     pub stopped: Vec<(u32, u32)>,
-    /// When a watch of its woke it.
+    /// Times at which a watch woke the client.
     pub woken: Vec<u32>,
 }
 
-/// A moment worth a mark.
+/// A notable event in a thumbnail.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TinyMark {
-    /// When.
+    /// The scaled time.
     pub at: u32,
-    /// The client's lane that it is about, by index; none for the whole run.
+    /// The index of the client's lane, or `None` if the mark concerns the whole run.
     pub lane: Option<u32>,
-    /// What it is.
+    /// The kind of event.
     pub kind: MarkKind,
 }
 
-/// What a small mark stands for.
+/// The kind of a thumbnail mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkKind {
     /// The lock was granted.
     Grant,
-    /// It expired.
+    /// The lock expired, or otherwise ended without a release.
     Expire,
     /// A write was accepted.
     Accept,
@@ -125,7 +125,7 @@ fn lane(run: &Run, client: ProcId) -> Lane {
     }
 }
 
-/// When the sections of a client were open.
+/// The intervals in which a client's sections were open.
 fn sections(run: &Run, client: ProcId) -> Vec<(u32, u32)> {
     let mut spans: Vec<(u32, u32)> = Vec::new();
     for event in run.record.events.iter().filter(|e| e.node == client) {

@@ -1,6 +1,6 @@
-//! What people believe about locks that is not so: where the wrong answers to predictions come from.
+//! Common misconceptions about locks. Wrong answers to predictions refer to them.
 
-/// The misconceptions, `M1` first, each as somebody would say it who holds it.
+/// The misconceptions from `M1` on, each phrased as a learner would state it.
 pub const MISCONCEPTIONS: [&str; 20] = [
     "A lock is a lock: what a mutex does in one process, this one does between machines.",
     "If the work is done twice, that does no harm.",
@@ -24,7 +24,7 @@ pub const MISCONCEPTIONS: [&str; 20] = [
     "More workers always get more done.",
 ];
 
-/// What somebody says who holds the misconception with this name.
+/// The text of the misconception with this id.
 pub fn misconception(name: &str) -> Option<&'static str> {
     let number: usize = name.strip_prefix('M')?.parse().ok()?;
     MISCONCEPTIONS.get(number.checked_sub(1)?).copied()

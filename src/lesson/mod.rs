@@ -1,9 +1,9 @@
-//! Lessons: words, a scenario, variants of it, and assertions that keep the words true.
+//! The lesson format: text, a scenario, its variants, and assertions that verify the text.
 //!
-//! A lesson file is read natively only ([`parse`], [`read`]); the page fetches it packed, as the
-//! same [`Lesson`] in JSON. Its words are a closed tree of [`Block`]s, so that nothing from a file
-//! can reach a page as markup. What both sides share is here too: where a beat is anchored
-//! ([`anchor`]), what an assertion says of a run ([`Claim`]), and the run as a miniature.
+//! Only native builds parse lesson files ([`parse`], [`read`]). The page fetches the same
+//! [`Lesson`] packed as JSON. The text is a closed tree of [`Block`]s, so file content never
+//! reaches a page as markup. Both builds share beat anchors ([`anchor`]), assertions ([`Claim`])
+//! and run thumbnails.
 
 mod claim;
 mod debate;

@@ -1,4 +1,4 @@
-//! A lesson as data: what a file says, and what a packed lesson carries.
+//! The data model of a lesson, shared by lesson files and packed lessons.
 
 use std::fmt;
 
@@ -13,11 +13,11 @@ use crate::systems::{Basis, Registry};
 /// The variant that is run by default; every lesson has it.
 pub const BASE: &str = "base";
 
-/// The kinds of fault that a lesson can offer, by the words of their edits.
+/// The fault kinds that a lesson can offer, named by their edit keywords.
 pub const FAULTS: [&str; 10] =
     ["pause", "suspend", "freeze", "cut", "crash", "clock", "delay", "drop", "duplicate", "send"];
 
-/// A place in a lesson file: line and column count from 1, the column in Unicode scalar values.
+/// A position in a lesson file. Line and column count from 1, the column in Unicode scalar values.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 pub struct Place {
     /// The line, from 1; 0 in a packed lesson, which has no file.
@@ -37,20 +37,20 @@ impl fmt::Display for Place {
 pub struct Lesson {
     /// The name in links and file names: `lease-expiration`.
     pub id: String,
-    /// Its number among the lessons, which the name of its file begins with; a case has none.
+    /// The lesson number, from the start of the file name. A case study has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
     /// The title.
     pub title: String,
-    /// How long it takes.
+    /// The expected duration in minutes.
     pub minutes: u32,
-    /// Which kind of lock it is about.
+    /// The kind of lock that the lesson is about.
     pub class: Class,
-    /// Atoms of the curriculum that it covers: `A4`, `B15.1`.
+    /// The curriculum items that the lesson covers: `A4`, `B15.1`.
     pub covers: Vec<String>,
-    /// The kinds of fault that it offers, at most four, out of [`FAULTS`].
+    /// The fault kinds offered to the learner: at most four of [`FAULTS`].
     pub faults: Vec<String>,
-    /// One sentence that opens it: a concrete incident.
+    /// The opening sentence: a concrete incident.
     pub hook: String,
     /// One sentence to say aloud at the end.
     pub say: String,
@@ -58,7 +58,7 @@ pub struct Lesson {
     pub scenario: Scenario,
     /// Variants, [`BASE`] first, then in the order of the file.
     pub variants: Vec<Variant>,
-    /// Switches beside the stage, each an edit.
+    /// Switches beside the diagram. Each adds one edit.
     #[serde(default)]
     pub defences: Vec<Defence>,
     /// Questions before the deciding event.
@@ -67,41 +67,42 @@ pub struct Lesson {
     /// Questions at the end.
     #[serde(default)]
     pub recall: Vec<Recall>,
-    /// What to do oneself, at most one of each level.
+    /// Tasks for the learner, at most one per level.
     #[serde(default)]
     pub tasks: Vec<Task>,
     /// Cases to sort into two trays.
     #[serde(default)]
     pub cards: Vec<Card>,
-    /// What two people say against each other, each claim with the runs that show it.
+    /// A debate between two speakers. Runs demonstrate each claim.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub debate: Vec<Point>,
-    /// What comes of it, by what may fail.
+    /// The debate's conclusions, one per failure assumption.
     #[serde(default, rename = "verdict", skip_serializing_if = "Vec::is_empty")]
     pub rulings: Vec<Ruling>,
-    /// A label that a design has to earn.
+    /// A design challenge: a label that a design keeps only if it survives all attacks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<Pin>,
-    /// Where the claims of the words come from, those that no run can show.
+    /// Sources for the claims that no run can demonstrate.
     #[serde(default)]
     pub evidence: Vec<Evidence>,
-    /// What to type on a machine of one's own, to see the same on real servers.
+    /// Exercises that reproduce the lesson on real servers on the learner's machine.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub machines: Vec<Machine>,
-    /// The public report that it retells: then it is a case.
+    /// The public report that the lesson retells. A lesson with a report is a case study.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub report: Option<Report>,
-    /// What a teacher needs. The page does not: the teacher's sheet is made when a site is built.
+    /// The teacher's notes. The page does not need them, because the site build generates the
+    /// teacher's sheet.
     #[serde(skip)]
     pub teach: Teach,
-    /// Words before the first beat.
+    /// The text before the first beat.
     #[serde(default)]
     pub intro: Vec<Block>,
     /// Beats: pieces of the story, each anchored to an event.
     pub beats: Vec<Beat>,
 }
 
-/// Which kind of lock: what happens when it fails.
+/// The kind of lock, defined by the consequence of its failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
@@ -115,8 +116,8 @@ impl Class {
     /// Both, in the order of the documentation.
     pub const ALL: [Class; 2] = [Class::Correctness, Class::Efficiency];
 
-    /// What a verdict makes of a lock that let two in: something has to hold and does not, or work
-    /// was done twice and nothing else happened.
+    /// Classifies a run with two holders. A broken invariant means correctness. Duplicate work
+    /// without other harm means efficiency.
     pub fn of(verdict: &Verdict) -> Option<Class> {
         let broken = verdict.invariant_broken > Some(0);
         let harm = verdict.corruption + verdict.lost_updates + verdict.torn_sections > 0;
@@ -128,7 +129,7 @@ impl Class {
         }
     }
 
-    /// The word for it.
+    /// The keyword in lesson files.
     pub const fn word(self) -> &'static str {
         match self {
             Class::Correctness => "correctness",
@@ -137,79 +138,79 @@ impl Class {
     }
 }
 
-/// A line of text that is read as a language of its own: an edit, an assertion.
+/// A line of source text that is parsed later, such as an edit or an assertion.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Line {
-    /// As written.
+    /// The text as written.
     pub text: String,
-    /// Where it begins in the file.
+    /// The start position in the file.
     #[serde(skip)]
     pub place: Place,
 }
 
-/// Something to do on a machine of one's own.
+/// An exercise with real servers on the learner's machine.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Machine {
-    /// What it shows.
+    /// The title, which says what the exercise shows.
     pub title: String,
-    /// What has to be there: `Redis 7.0 or later`.
+    /// The prerequisites: `Redis 7.0 or later`.
     pub needs: String,
-    /// What to type, in this order.
+    /// The commands to type, in order.
     pub lines: Vec<Typed>,
 }
 
 impl Machine {
-    /// All its lines, as a terminal takes them.
+    /// All commands as one text, ready to paste into a terminal.
     pub fn script(&self) -> String {
         self.lines.iter().flat_map(|line| [line.text.text.as_str(), "\n"]).collect()
     }
 }
 
-/// A line to type, and what it prints.
+/// A command to type, and its output.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Typed {
-    /// The line.
+    /// The command line.
     #[serde(rename = "type")]
     pub text: Line,
-    /// What it prints; nothing where it prints nothing.
+    /// The expected output, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub prints: Option<Line>,
-    /// A remark behind what it prints.
+    /// A remark shown after the output.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
 
-/// The scenario with some edits, and what must come out.
+/// The scenario with some edits, and the expected results.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Variant {
-    /// Its name: `base`, `fixed`, or the author's own.
+    /// The variant's name: `base`, `fixed`, or one that the author chooses.
     pub name: String,
-    /// What a tab calls it.
+    /// The title on the variant's tab.
     pub title: String,
-    /// Settings in place of the scenario's of the same keys: what no edit can change.
+    /// Overrides of the scenario's settings, for those that no edit can change.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub settings: Table<String, String>,
     /// Clients that replace the scenario's clients of the same ids.
     #[serde(default, skip_serializing_if = "Clients::is_empty")]
     pub clients: Clients,
-    /// Cells in place of all the scenario's cells, where it has any of its own.
+    /// Cells that replace all of the scenario's cells, unless this is empty.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub cells: Table<String, i64>,
     /// An invariant in place of the scenario's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invariant: Option<String>,
-    /// Whether it has a gateway, where the scenario has none.
+    /// Whether the variant adds a gateway to a scenario without one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gateway: bool,
-    /// Its edits.
+    /// The edits applied to the scenario.
     pub edits: Vec<Line>,
-    /// What is asserted of its run.
+    /// The assertions about the variant's run.
     pub expect: Vec<Line>,
-    /// What its run shows, for whoever comes to it by a link.
+    /// A description of the run, for learners who arrive by a link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shows: Option<String>,
-    /// The event at which a link to it arrives; without one, the moment on screen stays.
+    /// The event that a link to the variant jumps to. Without one, the playhead stays where it is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<Line>,
 }
@@ -220,37 +221,38 @@ pub type Clients = Table<String, ClientSpec>;
 /// A switch: one edit with a name.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Defence {
-    /// What the switch is called: `The resource checks the token`.
+    /// The switch's label: `The resource checks the token`.
     pub title: String,
-    /// The edit that it adds.
+    /// The edit that the switch adds.
     pub edit: Line,
 }
 
 /// A piece of the story.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Beat {
-    /// Its name in links.
+    /// The id used in links.
     pub id: String,
-    /// Its title.
+    /// The heading text.
     pub title: String,
-    /// The event that it speaks of: `grant client-a#1`.
+    /// The event that the beat describes: `grant client-a#1`.
     pub at: Line,
-    /// The variant that it belongs to.
+    /// The variant that the beat belongs to.
     pub variant: String,
-    /// Its words.
+    /// The body text.
     pub blocks: Vec<Block>,
 }
 
-/// A question before the deciding event; the run decides, not the text.
+/// A question asked before the deciding event. The run determines the right answer, not the lesson
+/// text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Predict {
-    /// Its name.
+    /// The prediction's id.
     pub id: String,
     /// The question.
     pub question: String,
-    /// The event just after which it is asked.
+    /// The question is asked just after this event.
     pub at: Line,
-    /// The variant in which it is asked.
+    /// The variant in which the question is asked.
     pub variant: String,
     /// Two to four answers.
     pub answers: Vec<Answer>,
@@ -259,30 +261,30 @@ pub struct Predict {
     /// Whether the learner is asked what happened at the resource before it is explained.
     #[serde(default)]
     pub look: bool,
-    /// Why, in a sentence or two.
+    /// The explanation, in a sentence or two.
     pub why: String,
 }
 
 /// One answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Answer {
-    /// Its words.
+    /// The answer's text.
     pub text: String,
-    /// The assertion that makes it right in a run.
+    /// The answer is right if this assertion holds in the run.
     pub when: Line,
-    /// The misconception that it comes from: `M3`.
+    /// The misconception behind a wrong answer: `M3`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub misconception: Option<String>,
 }
 
-/// A question at the end, with its answer to compare with.
+/// A closing question, with a model answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Recall {
     /// The question.
     pub question: String,
     /// The answer.
     pub answer: String,
-    /// The lesson that it goes back to, where that is another one.
+    /// The lesson that the question reviews, if it is another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
 }
@@ -301,7 +303,7 @@ impl Level {
     /// Both, in the order of the documentation.
     pub const ALL: [Level; 2] = [Level::Help, Level::Challenge];
 
-    /// The word for it.
+    /// The keyword in lesson files.
     pub const fn word(self) -> &'static str {
         match self {
             Level::Help => "help",
@@ -310,64 +312,64 @@ impl Level {
     }
 }
 
-/// Something to bring about; the run on screen decides whether it was.
+/// A goal for the learner. The run on screen decides whether it is reached.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Task {
-    /// How much of it is left to the learner.
+    /// The level of guidance.
     pub level: Level,
-    /// What to bring about, in words.
+    /// The description of the goal.
     pub goal: String,
-    /// The variant that it begins with.
+    /// The starting variant.
     pub variant: String,
-    /// Steps towards it; of a challenge, none.
+    /// The steps towards the goal. A challenge has none.
     #[serde(default)]
     pub steps: Vec<Step>,
-    /// What has to hold of the run: all of it.
+    /// The assertions that must all hold to complete the task.
     pub done: Vec<Line>,
-    /// A hint for whoever asks for one.
+    /// A hint shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hint: Option<String>,
-    /// All edits of a run in which it holds.
+    /// The full edit list of a run that completes the task.
     pub solution: Vec<Line>,
 }
 
 /// A step of a task.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Step {
-    /// What to bring about, in words.
+    /// The description of the step.
     pub text: String,
-    /// What has to hold of the run.
+    /// The assertion that must hold to complete the step.
     pub done: Line,
-    /// A hint for whoever asks for one.
+    /// A hint shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hint: Option<String>,
 }
 
-/// A case to sort: what comes of it when its work is done twice? Its run decides.
+/// A case to sort by the consequence of doing its work twice. Its run determines the answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Card {
-    /// The case, in words.
+    /// The description of the case.
     pub text: String,
-    /// The tray that it belongs in.
+    /// The correct tray.
     pub tray: Class,
-    /// The variant whose run shows what comes of it; the card is called by its title.
+    /// The variant whose run shows the consequence. Its title is also the card's title.
     pub variant: Line,
-    /// The misconception that the other tray comes from.
+    /// The misconception behind choosing the other tray.
     pub misconception: String,
-    /// Why, in a sentence or two.
+    /// The explanation, in a sentence or two.
     pub why: String,
 }
 
-/// Where a claim comes from that no run can show.
+/// The source of a claim that no run can demonstrate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Evidence {
-    /// Its name in the words: `[^id]`.
+    /// The id that the text cites: `[^id]`.
     pub id: String,
-    /// What kind of evidence it is.
+    /// The kind of evidence.
     pub kind: Basis,
-    /// What exactly it says.
+    /// The statement that the source makes.
     pub says: String,
-    /// Who says it, and where: a title, a chapter.
+    /// The author and location, such as a title or chapter.
     #[serde(rename = "where")]
     pub place: String,
 }
@@ -375,14 +377,15 @@ pub struct Evidence {
 /// A public report about real software: an incident, a question, or a fault found in the code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Report {
-    /// Where people speak of it: `owner/project#number`, the key of a ticket, or an address.
+    /// The discussion thread: `owner/project#number`, a ticket key or a URL.
     pub thread: String,
-    /// What was reported; of a fault that nobody met, what an operator would see.
+    /// The reported symptom. For a bug never seen in practice, the symptom that an operator would
+    /// see.
     pub symptom: String,
 }
 
 impl Report {
-    /// The thread's address, if it has one; one address serves issues and pull requests alike.
+    /// The thread's URL, if any. The same URL form works for issues and pull requests.
     pub fn address(&self) -> Option<String> {
         if is_address(&self.thread) {
             return Some(self.thread.clone());
@@ -392,37 +395,37 @@ impl Report {
     }
 }
 
-/// Whether a text is an address that a page may lead to.
+/// Whether a text is a URL that the page may link to.
 pub fn is_address(text: &str) -> bool {
     let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
     let odd = |c: char| c.is_whitespace() || c.is_control() || "\"'<>\\`".contains(c);
     rest.is_some_and(|rest| !rest.is_empty() && !rest.contains(odd))
 }
 
-/// What a teacher needs who has a few spare minutes and a projector.
+/// Notes for teaching the lesson in a few minutes with a projector.
 #[derive(Clone, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
 pub struct Teach {
-    /// What to say, in the order of time.
+    /// The teacher's script, in time order.
     pub script: Vec<Cue>,
-    /// A sketch to draw on the board, in lines of letters.
+    /// A plain-text sketch to draw on the board.
     pub board: String,
-    /// Questions to talk about, each with what a good answer says.
+    /// Discussion questions, each with a model answer.
     pub discuss: Vec<(String, String)>,
 }
 
 /// A line of a teacher's script.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Cue {
-    /// From which minute on, counted from 0.
+    /// The starting minute, from 0.
     pub minute: u32,
-    /// What to say.
+    /// The text to say.
     pub say: String,
     /// The id of the beat to show meanwhile.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub show: Option<Line>,
 }
 
-/// A block of words. Closed: a page draws exactly these.
+/// A block of text. The page renders only these kinds.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Block {
@@ -432,31 +435,31 @@ pub enum Block {
     List(Vec<Vec<Block>>),
     /// A list with numbers from 1.
     Steps(Vec<Vec<Block>>),
-    /// Lines of code, as they are.
+    /// A verbatim code block.
     Code(String),
-    /// Words of somebody else.
+    /// A block quotation.
     Quote(Vec<Block>),
 }
 
-/// A piece of a line of words.
+/// An inline piece of text.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Inline {
     /// Plain text.
     Text(String),
-    /// Stressed.
+    /// Emphasised text.
     Emphasis(Vec<Inline>),
-    /// Stressed strongly.
+    /// Strongly emphasised text.
     Strong(Vec<Inline>),
     /// Code.
     Code(String),
-    /// A link to something that is known to exist.
+    /// A link whose target is known to exist.
     Link(Target, Vec<Inline>),
-    /// A mark behind a claim: the id of the evidence for it.
+    /// A citation after a claim, with the id of its evidence.
     Evidence(String),
 }
 
-/// Where a link in a lesson can lead.
+/// The target of a link in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Target {
@@ -464,24 +467,24 @@ pub enum Target {
     Beat(String),
     /// Another lesson, by its id.
     Lesson(String),
-    /// A variant of the same lesson, by its name: it is run.
+    /// A variant of the same lesson, by its name. Following the link runs it.
     Run(String),
     /// A task of the same lesson.
     Level(Level),
 }
 
 impl Block {
-    /// Whether it holds a link that runs this variant.
+    /// Whether the block contains a link that runs this variant.
     pub fn links_to(&self, variant: &str) -> bool {
         self.any(&|i| matches!(i, Inline::Link(Target::Run(name), _) if name == variant))
     }
 
-    /// Whether it holds a mark with this id.
+    /// Whether the block cites this evidence.
     pub fn refers_to(&self, evidence: &str) -> bool {
         self.any(&|i| matches!(i, Inline::Evidence(id) if id == evidence))
     }
 
-    /// Whether it is a paragraph of nothing but links to runs, which stand in a row.
+    /// Whether the block is a paragraph with only links to runs. Such links render as a row.
     pub fn is_row(&self) -> bool {
         let Block::Paragraph(line) = self else { return false };
         line.iter().all(|inline| match inline {
@@ -512,7 +515,7 @@ impl Inline {
 }
 
 impl Variant {
-    /// The scenario as it is.
+    /// A variant that leaves the scenario unchanged.
     pub fn plain(name: &str, title: String) -> Variant {
         Variant {
             name: name.into(),
@@ -535,7 +538,7 @@ impl Variant {
             == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
     }
 
-    /// Whether the part of the scenario at this path is the variant's own.
+    /// Whether the variant overrides the part of the scenario at this path.
     pub fn has_own(&self, path: &[&str]) -> bool {
         match path.first() {
             Some(&"settings") => path.get(1).is_some_and(|key| self.settings.contains_key(*key)),
@@ -552,7 +555,7 @@ impl Lesson {
         self.tasks.iter().enumerate().find(|(_, t)| t.level == level)
     }
 
-    /// The first beat whose words link to a variant.
+    /// The index of the first beat that links to a variant.
     pub fn links_to(&self, variant: &str) -> Option<usize> {
         self.beats.iter().position(|beat| beat.blocks.iter().any(|b| b.links_to(variant)))
     }
@@ -562,7 +565,7 @@ impl Lesson {
         self.variants.iter().find(|v| v.name == name)
     }
 
-    /// The scenario of a variant: the lesson's, with the variant's own parts in place of theirs.
+    /// The lesson's scenario with the variant's overrides applied.
     pub fn scenario_of(&self, variant: &Variant) -> Scenario {
         let mut scenario = self.scenario.clone();
         for (key, value) in &variant.settings {
@@ -581,10 +584,10 @@ impl Lesson {
         scenario
     }
 
-    /// Reads a variant with `extra_edits` after its own, ready to run.
+    /// Compiles a variant with `extra_edits` appended to its own.
     ///
     /// # Errors
-    /// Everything that is wrong; edits are counted through, the variant's own first.
+    /// All compile errors. Edit indices count the variant's own edits first, then the extra ones.
     pub fn compile(
         &self,
         variant: &str,
@@ -602,16 +605,16 @@ impl Lesson {
         run::compile(&self.scenario_of(found), &edits, &Registry::standard())
     }
 
-    /// Reads a variant's scenario with these edits in place of its own, ready to run.
+    /// Compiles a variant's scenario with these edits instead of its own.
     ///
     /// # Errors
-    /// Everything that is wrong.
+    /// All compile errors.
     pub fn compile_edited(
         &self,
         variant: &str,
         edits: &[Line],
     ) -> Result<Compiled, Vec<ScenarioError>> {
-        // A variant that does not exist has been complained about where it is named.
+        // An unknown variant was already reported where it is referenced.
         let Some(found) = self.variant(variant) else { return Err(Vec::new()) };
         let edits: Vec<String> = edits.iter().map(|e| e.text.clone()).collect();
         run::compile(&self.scenario_of(found), &edits, &Registry::standard())

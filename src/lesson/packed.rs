@@ -1,5 +1,5 @@
-//! Reads packed lessons. What they look like is defined by the serde attributes of their types; this is the same in
-//! little code, and a test compares the two.
+//! Parses packed lessons without `serde_json`, which saves about 20 kB of gzipped download. The
+//! serde attributes of the lesson types define the format. A test compares both parsers.
 
 use super::debate::{Pin, Point, Ruling, Shown};
 use super::model::{
@@ -11,10 +11,10 @@ use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::Table;
 use crate::systems::Basis;
 
-/// Reads a lesson that `pack` wrote.
+/// Parses a lesson that `pack` wrote.
 ///
 /// # Errors
-/// Where in the text something is not what was expected there.
+/// The text has an unexpected value. The message says where.
 pub fn unpack(text: &str) -> Result<Lesson, String> {
     Lesson::read(&Json::parse(text)?)
 }
@@ -22,7 +22,7 @@ pub fn unpack(text: &str) -> Result<Lesson, String> {
 trait Packed: Sized {
     fn read(json: &Json) -> Result<Self, String>;
 
-    /// What stands where the field is left out; none where it may not be.
+    /// The default for a missing field, or `None` if the field is required.
     fn missing() -> Option<Self> {
         None
     }
@@ -32,7 +32,7 @@ fn expected<T>(what: &str) -> Result<T, String> {
     Err(format!("expected {what}"))
 }
 
-/// An error inside something that has a name or a number.
+/// Prefixes an error with the enclosing field name or index.
 fn inside(name: &str, wrong: String) -> String {
     format!("{name}: {wrong}")
 }
@@ -51,7 +51,7 @@ fn list(json: &Json) -> Result<&[Json], String> {
     }
 }
 
-/// The only field of an object: a case with what belongs to it.
+/// Reads an object with one field as an enum variant's name and payload.
 fn case(json: &Json) -> Result<(&str, &Json), String> {
     match json {
         Json::Object(fields) if fields.len() == 1 => Ok((&fields[0].0, &fields[0].1)),
@@ -162,7 +162,7 @@ impl Packed for Line {
     }
 }
 
-/// It stays out of packed lessons.
+/// Packed lessons never contain the teacher's notes.
 impl Packed for Teach {
     fn read(_: &Json) -> Result<Teach, String> {
         expected("nothing")
@@ -173,7 +173,7 @@ impl Packed for Teach {
     }
 }
 
-/// A struct, field by field; a field whose key is another one says so.
+/// Implements `Packed` for structs, field by field. `field = "key"` gives a different JSON key.
 macro_rules! packed {
     ($($name:ident { $($field:ident $(= $key:literal)?),* $(,)? })*) => {$(
         impl Packed for $name {
@@ -213,7 +213,7 @@ packed! {
     ClientSpec { label, start, program, tasks, on }
 }
 
-/// An enum without contents, by the words of its cases.
+/// Implements `Packed` for enums without fields, from the keywords of their variants.
 macro_rules! words {
     ($($name:ident { $($word:literal = $case:ident),* $(,)? })*) => {$(
         impl Packed for $name {

@@ -1,4 +1,4 @@
-//! Running a lesson's assertions, and packing lessons for the page.
+//! Runs a lesson's assertions, and packs lessons as JSON for the page.
 
 use super::debate::MOST_PINNED;
 use super::place::Located;
@@ -10,14 +10,14 @@ use crate::narrate;
 use crate::run::{Run, ScenarioError};
 use crate::sim::{EventId, list};
 
-/// What came out of checking a lesson.
+/// The result of checking a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Checked {
-    /// How many assertions hold; beats and predictions are assertions too.
+    /// The number of passed assertions. Beats and predictions count as assertions.
     pub passed: usize,
-    /// Those that do not, with what the run gave instead.
+    /// The failed assertions, each with the actual result.
     pub failed: Vec<Located>,
-    /// What is no failure, but probably not meant.
+    /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
 }
 
@@ -27,7 +27,7 @@ pub fn check(lesson: &Lesson) -> Checked {
     for variant in &lesson.variants {
         match lesson.compile(&variant.name, &[]) {
             Ok(compiled) => checked.variant(lesson, variant, &Run::of(compiled)),
-            // A lesson that was read compiles; one that was made by a program may not.
+            // A parsed lesson always compiles. A lesson built in code may not.
             Err(errors) => checked.uncompiled(variant, &errors),
         }
     }
@@ -60,7 +60,7 @@ impl Checked {
         let before = self.failed.len();
         self.claims(lesson, variant, run);
         let Some(end) = early_end(run) else { return };
-        // What did not come about may only have had no time.
+        // An assertion may have failed only because the run ended early.
         if let Some(first) = self.failed.get_mut(before) {
             first.message += &format!(". {end}");
         } else if run.limit().is_some() {
@@ -106,8 +106,8 @@ impl Checked {
         }
     }
 
-    /// The run that it begins with does not fulfil it, and the solution does; with help, some steps
-    /// are done from the start and some are not.
+    /// Checks that the solution completes the task and the starting run does not. A `help` task
+    /// must start with some steps done and some open.
     fn task(&mut self, lesson: &Lesson, task: &Task) {
         let Some(variant) = lesson.variant(&task.variant) else { return };
         let start = lesson.compile_edited(&task.variant, &variant.edits).map(Run::of);
@@ -149,8 +149,8 @@ impl Checked {
         }
     }
 
-    /// A run where two at once would be wrong has something that must hold; one where they would be
-    /// wasteful has a job, and no other harm.
+    /// Checks each ruling. The correctness run needs an invariant. The efficiency run needs a job,
+    /// and no harm except duplicate work.
     fn rulings(&mut self, lesson: &Lesson) {
         for ruling in &lesson.rulings {
             for (class, line) in
@@ -175,7 +175,8 @@ impl Checked {
         }
     }
 
-    /// The label stays on a design exactly where it has what the label needs, and no attack is idle.
+    /// Checks that exactly the designs with the required defence keep the label. Every attack must
+    /// harm an undefended design.
     fn pin(&mut self, lesson: &Lesson, pin: &Pin) {
         let defences = &lesson.defences;
         let bare = vec![false; defences.len()];
@@ -207,8 +208,8 @@ impl Checked {
         }
     }
 
-    /// Its events happen in order, exactly one answer is right, and every other one names the
-    /// misconception that it comes from.
+    /// Checks that a prediction's events happen in order and exactly one answer is right. Every
+    /// wrong answer must name its misconception.
     fn prediction(&mut self, prediction: &Predict, run: &Run) {
         let asked = anchor(run, &prediction.at.text);
         let shown = anchor(run, &prediction.shown.text);
@@ -245,7 +246,7 @@ impl Checked {
     }
 }
 
-/// Why a run ended before its programs did.
+/// Explains why a run ended before its programs did.
 fn early_end(run: &Run) -> Option<String> {
     if run.limit().is_some() {
         let last = run.record.events.len().saturating_sub(1);
@@ -257,8 +258,8 @@ fn early_end(run: &Run) -> Option<String> {
     (!run.cut_off.is_empty()).then(ends)
 }
 
-/// The run of a card agrees with its tray: done twice, its work is wasted and nothing is harmed, or
-/// something that has to hold does not.
+/// Checks that a card's run matches its tray. Efficiency needs duplicate work without other harm.
+/// Correctness needs a broken invariant.
 fn card_stands(card: &Card, run: &Run) -> Result<(), String> {
     let given = Class::of(&run.judgement.verdict);
     if given == Some(card.tray) {
@@ -276,7 +277,7 @@ fn card_stands(card: &Card, run: &Run) -> Result<(), String> {
     Err(format!("{words}; {expected}"))
 }
 
-/// A beat's event happens, and not before that of the beat above it.
+/// Checks that a beat's event happens, and not before the previous beat's event.
 fn beat_stands(beat: &Beat, before: Option<&Beat>, run: &Run) -> Result<(), String> {
     let found = EventRef::parse(&beat.at.text, run.names())
         .map_err(|e| e.to_string())
@@ -291,8 +292,8 @@ fn beat_stands(beat: &Beat, before: Option<&Beat>, run: &Run) -> Result<(), Stri
     }
 }
 
-/// A lesson as the page fetches it.
+/// Serialises a lesson to the JSON that the page fetches.
 pub fn pack(lesson: &Lesson) -> String {
-    // A lesson is text and numbers with text keys: there is nothing that JSON cannot hold.
+    // This cannot fail: a lesson holds only text and numbers under string keys.
     serde_json::to_string(lesson).unwrap_or_default()
 }

@@ -1,5 +1,4 @@
-//! What only a compiled scenario can tell of a lesson: whether its programs, edits, assertions and anchors
-//! make sense.
+//! Validates a lesson's programs, edits, assertions and anchors by compiling its scenarios.
 
 use std::rc::Rc;
 
@@ -16,7 +15,7 @@ use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
 use crate::sim::{LineError, instead, list};
 use crate::systems::Registry;
 
-/// What only a compiled scenario can tell: whether programs, edits, assertions and anchors make sense.
+/// Runs the checks that need a compiled scenario, and locates their errors in the file.
 pub(super) struct Checker<'c, 's, 't> {
     pub(super) source: &'c mut Source<'s>,
     pub(super) tree: &'c Spanned<DeTable<'t>>,
@@ -27,7 +26,7 @@ impl Checker<'_, '_, '_> {
     pub(super) fn check(&mut self, lesson: &Lesson, words: &Body) {
         for variant in &lesson.variants {
             let compiled = self.compile(lesson, variant);
-            // What is wrong with a program leaves the names that assertions speak of.
+            // Even if a program has errors, the names are known and assertions can be checked.
             let Some(names) = compiled.map(|c| c.names).or_else(|| names(lesson, variant)) else {
                 continue;
             };
@@ -75,7 +74,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// Every mark has its evidence, every evidence its mark.
+    /// Checks that every citation has an evidence entry, and that every entry is cited.
     fn evidence(&mut self, lesson: &Lesson, words: &Body) {
         for (id, byte) in &words.evidence {
             if !lesson.evidence.iter().any(|e| e.id == *id) {
@@ -102,7 +101,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// A task's claims can be read of the run that solves it, and that run can be made.
+    /// Checks that a task's solution compiles and that its assertions parse against it.
     fn task(&mut self, lesson: &Lesson, index: usize, task: &Task) {
         let place = index.to_string();
         if let Some(message) = unknown_variant(lesson, &task.variant) {
@@ -111,7 +110,7 @@ impl Checker<'_, '_, '_> {
         let compiled = match lesson.compile_edited(&task.variant, &task.solution) {
             Ok(compiled) => compiled,
             Err(errors) => {
-                // What is wrong with the scenario itself is said of its variant.
+                // Errors in the scenario itself are reported for the variant.
                 for error in errors {
                     if let [key, edit] = error.place.path.as_slice()
                         && key == "edits"
@@ -162,7 +161,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// Puts an error of the scenario to the place in the file that caused it.
+    /// Reports a scenario error at the file position that caused it.
     fn scenario_error(&mut self, variant: &Variant, error: &ScenarioError) {
         let path: Vec<&str> = error.place.path.iter().map(String::as_str).collect();
         let (at, message) = (error.place.at, &error.message);
@@ -190,7 +189,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// Words for whoever follows a link need a link.
+    /// Checks that a beat links to each variant that has `shows` or `at`.
     fn linked(&mut self, lesson: &Lesson, variant: &Variant) {
         let key = match (&variant.shows, &variant.at) {
             (Some(_), _) => "shows",
@@ -241,7 +240,7 @@ impl Checker<'_, '_, '_> {
     }
 }
 
-/// The names of a variant's scenario, whatever its clients do.
+/// The names of a variant's scenario, compiled without the client programs.
 fn names(lesson: &Lesson, variant: &Variant) -> Option<Rc<Names>> {
     let mut scenario = lesson.scenario_of(variant);
     for client in scenario.clients.values_mut() {
@@ -258,8 +257,8 @@ pub(super) fn unknown_variant(lesson: &Lesson, name: &str) -> Option<String> {
     Some(format!("no variant `{}`{known}", short(name)))
 }
 
-/// The bytes of the value at this path, or of the longest part of the path that exists; and whether
-/// it is a text in quotes. Of a table, the bytes are those of its key.
+/// The byte range of the value at this path, and whether the value is a string. Falls back to the
+/// longest existing prefix of the path. For a table, returns the range of its key.
 fn find(tree: &Spanned<DeTable<'_>>, path: &[&str]) -> (std::ops::Range<usize>, bool) {
     let mut span = 0..0;
     let mut table = Some(tree.get_ref());
@@ -304,7 +303,7 @@ fn entry<'v, 't>(
     if let Some((found, value)) = table.get_key_value(key) {
         return Some((found.span(), value));
     }
-    // What is said of a copy is said of the client that it is a copy of.
+    // Report a copy's errors at the original client.
     if let Some((found, value)) = copied(key).and_then(|of| table.get_key_value(of)) {
         return Some((found.span(), value));
     }

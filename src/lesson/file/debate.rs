@@ -1,4 +1,4 @@
-//! The debate, its verdict and the label in the front matter.
+//! Parses and validates the debate, its verdict and the design challenge in the front matter.
 
 use super::compiled::{Checker, unknown_variant};
 use super::front::{Reader, Value, is_short_name, short};
@@ -8,7 +8,7 @@ use crate::sim::list;
 
 /// How many points a debate may have.
 pub const MOST_POINTS: usize = 24;
-/// How many defences a lesson with a label may have: every combination of them is tried.
+/// The maximum number of defences in a design challenge. Every combination is tested.
 pub const MOST_PINNED: usize = 8;
 /// How many runs may show one point.
 const MOST_SHOWN: usize = 8;
@@ -68,7 +68,7 @@ impl Reader<'_, '_> {
         Some(shown)
     }
 
-    /// `K4`.
+    /// Reads a point id such as `K4`.
     fn short_name(&mut self, value: &Value<'_>) -> Option<String> {
         let text = self.words(value)?;
         if is_short_name(&text) {
@@ -112,7 +112,7 @@ impl Reader<'_, '_> {
     }
 }
 
-/// What is wrong with the names of points, each with where it stands.
+/// Reports duplicate point ids and invalid references to points, each with its path.
 fn names(points: &[Point], wrong: &mut dyn FnMut(&[&str], String)) {
     for (index, point) in points.iter().enumerate() {
         let place = index.to_string();
@@ -137,9 +137,10 @@ fn names(points: &[Point], wrong: &mut dyn FnMut(&[&str], String)) {
     }
 }
 
-/// What only the whole lesson can tell.
+/// Checks that need the whole lesson.
 impl Checker<'_, '_, '_> {
-    /// Points have names of their own, runs that exist, and evidence; answers are to points of the other.
+    /// Checks that points have unique ids, existing runs and evidence. Answers must refer to the
+    /// opponent's points.
     pub(super) fn debate(&mut self, lesson: &Lesson) {
         names(&lesson.debate, &mut |path, message| self.wrong(path, 0, message));
         for (index, point) in lesson.debate.iter().enumerate() {
@@ -161,7 +162,8 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    /// What is tried exists, and what the label needs is one of the defences, which are few.
+    /// Checks that the attacks and the required defence exist, and that there are not too many
+    /// defences.
     pub(super) fn pin(&mut self, lesson: &Lesson) {
         let Some(pin) = &lesson.pin else { return };
         for (index, attack) in pin.attacks.iter().enumerate() {

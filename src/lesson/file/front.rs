@@ -1,4 +1,4 @@
-//! The front matter: a TOML tree read key by key, so that every mistake is found, with its place.
+//! Parses a lesson's TOML front matter. Reads key by key to report every error with its position.
 
 use std::ops::Range;
 
@@ -15,7 +15,7 @@ use crate::lesson::model::{
 use crate::run::Scenario;
 use crate::sim::{instead, list, meant};
 
-/// How long a line of text in a lesson file may be: a title, an edit, a line of a program.
+/// The maximum length of a string in a lesson file, such as a title, edit or program line.
 pub const MOST_CHARS: usize = 1000;
 /// How many entries a list or table may have.
 pub const MOST_ITEMS: usize = 500;
@@ -25,7 +25,7 @@ pub const MOST_MINUTES: u32 = 60;
 
 pub(super) type Value<'t> = Spanned<DeValue<'t>>;
 
-/// All of a lesson that stands in its front matter.
+/// The parsed front matter of a lesson.
 #[derive(Debug)]
 pub struct Front {
     pub id: String,
@@ -52,7 +52,7 @@ pub struct Front {
     pub teach: Teach,
 }
 
-/// A table that is being read: what it holds, where it is, which keys were asked for.
+/// A table being read: its entries, its position and the keys requested so far.
 pub(super) struct Fields<'v, 't> {
     table: &'v DeTable<'t>,
     at: usize,
@@ -67,10 +67,10 @@ impl<'v, 't> Fields<'v, 't> {
     }
 }
 
-/// Reads the tree; what is wrong goes to `source`. Offsets in the tree count from `base`.
+/// Reads the TOML tree and reports errors to `source`. Offsets in the tree are relative to `base`.
 ///
-/// Where something is missing that the scenario can do without, a blank stands for it, so that the
-/// scenario's own mistakes are found in the same go.
+/// Missing values that the scenario does not need get defaults. The same pass can then find the
+/// scenario's own errors.
 pub fn front(source: &mut Source<'_>, tree: &Spanned<DeTable<'_>>, base: usize) -> Option<Front> {
     Reader { source, base }.front(tree.get_ref())
 }
@@ -104,7 +104,7 @@ impl Reader<'_, '_> {
         let evidence = self.want(&mut f, "evidence", Self::evidence).unwrap_or_default();
         let machines = self.want(&mut f, "machine", Self::machines).unwrap_or_default();
         let report = self.want(&mut f, "report", Self::report);
-        // A case is read by oneself: nobody teaches a class with it.
+        // A case study is for self-study, so it needs no teacher's notes.
         let teach = match f.table.contains_key("report") {
             true => self.want(&mut f, "teach", Self::teach),
             false => self.owe(&mut f, "teach", Self::teach),
@@ -140,7 +140,7 @@ impl Reader<'_, '_> {
         self.source.wrong(self.base + at, message);
     }
 
-    /// Says what stands at `value` instead of what is `expected`.
+    /// Reports that `value` is not the `expected` kind of value.
     pub(super) fn unexpected(&mut self, value: &Value<'_>, expected: &str) {
         let found = match value.get_ref() {
             DeValue::String(text) => format!("the text \"{}\"", short(text)),
@@ -174,7 +174,7 @@ impl Reader<'_, '_> {
         read(self, value)
     }
 
-    /// Reads what a published lesson needs, and a run does not.
+    /// Reads a key that is required for publishing but not for running.
     fn owe<'v, 't, T>(
         &mut self,
         fields: &mut Fields<'v, 't>,
@@ -197,14 +197,15 @@ impl Reader<'_, '_> {
         read(self, fields.get(key)?)
     }
 
-    /// Complains about every key that nobody asked for.
+    /// Reports every unknown key.
     pub(super) fn rest(&mut self, fields: Fields<'_, '_>) {
         let whole = fields.known.contains(&"scenario");
         for (key, value) in fields.table.iter() {
             if !fields.known.contains(&key.get_ref().as_ref()) {
                 let word = short(key.get_ref());
                 let keys = || fields.known.iter().copied();
-                // `lock.ttl` in a client, as at the end of a file, is a table `lock` there.
+                // A setting such as `lock.ttl` appended to a file parses as a table `lock` in the
+                // last client.
                 let setting = fields.name == SCENARIO_NAME
                     || !whole && matches!(value.get_ref(), DeValue::Table(_));
                 let known = match word.as_str() {
@@ -302,7 +303,7 @@ impl Reader<'_, '_> {
         Some(text.to_string())
     }
 
-    /// The text of a span, which is read where the scenario is compiled.
+    /// Reads a duration as text. The scenario compiler parses it later.
     pub(super) fn span_text(&mut self, value: &Value<'_>) -> Option<String> {
         if let DeValue::String(_) = value.get_ref() {
             return self.words(value);
@@ -319,7 +320,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// A line of text with its place.
+    /// Reads a line of text with its source position.
     pub(super) fn line(&mut self, value: &Value<'_>) -> Option<Line> {
         let text = self.words(value)?;
         let place = self.source.place(self.source.inside(self.literal(value), 0));
@@ -436,7 +437,7 @@ impl Reader<'_, '_> {
             }
             variants.extend(self.variant(name, value));
         }
-        // The default comes first, wherever it stands.
+        // The default variant comes first, regardless of file order.
         variants.sort_by_key(|v| v.name != BASE);
         Some(variants)
     }
@@ -477,12 +478,12 @@ pub fn is_id(text: &str) -> bool {
     text.chars().all(good) && text.starts_with(|c: char| c.is_ascii_lowercase())
 }
 
-/// `K4`.
+/// Whether the text is a point id such as `K4`.
 pub(super) fn is_short_name(text: &str) -> bool {
     (1..=4).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_alphanumeric())
 }
 
-/// `A4`, `B15.1`.
+/// Whether the text is a curriculum id such as `A4` or `B15.1`.
 fn is_atom(text: &str) -> bool {
     let Some(rest) = text.strip_prefix(['A', 'B']) else {
         return false;
@@ -502,7 +503,7 @@ fn default_title(name: &str) -> String {
     chars.next().map(|c| c.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }
 
-/// The beginning of a text that might be long or hold line breaks.
+/// Truncates a text and replaces its control characters, for use in an error message.
 pub fn short(text: &str) -> String {
     let clean = |c: char| if c.is_control() { ' ' } else { c };
     let mut words: String = text.chars().take(40).map(clean).collect();

@@ -1,15 +1,16 @@
-//! The words of programs, edits, assertions and front matter, each with an example that is tested.
+//! Reference tables for the syntax of programs, edits, assertions and front matter. The examples
+//! are tested.
 
-/// A line of a language: its form, an example of it, what it means.
+/// One syntax form, with an example and its meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Form {
-    /// With what varies in capitals, and what may be left out in brackets.
+    /// The syntax, with placeholders in capitals and optional parts in brackets.
     pub form: &'static str,
-    /// A line that can be read.
+    /// A valid example line.
     pub example: &'static str,
-    /// In one or two sentences.
+    /// The meaning, in one or two sentences.
     pub about: &'static str,
-    /// For words of programs: how the call can end.
+    /// The possible outcomes, for program instructions.
     pub outcomes: &'static [&'static str],
 }
 
@@ -306,13 +307,13 @@ pub const ASSERTIONS: &[Form] = &[
 /// A key of the front matter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Key {
-    /// With tables before dots; `[]` for each of a list, `NAME` for any name.
+    /// The dotted path. `[]` stands for each list item, and `NAME` for any name.
     pub path: &'static str,
-    /// What it takes.
+    /// The type of the value.
     pub takes: &'static str,
-    /// As it is where it is left out; none where it has to be there.
+    /// The default value, or `None` if the key is required.
     pub default: Option<&'static str>,
-    /// In one sentence.
+    /// A one-sentence description.
     pub about: &'static str,
 }
 

@@ -1,9 +1,9 @@
-//! What to do on a real server, out of the front matter.
+//! Parses the front matter's exercises for real servers (`[[machine]]`).
 
 use super::front::{Reader, Value};
 use crate::lesson::model::{Line, Machine, Typed};
 
-/// A lesson is no manual of a server: few lines, each of which fits.
+/// The maximum number of commands in an exercise. A lesson is not a server manual.
 pub const MOST_LINES: usize = 12;
 /// How many characters a line may have.
 pub const MOST_TYPED: usize = 240;
@@ -36,7 +36,7 @@ impl Reader<'_, '_> {
         Some(lines)
     }
 
-    /// What somebody types and ends with the enter key.
+    /// Reads one command line for the learner to type.
     fn typed(&mut self, value: &Value<'_>) -> Option<Line> {
         let line = self.line(value)?;
         let characters = line.text.chars().count();

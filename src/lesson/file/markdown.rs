@@ -1,4 +1,4 @@
-//! The words of a lesson: a small subset of Markdown into a closed tree of blocks.
+//! Parses a lesson's body, a small subset of Markdown, into a closed tree of blocks.
 
 use std::ops::Range;
 
@@ -9,12 +9,12 @@ use super::place::Source;
 use crate::lesson::model::{BASE, Beat, Block, Inline, Level, Line, Place, Target};
 
 pub const MOST_BEATS: usize = 40;
-/// How deep lists and quotes may nest; deeper words would be hard to read, and to draw.
+/// The maximum nesting depth of lists and quotes. Deeper text would be hard to read and render.
 pub const DEEPEST: usize = 12;
 const KNOWN: &str = "paragraphs, lists, quotes, code, *emphasis*, **strong**, `code`, links, \
                      marks `[^id]`, and headings `## Title {#id at=\"EVENT\"}`";
 
-/// A beat, and where in the file its event stands.
+/// A beat, with the byte offsets of its event and variant.
 #[derive(Debug)]
 pub struct Draft {
     pub beat: Beat,
@@ -22,21 +22,22 @@ pub struct Draft {
     pub variant_byte: usize,
 }
 
-/// The words before the first beat, and the beats.
+/// A lesson's body: the introduction and the beats.
 #[derive(Debug, Default)]
 pub struct Body {
-    /// How many headings there are, those with mistakes included.
+    /// The number of headings, including invalid ones.
     pub headings: usize,
-    /// A heading was not understood, so that its beat is missing.
+    /// A heading failed to parse, so its beat is missing.
     pub misread: bool,
     pub intro: Vec<Block>,
     pub beats: Vec<Draft>,
-    /// Marks behind claims and links to runs: what each names, and its byte.
+    /// Evidence citations and links to runs, each with its target and byte offset.
     pub evidence: Vec<(String, usize)>,
     pub runs: Vec<(String, usize)>,
 }
 
-/// Reads the words from `base` to the end of the file. `exists` knows the files of other lessons.
+/// Parses the body from `base` to the end of the file. `exists` tells whether a linked lesson file
+/// exists.
 pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool) -> Body {
     let text = source.text.get(base..).unwrap_or("");
     let mut reader = Reader {
@@ -49,7 +50,7 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
         heading: None,
         links: Vec::new(),
     };
-    // The older footnotes need no definition among the words: theirs stands in the front matter.
+    // Old-style footnotes need no definition in the body. The front matter defines them.
     let options = Options::ENABLE_HEADING_ATTRIBUTES | Options::ENABLE_OLD_FOOTNOTES;
     for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
         reader.event(event, range);
@@ -65,14 +66,14 @@ enum Open {
     Steps,
     Item,
     Quote,
-    /// Lines of code, and whether it is their indentation that makes them code.
+    /// A code block. The flag is true if it is indented rather than fenced.
     Code(bool),
     Emphasis,
     Strong,
     Link(Option<Target>),
 }
 
-/// A piece that has begun and not ended, with what it holds so far.
+/// An open element and its content so far.
 #[derive(Debug)]
 struct Frame {
     open: Open,
@@ -89,9 +90,9 @@ struct Reader<'s, 't> {
     /// How many frames were refused because they nest too deeply.
     too_deep: usize,
     body: Body,
-    /// The heading that is being read: its bytes and its words.
+    /// The byte range and text of the heading being parsed.
     heading: Option<(Range<usize>, String)>,
-    /// Links to beats, with the byte of each.
+    /// Links to beats, with their byte offsets.
     links: Vec<(String, usize)>,
 }
 
@@ -205,7 +206,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// The words of a tight list's item stand without a paragraph; they get one.
+    /// Wraps the bare text of a tight list item in a paragraph.
     fn flush(&mut self) {
         if let Some(frame) = self.stack.last_mut()
             && matches!(frame.open, Open::Item | Open::Quote)
@@ -243,8 +244,8 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// Words that were probably meant as something else: a heading that is none, or what other Markdown
-    /// has and readers would see as it is typed.
+    /// Reports likely mistakes in plain text: malformed headings, and unsupported Markdown that
+    /// would appear verbatim.
     fn look(&mut self, text: &str, byte: usize) {
         let code = match self.stack.last().map(|frame| &frame.open) {
             _ if self.heading.is_some() => return,
@@ -305,7 +306,7 @@ impl Reader<'_, '_> {
             self.links.push((id.to_string(), byte));
             return Some(Target::Beat(id.to_string()));
         }
-        // Cases lie one folder deeper.
+        // Case studies are one folder deeper.
         let beside = to.strip_prefix("../").or_else(|| to.strip_prefix("cases/")).unwrap_or(to);
         let stem = beside.strip_suffix(".md").filter(|s| is_file_stem(s));
         match stem.filter(|_| (self.exists)(to)) {
@@ -356,7 +357,7 @@ impl Reader<'_, '_> {
         let Some(mut draft) = self.attributes(&range) else {
             return;
         };
-        // Where words stand behind the braces, the braces are still among them.
+        // If text follows the braces, the Markdown parser leaves the braces in the title.
         let braces = title.find("{#").and_then(|a| Some((a, a + title[a..].find('}')? + 1)));
         let (before, behind) = braces.map_or((&*title, ""), |(a, b)| (&title[..a], &title[b..]));
         draft.beat.title = format!("{} {}", before.trim(), behind.trim()).trim().to_string();
@@ -441,13 +442,13 @@ impl Reader<'_, '_> {
     }
 }
 
-/// A file's name without its end: no folders, nothing but small letters, digits and `-`.
+/// Whether this is a valid file stem: only lower-case letters, digits and `-`, so no folders.
 fn is_file_stem(stem: &str) -> bool {
     !stem.is_empty()
         && stem.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
 }
 
-/// `lease-expiration` of `05-lease-expiration`.
+/// Strips the number from a file stem: `05-lease-expiration` becomes `lease-expiration`.
 pub fn id_of_stem(stem: &str) -> &str {
     match stem.split_once('-') {
         Some((number, id)) if number.bytes().all(|b| b.is_ascii_digit()) => id,

@@ -1,4 +1,4 @@
-//! Lesson files: reading them, checking them, packing them. Natively only.
+//! Parses, checks and packs lesson files. Native builds only.
 
 mod check;
 mod compiled;

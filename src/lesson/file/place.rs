@@ -1,40 +1,40 @@
-//! From byte offsets in a file to lines and columns.
+//! Collects diagnostics for a source file, and converts byte offsets to lines and columns.
 
 use std::fmt;
 use std::ops::Range;
 
 use crate::lesson::model::Place;
 
-/// Of more mistakes than these, nobody reads the rest.
+/// The maximum number of errors to report. A longer list would go unread.
 const MOST_ERRORS: usize = 100;
 
-/// Something that is wrong at a place of a file.
+/// A diagnostic with its source position.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Located {
-    /// Where.
+    /// The position in the file.
     pub place: Place,
-    /// What was found and what was expected.
+    /// The message, which says what was found and what was expected.
     pub message: String,
 }
 
-/// `line:column: message`; whoever knows the file puts `file:` in front.
+/// Formats as `line:column: message`. The caller prepends `file:`.
 impl fmt::Display for Located {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.place, self.message)
     }
 }
 
-/// A text with the beginnings of its lines, and what was found wrong in it.
+/// A source text with its line index and diagnostics.
 #[derive(Debug)]
 pub struct Source<'t> {
     /// The whole text.
     pub text: &'t str,
     starts: Vec<usize>,
-    /// What is wrong.
+    /// The errors found so far.
     pub errors: Vec<Located>,
-    /// What a published lesson needs, and a run does not.
+    /// Missing parts that are required for publishing but not for running.
     pub lacks: Vec<Located>,
-    /// What is no mistake, but probably not meant.
+    /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
 }
 
@@ -46,7 +46,7 @@ impl<'t> Source<'t> {
         Source { text, starts, errors: vec![], lacks: vec![], notes: vec![] }
     }
 
-    /// The place of a byte.
+    /// The line and column of a byte offset.
     pub fn place(&self, byte: usize) -> Place {
         let byte = self.text.floor_char_boundary(byte);
         let line = self.starts.partition_point(|s| *s <= byte).max(1);
@@ -55,7 +55,7 @@ impl<'t> Source<'t> {
         Place { line, column: before.chars().count() + 1 }
     }
 
-    /// Something is wrong at this byte.
+    /// Reports an error at a byte offset.
     pub fn wrong(&mut self, byte: usize, message: impl Into<String>) {
         let sign = self.text.get(byte..).and_then(|rest| rest.chars().next());
         let message = match sign.and_then(|sign| Some((sign, plain_sign(sign)?))) {
@@ -65,19 +65,19 @@ impl<'t> Source<'t> {
         self.wrong_at(self.place(byte), message);
     }
 
-    /// Something that a published lesson needs is missing at this byte.
+    /// Reports that a part required for publishing is missing at a byte offset.
     pub fn lack(&mut self, byte: usize, message: impl Into<String>) {
         let place = self.place(byte);
         self.lacks.push(Located { place, message: message.into() });
     }
 
-    /// Something at this byte is probably not meant.
+    /// Reports a warning at a byte offset.
     pub fn note(&mut self, byte: usize, message: impl Into<String>) {
         let place = self.place(byte);
         self.notes.push(Located { place, message: message.into() });
     }
 
-    /// Something is wrong at this place.
+    /// Reports an error at a line and column.
     pub fn wrong_at(&mut self, place: Place, message: impl Into<String>) {
         let message = match self.errors.len() {
             0..MOST_ERRORS => message.into(),
@@ -87,8 +87,8 @@ impl<'t> Source<'t> {
         self.errors.push(Located { place, message });
     }
 
-    /// The byte of the character number `at` of a TOML string whose literal, quotes included, spans
-    /// these bytes.
+    /// The byte offset of character `at` in a TOML string. `literal` is the string's byte range,
+    /// including quotes.
     pub fn inside(&self, literal: Range<usize>, at: usize) -> usize {
         let Some(raw) = self.text.get(literal.clone()) else {
             return literal.start;
@@ -105,12 +105,13 @@ impl<'t> Source<'t> {
             let step = width(rest, escapes);
             rest = rest.get(step..).unwrap_or("");
         }
-        // Past the last character stands the closing quote: that is where a line ends.
+        // The position after the last character is the closing quote, which stands for the end of
+        // the line.
         literal.end.saturating_sub(rest.len()).max(literal.start)
     }
 }
 
-/// What a sign stands for that text programs make of a plain one.
+/// The ASCII equivalent of a typographic character that word processors insert.
 fn plain_sign(sign: char) -> Option<&'static str> {
     Some(match sign {
         '“' | '”' | '„' | '«' | '»' => "\"",
@@ -125,7 +126,7 @@ fn plain_sign(sign: char) -> Option<&'static str> {
     })
 }
 
-/// How many bytes the next character of a string takes as it is written.
+/// The number of source bytes of a string's next character, including escapes.
 fn width(rest: &str, escapes: bool) -> usize {
     let mut chars = rest.chars();
     let Some(first) = chars.next() else {
@@ -139,7 +140,7 @@ fn width(rest: &str, escapes: bool) -> usize {
         Some('U') => 10,
         Some('x') => 4,
         Some(c) if c.is_whitespace() => {
-            // A line that ends with a backslash goes on with the next text; nothing is between.
+            // A backslash at the end of a line skips all whitespace up to the next text.
             let skipped = rest[1..].len() - rest[1..].trim_start().len() + 1;
             skipped + width(&rest[skipped..], escapes)
         }

@@ -1,29 +1,30 @@
-//! A lesson's text with plain signs wherever its grammar has them.
+//! Normalises typographic quotes and spaces in a lesson file's syntax, and splits off the front
+//! matter.
 //!
-//! Text programs make `“` of `"` and put spaces that do not break. Outside of texts, and in the braces
-//! behind a heading, that can only have been the plain sign. Each sign gives way to one other, so that
-//! lines and columns stay those of the file; what stands inside of a text is never touched.
+//! Word processors turn `"` into `“` and insert non-breaking spaces. Outside strings, and in a
+//! heading's braces, the author must have meant the ASCII character. Each replacement is one
+//! character for one, so lines and columns stay the same. The contents of strings never change.
 
 use std::ops::Range;
 
-/// What stands above and below the front matter.
+/// The delimiter line above and below the front matter.
 pub const FENCE: &str = "+++";
 
-/// The parts of a file, by their bytes.
+/// The parts of a file, as byte offsets.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Parts {
-    /// A front matter between two lines `+++`, and the words from there on.
+    /// The front matter between two `+++` lines, and the start of the body.
     Both(Range<usize>, usize),
-    /// Nothing but a front matter, without those lines.
+    /// Only front matter, without delimiters.
     Bare,
-    /// No line `+++` where the file begins: that is here.
+    /// The opening `+++` is missing. Holds the offset where the content begins.
     Unopened(usize),
-    /// No second line `+++`; the front matter would begin here.
+    /// The closing `+++` is missing. Holds the offset where the front matter begins.
     Unclosed(usize),
 }
 
 impl Parts {
-    /// Finds them.
+    /// Splits a text into its parts.
     pub fn of(text: &str) -> Parts {
         let start = text.len() - text.trim_start().len();
         let first = text[start..].split_inclusive('\n').next().unwrap_or("");
@@ -42,7 +43,7 @@ impl Parts {
     }
 }
 
-/// Whether all of a text is meant as a front matter: it begins with a table or a value.
+/// Whether the whole text is front matter, because it begins with a table or a key.
 fn is_bare(text: &str) -> bool {
     let mut lines = text.lines().map(str::trim).filter(|l| !l.is_empty() && !l.starts_with('#'));
     let fenced = text.lines().any(|line| line.trim_end() == FENCE);
@@ -54,10 +55,10 @@ fn is_bare(text: &str) -> bool {
         })
 }
 
-/// Where a front matter is wrong in a way that would confuse whoever reads on: the byte, and what it is.
+/// A front matter error that would confuse the TOML parser: its byte offset and message.
 pub type Trouble = (usize, &'static str);
 
-/// The text with plain signs, and what its front matter stumbles over first.
+/// Returns the normalised text, and the first error found in its front matter.
 pub fn plain(text: &str) -> (String, Option<Trouble>) {
     let (front, words) = match Parts::of(text) {
         Parts::Both(front, words) => (front, words),
@@ -80,13 +81,13 @@ pub fn plain(text: &str) -> (String, Option<Trouble>) {
     (out, trouble)
 }
 
-/// A space of any kind and no line break.
+/// Whether the character is any kind of space except a line break.
 fn is_space(c: char) -> bool {
     let unseen = matches!(c, '\u{200b}' | '\u{2060}' | '\u{feff}');
     unseen || c.is_whitespace() && !matches!(c, '\n' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
-/// The plain quote that a quote of any kind stands for.
+/// The ASCII equivalent of any quote character.
 fn quote(c: char) -> Option<char> {
     match c {
         '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '″' | '＂' => Some('"'),
@@ -95,7 +96,8 @@ fn quote(c: char) -> Option<char> {
     }
 }
 
-/// A line of the words, with plain signs around the `#` of a heading and in its braces.
+/// Copies a body line. In a heading, normalises the characters around the `#` and inside the
+/// braces.
 fn heading(line: &str, out: &mut String) {
     let is_heading = line.trim_start_matches(is_space).starts_with('#');
     let braces = line.rfind('{').unwrap_or(line.len());
@@ -111,21 +113,21 @@ fn heading(line: &str, out: &mut String) {
     }
 }
 
-/// A front matter that is written anew sign by sign.
+/// Rewrites the front matter character by character.
 #[derive(Default)]
 struct Matter {
     out: String,
-    /// Brackets of values that are open, each with its byte in `out`.
+    /// The open brackets of values, each with its byte offset in `out`.
     open: Vec<(char, usize)>,
     trouble: Option<Trouble>,
-    /// A text has no end, so that brackets mean nothing from there on.
+    /// A string is unterminated, so later brackets cannot be matched.
     lost: bool,
 }
 
 impl Matter {
     fn read(&mut self, chars: &[char]) {
         let mut at = 0;
-        // The last sign that is no space, and whether a line has begun with `[`, the name of a table.
+        // The last non-space character, and whether the line is a table header.
         let (mut last, mut header) = ('\n', false);
         while let Some(c) = chars.get(at).copied() {
             let taken = match c {
@@ -158,14 +160,15 @@ impl Matter {
         }
     }
 
-    /// Keeps the first trouble; behind a text without an end, what looks like one is none.
+    /// Records the first error. Ignores errors after an unterminated string, because they are
+    /// spurious.
     fn stumble(&mut self, trouble: Trouble) {
         if !self.lost {
             self.trouble = self.trouble.or(Some(trouble));
         }
     }
 
-    /// Keeps account of brackets. No list holds a `=`, and a `[` in a table stands behind one.
+    /// Tracks brackets. A list never contains `=`, and a `[` in an inline table must follow `=`.
     fn bracket(&mut self, c: char, last: char) {
         let inner = self.open.last().copied();
         match (c, inner) {
@@ -180,12 +183,13 @@ impl Matter {
         }
     }
 
-    /// Writes the text that begins here between plain quotes; how many signs it takes.
+    /// Writes the string that starts at `at` with ASCII quotes. Returns the number of characters
+    /// consumed.
     fn text(&mut self, chars: &[char], at: usize) -> usize {
         let rest = &chars[at..];
         let first = rest[0];
         let begins = self.out.len();
-        // Behind a word a quote is an apostrophe, or the end of a text that lacks its first quote.
+        // A quote after a word is an apostrophe, or ends a string that lacks its opening quote.
         let bare = self.out.ends_with(char::is_alphanumeric);
         let plain = matches!(first, '"' | '\'');
         let end = if plain { plain_end(rest) } else { None };
@@ -193,7 +197,7 @@ impl Matter {
             self.out.extend(&rest[..end]);
             if !bare && rest.get(end).is_some_and(|c| c.is_alphanumeric()) {
                 let inside: String = rest[1..end - 1].iter().collect();
-                // The quote that ends it was to begin the next text.
+                // After a comma, the closing quote was probably meant to open the next string.
                 let two = inside.trim_end().ends_with(',');
                 self.stumble(if two { (begins, ENDLESS) } else { (self.out.len() - 1, INNER) });
             }
@@ -204,7 +208,7 @@ impl Matter {
         let on_line = |i: &usize| rest.get(*i).is_some_and(|c| *c != '\n');
         let closes = |i: &usize| quote(rest[*i]) == kind && ends_here(rest, i + 1);
         let Some(end) = (1..).take_while(on_line).find(closes) else {
-            // Where it ends nobody knows, nor what stands outside of it.
+            // The string's end is unknown, so later text cannot be classified.
             if !bare {
                 self.stumble((begins, ENDLESS));
             }
@@ -224,12 +228,12 @@ impl Matter {
     }
 }
 
-/// What to say of a text without its second quote.
+/// The message for an unterminated string.
 const ENDLESS: &str = "this text has no end, expected a quote behind it";
-/// What to say of a quote within a text, which ends it.
+/// The message for an inner quote that ends its string early.
 const INNER: &str = "this quote ends the text, expected `'` for one within it";
 
-/// What to say of a bracket that is never closed.
+/// The error for an unclosed bracket.
 fn no_end((bracket, at): (char, usize)) -> Trouble {
     match bracket {
         '{' => (at, "this bracket has no end, expected `}` behind it"),
@@ -237,7 +241,8 @@ fn no_end((bracket, at): (char, usize)) -> Trouble {
     }
 }
 
-/// How many signs a text takes that begins with a plain quote; none where it does not end.
+/// The length in characters of a string that starts with an ASCII quote. `None` if it is
+/// unterminated.
 fn plain_end(rest: &[char]) -> Option<usize> {
     let quote = rest[0];
     let long = rest.starts_with(&[quote; 3]);
@@ -250,7 +255,7 @@ fn plain_end(rest: &[char]) -> Option<usize> {
             return None;
         } else if rest[at..].starts_with(&[quote; 3][..width]) {
             at += width;
-            // A long text may end with up to two quotes of its own.
+            // A multi-line string may have up to two quotes just before its delimiter.
             let own = rest[at..].iter().take(2).take_while(|c| long && **c == quote).count();
             return Some(at + own);
         } else {
@@ -260,7 +265,7 @@ fn plain_end(rest: &[char]) -> Option<usize> {
     None
 }
 
-/// Whether what follows can stand behind a value, so that the quote before it ends the text.
+/// Whether the text at `at` can follow a value. If so, the preceding quote ends the string.
 fn ends_here(chars: &[char], at: usize) -> bool {
     let after = skip_spaces(chars, at);
     match chars.get(after) {
@@ -279,7 +284,7 @@ fn skip_spaces(chars: &[char], from: usize) -> usize {
     from + chars[from.min(chars.len())..].iter().take_while(|c| is_space(**c)).count()
 }
 
-/// Whether `key =` stands here.
+/// Whether `key =` starts at `at`.
 pub(super) fn begins_with_key(chars: &[char], at: usize) -> bool {
     let key = |c: &&char| c.is_ascii_alphanumeric() || "-_.\"".contains(**c);
     let length = chars[at..].iter().take_while(key).count();

@@ -1,10 +1,10 @@
-//! Defences, predictions, recall and cards in the front matter.
+//! Parses the defences, predictions, recall questions and cards in the front matter.
 
 use super::front::{Reader, Value};
 use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
 use crate::lesson::model::{Answer, BASE, Card, Class, Defence, Predict, Recall};
 
-/// How many cards a lesson may have: more than these, nobody sorts.
+/// The maximum number of cards in a lesson. Learners would not sort more.
 pub const MOST_CARDS: usize = 16;
 
 impl Reader<'_, '_> {

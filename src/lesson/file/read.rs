@@ -1,4 +1,4 @@
-//! From a lesson file to a lesson, or to everything that is wrong with it.
+//! The entry points for parsing a lesson file. They return the lesson or all of its errors.
 
 use std::ops::Range;
 use std::path::Path;
@@ -15,30 +15,30 @@ use super::teach;
 use crate::input;
 use crate::lesson::model::{Lesson, Place};
 
-/// Why a file is no lesson.
+/// The reason why a lesson file failed to load.
 #[derive(Debug)]
 pub enum ReadError {
-    /// The file cannot be read at all: why, in plain words.
+    /// The file cannot be read. Holds the reason in plain words.
     Unreadable(String),
-    /// It was read, and this is wrong with it.
+    /// The file was read but has these errors.
     Wrong(Vec<Located>),
 }
 
-/// A file as far as it is written: a scenario alone runs, and a lesson that is published needs more.
+/// A parsed file that may be incomplete. Running needs only a scenario, but publishing needs more.
 #[derive(Debug, Default)]
 pub struct Draft {
     lesson: Option<Lesson>,
     wrong: Vec<Located>,
     lacks: Vec<Located>,
-    /// What is no mistake, but probably not meant.
+    /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
 }
 
 impl Draft {
-    /// What can be run of it.
+    /// Returns the lesson if it can run.
     ///
     /// # Errors
-    /// Everything that is wrong, in the order of the file.
+    /// All errors, in file order.
     pub fn runnable(self) -> Result<Lesson, Vec<Located>> {
         match self.lesson {
             Some(lesson) if self.wrong.is_empty() => Ok(lesson),
@@ -46,15 +46,15 @@ impl Draft {
         }
     }
 
-    /// Whether it runs, and lacks only what a published lesson needs.
+    /// Whether the draft can run but lacks parts required for publishing.
     pub fn only_lacks(&self) -> bool {
         self.lesson.is_some() && self.wrong.is_empty() && !self.lacks.is_empty()
     }
 
-    /// The lesson, as readers get it.
+    /// Returns the lesson if it is ready to publish.
     ///
     /// # Errors
-    /// Everything that is wrong or missing, in the order of the file.
+    /// All errors and missing parts, in file order.
     pub fn published(mut self) -> Result<Lesson, Vec<Located>> {
         self.wrong.append(&mut self.lacks);
         self.wrong.sort();
@@ -62,10 +62,10 @@ impl Draft {
     }
 }
 
-/// Reads a file, or standard input for `-`, as far as it is written.
+/// Reads a draft from a file, or from standard input for `-`.
 ///
 /// # Errors
-/// Why it cannot be read at all.
+/// The input cannot be read.
 pub fn draft(file: &str) -> Result<Draft, String> {
     let bytes = input::bytes(file)?;
     if file == "-" {
@@ -81,29 +81,30 @@ pub fn draft(file: &str) -> Result<Draft, String> {
 /// Reads a lesson file.
 ///
 /// # Errors
-/// Everything that is wrong with it.
+/// The reason why the file is unreadable, or all errors in it.
 pub fn read(path: &Path) -> Result<Lesson, ReadError> {
     let file = path.to_str().ok_or_else(|| "its name is no text in UTF-8".to_string());
     let draft = file.and_then(draft).map_err(ReadError::Unreadable)?;
     draft.published().map_err(ReadError::Wrong)
 }
 
-/// Reads a lesson from text.
+/// Parses a lesson from text.
 ///
 /// # Errors
-/// Everything that is wrong with it, in the order of the file.
+/// All errors, in file order.
 pub fn parse(text: &str) -> Result<Lesson, Vec<Located>> {
     draft_with(text.as_bytes(), &|_| true).published()
 }
 
 impl Draft {
-    /// The name of a lesson's file says its number and its id, so that links can be read.
+    /// Takes the lesson number from the file name, and checks that the name contains the id. Links
+    /// rely on this.
     fn named_alike(&mut self, path: &Path) {
         let Some(lesson) = &mut self.lesson else { return };
         let name = path.file_name().and_then(|n| n.to_str()).unwrap_or("").to_lowercase();
         let number = |stem: &str| stem.split_once('-').and_then(|(n, _)| n.parse::<u32>().ok());
         let named = |stem: &&str| id_of_stem(stem) == lesson.id;
-        // Copies and editors put words around it: `05-id - Copy.md`, `05-id (1).md`, `05-id.md.txt`.
+        // File managers and editors add text: `05-id - Copy.md`, `05-id (1).md`, `05-id.md.txt`.
         let stems = || {
             let pieces = name.split(|c: char| !(c.is_ascii_alphanumeric() || c == '-'));
             pieces.map(|piece| piece.trim_matches('-'))
@@ -177,7 +178,7 @@ fn lesson(
     Some(lesson)
 }
 
-/// A front matter that seems to end twice: the rest of it would be read as words.
+/// Reports a third `+++` line. Otherwise part of the front matter would be parsed as body text.
 fn again(source: &mut Source<'_>, mut at: usize) {
     let words = source.text.get(at..).unwrap_or_default();
     for line in words.split_inclusive('\n') {
@@ -192,7 +193,7 @@ fn again(source: &mut Source<'_>, mut at: usize) {
     }
 }
 
-/// The bytes of the front matter, and where the words begin.
+/// The byte range of the front matter, and the offset of the body.
 fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
     let text = source.text;
     match Parts::of(text) {
@@ -212,7 +213,7 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
                 None => "an empty file".into(),
                 Some(line) => format!("`{}`", short(line.trim_end())),
             };
-            // A block that was copied with its marks out of a manual or a chat.
+            // The text may have been pasted with its code fence from a manual or a chat.
             let or = match found.starts_with("````") {
                 true => "; leave out the marks around the text",
                 false => ", or a scenario that begins with `[scenario]`",

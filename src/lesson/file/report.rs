@@ -1,4 +1,4 @@
-//! What a case tells of, out of the front matter.
+//! Parses the front matter's `[report]` table, which names the public report behind a case study.
 
 use super::front::{Reader, Value};
 use crate::lesson::model::{Report, is_address};
@@ -22,7 +22,7 @@ impl Reader<'_, '_> {
     }
 }
 
-/// `owner/project#123`, as the large forges write it; `KAFKA-123`, as Jira does; or an address.
+/// Whether the text is a forge reference (`owner/project#123`), a Jira key (`KAFKA-123`) or a URL.
 fn is_thread(text: &str) -> bool {
     let digits = |s: &str| !s.is_empty() && s.bytes().all(|b| b.is_ascii_digit());
     let capital = |b: u8| b.is_ascii_uppercase() || b.is_ascii_digit() || b == b'_';

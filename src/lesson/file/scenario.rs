@@ -1,4 +1,4 @@
-//! The scenario in the front matter: what [`crate::run::compile`] reads further.
+//! Parses the front matter's scenario into the input of [`crate::run::compile`].
 
 use toml::de::DeValue;
 
@@ -19,9 +19,9 @@ pub const SCENARIO: [&str; 10] = [
     "invariant",
     "clients",
 ];
-/// What a scenario is called in messages.
+/// The name of the scenario table in error messages.
 pub const SCENARIO_NAME: &str = "the scenario";
-/// How many copies of a client there can be; more than that no scenario has nodes for.
+/// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;
 
 impl Reader<'_, '_> {
@@ -65,7 +65,7 @@ impl Reader<'_, '_> {
         self.list(value, "a list of names", Self::words)
     }
 
-    /// Settings by dotted key; tables within are the same keys written apart.
+    /// Reads settings by dotted key. Nested tables are another spelling of the same keys.
     pub(super) fn settings(&mut self, value: &Value<'_>) -> Option<Table<String, String>> {
         let mut settings = Table::new();
         self.settings_below(value, "", &mut settings)?;
@@ -155,7 +155,7 @@ impl Reader<'_, '_> {
     }
 
     fn copies(&mut self, value: &Value<'_>) -> Option<u32> {
-        // What names the copies is no mistake of its own, so that there is always one at least.
+        // Keep at least one copy, so that references to it cause no follow-up errors.
         let Some(number) = self.whole(value) else { return Some(1) };
         let copies = number.clamp(1, i64::from(MOST_COPIES));
         if copies != number {
@@ -185,24 +185,24 @@ impl Reader<'_, '_> {
     }
 }
 
-/// The id of a copy. Two digits, so that lanes, which are in the order of the ids, count too.
+/// The id of a copy. Lanes are sorted by id, so two digits keep them in numeric order.
 fn copy_id(id: &str, number: u32) -> String {
     format!("{id}-{number:02}")
 }
 
-/// The client that a copy is called after, for the id of a copy.
+/// The id of the original client, given the id of a copy.
 pub(super) fn copied(id: &str) -> Option<&str> {
     let (of, number) = id.rsplit_once('-')?;
     (number.len() == 2 && number.bytes().all(|b| b.is_ascii_digit())).then_some(of)
 }
 
-/// A copy starts so much after the one before it.
+/// Builds a copy of a client. Each copy starts `every` later than the previous one.
 fn copy(one: &ClientSpec, number: u32, every: Micros) -> ClientSpec {
     let label = one.label.as_ref().map(|label| format!("{label} {number}"));
     let first = one.start.as_deref().and_then(Micros::parse);
     let later = Micros(every.0.saturating_mul(u64::from(number) - 1));
     let start = match first {
-        // What is no duration is said of it where the scenario is compiled.
+        // Keep an invalid duration, so that the scenario compiler reports it.
         None if one.start.is_some() => one.start.clone(),
         first => Some(first.unwrap_or_default().plus(later).to_string()),
     };

@@ -1,4 +1,4 @@
-//! The grammar of lesson files and edits as JSON, for programs and for people without the manual.
+//! Exports the grammar of lesson files and edits as JSON, for tools and as a quick reference.
 
 use serde_json::{Value, json};
 
@@ -67,7 +67,7 @@ pub fn schema() -> String {
     format!("{schema:#}")
 }
 
-/// Settings that go together under one word, with where that comes from.
+/// The presets as JSON: named groups of settings, each with its source.
 fn presets(presets: &[Preset]) -> Value {
     let preset = |p: &Preset| {
         let settings: Value =
@@ -193,7 +193,7 @@ mod tests {
             scenario.settings.insert("redis.replicas".into(), "1".into());
         }
         if program.iter().any(|line| ["enter", "list", "watch", "await"].contains(line)) {
-            // Only a lock that is a queue of its clients' making has steps.
+            // Only locks with a client-managed queue support these steps.
             scenario.system = "zookeeper".into();
         }
         let program = program.iter().map(|l| l.to_string()).collect();

@@ -1,4 +1,4 @@
-//! What is no TOML at all, by its cause where the reader of TOML cannot know it.
+//! Reports TOML syntax errors, and names likely causes that the TOML parser cannot know.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,8 @@ use super::front::{is_id, short};
 use super::place::Source;
 use super::plain::begins_with_key;
 
-/// Says what is no TOML. One mistake can confuse the reader for the rest of a line, so that only the
-/// first of each line is said.
+/// Reports the first syntax error of each line. One mistake can confuse the parser for the rest of
+/// the line.
 pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml::de::Error]) {
     let mut lines = BTreeSet::new();
     for error in errors {
@@ -35,8 +35,8 @@ pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml
     }
 }
 
-/// Something stands behind a value: a list without brackets, another key, or the sign that ends a line in
-/// other languages.
+/// Explains extra text after a value: a list without brackets, a second key, or a trailing `,` or
+/// `;`.
 fn second_value(text: &str, byte: usize) -> Option<(usize, String)> {
     let (before, rest) = text.split_at_checked(byte)?;
     let sign = rest.chars().next().filter(|c| matches!(c, ',' | ';'));
@@ -47,7 +47,7 @@ fn second_value(text: &str, byte: usize) -> Option<(usize, String)> {
     let text = next.starts_with(['"', '\'']);
     let message = match sign {
         _ if key && !last => "found a second key, expected it on a line of its own".into(),
-        // The list may go on in the next line.
+        // The list may continue on the next line.
         _ if text && !key => {
             let (name, first) = before.lines().next_back()?.split_once('=')?;
             let list = format!("`{} = [{}, …]`", short(name.trim()), short(first.trim()));
@@ -59,7 +59,7 @@ fn second_value(text: &str, byte: usize) -> Option<(usize, String)> {
     Some((byte, message))
 }
 
-/// A name for people in the heading of a table, where an id belongs.
+/// Explains a table header that has a display name where an id belongs.
 fn table_name(text: &str, byte: usize) -> Option<(usize, String)> {
     let start = text.get(..byte)?.rfind('\n').map_or(0, |at| at + 1);
     let line = text.get(start..)?.lines().next()?;

@@ -1,4 +1,4 @@
-//! Tasks and evidence in the front matter.
+//! Parses the tasks and evidence entries in the front matter.
 
 use super::front::{Reader, Value, one_of};
 use crate::lesson::model::{BASE, Evidence, Level, Step, Task};

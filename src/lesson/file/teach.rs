@@ -1,4 +1,4 @@
-//! What a teacher needs, out of the front matter.
+//! Parses the teacher's notes (`[teach]`) in the front matter.
 
 use toml::de::DeValue;
 
@@ -8,9 +8,9 @@ use super::place::Source;
 use crate::lesson::model::{Cue, Line, Teach};
 use crate::sim::list;
 
-/// The latest minute of a script; a longer one is a lecture.
+/// The last minute of a teacher's script, which must stay shorter than a lecture.
 pub const LAST_MINUTE: i64 = 9;
-/// How many characters a line of a sketch may have: more do not fit a board, nor a page.
+/// The maximum line length of a sketch. Longer lines fit neither a board nor a page.
 pub const BOARD_WIDTH: usize = 72;
 
 impl Reader<'_, '_> {
@@ -53,7 +53,7 @@ impl Reader<'_, '_> {
         u32::try_from(number).ok()
     }
 
-    /// A sketch in letters, line by line.
+    /// Reads a sketch drawn in plain text.
     fn board(&mut self, value: &Value<'_>) -> Option<String> {
         let text = self.words(value)?;
         let text = text.trim_matches('\n').trim_end();
@@ -80,7 +80,7 @@ impl Reader<'_, '_> {
     }
 }
 
-/// What the script shows are beats of the lesson.
+/// Checks that every beat that the script shows exists.
 pub(super) fn check(source: &mut Source<'_>, teach: &Teach, words: &Body) {
     let unknown = |show: &&Line| !words.beats.iter().any(|draft| draft.beat.id == show.text);
     for show in teach.script.iter().filter_map(|cue| cue.show.as_ref()).filter(unknown) {
