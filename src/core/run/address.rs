@@ -1,24 +1,24 @@
-//! The names of a run's nodes, locks, cells and messages.
+//! Name tables for a run's nodes, locks, cells and messages.
 
 use crate::judge::{CellId, LockId};
 use crate::sim::{MessageInfo, ProcId};
 use crate::systems::{Body, Figures, Group, Rules, Traffic};
 
-/// What kind of node.
+/// The role of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeKind {
-    /// It runs a program.
+    /// A client, which runs a program.
     Client,
-    /// It is a server of the lock service.
+    /// A server of the lock service.
     Service,
-    /// It checks operations on their way to the resources.
+    /// A gateway, which checks operations on their way to the resources.
     Gateway,
-    /// It is a protected resource.
+    /// A protected resource.
     Resource,
 }
 
 impl NodeKind {
-    /// The word for it.
+    /// The kind's name in lower case.
     pub const fn word(self) -> &'static str {
         match self {
             NodeKind::Client => "client",
@@ -29,14 +29,14 @@ impl NodeKind {
     }
 }
 
-/// A node by its id, its label and its kind.
+/// A node's id, label and kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Node {
-    /// As edits name it: `client-a`.
+    /// The id used in edits: `client-a`.
     pub id: String,
-    /// As lanes and sentences name it: `Client A`.
+    /// The label shown on lanes and in sentences: `Client A`.
     pub label: String,
-    /// What it is.
+    /// The node's role.
     pub kind: NodeKind,
 }
 
@@ -61,15 +61,15 @@ pub struct Names {
     pub programs: Vec<Vec<Vec<String>>>,
     /// Locals of each node.
     pub locals: Vec<Vec<String>>,
-    /// What the field calls this system's token.
+    /// The established term for this system's token.
     pub token_word: &'static str,
     /// How tokens are written.
     pub figures: Figures,
-    /// How the servers are named together, where none of them grants alone.
+    /// The servers' group name, if no server grants a lock alone.
     pub group: Option<Group>,
-    /// How messages are to be read.
+    /// The classification of the system's messages.
     pub traffic: Traffic,
-    /// The rules of this system, by whose they are.
+    /// The system's rules, grouped by kind of node.
     pub rules: &'static [Rules],
 }
 
@@ -79,24 +79,26 @@ impl Names {
         &self.nodes[usize::from(proc.0)]
     }
 
-    /// What tells a server apart from the others of its group; none for a node of no group.
+    /// A server's short name within its group. `None` for a node outside the group.
     pub fn member(&self, proc: ProcId) -> Option<&str> {
         let (group, node) = (self.group?, self.nodes.get(usize::from(proc.0))?);
         let short = || node.label.strip_prefix(group.each).unwrap_or(&node.label);
         (node.kind == NodeKind::Service).then(short)
     }
 
-    /// What the time of one leader is called.
+    /// The system's word for a leader's term.
     pub fn term(&self) -> &'static str {
         if self.traffic.term.is_empty() { "term" } else { self.traffic.term }
     }
 
-    /// Servers that stand together, of which one leads, so that each of them speaks for all.
+    /// Whether the servers form a consensus group with a leader. Each server then answers for the
+    /// whole group.
     pub fn led(&self) -> bool {
         self.traffic.round.is_some()
     }
 
-    /// Servers that stand together, and of which none grants alone: clients count their answers.
+    /// Whether the servers vote independently. No server grants alone, and clients count the
+    /// replies.
     pub fn counted(&self) -> bool {
         self.group.is_some() && !self.led()
     }

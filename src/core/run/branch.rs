@@ -1,35 +1,35 @@
-//! Branches: the runs that a learner made of a lesson, each kept until it is deleted.
+//! Branches: a mergeable list of the runs that a learner made in a lesson, kept until deleted.
 //!
-//! Two tabs, or two machines by way of a file, may change the same branches without knowing of each
-//! other. Each change carries a number larger than all that its maker has seen, and a deleted branch
-//! leaves its number behind; so two lists always become one, in whichever order they meet, and nothing
-//! of either is lost.
+//! Two tabs, or two machines that exchange a file, may change the same branches concurrently. Each
+//! change carries a logical timestamp above all that its author has seen. A deleted branch leaves a
+//! tombstone with its timestamp. So lists merge to the same result in any order, and no work is
+//! lost.
 
 use std::rc::Rc;
 
 use super::replay::Fnv;
 use crate::sim::{Micros, sort_by_key};
 
-/// How many branches without a name are kept: the latest. A name keeps a branch.
+/// The number of recent unnamed branches to keep. Named branches are always kept.
 pub const MOST_UNNAMED: usize = 300;
-/// How many deleted branches are remembered as deleted.
+/// The number of tombstones to keep.
 const MOST_GONE: usize = 200;
 /// The longest name, in characters.
 pub const LONGEST_NAME: usize = 80;
 
-/// All that determines a run of a lesson.
+/// The inputs that determine a run of a lesson.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 pub struct Course {
-    /// The variant by name: it says which clients there are.
+    /// The variant's name. The variant determines the clients.
     pub variant: String,
-    /// The seed, where it is not the lesson's.
+    /// The seed, if it differs from the lesson's.
     pub seed: Option<u64>,
-    /// All edits. Whoever remembers a course has the same list, not a copy.
+    /// All edits. Clones share the list.
     pub edits: Rc<Vec<String>>,
 }
 
 impl Course {
-    /// What tells it from any other: wherever it is made, it is the same.
+    /// A hash of the inputs. Equal inputs have the same id in every tab and on every machine.
     pub fn id(&self) -> u64 {
         let mut hash = Fnv::new();
         hash.bytes(self.variant.as_bytes());
@@ -45,36 +45,36 @@ impl Course {
 /// A run that a learner made.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Branch {
-    /// The number of its last change; of two versions the larger one holds.
+    /// The logical timestamp of the last change. In a merge, the larger one wins.
     pub changed: u64,
-    /// It is deleted; only its id and this are left.
+    /// Whether this is a tombstone: a deleted branch without its content.
     pub gone: bool,
-    /// The id of its course.
+    /// The id of `course`.
     pub id: u64,
-    /// When it was made, among the others.
+    /// The logical timestamp of the branch's creation.
     pub made: u64,
-    /// What the learner calls it.
+    /// The name that the learner gave the branch.
     pub name: Option<String>,
-    /// What is run.
+    /// The inputs of the run.
     pub course: Course,
-    /// Where the learner left it: the last event that had happened, and the moment.
+    /// The last event before the playhead when the learner left the branch.
     pub event: Option<u32>,
-    /// The moment.
+    /// The playhead's time when the learner left the branch.
     pub at: Micros,
-    /// The learner has seen what came out.
+    /// Whether the learner has seen the outcome.
     pub told: bool,
 }
 
 /// All branches of a lesson.
 #[derive(Clone, Default, Debug)]
 pub struct Branches {
-    /// By their ids.
+    /// Sorted by id.
     all: Vec<Branch>,
-    /// The largest number of a change so far.
+    /// The logical clock: the largest timestamp so far.
     clock: u64,
 }
 
-/// How far somebody has counted makes no difference.
+/// Equality ignores the logical clock.
 impl PartialEq for Branches {
     fn eq(&self, other: &Branches) -> bool {
         self.all == other.all
@@ -84,34 +84,34 @@ impl PartialEq for Branches {
 impl Eq for Branches {}
 
 impl Branches {
-    /// Those that are there, the oldest first.
+    /// The live branches, oldest first.
     pub fn list(&self) -> Vec<&Branch> {
         let mut list: Vec<&Branch> = self.all.iter().filter(|b| !b.gone).collect();
         sort_by_key(&mut list, |b| (b.made, b.id));
         list
     }
 
-    /// Everything, for keeping: deleted ones too.
+    /// All branches including tombstones, for saving.
     pub fn all(&self) -> &[Branch] {
         &self.all
     }
 
-    /// The one with this id, if it is there.
+    /// The live branch with this id.
     pub fn get(&self, id: u64) -> Option<&Branch> {
         self.all.get(self.place(id).ok()?).filter(|b| !b.gone)
     }
 
-    /// The largest number of a change so far.
+    /// The logical clock: the largest timestamp so far.
     pub fn clock(&self) -> u64 {
         self.clock
     }
 
-    /// Somebody else's changes have come to this number.
+    /// Advances the logical clock to a timestamp seen elsewhere.
     pub fn hear(&mut self, clock: u64) {
         self.clock = self.clock.max(clock);
     }
 
-    /// A number larger than all so far.
+    /// Advances the logical clock and returns the new timestamp.
     pub fn tick(&mut self) -> u64 {
         self.clock = self.clock.saturating_add(1);
         self.clock
@@ -121,7 +121,7 @@ impl Branches {
         self.all.binary_search_by(|b| b.id.cmp(&id))
     }
 
-    /// A course comes on screen; whether it is a new branch.
+    /// Records that a run is on screen. Returns whether this created a branch.
     pub fn visit(&mut self, course: &Course, event: Option<u32>, at: Micros) -> bool {
         let id = course.id();
         let place = self.place(id);
@@ -148,17 +148,17 @@ impl Branches {
         true
     }
 
-    /// The learner leaves a branch here.
+    /// Saves the playhead when the learner leaves a branch.
     pub fn leave(&mut self, id: u64, event: Option<u32>, at: Micros) {
         self.change(id, |b| (b.event, b.at) = (event, at));
     }
 
-    /// The learner has seen what came out.
+    /// Records that the learner has seen the outcome.
     pub fn tell(&mut self, id: u64) {
         self.change(id, |b| b.told = true);
     }
 
-    /// Gives a name, or with nothing but spaces takes it away.
+    /// Renames a branch. A blank name removes the name.
     pub fn rename(&mut self, id: u64, name: &str) {
         self.change(id, |b| b.name = tidy(name));
     }
@@ -192,7 +192,7 @@ impl Branches {
         }
     }
 
-    /// Takes over whatever is newer in another list; whether anything was.
+    /// Merges the newer versions from another list. Returns whether this list changed.
     pub fn merge(&mut self, other: &Branches) -> bool {
         let before = self.all.clone();
         for branch in &other.all {
@@ -203,8 +203,9 @@ impl Branches {
         self.all != before
     }
 
-    /// This list with what a file has that somebody loads by hand: what was deleted here comes back, and
-    /// nothing is deleted. That something is deleted is for other tabs to know, not for whoever asks for it.
+    /// Returns this list merged with a file that the learner imports. An import restores deleted
+    /// branches and deletes none. Tombstones only synchronise tabs: a learner who imports a branch
+    /// wants it back.
     #[must_use]
     pub fn with_file(&self, file: &Branches) -> Branches {
         let mut both = self.clone();
@@ -220,7 +221,7 @@ impl Branches {
         both
     }
 
-    /// Takes over a branch, unless a newer version of it is there.
+    /// Inserts a branch, unless the list has a newer version.
     pub fn insert(&mut self, branch: Branch) {
         self.clock = self.clock.max(branch.changed).max(branch.made);
         match self.place(branch.id) {
@@ -233,17 +234,17 @@ impl Branches {
         }
     }
 
-    /// How many have no name.
+    /// The number of live branches without a name.
     pub fn unnamed(&self) -> usize {
         self.all.iter().filter(|b| !b.gone && b.name.is_none()).count()
     }
 
-    /// Where too many have no name, the oldest of them go; the longest deleted are forgotten.
+    /// Drops the oldest unnamed branches and the oldest tombstones beyond their limits.
     fn prune(&mut self, keep: u64) {
         let over = self.unnamed().saturating_sub(MOST_UNNAMED);
         let may_go = self.list().into_iter().filter(|b| b.name.is_none() && b.id != keep);
         let old: Vec<u64> = may_go.take(over).map(|b| b.id).collect();
-        // Their numbers stay, so that every list that meets the same branches drops the same ones.
+        // Keep the timestamps, so that all lists with the same branches drop the same ones.
         for branch in self.all.iter_mut().filter(|b| old.contains(&b.id)) {
             bury(branch);
         }
@@ -256,7 +257,7 @@ impl Branches {
     }
 }
 
-/// Nothing but the number stays.
+/// Turns a branch into a tombstone, which keeps only the id and timestamps.
 fn bury(branch: &mut Branch) {
     *branch = Branch {
         changed: branch.changed,
@@ -271,7 +272,7 @@ fn bury(branch: &mut Branch) {
     };
 }
 
-/// A name without what surrounds it, at most so long; none without letters.
+/// Normalises a name's whitespace and limits its length. Returns `None` for a blank name.
 pub fn tidy(name: &str) -> Option<String> {
     let line: Vec<&str> = name.split(|c: char| c.is_whitespace() || c.is_control()).collect();
     let words: Vec<&str> = line.into_iter().filter(|w| !w.is_empty()).collect();
@@ -294,7 +295,7 @@ mod tests {
         }
     }
 
-    /// Something that a learner may do, by chance.
+    /// Performs a random learner action.
     fn act(branches: &mut Branches, seed: u64, step: u64) {
         let draw = |n: u64, most: u64| up_to(keyed(seed, Purpose::Backoff, n, step), most);
         let id = course(draw(1, 9)).id();

@@ -1,25 +1,25 @@
-//! Where two runs part.
+//! Finds the divergence of two runs: the first event in which they differ.
 
 use super::kind;
 use super::replay::Run;
 use crate::judge::Testimony;
 use crate::sim::{Event, EventId, Micros};
 
-/// Where two runs part: the first event that is not the same in both, on each side.
+/// The divergence of two runs: the first differing event on each side.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Parting {
-    /// The first event of the one that is not in the other; none if nothing more happens there.
+    /// The first differing event of the first run. `None` if that run has no more events.
     pub here: Option<EventId>,
-    /// The same of the other.
+    /// The first differing event of the second run, if any.
     pub there: Option<EventId>,
-    /// The earlier moment of the two.
+    /// The time of the earlier of the two events.
     pub at: Micros,
 }
 
 impl Parting {
-    /// Compares two runs event by event; none if all is the same.
+    /// Compares two runs event by event. Returns `None` if they are equal.
     ///
-    /// Whether a setting is another says nothing yet: what counts is what happens.
+    /// Only events count. A different setting alone is not a divergence.
     pub fn of(here: &Run, there: &Run) -> Option<Parting> {
         let (own, other) = (&here.record.events, &there.record.events);
         let known = here.names().nodes == there.names().nodes;
@@ -41,14 +41,14 @@ impl Parting {
     }
 }
 
-/// What a message of an event carries, as far as anybody is told: its token, and of a read the one that
-/// it shows the resource.
+/// The user-visible content of an event's message: its token, and the token that a read presents to
+/// the resource.
 fn said(run: &Run, event: &Event<Testimony>) -> [Option<i64>; 2] {
     let carried = event.message().and_then(|_| kind::token(&run.record, event));
     [carried, kind::read_token(run, event)].map(|token| token.map(|t| t.0))
 }
 
-/// Runs of different nodes are compared by what can be compared: when, whose, and of what kind.
+/// Compares events of runs with different nodes. Only time, node id and kind are comparable.
 fn alike(here: &Run, a: &Event<Testimony>, there: &Run, b: &Event<Testimony>) -> bool {
     let node = |run: &Run, e: &Event<Testimony>| run.names().node(e.node).id.clone();
     a.at == b.at && kind::kind(a) == kind::kind(b) && node(here, a) == node(there, b)

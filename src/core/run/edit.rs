@@ -1,4 +1,5 @@
-//! Edits: what a learner does to a run, one line each, the same words everywhere.
+//! Edits: one-line changes to a run, such as faults, with their parser and printer. The syntax is
+//! the same everywhere.
 
 use std::fmt;
 
@@ -7,13 +8,13 @@ use crate::sim::{CrashKind, Halt, LineError, Micros, Ratio, Scanner, instead, me
 /// How many edits a run may have.
 pub const MOST_EDITS: usize = 200;
 
-/// The farthest that a clock is stepped: a year, in microseconds.
+/// The largest clock step: a year, in microseconds.
 pub const MOST_STEP: i64 = 366 * 24 * 60 * 60 * 1_000_000;
 
-/// What is wrong with an edit.
+/// A parse error in an edit.
 pub type EditError = LineError;
 
-/// What is stopped, and how.
+/// The target of a stop: a process or one task.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Whom {
     /// A whole process.
@@ -23,14 +24,14 @@ pub enum Whom {
 }
 
 impl Whom {
-    /// Whose process it is.
+    /// The id of the target node.
     pub fn node(&self) -> &str {
         match self {
             Whom::Process(_, node) | Whom::Task(node, _) => node,
         }
     }
 
-    /// The task that executes what an edit waits for, by its name in edits.
+    /// The name of the task whose instruction triggers a `before` edit.
     pub fn task(&self) -> &str {
         match self {
             Whom::Process(..) => "main",
@@ -44,36 +45,37 @@ impl Whom {
 pub enum When {
     /// At a moment.
     At(Micros),
-    /// Before the n-th execution of a word by the client's main task, or by the task that is stopped.
+    /// Before the n-th execution of an instruction by the stopped task, or else by the client's
+    /// main task.
     Before(String, u32),
 }
 
 /// One line of change to a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Edit {
-    /// What happens.
+    /// The edit's effect.
     pub action: Action,
 }
 
-/// What an edit does. Nodes are named, so that an edit means the same in any run that has them.
+/// The kinds of edit. Edits refer to nodes by id, so they apply to any run with those nodes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
     /// A process, or one task of it, stops for that long.
     Halt(Whom, When, Micros),
-    /// These ways are cut, for that long or until healed.
+    /// Cuts these network links, for a duration or until healed.
     Cut(Ways, Micros, Option<Micros>),
-    /// These ways are whole again.
+    /// Heals these network links.
     Heal(Ways, Micros),
     /// A process dies.
     Crash(String, CrashKind, Micros),
     /// A dead process starts again.
     Restart(String, Micros),
-    /// A message and what is behind it on its stream is lost.
+    /// Drops a message and all later messages on its stream.
     Drop(String, String, u32),
-    /// A message and what is behind it on its stream is held.
+    /// Delays a message and the messages behind it on its stream.
     Delay(String, String, u32, Micros),
-    /// A copy of a message arrives too, on a fresh connection: that much after the message itself,
-    /// or one latency.
+    /// Delivers a copy of a message on a fresh connection. The copy follows after the given delay,
+    /// by default one latency.
     Duplicate(String, String, u32, Option<Micros>),
     /// The wall clock of a process is stepped by that many microseconds.
     Clock(String, i64, Micros),
@@ -81,34 +83,34 @@ pub enum Action {
     Rate(String, Ratio, Micros),
     /// A setting, from the start or from a moment on.
     Set(String, String, Option<Micros>),
-    /// A token that somebody sends to a resource by hand, at the start or at a moment.
+    /// Sends a token to a resource by hand, at the start or at a given time.
     Send(String, i64, Option<Micros>),
     /// The first server is replaced as master by the second one.
     FailOver(String, String, Micros),
-    /// A server throws out what it knows of a lock.
+    /// A server evicts its record of a lock.
     Evict(String, String, Micros),
 }
 
-/// What a number of an edit says.
+/// The role of a time value in an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Span {
-    /// When it happens.
+    /// The time at which the edit applies.
     Moment,
-    /// How long it lasts, or how much later it makes something.
+    /// The duration of a fault, or a message's delay.
     Length,
-    /// What a setting is set to.
+    /// The new value of a setting.
     Value,
 }
 
 impl Edit {
-    /// Whether it breaks something: not where it only sets, mends or asks.
+    /// Whether the edit is a fault. `heal`, `restart`, `set` and `send` are not.
     pub fn is_fault(&self) -> bool {
         use Action::{Heal, Restart, Send, Set};
         !matches!(self.action, Heal(..) | Restart(..) | Set(..) | Send(..))
     }
 
-    /// Its times, in the order in which it is written. An edit that waits for an occasion has no
-    /// moment of its own.
+    /// The edit's time values, in written order. An edit triggered by an instruction or a message
+    /// has no start time.
     pub fn spans(&self) -> Vec<(Span, Micros)> {
         let moment = |at: &Micros| (Span::Moment, *at);
         let length = |span: &Micros| (Span::Length, *span);
@@ -119,7 +121,7 @@ impl Edit {
             Action::Halt(_, When::Before(..), span)
             | Action::Delay(_, _, _, span)
             | Action::Duplicate(_, _, _, Some(span)) => vec![length(span)],
-            // How far a clock is stepped has a sign and is no span.
+            // A clock step is signed, so it does not count as a duration.
             Action::Cut(_, at, None)
             | Action::Heal(_, at)
             | Action::Crash(_, _, at)
@@ -137,8 +139,8 @@ impl Edit {
         }
     }
 
-    /// The same edit with one of its times replaced. A pause that waits for an occasion gets a
-    /// moment in its place; what an edit does not have stays as it is.
+    /// Returns the edit with one time value replaced. Setting the start time of a `before` pause
+    /// replaces its trigger. An edit without such a value stays unchanged.
     #[must_use]
     pub fn with(&self, which: Span, time: Micros) -> Edit {
         let mut edit = self.clone();
@@ -171,14 +173,14 @@ impl Edit {
     }
 }
 
-/// Between whom, and in which directions.
+/// A set of directed network links.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Ways {
     /// Both directions between two nodes.
     Between(String, String),
     /// One direction.
     OneWay(String, String),
-    /// Both directions between any two of two groups.
+    /// Both directions between every node of one group and every node of the other.
     Groups(Vec<String>, Vec<String>),
 }
 
@@ -216,12 +218,12 @@ const TIMED: [&str; 15] = [
     "send",
 ];
 
-/// The words of the stops.
+/// Parses `pause`, `suspend` or `freeze`.
 fn halt(word: &str) -> Option<Halt> {
     Halt::ALL.into_iter().find(|halt| halt.word() == word)
 }
 
-/// The words of the ways to die; `crash` is the same as `kill`.
+/// Parses the keyword of a crash. `crash` is an alias of `kill`.
 fn death(word: &str) -> Option<CrashKind> {
     match word {
         "kill" | "crash" => Some(CrashKind::Kill),
@@ -231,10 +233,10 @@ fn death(word: &str) -> Option<CrashKind> {
     }
 }
 
-/// Reads one edit; `nodes` are the ids that exist.
+/// Parses one edit. `nodes` lists the valid node ids.
 ///
 /// # Errors
-/// What was found and what was expected; for a name that does not exist, those that do.
+/// Reports the found and the expected text. For an unknown name, the error lists the valid names.
 pub fn parse_edit(text: &str, nodes: &[&str]) -> Result<Edit, EditError> {
     let mut s = Scanner::new(text);
     let mut reader = Reader { s: &mut s, nodes };
@@ -360,7 +362,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// A stop's word, and whom it stops: `pause client-a`, `pause client-a.heartbeat`.
+    /// Parses a stop keyword and its target: `pause client-a`, `pause client-a.heartbeat`.
     fn whom(&mut self) -> Result<Whom, EditError> {
         let word = self.s.take("a stop")?;
         let how = halt(word.text).unwrap_or(Halt::Pause);
@@ -379,7 +381,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// The error that a word of a program stands without its number, with the line mended.
+    /// The error for an instruction name without its `#n`. The message suggests the corrected line.
     fn which(&self, word: &str) -> EditError {
         let line = self.s.line();
         let at = self.s.peek().map_or(line.chars().count(), |token| token.at);
@@ -391,7 +393,7 @@ impl Reader<'_, '_> {
         self.s.expected(&first)
     }
 
-    /// How far a clock is stepped: `+8s`, `-500ms`.
+    /// Parses a clock step: `+8s`, `-500ms`.
     fn step(&mut self) -> Result<i64, EditError> {
         let forward = self.s.accept("+");
         if !forward && !self.s.accept("-") {
@@ -408,7 +410,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// How fast clocks run: `4/5`, `2`.
+    /// Parses a clock rate: `4/5`, `2`.
     fn rate(&mut self) -> Result<Ratio, EditError> {
         let wanted = "a fraction from `1/1000` to `1000` such as `4/5`; a clock that stands still is \
                       `freeze`";
@@ -528,7 +530,7 @@ impl fmt::Display for Whom {
     }
 }
 
-/// The word for a death.
+/// The keyword for a kind of crash.
 fn death_word(how: CrashKind) -> &'static str {
     match how {
         CrashKind::Kill => "kill",
@@ -537,7 +539,7 @@ fn death_word(how: CrashKind) -> &'static str {
     }
 }
 
-/// The one form that [`parse_edit`] reads back to the same edit.
+/// The canonical form. [`parse_edit`] parses it back to the same edit.
 impl fmt::Display for Edit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.action {

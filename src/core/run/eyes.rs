@@ -1,54 +1,54 @@
-//! A run as one of its nodes has seen it: what it did itself, what it sent, what reached it, each by
-//! its own clock. Whatever else happened is fog.
+//! One node's perspective on a run: its actions and its sent and received messages, by its own
+//! clock.
 //!
-//! A message is seen when it is read, not when it arrives: a process that stands still sees nothing.
-//! Its own pauses it does not see either; afterwards its clock is further on than it should be. And a
-//! process that starts again remembers nothing of its earlier life.
+//! All other events are hidden from the node. A process sees a message when it reads it, not on
+//! arrival. So a stopped process sees nothing. A process does not notice its own pause. Afterwards
+//! its clock has jumped. A restarted process remembers nothing from before the restart.
 
 use super::kind;
 use super::replay::Run;
 use crate::judge::{Operation, Standing, Testimony};
 use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, Outcome, ProcId, What, World};
 
-/// One thing that a node has seen.
+/// One event that a node has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Seen {
     /// The event.
     pub event: EventId,
-    /// The event from which on it is known: a letter in the inbox of a paused process is read later.
+    /// The event at which the node learns of `event`. A paused process reads its messages later.
     pub since: EventId,
-    /// What its monotonic clock showed ...
+    /// The reading of the node's monotonic clock.
     pub local: Local,
-    /// ... and its others: wall and boot time.
+    /// The readings of the node's wall clock and boot clock.
     pub others: [Local; 2],
-    /// In which way it concerns the node.
+    /// The node's part in the event.
     pub what: Sight,
 }
 
-/// In which way something concerns a node.
+/// A node's part in an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sight {
-    /// It did it, or says it of itself.
+    /// The node acted, or reported its own state.
     Did,
-    /// It sent this message.
+    /// The node sent this message.
     Sent(MsgId),
-    /// It read this message.
+    /// The node read this message.
     Got(MsgId),
-    /// It learned that a connection to this peer is gone.
+    /// The node learned that its connection to this peer is gone.
     Gone(ProcId),
 }
 
-/// All that a node has seen in a run, in order.
+/// A node's perspective: every event that it has seen in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Eyes {
-    /// Whose.
+    /// The observing node.
     pub node: ProcId,
-    /// What.
+    /// The events seen, in order.
     pub seen: Vec<Seen>,
 }
 
 impl Eyes {
-    /// Looks at a run through the eyes of a node.
+    /// Computes a node's perspective on a run.
     pub fn of(run: &Run, node: ProcId) -> Eyes {
         let mut watch = Watch { run, node, seen: Vec::new(), unread: Vec::new(), alive: true };
         let mut world = World::new(run.compiled.plan.clone());
@@ -66,7 +66,7 @@ impl Eyes {
         Eyes { node, seen: watch.seen }
     }
 
-    /// What it has seen once this event has happened: nothing of an earlier life.
+    /// The events that the node has seen between its latest start and `last`.
     pub fn until(&self, run: &Run, last: Option<EventId>) -> &[Seen] {
         let Some(last) = last else { return &[] };
         let seen = &self.seen[..self.seen.partition_point(|s| s.since <= last)];
@@ -78,27 +78,27 @@ impl Eyes {
         let died = past.iter().rposition(dies);
         let born = seen.iter().rposition(starts).unwrap_or(0);
         match (died, seen.get(born)) {
-            // It is dead, and sees nothing.
+            // A crashed node sees nothing.
             (Some(died), Some(start)) if start.event.0 < died as u32 => &[],
             _ => &seen[born..],
         }
     }
 }
 
-/// What its clocks show: the monotonic one, and the others.
+/// A node's clock readings: monotonic, then wall and boot.
 type Now = (Local, [Local; 2]);
 
 struct Watch<'r> {
     run: &'r Run,
     node: ProcId,
     seen: Vec<Seen>,
-    /// What lies in the inbox.
+    /// Messages and connection resets that the node has not read yet.
     unread: Vec<(EventId, Sight)>,
     alive: bool,
 }
 
 impl Watch<'_> {
-    /// Everything that one step of the world brought about.
+    /// Processes the events of one simulation step.
     fn step(&mut self, events: std::ops::Range<u32>, now: Now, stood: bool, stands: bool) {
         let mut stood = stood;
         for id in events.clone().map(EventId) {
@@ -135,7 +135,7 @@ impl Watch<'_> {
         }
     }
 
-    /// Whatever a letter brings about, it was read before.
+    /// Marks a message as read before any event that it causes.
     fn read(&mut self, event: &Event<Testimony>, id: EventId, now: Now) {
         let letter = |u: &(EventId, Sight)| event.causes.iter().any(|c| c == u.0);
         if let Some(place) = self.unread.iter().position(letter) {
@@ -152,7 +152,7 @@ impl Watch<'_> {
     }
 }
 
-/// What a node makes of an event at its lane; nothing of what only the world knows.
+/// A node's part in an event on its lane. `None` if only an observer can see the event.
 fn sight(event: &Event<Testimony>) -> Option<Sight> {
     match event.what {
         What::Send(msg, _) => Some(Sight::Sent(msg)),
@@ -164,15 +164,15 @@ fn sight(event: &Event<Testimony>) -> Option<Sight> {
         | What::Sleep(_)
         | What::Handle(_)
         | What::End(_) => Some(Sight::Did),
-        // When a truth will end by a perfect clock is for the judge alone.
+        // Only the judge knows when a truth will end in true time.
         What::Note(Testimony::Expires(..) | Testimony::Moves(..)) => None,
         What::Note(_) => Some(Sight::Did),
         _ => None,
     }
 }
 
-/// How many things two nodes have seen alike, from the beginning of their runs: the same things by
-/// the same readings of their own clocks.
+/// The length of the common prefix of two perspectives. Both the events and the local clock
+/// readings must match.
 pub fn alike(one: (&Run, &Eyes), other: (&Run, &Eyes)) -> usize {
     let pairs = one.1.seen.iter().zip(&other.1.seen);
     pairs
@@ -198,12 +198,12 @@ fn same(one: &Run, a: &Seen, other: &Run, b: &Seen) -> bool {
     alike && gist(one, a.event) == gist(other, b.event)
 }
 
-/// What an event says to its node, without the numbers of events that only an observer has.
+/// An event's content as its node sees it. Event ids are omitted because only an observer has them.
 type Gist = (&'static str, Option<ProcId>, Option<i64>, Option<u16>, [i64; 3]);
 
 fn gist(run: &Run, id: EventId) -> Gist {
     let event = run.record.event(id);
-    // Whether it is a first start or another one, a process cannot tell.
+    // A process cannot tell a first start from a restart.
     let kind = if event.what == What::Restart { "start" } else { kind::kind(event) };
     let client = kind::client(&run.record, event);
     let token = kind::token(&run.record, event).map(|t| t.0);

@@ -1,4 +1,4 @@
-//! Which rules stand behind an event: why the simulated world answers as it does.
+//! Evidence lookup: finds the documented system rules that explain an event.
 
 use super::kind::{asked, kind};
 use super::replay::Run;
@@ -6,19 +6,19 @@ use crate::judge::Testimony;
 use crate::sim::{Event, EventId, MessageInfo, What};
 use crate::systems::{Body, RESOURCE_RULES, Rule, Rules};
 
-/// A rule by its place among those of one kind of node.
+/// A reference to one rule in the rule set of one kind of node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ground {
-    /// Whose rules.
+    /// The rule set.
     pub rules: &'static Rules,
-    /// Which of them, from 0.
+    /// The rule's index in the set, from 0.
     pub place: usize,
     /// The rule itself.
     pub rule: &'static Rule,
 }
 
-/// The rules that an event rests on, in the order in which their system tells them. An answer that
-/// has none of its own rests on what its sender decided, or passed on.
+/// The rules behind an event, in the system's order. A reply without its own rules inherits those
+/// of the decision or forwarded message that caused it.
 pub fn grounds(run: &Run, id: EventId) -> Vec<Ground> {
     let own = rules_of(run, id);
     if !own.is_empty() {
@@ -40,7 +40,7 @@ pub fn grounds(run: &Run, id: EventId) -> Vec<Ground> {
 }
 
 impl Ground {
-    /// Each of some rules.
+    /// Iterates over the rules of a set.
     pub fn each(rules: &'static Rules) -> impl Iterator<Item = Ground> {
         let list = rules.list.iter().enumerate();
         list.map(move |(place, rule)| Ground { rules, place, rule })
@@ -62,7 +62,7 @@ fn rules_of(run: &Run, id: EventId) -> Vec<Ground> {
     all.flat_map(Ground::each).filter(rests).collect()
 }
 
-/// Whether the words of a rule mean this kind of event, or this answer.
+/// Whether a rule's pattern matches this event kind or this reply.
 fn is(of: &str, kind: &str, answer: Option<(&str, &str)>) -> bool {
     match answer {
         None => of == kind,
@@ -72,13 +72,13 @@ fn is(of: &str, kind: &str, answer: Option<(&str, &str)>) -> bool {
     }
 }
 
-/// Whether a setting has that value then: `resource.check=token`.
+/// Whether a condition on a setting holds at an event: `resource.check=token`.
 fn holds(run: &Run, condition: &str, id: EventId) -> bool {
     condition.split_once('=').is_some_and(|(key, value)| run.setting(key, id) == value)
 }
 
-/// What was asked and what is answered, where the event is an answer on its way or come; of a refusal,
-/// what is refused; of what nobody asked for, `send` and its name.
+/// The request name and reply name, if the event sends or delivers a reply. A refusal yields its
+/// kind and the refused request. An unsolicited message yields `send` and its name.
 fn answer<'r>(run: &'r Run, event: &Event<Testimony>) -> Option<(&'r str, &'r str)> {
     match event.note() {
         Some(Testimony::Refuse(_, _, ask, _)) => return Some(("refuse", asked(*ask))),

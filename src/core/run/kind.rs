@@ -1,4 +1,5 @@
-//! The closed list of event kinds, and what an event is about.
+//! The closed list of event kinds, and accessors for an event's client, lock, grant, token and
+//! weight.
 
 use super::replay::Run;
 use crate::judge::{
@@ -205,7 +206,7 @@ fn note_kind(note: &Testimony) -> &'static str {
     }
 }
 
-/// The kind of event in which that is asked.
+/// The event kind of a request.
 pub(super) const fn asked(ask: Ask) -> &'static str {
     match ask {
         Ask::Acquire => "acquire",
@@ -220,7 +221,7 @@ pub(super) const fn asked(ask: Ask) -> &'static str {
     }
 }
 
-/// The client that an event is about, where that is another node than the event's own.
+/// The client that an event at another node refers to.
 pub fn client(record: &Record<Locks>, event: &Event<Testimony>) -> Option<ProcId> {
     match event.note()? {
         Testimony::Grant { client, .. } => Some(*client),
@@ -239,8 +240,7 @@ pub fn client(record: &Record<Locks>, event: &Event<Testimony>) -> Option<ProcId
     }
 }
 
-/// Whether an event at another node is about this one: about this client, or about a message that was
-/// lost or held up on its way here.
+/// Whether an event refers to `node` as its client, or loses or holds one of that node's messages.
 pub fn concerns(record: &Record<Locks>, event: &Event<Testimony>, node: ProcId) -> bool {
     match event.what {
         What::Lose(msg) | What::Hold(msg) => {
@@ -273,7 +273,7 @@ fn operation(note: &Testimony) -> Option<&Operation> {
     }
 }
 
-/// To whom a grant was made.
+/// The client that received a grant.
 pub fn grantee(record: &Record<Locks>, grant: Grant) -> Option<ProcId> {
     match record.events.get(grant.0.0 as usize)?.note()? {
         Testimony::Grant { client, .. } => Some(*client),
@@ -294,7 +294,7 @@ pub fn grant(id: EventId, event: &Event<Testimony>) -> Option<Grant> {
     }
 }
 
-/// The token that an event shows: a message's, a grant's, an operation's.
+/// The token of an event's message, grant or operation.
 pub fn token(record: &Record<Locks>, event: &Event<Testimony>) -> Option<Token> {
     if let Some(message) = event.message() {
         return record.message(message).body.token;
@@ -312,13 +312,14 @@ pub fn token(record: &Record<Locks>, event: &Event<Testimony>) -> Option<Token> 
     }
 }
 
-/// The token that a read shows the resource: the client knows one, and reads carry it at that moment.
+/// The token that a read presents to the resource, if the client has one and the setting requires
+/// it.
 pub fn read_token(run: &Run, event: &Event<Testimony>) -> Option<Token> {
     let Some(Testimony::Read(op)) = event.note() else { return None };
     op.token.filter(|_| run.setting_at("resource.reads", event.at) == "token")
 }
 
-/// The token that a grant was given, with it or later.
+/// A grant's token, issued with the grant or later.
 pub fn token_of(record: &Record<Locks>, grant: Grant) -> Option<Token> {
     match record.events.get(grant.0.0 as usize)?.note()? {
         Testimony::Grant { token: Some(token), .. } => Some(*token),
@@ -363,18 +364,18 @@ pub fn lock(record: &Record<Locks>, id: EventId, event: &Event<Testimony>) -> Op
     }
 }
 
-/// How much an event weighs for a learner who steps through a run.
+/// The importance of an event for a learner who steps through a run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
-    /// Bookkeeping that follows from what stands beside it: arrivals, answers, ends of sections.
+    /// Bookkeeping implied by nearby events: arrivals, replies, ends of sections.
     Detail,
-    /// Something happens.
+    /// An ordinary action.
     Step,
     /// A grant, an expiry, an accepted or refused write: a learner stops here.
     Decision,
 }
 
-/// How much an event weighs.
+/// The importance of an event.
 pub fn weight(event: &Event<Testimony>) -> Weight {
     match event.note() {
         Some(
@@ -398,7 +399,7 @@ pub fn weight(event: &Event<Testimony>) -> Weight {
             BeliefEnd::Released | BeliefEnd::Exited | BeliefEnd::Crashed => Weight::Detail,
             _ => Weight::Decision,
         },
-        // What one server has follows from what it is asked, unless it loses it.
+        // A server's lock record follows from its requests. Only losing the record is worth a step.
         Some(Testimony::Keep {
             ended: Some(TruthEnd::Removed(_) | TruthEnd::Forgotten), ..
         }) => Weight::Step,

@@ -1,74 +1,78 @@
-//! A link: all that determines a run and where in it one looks, as an address's fragment.
+//! Shareable links: a run's inputs and the playhead, encoded as a URL fragment.
 //!
-//! `#/lesson/ID?v=1.1.abcd.efgh&run=fixed&event=57&e=…`: version of this format, version of the rules, a
-//! mark over all that follows, a mark of the run; then what differs from the lesson as it opens. A link
-//! can be mistyped, cut off, old, or of an edition to come, and must never be worse than its lesson
-//! without it: everything here reads what can be read, and says what cannot.
+//! The format is `#/lesson/ID?v=1.1.abcd.efgh&run=fixed&event=57&e=…`. `v` holds the format
+//! version, the rules version, a checksum of the rest, and a checksum of the run. The other
+//! parameters hold the differences from the lesson's initial state.
 //!
-//! A link written by hand has no `v` and its edits as text: `?edits=at+3s+pause+client-a+for+12s;…`.
+//! A link may be mistyped, truncated, old, or from a future release. Opening it must never be worse
+//! than opening the plain lesson. So the parser keeps all readable parts and reports the rest.
+//!
+//! A hand-written link has no `v` and carries its edits as text:
+//! `?edits=at+3s+pause+client-a+for+12s;…`.
 
 use super::replay::Fnv;
 use super::short::{mark, shorten};
 
-/// The version of this format. Pieces may be added to edits without raising it.
+/// The version of the link format. New pieces in the edit codec do not need a new version.
 pub const VERSION: u32 = 1;
 
-/// The version of the rules. Raise it whenever a change makes some scenario, edits and seed give
-/// another record than before: another order of events, another time, a rule of a system or of the
-/// resource, a draw. A link of another version says so when it opens. Words, pictures and verdicts do
-/// not count, and neither does what no link could hold before.
+/// The version of the simulation rules. The page shows a notice when a link has another version.
+///
+/// Raise it whenever the same scenario, edits and seed produce a different record. Examples are
+/// changes to event order, times, system or resource rules, and random draws. Texts, pictures and
+/// verdicts do not count. Neither do features that no earlier link could express.
 pub const RULES: u32 = 3;
 
-/// What a link says.
+/// The content of a link.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Link {
     /// The lesson's id.
     pub lesson: String,
-    /// The variant by name, where it is not the first.
+    /// The variant's name. `None` for the first variant.
     pub variant: Option<String>,
-    /// The task, where it is not the story.
+    /// The task. `None` for the story.
     pub level: Option<String>,
-    /// The seed, where it is not the lesson's.
+    /// The seed, if it differs from the lesson's.
     pub seed: Option<u64>,
     /// The last event that has happened.
     pub event: Option<u32>,
-    /// All edits, where they are not the variant's own.
+    /// All edits, if they differ from the variant's.
     pub edits: Option<Vec<String>>,
-    /// It is on a projector.
+    /// Whether the page opens in presenter mode.
     pub present: bool,
-    /// Which picture is on the stage, where it is not the diagram.
+    /// The view to show. `None` for the diagram.
     pub view: Option<String>,
 }
 
-/// How far a link can be trusted.
+/// The result of a link's integrity check.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Mark {
-    /// It was written by hand, and says nothing about itself.
+    /// The link is hand-written and has no version or checksum.
     #[default]
     Unmarked,
-    /// It is not as it was written: mistyped, or cut off.
+    /// The link is mistyped or truncated.
     Damaged,
-    /// It is of another version of this format.
+    /// The link uses another format version.
     Version(u32),
-    /// It is as it was written.
+    /// The link is intact.
     Whole {
-        /// The version of the rules by which it was written.
+        /// The rules version that the link was made with.
         rules: u32,
-        /// The mark of its run, to compare with [`run_mark`].
+        /// The run's checksum, to compare with [`run_mark`].
         run: [u8; 4],
     },
 }
 
-/// A link as far as it can be read before its lesson is known.
+/// A link, parsed as far as possible without its lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Reading {
-    /// What it says; of edits, only those that are written out.
+    /// The parsed content. Only plain-text edits are included.
     pub link: Link,
-    /// Its edits, shortened: to be read by [`super::lengthen`] with the lesson's nodes.
+    /// The encoded edits. Decode them with [`super::lengthen`] and the lesson's nodes.
     pub short: Option<String>,
-    /// How far it can be trusted.
+    /// The result of the integrity check.
     pub mark: Mark,
-    /// Parts of it that mean nothing here.
+    /// The parameters that the parser could not use.
     pub unread: Vec<String>,
 }
 
@@ -96,7 +100,7 @@ impl Link {
         format!("#/lesson/{lesson}?v={VERSION}.{RULES}.{marks}{and}{rest}{present}")
     }
 
-    /// Reads a fragment, with or without its `#`; none for one that leads to no lesson.
+    /// Parses a fragment, with or without its `#`. Returns `None` if it is not a lesson link.
     pub fn read(fragment: &str) -> Option<Reading> {
         let text = fragment.strip_prefix('#').unwrap_or(fragment).strip_prefix("/lesson/")?;
         let text = without_what_follows(text);
@@ -109,17 +113,17 @@ impl Link {
         reading.link.lesson = id.into();
         let (mut version, mut marked) = (None, Vec::new());
         for pair in query.split('&').filter(|p| !p.is_empty()) {
-            // Some programs write `&` as it is written in a page.
+            // Some programs escape `&` as an HTML entity.
             let pair =
                 pair.strip_prefix("amp;").or_else(|| pair.strip_prefix("amp%3B")).unwrap_or(pair);
             match pair.split_once('=') {
                 Some(("v", value)) => version = Some(value),
-                // What a reader adds by hand is not marked.
+                // Users add these parameters by hand, so the checksum excludes them.
                 Some(("present", on @ ("0" | "1"))) => reading.link.present = on == "1",
                 Some(("present", _)) => reading.unread.push(decode(pair)),
                 Some(("theme", _)) => {}
                 Some((key, value)) => {
-                    // What stands twice counts once.
+                    // For a repeated key, only the first value counts.
                     let again = marked.iter().any(|m: &&str| m.split('=').next() == Some(key));
                     marked.push(pair);
                     if again {
@@ -136,7 +140,7 @@ impl Link {
         }
         reading.mark = match version {
             Some(version) => trust(version, &checked(id, &marked.join("&"))),
-            // Nobody writes shortened edits by hand.
+            // Encoded edits are never hand-written, so a missing `v` means damage.
             None if reading.short.is_some() => Mark::Damaged,
             None => Mark::Unmarked,
         };
@@ -144,8 +148,8 @@ impl Link {
     }
 }
 
-/// A link without what a sentence puts behind it, which a browser may have written in bytes. An edit can
-/// end with `}`, which is written so.
+/// Strips trailing sentence punctuation from a link, even if a browser percent-encoded it. An
+/// encoded `}` stays, because an edit can end with one.
 fn without_what_follows(mut text: &str) -> &str {
     const SIGNS: &str = ".,;:!)>]}\"'”’“»";
     loop {
@@ -176,7 +180,7 @@ impl Reading {
             "event" => link.event = number(value),
             "e" => self.short = Some(decode(value)),
             "edits" if value.is_empty() => link.edits = Some(Vec::new()),
-            // Some programs write `;` as its byte; no edit holds one.
+            // Some programs percent-encode `;`. No edit contains one, so decode before splitting.
             "edits" => link.edits = Some(decode(value).split(';').map(String::from).collect()),
             _ => self.unread.push(decode(pair)),
         }
@@ -187,13 +191,13 @@ impl Reading {
     }
 }
 
-/// The number of an event; one that is too large for any run is beyond the end of this one.
+/// Parses an event number. An overflow saturates, which points beyond the end of any run.
 fn number(text: &str) -> Option<u32> {
     let digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
     digits.then(|| text.parse().unwrap_or(u32::MAX))
 }
 
-/// The mark over a lesson's id and the rest of a link.
+/// The checksum of a lesson id and a link's parameters.
 fn checked(lesson: &str, rest: &str) -> String {
     let mut hash = Fnv::new();
     hash.bytes(lesson.as_bytes());
@@ -202,12 +206,12 @@ fn checked(lesson: &str, rest: &str) -> String {
     mark(hash.0 ^ (hash.0 >> 24))
 }
 
-/// What the mark of a run is, by the run's hash.
+/// The run checksum that links carry, derived from the run's hash.
 pub fn run_mark(hash: u64) -> [u8; 4] {
     mark(hash).as_bytes().try_into().unwrap_or_default()
 }
 
-/// What `v` says, if the rest of the link has this mark.
+/// Parses `v` and verifies it against `check`, the checksum of the rest of the link.
 fn trust(version: &str, check: &str) -> Mark {
     let mut parts = version.split('.');
     let mut next = || parts.next().unwrap_or_default();
@@ -224,7 +228,7 @@ fn trust(version: &str, check: &str) -> Mark {
     }
 }
 
-/// Spaces become `+`; letters, digits and a few signs stay readable.
+/// Percent-encodes a text. Spaces become `+`. Letters, digits and a few signs stay readable.
 pub fn encode(text: &str) -> String {
     let mut out = String::new();
     for byte in text.bytes() {
@@ -238,7 +242,8 @@ pub fn encode(text: &str) -> String {
     out
 }
 
-/// The inverse; whatever is not well formed stays as it is, so that its reader can complain.
+/// The inverse of `encode`. Malformed escapes stay unchanged, so that the next parser can report
+/// them.
 pub fn decode(text: &str) -> String {
     let bytes = text.as_bytes();
     let mut out = Vec::new();
@@ -309,7 +314,7 @@ mod tests {
             let read = Link::read(std::str::from_utf8(&bytes).unwrap()).unwrap();
             assert_eq!(read.mark, Mark::Damaged, "{place}");
         }
-        // What a reader adds and what surrounds a link in a sentence is no damage.
+        // User-added parameters and trailing punctuation do not count as damage.
         for kind in [
             format!("{text}&present=1&theme=dark"),
             format!("{text})."),
@@ -352,7 +357,7 @@ mod tests {
         assert_eq!(ends.link.edits, Some(vec!["at 5s cut {a}|{b}".to_string()]));
         let none = Link::read("/lesson/x?edits=&event=-3").unwrap();
         assert_eq!((none.link.edits, none.link.event), (Some(Vec::new()), None));
-        // Whatever cannot be followed is named, also where a hand wrote it.
+        // Unusable parameters are reported, even in a hand-written link.
         let odd = "/lesson/x?event=99999999999999&tempo=3&event=5&present=yes&seed=-1&&loud";
         let odd = Link::read(odd).unwrap();
         assert_eq!(

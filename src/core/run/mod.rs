@@ -1,4 +1,5 @@
-//! A run: a scenario, its edits and a seed, simulated and judged; keyframes for seeking; links, branches, comparison.
+//! Turns a scenario, its edits and a seed into a simulated and judged run. Also provides keyframes
+//! for seeking, links, branches and run comparison.
 
 mod address;
 mod branch;

@@ -1,4 +1,4 @@
-//! From a scenario and its edits to a plan that the simulator runs, with located errors.
+//! Compiles a scenario and its edits into a plan for the simulator. Errors carry their position.
 
 use std::rc::Rc;
 
@@ -15,21 +15,21 @@ use crate::systems::{
     Vocabulary, by_hand,
 };
 
-/// Where in a scenario something is wrong: the path of keys, and where in that value.
+/// The position of an error in a scenario: a key path and an offset in that value.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Place {
     /// Keys from the scenario down: `clients`, `client-a`, `program`, `3`. Edits are under `edits`.
     pub path: Vec<String>,
-    /// Unicode scalar values from the start of that text.
+    /// The offset in the value, in Unicode scalar values.
     pub at: usize,
 }
 
-/// What is wrong with a scenario, and where.
+/// An error in a scenario, with its position.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScenarioError {
-    /// Where.
+    /// The position of the error.
     pub place: Place,
-    /// What was found and what was expected.
+    /// The message, which names the found and the expected value.
     pub message: String,
 }
 
@@ -50,13 +50,13 @@ impl std::fmt::Display for ScenarioError {
 pub struct Compiled {
     /// The scenario as written.
     pub scenario: Rc<Scenario>,
-    /// Its edits as read.
+    /// The parsed edits.
     pub edits: Vec<Edit>,
-    /// What the simulator runs.
+    /// The plan for the simulator.
     pub plan: Rc<Plan<Locks>>,
-    /// What everything is called.
+    /// The name tables.
     pub names: Rc<Names>,
-    /// What the judge must know.
+    /// The judge's configuration.
     pub setup: Setup,
     /// The settings at the start, edits included.
     pub settings: Rc<Settings>,
@@ -64,9 +64,9 @@ pub struct Compiled {
 
 /// How many nodes a scenario may have, clients and servers alike.
 pub const MOST_NODES: usize = 64;
-/// How many cells all its resources may have.
+/// The maximum number of cells across all resources.
 pub const MOST_CELLS: usize = 64;
-/// Words of expressions, programs and assertions, which no cell and no lock can be called.
+/// Keywords of expressions, programs and assertions. Cells and locks cannot use them as names.
 const RESERVED: [&str; 14] = [
     "done", "and", "or", "not", "no", "before", "at", "as", "token", "value", "within", "shared",
     "where", "version",
@@ -94,10 +94,10 @@ const FIXED: [&str; 17] = [
 /// The longest run.
 pub const LONGEST: Micros = Micros::from_secs(24 * 60 * 60);
 
-/// Reads a scenario and its edits.
+/// Compiles a scenario and its edits.
 ///
 /// # Errors
-/// Everything that is wrong, each with its place.
+/// Returns all errors, each with its position.
 pub fn compile(
     scenario: &Scenario,
     edits: &[String],
@@ -110,7 +110,7 @@ pub fn compile(
     }
 }
 
-/// The ids of a scenario's nodes in lane order, before any edit: what a link counts them by.
+/// The node ids in lane order, before any edit. Links refer to nodes by index in this list.
 pub fn node_ids(scenario: &Scenario, registry: &Registry) -> Vec<String> {
     let Some(system) = registry.find(&scenario.system) else { return Vec::new() };
     let mut settings = defaults(system, scenario);
@@ -119,7 +119,7 @@ pub fn node_ids(scenario: &Scenario, registry: &Registry) -> Vec<String> {
     names.nodes.into_iter().map(|node| node.id).collect()
 }
 
-/// The settings that a scenario has before it sets any.
+/// The default settings of a scenario.
 fn defaults(system: &dyn System, scenario: &Scenario) -> Settings {
     Settings::defaults(system.settings(), system.presets()).with_locks(&scenario.locks)
 }
@@ -202,7 +202,7 @@ impl Builder<'_> {
         })
     }
 
-    /// The nodes are those of the scenario: an edit cannot bring one in.
+    /// Rejects edits that change the number of nodes.
     fn same_nodes(&mut self, system: &dyn System, settings: &Settings, names: &Names) {
         let first = ProcId(self.scenario.clients.len() as u16);
         let servers = system.servers(settings, self.scenario.locks.len(), first).len();
@@ -212,7 +212,7 @@ impl Builder<'_> {
         }
     }
 
-    /// What is wrong with a setting's value in this scenario, although it is one of the setting's.
+    /// The error for a setting value that is valid in general, but not in this scenario.
     fn unfit(&self, settings: &Settings, key: &str, text: &str) -> Option<String> {
         let spec = settings.specs().iter().find(|s| s.key == key)?;
         let clients = &self.scenario.clients;
@@ -263,7 +263,7 @@ impl Builder<'_> {
             names.nodes.push(Node { id, label, kind: NodeKind::Service });
         }
         if names.led() && names.of_kind(NodeKind::Service).nth(1).is_none() {
-            // One alone stands under no common name.
+            // A single server needs no group name.
             names.group = None;
         }
         if s.gateway {
@@ -430,7 +430,8 @@ impl Builder<'_> {
         edits
     }
 
-    /// What the grammar alone cannot see: a stop before a word, or of a task, needs a program.
+    /// Checks an edit beyond its syntax. For example, stopping a task or stopping before an
+    /// instruction needs a program.
     fn check_edit(&mut self, edit: &Edit, index: usize, text: &str, names: &Names) {
         let index = index.to_string();
         if let Action::Halt(whom, when, _) = &edit.action {
@@ -471,7 +472,7 @@ impl Builder<'_> {
         }
     }
 
-    /// An order needs servers that can carry it out, and a lock that exists.
+    /// Checks an admin command: the servers must support it, and its lock must exist.
     fn check_order(
         &self,
         edit: &Edit,
@@ -597,11 +598,11 @@ impl Builder<'_> {
     }
 }
 
-/// Why the servers cannot carry out an order.
+/// Returns the reason why the servers cannot execute an admin command.
 type Cannot<'a> = dyn Fn(Order) -> Option<&'static str> + 'a;
 
-/// The order that an edit gives, and the nodes that it names, the one that gets it last; `number` counts
-/// such orders of a run.
+/// An edit's admin command and the nodes that it names, with the recipient last. `number` is the
+/// command's sequence number in the run.
 fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(Order, Vec<&'e str>)> {
     let id = |name: &str| names.find(name).unwrap_or(ProcId(0));
     match &edit.action {
@@ -616,7 +617,7 @@ fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(Order, Vec<&
     }
 }
 
-/// How many orders of one server to lead are due before this one, and itself.
+/// The sequence number of a fail-over command, in time order and from 1.
 fn rank(edits: &[Edit], index: usize, at: Micros) -> u32 {
     let earlier = edits.iter().enumerate().filter(|(other, edit)| {
         matches!(&edit.action, Action::FailOver(_, _, when) if (*when, *other) <= (at, index))
@@ -628,7 +629,7 @@ fn any(programs: &Programs, is: impl Fn(&Op) -> bool) -> bool {
     programs.iter().flat_map(|p| p.0.iter()).any(|task| calls(task, &is))
 }
 
-/// What the judge must know beforehand.
+/// Builds the judge's configuration.
 fn setup(
     initial: &[(CellId, i64)],
     invariant: Option<Expr>,
@@ -649,7 +650,7 @@ fn takes(op: &Op) -> bool {
     matches!(op, Op::Acquire { .. } | Op::Step { .. })
 }
 
-/// The clients of which one task takes locks and no other.
+/// The clients in which exactly one task acquires locks.
 fn alone(programs: &Programs) -> Vec<ProcId> {
     let taking =
         |client: &usize| programs[*client].0.iter().filter(|task| calls(task, takes)).count();
@@ -660,12 +661,12 @@ fn calls(task: &Task<Op>, is: impl Fn(&Op) -> bool) -> bool {
     task.lines.iter().any(|line| matches!(&line.instr, Instr::Call(op) if is(op)))
 }
 
-/// Where `word` last stands in `text`, in Unicode scalar values.
+/// The offset of the last `word` in `text`, in Unicode scalar values.
 pub(super) fn place_of(text: &str, word: &str) -> usize {
     text.rfind(word).map_or(0, |byte| text[..byte].chars().count())
 }
 
-/// Nodes of one label have their ids behind it, or no sentence could tell them apart.
+/// Appends the node id to duplicate labels, so that sentences can tell the nodes apart.
 fn tell_apart(nodes: &mut [Node]) {
     let labels: Vec<String> = nodes.iter().map(|node| node.label.clone()).collect();
     for (node, label) in nodes.iter_mut().zip(&labels) {
@@ -694,7 +695,7 @@ fn label_of(id: &str) -> String {
     label
 }
 
-/// Puts the edits where the simulator looks for them. Names were checked before.
+/// Adds the edits to the plan. Their names are already validated.
 fn place_edits(
     plan: &mut Plan<Locks>,
     names: &Names,
@@ -738,7 +739,8 @@ fn place_edits(
             }
             Action::Send(node, token, at) => {
                 let node = id(node);
-                // A resource's cells all have one guard; without cells it is the first lock.
+                // One lock guards all cells of a resource. A resource without cells uses the first
+                // lock.
                 let cell = names.homes.iter().position(|home| *home == node);
                 let lock = cell.and_then(|c| names.guards.get(c)).copied().unwrap_or(LockId(0));
                 let body = by_hand(lock, Token(*token));

@@ -1,4 +1,5 @@
-//! The clients' programs of a scenario, read line by line with located errors.
+//! Compiles the client programs of a scenario line by line, and reports errors with their
+//! positions.
 
 use std::rc::Rc;
 
@@ -32,7 +33,7 @@ impl Builder<'_> {
         programs
     }
 
-    /// Somebody has to hear a claim.
+    /// Rejects a claim on a lock that guards no cell, because no resource would receive it.
     fn check_claims(&mut self, programs: &Programs, vocabulary: &Vocabulary) {
         let (scenario, locked) = (self.scenario, vocabulary.locked());
         for ((id, client), (tasks, _)) in scenario.clients.iter().zip(programs) {
@@ -84,7 +85,8 @@ impl Builder<'_> {
         for (name, trigger, lines, tail) in sources {
             let mut word = |s: &mut Scanner<'_>, n: &mut sim::Names| parse_word(s, n, vocabulary);
             let (written, mut lines) = (lines, lines.clone());
-            // A faulty line gives way to a harmless one, so that the mistakes below it show too.
+            // Replace a faulty line with a placeholder, so that errors in later lines are reported
+            // too.
             loop {
                 match sim::parse(&lines, &mut locals, &mut word) {
                     Ok(mut parsed) => {
@@ -123,7 +125,7 @@ impl Builder<'_> {
     }
 }
 
-/// A line that does nothing but define what this one would have defined.
+/// A placeholder line that only defines the local that `line` would have defined.
 fn harmless(line: &str) -> String {
     let words = line.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|w| !w.is_empty());
     let words: Vec<&str> = words.skip_while(|word| !["let", "read"].contains(word)).collect();
@@ -138,12 +140,12 @@ fn harmless(line: &str) -> String {
     }
 }
 
-/// The name that stands at this place of a line.
+/// The identifier at this position in a line.
 fn word_at(text: &str, at: usize) -> String {
     text.chars().skip(at).take_while(|c| c.is_alphanumeric() || *c == '_').collect()
 }
 
-/// For a name that a line does not know: what to do where another task of the client sets it.
+/// A hint for an unknown local, if another task of the client sets it.
 fn set_elsewhere(client: &ClientSpec, read: &[Task<Op>], word: &str) -> String {
     let sets = |line: &&String| {
         let words: Vec<&str> = line.split_whitespace().collect();

@@ -1,4 +1,4 @@
-//! A finished run, its judgement and its keyframes.
+//! The `Run` type: simulates and judges a compiled scenario, and keeps keyframes for seeking.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::judge::{Judgement, SessionState, Testimony, judge};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
 use crate::systems::{Locks, UNORDERED};
 
-/// How many events lie between two keyframes of a run that is not very long.
+/// The initial number of events between keyframes. Very long runs increase it.
 pub const KEYFRAME_EVERY: u32 = 256;
 
 /// How many keyframes a run keeps; seeking in the longest run replays a few thousand events.
@@ -19,39 +19,40 @@ const MOST_KEYFRAMES: usize = 64;
 /// A run from its beginning to its end.
 #[derive(Debug)]
 pub struct Run {
-    /// What was run.
+    /// The compiled scenario and edits.
     pub compiled: Compiled,
-    /// What happened.
+    /// The recorded events and messages.
     pub record: Record<Locks>,
-    /// What the judge says of it.
+    /// The judge's result.
     pub judgement: Judgement,
-    /// The moment of the end.
+    /// The time at which the run ended.
     pub end: Micros,
-    /// Indices of edits that found no occasion.
+    /// Indices of edits that never triggered.
     pub unused_edits: Vec<usize>,
-    /// The first event that each edit brought about: a pause its pause, a fault of a message the
-    /// sending. None for an edit without an occasion, and for a setting that holds from the start.
+    /// The first event that each edit caused. For a message fault, this is the send. `None` for an
+    /// edit that never triggered, and for a setting that applies from the start.
     pub edit_events: Vec<Option<EventId>>,
-    /// Clients whose program had not ended when the run was cut off at its latest end.
+    /// Clients whose program had not finished when the run was cut off.
     pub cut_off: Vec<ProcId>,
-    /// Nothing was due any more when they were: they would wait for ever.
+    /// Whether the event queue was empty at the end. The unfinished clients would then wait for
+    /// ever.
     pub stuck: bool,
-    /// What each node came to first, in the order of the lanes. Questions about it are asked at every step of a
-    /// page, of every node: a run of tens of thousands of events is not read again for each.
+    /// Cached first events of each node, in lane order. The page needs them for every node at every
+    /// step. The cache avoids rescanning tens of thousands of events.
     pub firsts: Vec<Firsts>,
     keyframes: Vec<World<Locks>>,
 }
 
-/// What a node came to for the first time, and at which event.
+/// The first occurrences of certain events at a node.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Firsts {
-    /// It learned something by reading.
+    /// The node's first completed read.
     pub learned: Option<EventId>,
-    /// It had a session before, and began another one.
+    /// The start of the node's second session.
     pub another_session: Option<EventId>,
 }
 
-/// What each of so many nodes came to first.
+/// Collects the `Firsts` of each node.
 fn firsts(record: &Record<Locks>, nodes: usize) -> Vec<Firsts> {
     let mut firsts = vec![(Firsts::default(), false); nodes];
     for (index, event) in record.events.iter().enumerate() {
@@ -79,7 +80,7 @@ impl Run {
         while world.step(&mut record) {
             if world.events() >= next {
                 if keyframes.len() >= MOST_KEYFRAMES {
-                    // A long run keeps every other one, and takes the next ones half as often.
+                    // In a long run, drop every other keyframe and double the interval.
                     let mut index = 0;
                     keyframes.retain(|_| {
                         index += 1;
@@ -127,7 +128,7 @@ impl Run {
         self.setting_at(key, self.record.event(id).at)
     }
 
-    /// The same at a moment.
+    /// The value of a setting at a given time, edits included.
     pub fn setting_at(&self, key: &str, at: Micros) -> String {
         let changes = self.compiled.edits.iter().filter_map(|e| match &e.action {
             Action::Set(k, value, Some(when)) if k == key && *when <= at => Some((*when, value)),
@@ -139,8 +140,8 @@ impl Run {
         }
     }
 
-    /// Whether a token that is not above an earlier one means something at an event: it is of a kind that
-    /// has an order, or the resource or its gateway compares it all the same.
+    /// Whether token order matters at an event. True if tokens are ordered, or if the resource or
+    /// gateway compares them anyway.
     pub fn compares_tokens(&self, id: EventId) -> bool {
         let check = self.setting("resource.check", id);
         self.names().token_word != UNORDERED
@@ -148,7 +149,7 @@ impl Run {
             || matches!(&*check, "claim" | "last-claim" | "gateway")
     }
 
-    /// What everything is called.
+    /// The run's name tables.
     pub fn names(&self) -> &Rc<Names> {
         &self.compiled.names
     }
@@ -159,15 +160,16 @@ impl Run {
         first.is_some_and(|event| event <= by)
     }
 
-    /// The world after this event and whatever happened in the same step.
+    /// The world after the step that contains this event.
     ///
-    /// A step is everything that one arrival, timer or edit brings about in one instant.
+    /// A step is everything that one arrival, timer or edit causes in one instant.
     pub fn world_at(&self, event: EventId) -> World<Locks> {
         self.world_from(None, event)
     }
 
-    /// The same, from an earlier world of this run if that is nearer than a keyframe. It must not have been
-    /// [looked at](World::look_at) a moment between two events.
+    /// Like `world_at`, but continues from `earlier` if that is nearer than a keyframe. `earlier`
+    /// must belong to this run. It must not have been [advanced](World::look_at) to a time between
+    /// two events.
     pub fn world_from(&self, earlier: Option<&World<Locks>>, event: EventId) -> World<Locks> {
         let wanted = event.0 + 1;
         let index = self.keyframes.partition_point(|k| k.events() <= wanted);
@@ -187,7 +189,7 @@ impl Run {
 
     /// A 64-bit FNV-1a hash over time, node, kind, message, token and causes of every event.
     ///
-    /// Words are not in it: a sentence can be mended without making old links wrong.
+    /// The hash excludes narration, so rewording a sentence keeps old links valid.
     pub fn hash(&self) -> u64 {
         let mut hash = Fnv::new();
         for event in &self.record.events {
@@ -204,7 +206,7 @@ impl Run {
     }
 }
 
-/// A 64-bit FNV-1a hash under way.
+/// An incremental 64-bit FNV-1a hasher.
 pub(super) struct Fnv(pub(super) u64);
 
 impl Fnv {

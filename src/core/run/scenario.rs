@@ -1,22 +1,21 @@
-//! A scenario as data: what a lesson file says, and what a packed lesson carries.
+//! The scenario data model, as stored in lesson files and packed lessons.
 
 use serde::{Deserialize, Serialize};
 
 use crate::sim::Table;
 
-/// Which systems, which settings, which programs, and what must stay true.
+/// A scenario: the system, settings, programs and invariant.
 ///
-/// Everything is text or number as an author writes it; [`super::compile`] reads it and says what
-/// is wrong with it.
+/// Fields hold the author's raw text and numbers. [`super::compile`] parses and validates them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// The name of the lock service's system: `lease`.
     pub system: String,
-    /// The latest end of the run, such as `60s`.
+    /// The time limit of the run, such as `60s`.
     #[serde(default = "until")]
     pub until: String,
-    /// The key of all randomness.
+    /// The seed of all randomness.
     #[serde(default = "seed")]
     pub seed: u64,
     /// Settings that differ from their defaults.
@@ -42,7 +41,7 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// Whether one of its resources has a cell of this name.
+    /// Whether any resource has a cell with this name.
     pub fn has_cell(&self, name: &str) -> bool {
         self.cells.contains_key(name)
             || self.resources.iter().any(|(_, resource)| resource.cells.contains_key(name))
@@ -61,17 +60,17 @@ fn locks() -> Vec<String> {
     vec!["lock".into()]
 }
 
-/// A resource of its own.
+/// An additional resource.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ResourceSpec {
-    /// What lanes and sentences call it.
+    /// The label shown on lanes and in sentences.
     #[serde(default)]
     pub label: Option<String>,
-    /// Its cells and their initial values; names are unique in a scenario.
+    /// The cells and their initial values. Cell names are unique in a scenario.
     #[serde(default)]
     pub cells: Table<String, i64>,
-    /// The lock that guards them; the first one where it is not said.
+    /// The lock that guards the cells. Defaults to the first lock.
     #[serde(default)]
     pub lock: Option<String>,
 }
@@ -80,13 +79,13 @@ pub struct ResourceSpec {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClientSpec {
-    /// What lanes and sentences call it; `Client A` for `client-a` where it is not said.
+    /// The label shown on lanes and in sentences. Defaults to `Client A` for `client-a`.
     #[serde(default)]
     pub label: Option<String>,
     /// When the process starts.
     #[serde(default)]
     pub start: Option<String>,
-    /// The main program, a line an instruction.
+    /// The main program, one instruction per line.
     pub program: Vec<String>,
     /// More tasks that start with the process, such as `heartbeat`.
     #[serde(default)]

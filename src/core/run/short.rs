@@ -1,19 +1,20 @@
-//! Edits in as few letters as a link can carry, and all of them in letters that no messenger changes.
+//! The edit codec: a compact encoding of edits for links, in characters that messengers leave
+//! unchanged.
 //!
-//! An edit is cut into pieces: pieces that edits are made of, the lesson's nodes by their number, and
-//! whatever is left letter by letter. Reading puts the same pieces together again, so that every text
-//! comes back as it was, whether it is an edit or not: a new kind of edit needs nothing here, and
-//! becomes shorter with a piece of its own.
+//! The encoder splits an edit into dictionary pieces, node indices and literal characters. The
+//! decoder joins them again, so any text round-trips, even an invalid edit. A new kind of edit
+//! needs no change here. Adding a piece only makes it shorter.
 
-/// The letters: none of them is written otherwise in an address, and none ends a link in running text.
+/// The alphabet. No letter needs escaping in a URL, and none ends a link in running text.
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// What stands between two edits. It is no letter, so that damage to one leaves the others readable.
+/// The separator between edits. It is outside the alphabet, so one damaged edit leaves the others
+/// readable.
 const BETWEEN: char = '.';
-/// Stands for a number in a piece.
+/// The placeholder for a number in a piece.
 const SLOT: char = '?';
 
-/// Pieces of one letter. Links of years stand on this order: nothing may move, and there is no room
-/// for more.
+/// Pieces with a one-letter code. Published links depend on this order, so never change it. The
+/// table is full.
 const FEW: [&str; 48] = [
     "at ?s ",
     "at ?ms ",
@@ -65,7 +66,7 @@ const FEW: [&str; 48] = [
     ".",
 ];
 
-/// Pieces of two letters. New ones go to the end: nothing may move.
+/// Pieces with a two-letter code. Append only: never reorder.
 const MANY: &[&str] = &[
     " at ?s",
     " at ?ms",
@@ -147,20 +148,20 @@ const MANY: &[&str] = &[
     ".on-lost ",
 ];
 
-/// The first letter that means a node.
+/// The first code that denotes a node.
 const NODE: usize = 48;
-/// How many nodes have one letter.
+/// The number of nodes with a one-letter code.
 const NEAR_NODES: usize = 10;
-/// The letter before a node's number.
+/// The prefix of an explicit node index.
 const FAR_NODE: usize = 58;
-/// The letters before the number of a piece of [`MANY`], for the first and the second 64.
+/// The first of two prefixes for an index into [`MANY`]. Each prefix covers 64 pieces.
 const MANY_PIECES: usize = 59;
-/// The letter before a count and as many letters that stand for themselves.
+/// The prefix of a literal: a length, then that many letters.
 const SPELLED: usize = 61;
-/// The letter before a byte in two letters.
+/// The prefix of a byte encoded in two letters.
 const BYTE: usize = 62;
 
-/// All edits of a run; `nodes` are the ids of its nodes in the order of their lanes.
+/// Encodes all edits of a run. `nodes` lists the node ids in lane order.
 pub fn shorten(edits: &[String], nodes: &[String]) -> String {
     let mut out = String::new();
     for (index, edit) in edits.iter().enumerate() {
@@ -172,7 +173,7 @@ pub fn shorten(edits: &[String], nodes: &[String]) -> String {
     out
 }
 
-/// The edits that were shortened; for one that cannot be read, why not.
+/// Decodes edits. Each unreadable edit yields an error message.
 pub fn lengthen(short: &str, nodes: &[String]) -> Vec<Result<String, String>> {
     if short.is_empty() {
         return Vec::new();
@@ -187,7 +188,7 @@ fn shorten_one(text: &str, nodes: &[String], out: &mut String) {
         let of = |pieces: &[&'static str], first: usize| {
             let found =
                 pieces.iter().enumerate().filter_map(|(i, p)| Some((i + first, begins(rest, p)?)));
-            // Of several that fit, the first one of the longest.
+            // The longest match wins. On a tie, the first one wins.
             found.fold((0, 0), |best, (i, taken)| if taken > best.1 { (i, taken) } else { best })
         };
         let (few, many) = (of(&FEW, 0), of(MANY, FEW.len()));
@@ -217,7 +218,7 @@ fn shorten_one(text: &str, nodes: &[String], out: &mut String) {
     }
 }
 
-/// How many bytes of a text a piece stands for, if the text begins with it.
+/// The length in bytes of a piece's match at the start of a text.
 fn begins(text: &str, piece: &str) -> Option<usize> {
     let mut rest = text;
     for (index, fixed) in piece.split(SLOT).enumerate() {
@@ -229,7 +230,8 @@ fn begins(text: &str, piece: &str) -> Option<usize> {
     Some(text.len() - rest.len())
 }
 
-/// The number that a text begins with, and how many digits it has: only as it would be printed.
+/// The leading number of a text and its digit count. Only the canonical form matches, without
+/// leading zeros.
 fn digits(text: &str) -> Option<(u64, usize)> {
     let count = text.bytes().take_while(u8::is_ascii_digit).count();
     let number: u64 = text.get(..count)?.parse().ok()?;
@@ -249,7 +251,7 @@ fn push_node(index: usize, out: &mut String) {
     }
 }
 
-/// The numbers that fill a piece at the beginning of a text.
+/// Encodes the numbers in a piece's slots, taken from the start of `text`.
 fn push_numbers(piece: &str, text: &str, out: &mut String) {
     let mut rest = text;
     for (index, fixed) in piece.split(SLOT).enumerate() {
@@ -262,7 +264,8 @@ fn push_numbers(piece: &str, text: &str, out: &mut String) {
     }
 }
 
-/// Five bits a letter, the lowest first; all but the last letter are from the upper half.
+/// Encodes five bits per letter, lowest first. All letters but the last come from the alphabet's
+/// upper half.
 fn push_number(mut number: u64, out: &mut String) {
     while number >= 32 {
         push(32 + (number % 32) as usize, out);
@@ -271,7 +274,8 @@ fn push_number(mut number: u64, out: &mut String) {
     push(number as usize, out);
 }
 
-/// What no piece stands for: letters as they are, everything else by its bytes; how many were taken.
+/// Encodes text that matches no piece: alphabet letters literally, other characters as bytes.
+/// Returns the number of bytes consumed.
 fn spell(text: &str, out: &mut String) -> usize {
     let plain = text.bytes().take_while(|b| LETTERS.contains(b)).take(LETTERS.len() - 1).count();
     if plain > 0 {
@@ -473,7 +477,7 @@ mod tests {
         once.sort_unstable();
         once.dedup();
         assert_eq!(once.len(), all.len(), "a piece stands twice");
-        // A link of the first edition. It must be readable for ever.
+        // A link from the first release. It must stay readable for ever.
         let short = "KwLMJBDM.AFQwgyDG.eop.BkrKKxEf.AEcykI";
         expect_test::expect![[r#"
             pause client-a before write#1 for 12s

@@ -1,10 +1,9 @@
-//! Why an event happened: the record's causes, walked back to where they began.
+//! Causal analysis: follows an event's recorded causes back to their origin.
 //!
-//! The record says what each handler and each line of a program was brought about by. A line of a
-//! program also follows from every line before it, which explains nothing, so the walk leaves a
-//! program at what it acts upon: the belief under which it sends, the pause from which it wakes. And
-//! a server answers out of what it has become: the walk goes on from there to the events that made
-//! it so.
+//! The record names the causes of each handler call and each program line. A program line also
+//! depends on all earlier lines, but that explains nothing. So the walk jumps to the belief that
+//! the program acts on, or to the pause that just ended. A server replies from its state, so the
+//! walk continues with the events that produced that state.
 
 mod judged;
 mod misled;
@@ -22,21 +21,21 @@ use crate::judge::{Testimony, TruthEnd};
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, What, sort};
 use crate::systems::Body;
 
-/// How many steps a story of causes has at most; what lies in its middle is left out.
+/// The maximum number of steps in an explanation. Longer explanations omit steps in the middle.
 const MOST_STEPS: usize = 12;
-/// How many of them stand before the gap.
+/// The number of steps kept before the omitted ones.
 const BEFORE_GAP: usize = 3;
 
-/// The story of an event, from its first cause to itself.
+/// The explanation of an event, starting at its first cause.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Steps {
     /// The events that a reader needs, in order; the last one is the event itself.
     pub events: Vec<EventId>,
-    /// How many more were left out, behind the first few.
+    /// The number of steps omitted after the first few.
     pub left_out: usize,
 }
 
-/// The causes of an event and theirs, back to the beginning: in order, the event itself at the end.
+/// All direct and indirect causes of an event, in order. The event itself comes last.
 pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
     let length = (id.0 as usize + 1).min(run.record.events.len());
     let mut part = vec![false; length];
@@ -52,7 +51,7 @@ pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
         let mut found = reasons(run, EventId(index as u32));
         let itself = index + 1 == length;
         if itself && found.is_empty() {
-            // Where a story would be the event alone, the line of the program before it says more.
+            // Without any other reason, the previous program line is better than no explanation.
             found.extend(event.causes.iter());
         }
         let waits = matches!(
@@ -60,8 +59,8 @@ pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
             Some(Testimony::Queue(..) | Testimony::Refuse(_, _, Ask::Acquire, _))
         );
         if waits && !itself {
-            // That somebody had to wait explains what came after; how the one before him came to
-            // hold, and the one before that, is another story.
+            // A client's wait explains later events. How the earlier holders got the lock is
+            // irrelevant here.
             found = event.causes.iter().collect();
         }
         for reason in found {
@@ -71,8 +70,8 @@ pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
     (0..length).filter(|i| part[*i]).map(|i| EventId(i as u32)).collect()
 }
 
-/// The events of a thread that tell its story: what set out, what was decided, what went wrong, and
-/// what led to the event at once.
+/// Selects the key events of a causal chain: its start, decisions, faults and the last event's
+/// immediate causes.
 pub fn steps(run: &Run, thread: &[EventId]) -> Steps {
     let Some(last) = thread.last().copied() else { return Steps::default() };
     let at_once = at_once(run, last);
@@ -99,7 +98,7 @@ pub fn steps(run: &Run, thread: &[EventId]) -> Steps {
     Steps { events, left_out }
 }
 
-/// What happens to a run from outside of every program.
+/// Whether an event is external to all programs, such as a fault.
 fn went_wrong(what: &What<Testimony>) -> bool {
     matches!(
         what,
@@ -131,7 +130,7 @@ fn at_once(run: &Run, id: EventId) -> Vec<EventId> {
     found
 }
 
-/// Why an event happened: what its node knew of, and what only an observer can relate to it.
+/// All reasons for an event: those known to its node, and those that only an observer sees.
 pub fn reasons(run: &Run, id: EventId) -> Vec<EventId> {
     let mut found = known(run, id);
     found.extend(observed(run, id));
@@ -141,7 +140,7 @@ pub fn reasons(run: &Run, id: EventId) -> Vec<EventId> {
     found
 }
 
-/// The reasons that had reached the event's node: it could not have happened so without them.
+/// The reasons that had reached the event's node. The event depends causally on them.
 pub fn known(run: &Run, id: EventId) -> Vec<EventId> {
     let Some(event) = run.record.events.get(id.0 as usize) else { return Vec::new() };
     let walk = Walk { run, id, event };
@@ -153,8 +152,8 @@ pub fn known(run: &Run, id: EventId) -> Vec<EventId> {
     found
 }
 
-/// What an observer of the whole run relates to an event: what kept a message or an answer away, or a
-/// client silent, and what the judge saw.
+/// The reasons that only an observer sees. They include the judge's findings, and faults that
+/// blocked a message or silenced a client.
 pub fn observed(run: &Run, id: EventId) -> Vec<EventId> {
     let Some(event) = run.record.events.get(id.0 as usize) else { return Vec::new() };
     let walk = Walk { run, id, event };
@@ -169,7 +168,7 @@ pub fn observed(run: &Run, id: EventId) -> Vec<EventId> {
                 .unwrap_or_else(|| walk.asked().map_or_else(Vec::new, |msg| walk.kept_away(msg)))
         }
         (_, Some(Testimony::Lapse { client, heard, silent, span, .. })) => {
-            // A clock that stood still since then no longer knows when that was.
+            // If the clock has stopped in between, the measured silence gives the wrong start time.
             let counted = Micros(event.at.0.saturating_sub(silent.0));
             walk.silence(*client, counted.min(*heard), *span)
         }
@@ -192,7 +191,7 @@ pub fn observed(run: &Run, id: EventId) -> Vec<EventId> {
     found
 }
 
-/// The event that made a resource refuse an operation, where one did.
+/// The event that made a resource reject an operation, if any.
 pub fn refuser(run: &Run, id: EventId) -> Option<EventId> {
     let event = run.record.events.get(id.0 as usize)?;
     match event.note()? {
@@ -214,7 +213,7 @@ pub fn answer(run: &Run, asked: MsgId, before: EventId) -> Option<MsgId> {
     sent.last().map(|(index, _)| MsgId(index as u32))
 }
 
-/// The end of a grant's truth, where it ended before an event.
+/// The event that ended a grant's truth, if it precedes `before`.
 pub fn ended(run: &Run, grant: Grant, before: EventId) -> Option<EventId> {
     let mut truths = run.judgement.intervals.iter();
     truths
@@ -240,13 +239,13 @@ impl<'r> Walk<'r> {
         events.iter().enumerate().rev().map(|(i, e)| (EventId(i as u32), e))
     }
 
-    /// The latest event of a node before this one that fits.
+    /// A node's latest earlier event that matches the predicate.
     fn last(&self, node: ProcId, fits: impl Fn(&Event<Testimony>) -> bool) -> Option<EventId> {
         let mut before = self.before();
         before.find(|(_, e)| e.node == node && fits(e)).map(|(id, _)| id)
     }
 
-    /// The same for what a node says of itself.
+    /// A node's latest earlier testimony that matches the predicate.
     fn said(&self, node: ProcId, fits: impl Fn(&Testimony) -> bool) -> Option<EventId> {
         self.last(node, |e| e.note().is_some_and(&fits))
     }
@@ -254,7 +253,7 @@ impl<'r> Walk<'r> {
     fn of_note(&self, note: &Testimony) -> Vec<EventId> {
         let me = self.event.node;
         match note {
-            // Asking and giving back are the program's own will.
+            // The program acquires and releases on its own initiative.
             Testimony::Ask { ask: Ask::Acquire, first: true, .. }
             | Testimony::Ask { ask: Ask::Release, .. } => self.wakes(),
             Testimony::Ask { ask: Ask::Acquire, lock, .. } => {
@@ -302,7 +301,7 @@ impl<'r> Walk<'r> {
                     }
                     _ => false,
                 };
-                // What was given back is free; what ran out was somebody's.
+                // A normal release needs no explanation. Any other end of a grant is a reason.
                 let freed = self.said(me, ran_out);
                 [self.causes(), queued.into_iter().chain(freed).collect()].concat()
             }
@@ -325,7 +324,7 @@ impl<'r> Walk<'r> {
     fn of_happening(&self) -> Vec<EventId> {
         let me = self.event.node;
         let earlier = match self.event.what {
-            // Of pauses that unite, each is a reason.
+            // Overlapping pauses merge, and each one is a reason.
             What::Resume => {
                 let woken = self.last(me, |e| e.what == What::Resume).map_or(0, |e| e.0);
                 let paused = |(_, e): &(EventId, &Event<Testimony>)| {
@@ -344,21 +343,21 @@ impl<'r> Walk<'r> {
                 let to = self.run.record.message(msg).to;
                 self.last(me, |e| e.what == What::Cut(to)).into_iter().collect()
             }
-            // Why an edit stops a process just there is not in the run.
+            // An edit chose this stop, so the run contains no reason for it.
             What::Halt(..) => return Vec::new(),
             _ => Vec::new(),
         };
         [self.causes(), earlier].concat()
     }
 
-    /// What woke the program that executes a line here: a pause that ended, a notice.
+    /// The events that woke the program for this line: a resume or a notice.
     fn wakes(&self) -> Vec<EventId> {
         let (mut near, mut found) = (self.causes(), Vec::new());
         while let Some(id) = near.pop() {
             let cause = self.run.record.event(id);
             match cause.what {
                 What::Resume | What::Handle(_) => found.push(id),
-                // One line may say several things in one instant.
+                // One line may emit several notes in one instant.
                 What::Note(_) if (cause.node, cause.at) == (self.event.node, self.event.at) => {
                     near.extend(cause.causes.iter());
                 }
@@ -368,8 +367,8 @@ impl<'r> Walk<'r> {
         found
     }
 
-    /// A line that is executed under a belief, or after it ended; without one, it follows from the
-    /// line before.
+    /// The reasons for a line that runs under a belief, or after its end. Without a belief, the
+    /// reason is the previous line.
     fn under(&self, lock: LockId, belief: Option<EventId>) -> Vec<EventId> {
         match belief {
             Some(belief) => {
@@ -396,7 +395,7 @@ impl<'r> Walk<'r> {
         })
     }
 
-    /// What at the resource made it refuse an operation.
+    /// The earlier event at the resource that made it reject an operation.
     fn refused(&self, op: &Operation, why: Rejection) -> Option<EventId> {
         let me = self.event.node;
         match why {
@@ -410,7 +409,7 @@ impl<'r> Walk<'r> {
                     }
                     _ => false,
                 };
-                // Where one mark is kept for all locks, it may be another's.
+                // If all locks share one high-water mark, another lock's token may have set it.
                 let own = self.said(me, |n| shown(n, Some(op.lock)));
                 own.or_else(|| self.said(me, |n| shown(n, None)))
             }
@@ -420,7 +419,7 @@ impl<'r> Walk<'r> {
         }
     }
 
-    /// What held a message up on its way.
+    /// The events that delayed a message in flight.
     fn delayed(&self, msg: MsgId) -> Vec<EventId> {
         let held = self.before().find(|(_, e)| e.what == What::Hold(msg)).map(|(id, _)| id);
         let info = self.run.record.message(msg);
@@ -431,7 +430,7 @@ impl<'r> Walk<'r> {
         held.into_iter().chain(healed).collect()
     }
 
-    /// The request whose answer this event gave up: the message that its causes lead to.
+    /// Follows this event's causes to the request that the client stopped waiting for.
     fn asked(&self) -> Option<MsgId> {
         let mut causes = self.causes();
         // A reset, or a timer that was set with the request.
@@ -445,8 +444,8 @@ impl<'r> Walk<'r> {
         None
     }
 
-    /// Why no answer to a request had come: it or its answer was lost or held, or its receiver stood
-    /// still.
+    /// Why a request got no reply. The request or reply was lost or held, or the receiver was
+    /// stopped.
     fn kept_away(&self, asked: MsgId) -> Vec<EventId> {
         let answer = answer(self.run, asked, self.id);
         let of_message = |msg: MsgId| {

@@ -1,12 +1,12 @@
-//! What the judge of a run relates to an event: the newer grant that made a write late, what it
-//! replaced, whose promise still stood.
+//! Causes taken from the judge's findings. Examples: the newer grant behind a late write, the
+//! overwritten write, a promise still in force.
 
 use super::{Walk, ended};
 use crate::judge::{Finding, IntervalKind, Operation, Testimony};
 use crate::sim::EventId;
 
 impl<'r> Walk<'r> {
-    /// What the judge relates to an event.
+    /// The earlier events that a finding relates to this event.
     pub(super) fn judged(&self, finding: &Finding) -> Vec<EventId> {
         let intervals = || self.run.judgement.intervals.iter();
         match finding {
@@ -88,7 +88,7 @@ impl<'r> Walk<'r> {
         newer.map(|i| i.began).max()
     }
 
-    /// What the section of this operation had read of its cell.
+    /// The last read of this operation's cell in the same section.
     fn own_read(&self) -> Option<EventId> {
         let op = self.operation()?;
         self.said(self.event.node, |n| {

@@ -1,22 +1,22 @@
-//! What misled whoever decided: a server that lagged, or a queue that a client reads in an order of its own.
+//! Causes of wrong decisions: a lagging server, or a client that sorts the lock queue differently.
 
 use super::{Walk, answer};
 use crate::judge::{Ask, Grant, Interval, IntervalKind, Rejection, Seat, Testimony};
 use crate::run::replay::Run;
 use crate::sim::{EventId, ProcId, What};
 
-/// A server that denied a grant which stood: it had not learned of it yet.
+/// A lagging server that denied a valid grant, because it had not learned of the grant yet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Lag {
     /// The server.
     pub server: ProcId,
     /// The grant.
     pub grant: Grant,
-    /// What kept it from learning: the first message of another server that had not reached it.
+    /// The cause of the lag: the first message from a peer that had not reached the server.
     pub kept: Option<EventId>,
 }
 
-/// The server by whose word a resource refused an operation, where that one lagged.
+/// The lagging server whose reply made a resource reject an operation, if any.
 pub fn lag(run: &Run, id: EventId) -> Option<Lag> {
     let event = run.record.events.get(id.0 as usize)?;
     let Testimony::Reject(op, _, Rejection::NotHolder) = event.note()? else { return None };
@@ -47,24 +47,24 @@ pub fn lag(run: &Run, id: EventId) -> Option<Lag> {
     Some(Lag { server: said.from, grant, kept })
 }
 
-/// The look at a queue by which a client took a lock for granted that nobody had granted it.
+/// The queue listing that made a client wrongly assume that it held a lock.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Look {
-    /// The client asked who stands in the queue.
+    /// The client's request to list the queue.
     pub asked: EventId,
-    /// Its own place then.
+    /// The client's own entry at that time.
     pub own: Seat,
-    /// The place that held the lock.
+    /// The entry that held the lock.
     pub first: Seat,
 }
 
-/// Whether an event is that a client takes a lock for granted, by a rule of its own.
+/// Whether a client assumes a grant by its own rule in this event.
 pub fn is_presumed(run: &Run, id: EventId) -> bool {
     let event = run.record.event(id);
     matches!(event.note(), Some(Testimony::Grant { client, .. }) if *client == event.node)
 }
 
-/// What a client had seen of the queue when it took a lock for granted that another one held.
+/// The queue as a client saw it when it assumed a lock that another client held.
 pub fn look(run: &Run, id: EventId) -> Option<Look> {
     let event = run.record.events.get(id.0 as usize)?;
     let Testimony::Grant { lock, client, .. } = event.note()? else { return None };

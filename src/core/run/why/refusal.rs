@@ -1,11 +1,11 @@
-//! What kept a client from a lock that it asked for.
+//! Causes of refused and queued lock requests.
 
 use super::{Walk, answer};
 use crate::judge::{Ask, IntervalKind, LockId, Reason, Testimony, TruthEnd};
 use crate::run::replay::Run;
 use crate::sim::{Event, EventId, Outcome, ProcId};
 
-/// Where a client's time for a lock ended while it stood in the queue: the event that put it there.
+/// The event that queued a client, if its acquire timed out in the queue.
 pub fn put_off(run: &Run, id: EventId) -> Option<EventId> {
     let event = run.record.events.get(id.0 as usize)?;
     let Testimony::Answer(lock, Ask::Acquire, Outcome::Timeout) = event.note()? else {
@@ -18,7 +18,7 @@ pub fn put_off(run: &Run, id: EventId) -> Option<EventId> {
     let queued = walk.before().take_while(|(id, _)| *id > asked).find(|(_, e)| {
         matches!(e.note(), Some(Testimony::Queue(l, who, _)) if (l, who) == (lock, &event.node))
     })?;
-    // Who has not heard that it stands there has no answer.
+    // If the client never learned that it was queued, its request counts as unanswered.
     let heard = run.record.event(asked).message().is_none_or(|msg| {
         let answer = answer(run, msg, id).map(|answer| run.record.message(answer));
         answer.is_some_and(|answer| answer.delivered.is_some_and(|at| at < id))
@@ -26,7 +26,7 @@ pub fn put_off(run: &Run, id: EventId) -> Option<EventId> {
     heard.then_some(queued.0)
 }
 
-/// The event that refused a client the lock for which its time is over, where one did.
+/// The refusal that made a client give up its acquire, if any.
 pub fn refused(run: &Run, id: EventId) -> Option<EventId> {
     let event = run.record.events.get(id.0 as usize)?;
     let Testimony::Answer(lock, Ask::Acquire, Outcome::Refused) = event.note()? else {
@@ -41,8 +41,8 @@ pub fn refused(run: &Run, id: EventId) -> Option<EventId> {
 }
 
 impl Walk<'_> {
-    /// The grants that a client has to wait for, or the expiry after which nobody gets the lock; of what
-    /// only a holder can have, the end of what the client last had.
+    /// Why a request was refused or queued. For an acquire: the blocking grants, or the expiry that
+    /// started a lock delay. For other requests: the end of the client's last grant.
     pub(super) fn kept_from(
         &self,
         lock: LockId,
@@ -66,13 +66,13 @@ impl Walk<'_> {
             return expired.into_iter().collect();
         }
         let other = self.truths(lock).any(|i| i.client != client);
-        // Whoever started again may stand in its own way.
+        // A restarted client may be blocked by its own earlier grant.
         let held = self.truths(lock).filter(|i| !other || i.client != client);
         held.map(|i| i.began).collect()
     }
 
-    /// The count of several servers' answers that ended a client's request in vain: what it sent
-    /// afterwards to clean up has not.
+    /// The vote count that made a client's acquire fail. The later clean-up messages are not the
+    /// cause.
     pub(super) fn counted(&self, lock: LockId) -> Option<EventId> {
         let (event, me) = (self.event, self.event.node);
         let counts = |e: &Event<Testimony>| match e.note() {

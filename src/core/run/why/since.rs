@@ -1,6 +1,10 @@
-//! What came between a beginning and its end: the renewal and the clocks that a lease was counted
-//! by, the renewals that did not come through before a belief ended, what kept a session silent, the
-//! restart in which a mark was forgotten.
+//! Causes of expiries and lost state, found by searching the preceding interval.
+//!
+//! The causes are:
+//! - the renewal and the clock changes that determined a lease's expiry
+//! - the renewals that failed before a belief ended
+//! - the faults that kept a session silent
+//! - the restart in which a resource lost its high-water mark
 
 use super::Walk;
 use crate::judge::{
@@ -9,9 +13,8 @@ use crate::judge::{
 use crate::run::replay::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, What};
 
-/// The highest tokens that a resource had seen and kept nowhere but in memory, of each lock, where
-/// this is the restart in which it has forgotten them. Locks with one mark in common count as the
-/// first.
+/// The in-memory high-water mark of each lock that a resource lost in this restart. A mark shared
+/// by all locks is reported under the first lock.
 pub fn forgotten(run: &Run, restart: EventId) -> Vec<(LockId, Token)> {
     let Some(event) = run.record.events.get(restart.0 as usize) else { return Vec::new() };
     if event.what != What::Restart || !in_memory(run, restart) {
@@ -33,7 +36,7 @@ fn in_memory(run: &Run, at: EventId) -> bool {
     run.setting("resource.check", at) == "token-volatile"
 }
 
-/// The mark in memory that an event at a resource leaves behind.
+/// The in-memory high-water mark that an event at a resource sets.
 fn raised(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<(LockId, Token)> {
     let (lock, token) = match event.note()? {
         Testimony::Serve(op, ..) if run.setting("resource.reads", id) == "token" => {
@@ -50,9 +53,8 @@ fn shared_mark(run: &Run, at: EventId, lock: LockId) -> LockId {
     if run.setting("resource.marks", at) == "shared" { LockId(0) } else { lock }
 }
 
-/// Of the reasons of an event, those without which it is not understood, though they are nothing
-/// great in themselves: the renewal that an expiry was counted from, the end of the belief under
-/// which something was sent.
+/// Minor events that an explanation must still include. An expiry needs the renewal that it was
+/// counted from. A request needs the end of the belief that it was sent under.
 pub(super) fn decisive(run: &Run, id: EventId) -> Vec<EventId> {
     let mut found = super::known(run, id);
     found.retain(|reason| {
@@ -74,8 +76,8 @@ pub(super) fn decisive(run: &Run, id: EventId) -> Vec<EventId> {
 }
 
 impl Walk<'_> {
-    /// What the end of a lease was counted by: its last renewal, and each change of the service's
-    /// clock since then that moved it.
+    /// The events that determined a lease's expiry: the last renewal, and later changes of the
+    /// service's clock.
     pub(super) fn counted_by(&self, grant: Grant) -> Vec<EventId> {
         let mut found = Vec::new();
         let own = self.before().take_while(|(id, _)| *id > grant.0);
@@ -92,14 +94,14 @@ impl Walk<'_> {
         found
     }
 
-    /// The end of a belief, where it lies before this event.
+    /// The end of a belief, if it precedes this event.
     pub(super) fn lost(&self, lock: LockId, belief: EventId) -> Option<EventId> {
         let ended = |n: &Testimony| matches!(n, Testimony::Doubt(l, _) if *l == lock);
         self.said(self.event.node, ended).filter(|end| *end > belief)
     }
 
-    /// The renewals that had brought nothing when a client's deadline came or it gave up: the last
-    /// and the first, for what lies between tells no more.
+    /// The failed renewals before a client reached its deadline or gave up. Returns only the last
+    /// and the first, because the others add nothing.
     pub(super) fn vain_renewals(&self) -> Vec<(EventId, MsgId)> {
         let Some(Testimony::Doubt(lock, BeliefEnd::Deadline | BeliefEnd::GivenUp)) =
             self.event.note()
@@ -129,8 +131,8 @@ impl Walk<'_> {
         found
     }
 
-    /// What made a server count a silence from that moment on, where it is that it leads since then.
-    /// What it did last, which set its timer, explains nothing.
+    /// The event that made this server leader, if it has counted the session's silence since then.
+    /// The action that last set its timer explains nothing.
     pub(super) fn counts_since(&self, heard: Micros) -> Vec<EventId> {
         let begins = |e: &Event<Testimony>| {
             e.at == heard && matches!(e.note(), Some(Testimony::Stand(Standing::Leads(_))))
@@ -138,9 +140,9 @@ impl Walk<'_> {
         self.last(self.event.node, begins).into_iter().collect()
     }
 
-    /// What kept a server from hearing of a client's session since a moment: whoever stood still on the
-    /// way there, and what did not come through. Only where there is nothing of that kind, the
-    /// server's own standstill and the clocks that both count by.
+    /// Why a server has heard nothing from a client's session since `heard`. Returns stops of nodes
+    /// along the route, and held or lost messages. Falls back to the server's own stops and the
+    /// clock rates of both sides.
     pub(super) fn silence(&self, client: ProcId, heard: Micros, allowed: Micros) -> Vec<EventId> {
         let (me, names) = (self.event.node, self.run.names());
         let serves = |node: ProcId| node == me || names.member(node).is_some();
@@ -152,7 +154,7 @@ impl Walk<'_> {
         let relays: Set<ProcId> = since.map(|m| m.to).filter(|to| *to != me).collect();
         for relay in relays.iter().copied() {
             found.extend(self.stood_still(relay, heard, allowed));
-            // What it has heard it says when it is asked.
+            // A relay reports session activity only on request, so both directions matter.
             found.extend(
                 self.kept_on(heard, |from, to| {
                     (from, to) == (relay, me) || (from, to) == (me, relay)
@@ -163,7 +165,7 @@ impl Walk<'_> {
             let clock = |node| self.last(node, |e| matches!(e.what, What::ClockRate(_)));
             found = self.stood_still(me, heard, allowed);
             found.extend([me, client].into_iter().filter_map(clock));
-            // Who takes its session for over speaks for another one.
+            // A client that considers its session over sends heartbeats for a new session only.
             let over =
                 |e: &Event<Testimony>| e.note() == Some(&Testimony::Session(SessionState::Over));
             found.extend(self.last(client, over));
@@ -171,8 +173,8 @@ impl Walk<'_> {
         found
     }
 
-    /// The standstills and crashes of a node that took a third of the time allowed, or more, since a
-    /// moment: a client that is well says something as often as that.
+    /// A node's stops and crashes after `since` that lasted at least a third of `allowed`. A
+    /// healthy client sends a heartbeat at that interval.
     fn stood_still(&self, node: ProcId, since: Micros, allowed: Micros) -> Vec<EventId> {
         let (mut found, mut end) = (Vec::new(), self.event.at);
         for (id, event) in self.before().filter(|(_, e)| e.node == node) {
@@ -193,8 +195,8 @@ impl Walk<'_> {
         found
     }
 
-    /// The first and the last time since a moment that something was held or lost on these ways, by who
-    /// sent it to whom: what lies between tells no more, nor does the last one at the same cut.
+    /// The first and last message held or lost on the matching links after `since`. The messages in
+    /// between add nothing. The last one is omitted too if the same cut held both.
     fn kept_on(&self, since: Micros, way: impl Fn(ProcId, ProcId) -> bool) -> Vec<EventId> {
         let kept = |e: &Event<Testimony>| match e.what {
             What::Hold(msg) | What::Lose(msg) => {
@@ -218,7 +220,8 @@ impl Walk<'_> {
         }
     }
 
-    /// The restart in which a resource forgot a mark that would have kept this operation out.
+    /// The restart in which a resource lost a high-water mark that would have blocked this
+    /// operation.
     pub(super) fn let_in(&self, op: &Operation) -> Option<EventId> {
         let token = op.token.filter(|_| in_memory(self.run, self.id))?;
         let lock = shared_mark(self.run, self.id, op.lock);
