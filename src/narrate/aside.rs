@@ -1,5 +1,4 @@
-//! What a sentence says beside the thing itself: how many there were, whose fault it was, what its
-//! client knew of it, for whom a lock was kept.
+//! Context clauses for sentences: counts, blame, the client's knowledge, and orphaned locks.
 
 use super::teller::Teller;
 use super::words::{and, capital, count, one_line, span};
@@ -10,8 +9,9 @@ use crate::judge::{
 use crate::sim::{EventId, Micros, What};
 
 impl Teller<'_> {
-    /// `Lock service broke its promise to Client A and granted the lock twice`, where it did both. Where a
-    /// client took for granted what nobody had granted it, it is not the service’s fault.
+    /// Assigns blame: `Lock service broke its promise to Client A and granted the lock twice`. The
+    /// service must have done both. If a client only assumed its grant, the clause blames that
+    /// client instead.
     pub fn service_fault(&self) -> Option<String> {
         self.broke_promise().or_else(|| self.took_for_granted())
     }
@@ -20,7 +20,7 @@ impl Teller<'_> {
         let mut findings = self.judged.findings.iter();
         let (lock, to) = findings.find_map(|f| match f {
             Finding::Broken { event, grant } => {
-                // Whoever ends what another holds has his own part in it.
+                // If a client removed another client's grant, the service is not solely at fault.
                 let asked = matches!(
                     self.run.record.event(*event).note(),
                     Some(Testimony::Free(_, TruthEnd::Removed(_)))
@@ -43,7 +43,7 @@ impl Teller<'_> {
         })
     }
 
-    /// `Client B ended Client A's lock`, where it did.
+    /// Describes a foreign release, if any: `Client B ended Client A's lock`.
     pub fn stranger(&self) -> Option<String> {
         self.events.iter().find_map(|event| match event.note()? {
             Testimony::Free(grant, TruthEnd::Removed(by)) => {
@@ -54,7 +54,7 @@ impl Teller<'_> {
         })
     }
 
-    /// A client that goes by a rule of its own has believed in what another one holds.
+    /// Describes a client that assumed, by its own rule, a lock that another client held.
     fn took_for_granted(&self) -> Option<String> {
         let intervals = &self.judged.intervals;
         let truths = || intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
@@ -72,8 +72,8 @@ impl Teller<'_> {
         Some(format!("{who} took {lock} for granted while another client was promised it"))
     }
 
-    /// `, the first of five`, of a late write that was accepted and did not stay alone; and what its
-    /// client knew when it sent it.
+    /// `, the first of five`, if several late writes were accepted. Also adds the client's
+    /// knowledge at send time.
     pub fn among(&self, event: EventId) -> String {
         let late = self.judged.findings.iter().filter_map(|f| match f {
             Finding::StaleAccepted { event } => Some(*event),
@@ -89,7 +89,8 @@ impl Teller<'_> {
         many + &knew.or_else(|| self.intruded(event)).unwrap_or_default()
     }
 
-    /// `, made although Client A held the lock`, of an accepted write whose client had none.
+    /// `, made although Client A held the lock`, for an accepted write from a client without the
+    /// lock.
     fn intruded(&self, event: EventId) -> Option<String> {
         let Some(Testimony::Accept(op, ..)) = self.run.record.event(event).note() else {
             return None;
@@ -101,13 +102,14 @@ impl Teller<'_> {
         (!held && !self.is_late(event)).then(|| format!(", made although {who} held {lock}"))
     }
 
-    /// The event with what [`Teller::among`] says of it, to be followed by a verb.
+    /// The clause from [`Teller::among`] with a closing comma, so that a verb can follow.
     pub fn aside(&self, event: EventId) -> String {
         let aside = self.among(event);
         if aside.is_empty() { aside } else { format!("{aside},") }
     }
 
-    /// `Client A knew that its lock was gone`: what the client of a write no longer believed when it sent it.
+    /// `Client A knew that its lock was gone`, if the client's belief ended before it sent the
+    /// write.
     pub fn knew(&self, event: EventId) -> Option<String> {
         let (op, msg) = match self.run.record.event(event).note()? {
             Testimony::Accept(op, _, _, msg) | Testimony::Reject(op, Some((_, msg)), _) => {
@@ -125,8 +127,8 @@ impl Teller<'_> {
         })
     }
 
-    /// Why the client of an operation had ceased to believe before it sent it, and whether what it
-    /// was granted was over by then.
+    /// Why the client's belief ended before it sent an operation, and whether its grant had ended
+    /// too.
     pub fn lost_before(&self, op: &Operation, sent: EventId) -> Option<(BeliefEnd, bool)> {
         let beliefs = self.judged.intervals.iter().filter(|i| {
             i.kind == IntervalKind::Belief && i.lock == op.lock && i.client == op.section.client
@@ -146,8 +148,8 @@ impl Teller<'_> {
         Some((*why, truth.ended.is_some_and(|end| end < sent)))
     }
 
-    /// `; but for 8 s Lock service kept the lock for Client A, which no longer believed that it held
-    /// it, and meanwhile Client B waited for 7 s`, where it did.
+    /// Describes orphaned locks, if any. Example: `; but for 8 s Lock service kept the lock for
+    /// Client A, which no longer believed that it held it, and meanwhile Client B waited for 7 s`.
     pub fn kept(&self) -> String {
         let orphaned = &self.judged.orphaned;
         let Some(most) = orphaned.iter().max_by_key(|o| o.us) else { return String::new() };
@@ -175,7 +177,7 @@ impl Teller<'_> {
         format!("; but for {us} {service} kept {lock} for {who}, which {how}{waited}")
     }
 
-    /// Why a client did not believe in a lock that stood for it, to follow `which`.
+    /// Why a client did not believe in a lock that it held. The text follows `which`.
     fn why_in_vain(&self, orphaned: &Orphaned) -> &'static str {
         let beliefs = self.judged.intervals.iter().filter(|i| {
             i.kind == IntervalKind::Belief
@@ -196,11 +198,11 @@ impl Teller<'_> {
         }
     }
 
-    /// The most clients that believed against each other at one moment.
+    /// The largest number of clients with conflicting beliefs at one time.
     pub fn most_at_once(&self) -> usize {
         let beliefs = self.judged.intervals.iter().filter(|i| i.kind == IntervalKind::Belief);
         let (mut open, mut most): (Vec<&Interval>, usize) = (Vec::new(), 0);
-        // They stand in the order of their beginnings.
+        // The intervals are sorted by start time.
         for one in beliefs {
             open.retain(|i| i.to > one.from);
             open.push(one);
@@ -215,7 +217,7 @@ impl Teller<'_> {
         most
     }
 
-    /// `Client B's second insert of sent was refused`: a unique key did its work.
+    /// `Client B's second insert of sent was refused`, if a unique key prevented a duplicate.
     pub fn second_insert(&self) -> Option<String> {
         self.events.iter().find_map(|e| match e.note() {
             Some(Testimony::Reject(op, Some(_), Rejection::Unmet(Unmet::Fresh))) => {
@@ -229,12 +231,11 @@ impl Teller<'_> {
         })
     }
 
-    /// `, a token of the lock a`, of a mark that a resource has from another lock than the
-    /// operation's own.
+    /// `, a token of the lock a`, if the resource's high-water mark came from another lock.
     pub fn mark_of_another(&self, op: &Operation, mark: Token) -> String {
         let mut other = None;
         for event in self.events {
-            // What comes later has not made the mark.
+            // Events after the rejection cannot have set the mark.
             if matches!(
                 event.note(),
                 Some(Testimony::Reject(of, _, Rejection::Lower(than)))

@@ -1,11 +1,11 @@
-//! What a proof in the small has tried, in words: without its bounds a count means nothing.
+//! Describes the bounds of an exhaustive search. The search's counts mean nothing without them.
 
 use super::words::{and, span, thousands};
 use crate::run::NodeKind;
 use crate::search::{Aim, Proof};
 
-/// Whether what is looked for comes about without a pause, so that no pause is to blame for it; nothing before that is
-/// known.
+/// Says whether the search goal occurs even without a pause. No pause is to blame then. `None`
+/// until the baseline runs have finished.
 pub fn without_pause(proof: &Proof) -> Option<String> {
     let (comes, comes_not) = match proof.aim() {
         Aim::Harm => ("harm is done", "no harm is done"),
@@ -34,7 +34,7 @@ pub fn without_pause(proof: &Proof) -> Option<String> {
     })
 }
 
-/// What was tried and what was not, a sentence each.
+/// Sentences that list the cases that the search covered and skipped.
 pub fn bounds(proof: &Proof) -> Vec<String> {
     let mut said = vec![where_it_begins(proof)];
     if proof.untried_places > 0 {
@@ -81,7 +81,7 @@ pub fn bounds(proof: &Proof) -> Vec<String> {
     said
 }
 
-/// Why a search ends before its end.
+/// The clause that explains why a search stopped early.
 fn worked(proof: &Proof) -> String {
     format!(": the search ends after {} events", thousands(proof.most))
 }

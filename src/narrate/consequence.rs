@@ -1,4 +1,4 @@
-//! What the judge found, in words: as the consequence behind an event's sentence, and on its own.
+//! Sentences for the judge's findings, either standalone or appended to an event's sentence.
 
 use super::teller::Teller;
 use super::words::{and, capital, count, one_line, span};
@@ -14,13 +14,13 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     let found = run.judgement.findings.iter();
     let mut said: Vec<_> = found.map(|f| (f.event(), teller.finding(f))).collect();
     said.dedup();
-    // What means nothing under these settings is a figure, and no sentence.
+    // A finding that is irrelevant under these settings is counted, but gets no sentence.
     said.retain(|f| !f.1.is_empty());
     said
 }
 
 impl Teller<'_> {
-    /// The findings that show at an event.
+    /// The findings attached to an event.
     pub fn found_at(&self, id: EventId) -> &[Finding] {
         let found = &self.judged.findings;
         let first = found.partition_point(|f| f.event() < id);
@@ -36,7 +36,7 @@ impl Teller<'_> {
         self.found_at(id).iter().any(late)
     }
 
-    /// What follows from an event, as sentences to put behind its own.
+    /// The consequences of an event, as sentences to append to the event's sentence.
     pub fn consequences(&self, id: EventId) -> Vec<String> {
         let found = self.found_at(id);
         let lost = found.iter().any(|f| matches!(f, Finding::LostUpdate { .. }));
@@ -47,7 +47,7 @@ impl Teller<'_> {
         said
     }
 
-    /// The consequence of one finding, whatever else shows at its event.
+    /// The consequence of one finding, ignoring the other findings at its event.
     pub fn alone(&self, finding: &Finding) -> Option<String> {
         self.consequence(finding, false)
     }
@@ -57,7 +57,7 @@ impl Teller<'_> {
         match finding {
             Finding::StaleAccepted { .. } if lost => None,
             Finding::StaleAccepted { .. } => self.why_late(event),
-            // The word "late" and the reason for refusing say it already.
+            // The event's sentence already says "late" and gives the reason for the rejection.
             Finding::StaleRejected { .. } => None,
             Finding::Outlived { .. } if self.is_late(event) => None,
             Finding::Outlived { grant, .. } => Some(self.outlived(*grant, event)),
@@ -83,7 +83,7 @@ impl Teller<'_> {
             Finding::Duplicate { job, .. } => Some(self.duplicate(*job)),
             Finding::DoubleGrant { .. } => self.double_grant(event),
             Finding::Broken { grant, .. } => Some(self.broken(*grant, event)),
-            // Where nothing compares tokens, none has to be above another.
+            // Token order is irrelevant if no node compares tokens.
             Finding::TokenRegress { .. } if !self.run.compares_tokens(event) => None,
             Finding::TokenRegress { .. } => self.token_regress(event),
         }
@@ -122,7 +122,7 @@ impl Teller<'_> {
         }
     }
 
-    /// To whom a grant was made.
+    /// The client that received a grant.
     pub fn holder(&self, grant: Grant) -> Option<ProcId> {
         crate::run::kind::grantee(&self.run.record, grant)
     }
@@ -139,7 +139,7 @@ impl Teller<'_> {
         };
         let newer = self.newer_grant(op, event)?;
         let (who, lock) = (self.label(newer.client), self.lock(newer.lock));
-        // Where check and write are two moments, it may have arrived in time.
+        // If the check and the write are not atomic, the write may have arrived in time.
         let gap =
             matches!(&*self.setting("resource.check", event), "token-racy" | "session" | "gateway");
         let then = if gap { "was written" } else { "arrived" };
@@ -157,7 +157,8 @@ impl Teller<'_> {
         let at = self.run.record.event(event).at;
         let whose = self.holder(grant).map_or_else(|| "Its".into(), |p| self.whose(p));
         let ended = self.interval(IntervalKind::Promise, grant).map_or(at, |i| i.to);
-        // What was promised can end before the lease does: its holder sent the release, or the service's clock is slow.
+        // A promise can end before its lease: the holder sent the release, or the service's clock
+        // is slow.
         let stands = self.interval(IntervalKind::Truth, grant).is_some_and(|i| i.to > at);
         let lease = self.term(grant).is_some() && !stands;
         let what = if lease { "lease had" } else { "promise had" };
@@ -167,7 +168,8 @@ impl Teller<'_> {
         }
     }
 
-    /// Who else believes at the event that an overlap begins with, and for how long where it is over.
+    /// Names the other believing clients at the start of an overlap. Adds the duration if the
+    /// overlap has ended.
     fn so_does(
         &self,
         event: EventId,
@@ -242,14 +244,14 @@ impl Teller<'_> {
         if closed == Some(SectionEnd::Undone) {
             return format!("wrote {written} and could not take all of it back");
         }
-        // Two writes of one cell have one name: then it says nothing to name the missing one.
+        // If the missing write targets an already written cell, naming that cell adds nothing.
         if missing.is_empty() || missing.iter().any(|m| written.contains(m.as_str())) {
             return format!("wrote {written} and never the rest");
         }
         format!("wrote {written} and never {}", and(&missing))
     }
 
-    /// The invariant and what the cells hold, at an event where it turned false.
+    /// Describes the invariant and the cell values at the event that broke it.
     fn invariant_broken(&self, event: EventId) -> String {
         let text = one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""));
         let mut bench = Bench::new(self.run.compiled.setup.clone());

@@ -1,15 +1,15 @@
-//! What is said of servers of which one leads, and of a queue that clients keep there themselves.
+//! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
 use super::teller::Teller;
 use super::words::{change, ordinal, span};
 use crate::judge::{LockId, Seat, Standing, Testimony};
 use crate::sim::{EventId, Micros, ProcId};
 
-/// Of a longer queue the first are named.
+/// The maximum number of waiting clients that a sentence names.
 const NAMED: usize = 4;
 
 impl Teller<'_> {
-    /// A statement of such a server.
+    /// The sentence for testimony from a consensus server.
     pub fn one_of_an_ensemble(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {
@@ -32,7 +32,8 @@ impl Teller<'_> {
             Testimony::Watched { lock, watcher, of } => {
                 let who = self.label(*watcher);
                 let what = match of {
-                    // Whoever does not know of a place of its own waits for that, too.
+                    // A client that does not recognise its own earlier entry waits for that entry
+                    // too.
                     Some(of) if of == watcher => {
                         format!("an earlier place of {who} in the queue is gone, its own")
                     }
@@ -75,7 +76,7 @@ impl Teller<'_> {
         }
     }
 
-    /// `Client A's session`, and which of them where it has had several.
+    /// `Client A's session`, with an ordinal if the client has had several.
     pub fn session_of(&self, client: ProcId, which: u16, last: EventId) -> String {
         let whose = self.whose(client);
         if which > 1 || self.run.has_had_two_sessions(client, last) {
@@ -84,7 +85,7 @@ impl Teller<'_> {
         format!("{whose} session")
     }
 
-    /// A session as a line: when it ends unless something is heard of its client.
+    /// The inspector row for a session: when it expires unless the server hears from its client.
     pub fn session(
         &self,
         key: String,

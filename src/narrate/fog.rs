@@ -1,5 +1,5 @@
-//! A run in the words of one of its nodes: what it has seen, by its own clock, and nothing that only
-//! an observer knows.
+//! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
+//! are omitted.
 
 use super::knows::{Knows, last_of};
 use super::teller::Teller;
@@ -10,13 +10,13 @@ use crate::run::{Run, kind, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
 use crate::systems::{Fact, Locks};
 
-/// A reading of a clock: `12.40 s`, or `-0.50 s` before it counts from nothing.
+/// Formats a clock reading, which may be negative: `12.40 s`, `-0.50 s`.
 pub fn reading(at: Local) -> String {
     let sign = if at.0 < 0 { "-" } else { "" };
     format!("{sign}{}", moment(Micros(at.0.unsigned_abs())))
 }
 
-/// What a node has seen, as a sentence without its time.
+/// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Seen) -> String {
     let teller = Teller::of(run);
     capital(&match seen.what {
@@ -28,7 +28,7 @@ pub fn seen_sentence(run: &Run, node: ProcId, seen: &Seen) -> String {
     })
 }
 
-/// The same in a few words, where it is worth a mark beside the node's own lane.
+/// A short label for a seen event, if it deserves a mark beside the node's lane.
 pub fn seen_words(run: &Run, seen: &Seen) -> Option<String> {
     let teller = Teller::of(run);
     match seen.what {
@@ -38,7 +38,7 @@ pub fn seen_words(run: &Run, seen: &Seen) -> Option<String> {
     }
 }
 
-/// What a message is called beside its line.
+/// The label of a message's arrow.
 pub fn message_words(run: &Run, msg: MsgId) -> String {
     let body = &run.record.message(msg).body;
     match carried(run.names(), body) {
@@ -47,7 +47,7 @@ pub fn message_words(run: &Run, msg: MsgId) -> String {
     }
 }
 
-/// Whether a node would write it down: everything but the bookkeeping between two steps.
+/// Whether an event belongs in the node's own log. Bookkeeping events do not.
 pub fn worth_telling(run: &Run, seen: &Seen) -> bool {
     match seen.what {
         Sight::Got(_) | Sight::Gone(_) => true,
@@ -56,7 +56,7 @@ pub fn worth_telling(run: &Run, seen: &Seen) -> bool {
     }
 }
 
-/// What a node knows when it last looked, in its own time; nothing where it does not run.
+/// A node's knowledge when it last ran, in its local time. Empty if the node is down.
 pub fn knows_itself(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Knows {
     let teller = Teller::of(run);
     let node = eyes.node;
@@ -73,19 +73,20 @@ pub fn knows_itself(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Knows {
     Knows { node, title, lines, seats: Vec::new() }
 }
 
-/// The reading of its own clock when the node last could look.
+/// The node's clock reading when it last ran.
 pub fn own_time(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Option<Local> {
     let seen = eyes.until(run, last).last()?;
     Some(as_it_was(run, eyes, seen, last).1)
 }
 
-/// The world when a node looked last; nothing where it does not run.
+/// The world when the node last ran. `None` if the node is down.
 pub fn own_world(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Option<World<Locks>> {
     let seen = eyes.until(run, last).last()?;
     Some(as_it_was(run, eyes, seen, last).0)
 }
 
-/// The world as the node saw it last: one that stands still looks at nothing, so its time stops.
+/// The world as the node last saw it. A stopped node observes nothing, so its time does not
+/// advance.
 fn as_it_was(run: &Run, eyes: &Eyes, seen: &Seen, last: Option<EventId>) -> (World<Locks>, Local) {
     let now = last.unwrap_or(seen.since).max(seen.since);
     let mut world = run.world_at(now);
@@ -97,7 +98,7 @@ fn as_it_was(run: &Run, eyes: &Eyes, seen: &Seen, last: Option<EventId>) -> (Wor
 }
 
 impl Teller<'_> {
-    /// A sentence that says nothing but what the node says or does itself.
+    /// A sentence limited to the node's own statement or action.
     fn own(&self, id: EventId, node: ProcId) -> String {
         let (event, me) = (self.run.record.event(id), self.label(node));
         let Some(note) = event.note() else {
@@ -134,11 +135,11 @@ impl Teller<'_> {
                     _ => format!("{me} ends the grant of {who}{token}."),
                 }
             }
-            // When its record will end in true time is for an observer alone.
+            // Only an observer knows when the record expires in true time.
             Testimony::Keep { lock, of, ended, .. } => {
                 self.keeps(id, node, *lock, *of, None, *ended)
             }
-            // For how long, its own clock might say otherwise.
+            // Omit the duration, because the node's own clock may disagree.
             Testimony::Lapse { client, .. } => {
                 let whose = self.whose(*client);
                 format!(
@@ -247,7 +248,7 @@ impl Teller<'_> {
         })
     }
 
-    /// What the node can say of itself; nothing about pauses and cuts, which it cannot see.
+    /// The inspector rows that the node itself knows. A node cannot see pauses and cuts.
     fn own_lines(&self, world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         let mut lines = self.doing(world, node, true);
         for fact in world.facts(node) {
@@ -275,7 +276,7 @@ impl Teller<'_> {
         lines
     }
 
-    /// ` (token 41): token 41 is lower than 42` without anything that was set elsewhere.
+    /// A rejection's reason from local knowledge only: `: 41 is lower than 42`.
     fn own_reason(&self, op: &Operation, why: Rejection) -> String {
         let token = op.token.map_or_else(|| "0".into(), |t| self.figure(t));
         match why {

@@ -1,4 +1,4 @@
-//! The verdict of a run in one sentence.
+//! The headline: summarises a run's verdict in one sentence.
 
 use super::teller::Teller;
 use super::words::{and, capital, count, one_line, span};
@@ -6,12 +6,12 @@ use crate::judge::{Finding, IntervalKind, Judgement, Mode, Section, Stall, Testi
 use crate::run::{NodeKind, Run};
 use crate::sim::{Event, EventId, Micros, ProcId, sort};
 
-/// How a verdict feels.
+/// The severity of a verdict.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tone {
-    /// Nothing happened.
+    /// Nothing went wrong.
     Calm,
-    /// It could have done harm and did not.
+    /// A near miss: harm was possible but did not occur.
     Near,
     /// The resource was harmed.
     Harm,
@@ -22,15 +22,15 @@ pub enum Tone {
 /// The verdict in one sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Headline {
-    /// How it feels.
+    /// The severity.
     pub tone: Tone,
     /// One word or a few, with a full stop: `Corrupted.`
     pub word: String,
-    /// What happened.
+    /// The explanation that follows `word`.
     pub rest: String,
 }
 
-/// The verdict in one sentence: harm first, then what came close to it, then what was prevented.
+/// The verdict in one sentence. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
     let teller = Teller::of(run);
     let (tone, mut word, mut rest) = teller.outcome();
@@ -51,15 +51,15 @@ pub fn headline(run: &Run) -> Headline {
         }
     }
     if teller.nobody_left() && tone == Tone::Calm {
-        // Whoever does nothing does no harm: that is not what safe means.
+        // Crashed clients do no harm, but that does not make the run safe.
         rest.push_str(" But every client was down at the end.");
         word = "Nobody is left.";
     }
     Headline { tone, word: word.into(), rest }
 }
 
-/// The verdict on a run as far as it has come: on its events up to `last`, judged at the moment `now`.
-/// What happens later is not in it. Of the end it says nothing, because the run goes on.
+/// The interim verdict on the events up to `last`, judged at `now`. The text omits later events and
+/// the end of the run.
 pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let (tone, word, rest) = Teller { run, judged, events, now }.outcome();
@@ -70,7 +70,7 @@ pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) ->
     Headline { tone, word: word.into(), rest }
 }
 
-/// The word of a verdict that can still change for the worse.
+/// The provisional wording of a verdict that can still get worse.
 fn so_far(word: &'static str) -> &'static str {
     match word {
         "Safe." => "Safe so far.",
@@ -84,7 +84,7 @@ const NOBODY: &str = "Nobody got the lock.";
 type Said = (Tone, &'static str, String);
 
 impl Teller<'_> {
-    /// What came out, in one sentence.
+    /// The outcome in one sentence.
     fn outcome(&self) -> Said {
         let found = self.harm().or_else(|| self.in_vain());
         let (tone, word, what) = found.unwrap_or_else(|| self.no_harm(&self.judged.verdict));
@@ -105,7 +105,7 @@ impl Teller<'_> {
             && clients.all(|client| self.is_down(client, EventId(u32::MAX - 1)))
     }
 
-    /// Why the run is over although not every program is, where that is so.
+    /// Why the run ended before all programs had finished, if it did.
     fn ended_early(&self) -> Option<String> {
         let run = self.run;
         let who: Vec<String> = run.cut_off.iter().map(|p| self.label(*p)).collect();
@@ -121,12 +121,12 @@ impl Teller<'_> {
         }
     }
 
-    /// An operation with the adjective that it earned.
+    /// Describes an operation, and calls it late or stale if it was.
     fn named(&self, event: EventId) -> String {
         self.operation(event, self.is_late(event)).unwrap_or_else(|| "an operation".into())
     }
 
-    /// `Two clients believed they held the lock for 2.2 s`, where any did.
+    /// Describes any overlap: `Two clients believed they held the lock for 2.2 s`.
     fn overlap(&self) -> Option<String> {
         let mut who: Vec<ProcId> = Vec::new();
         let mut locks = Vec::new();
@@ -160,7 +160,7 @@ impl Teller<'_> {
         Some(format!("{many} clients believed they held {lock} for {total}{together}"))
     }
 
-    /// The gravest harm, and what else follows from it.
+    /// Describes the most severe harm and its further consequences.
     fn harm(&self) -> Option<Said> {
         let verdict = &self.judged.verdict;
         if !verdict.harmed() {
@@ -172,7 +172,7 @@ impl Teller<'_> {
             .corruption()
             .or_else(|| self.lost_update())
             .or_else(|| self.torn_section())
-            // Done twice is a waste; where something else is wrong, that is what to say first.
+            // Duplicate work is only wasteful, so a broken invariant takes priority.
             .or_else(|| self.duplicated().filter(|_| !broken))
             .unwrap_or_else(|| {
                 let twice = self.duplicated().map(|(_, what)| what);
@@ -190,7 +190,7 @@ impl Teller<'_> {
         Some((Tone::Harm, word, what))
     }
 
-    /// `Client A's late write x = 1 was accepted`, where one was.
+    /// Describes the first accepted late write: `Client A's late write x = 1 was accepted`.
     fn late_and_accepted(&self) -> Option<String> {
         let event = self.find(|f| match f {
             Finding::StaleAccepted { event } => Some(*event),
@@ -289,7 +289,7 @@ impl Teller<'_> {
         Some((word, format!("the job {} had its effect {times}", one_line(name))))
     }
 
-    /// No harm: what came close, what was prevented, or that nothing happened.
+    /// The headline of a harmless run: a near miss, prevented harm, or no incident.
     fn no_harm(&self, v: &Verdict) -> Said {
         let accepted = self.find(|f| match f {
             Finding::StaleAccepted { event } => Some(*event),
@@ -404,7 +404,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Nobody got the lock, or nobody gets on.
+    /// The headline of a run in which no client got the lock or made progress.
     fn in_vain(&self) -> Option<Said> {
         let judged = self.judged;
         let of = |how: Stall| {
@@ -441,7 +441,7 @@ impl Teller<'_> {
                 (false, _) => format!("no harm, and {} are waiting", and(&who)),
             };
             let what = what + &self.what_keeps();
-            // Whoever waits for something that is still due is not stuck.
+            // A client that waits for a pending event is not stuck.
             let word = if self.run.stuck && self.tells_all() {
                 "Safe, but stuck."
             } else {

@@ -1,4 +1,4 @@
-//! A run as JSON, schema 1.
+//! Exports a run as JSON, schema version 1.
 
 use super::sentence::sentence;
 use crate::json::Json;
@@ -6,7 +6,7 @@ use crate::judge::{Seat, Testimony};
 use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, kind};
 use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What, World};
 
-/// The run as JSON: adding keys is fine, a key keeps its meaning.
+/// Exports the run. New keys may be added, but existing keys must keep their meaning.
 pub fn json(run: &Run) -> Json {
     let nodes = run.names().nodes.iter().map(|n| {
         object([
@@ -22,7 +22,7 @@ pub fn json(run: &Run) -> Json {
         ("scenario", scenario(&run.compiled.scenario)),
         ("seed", run.compiled.plan.seed.into()),
         ("edits", edits.collect()),
-        // Those of the edits that found no occasion.
+        // The edits that never triggered.
         ("unused_edits", unused(run).collect()),
         ("nodes", nodes.collect()),
         ("events", clocks.map(|(i, local)| event(run, EventId(i as u32), local)).collect()),
@@ -87,7 +87,7 @@ fn unused(run: &Run) -> impl Iterator<Item = Json> {
     edits.map(|e| e.to_string().into())
 }
 
-/// What each event's node reads on its wall clock, found by running the world alongside.
+/// The node's wall clock reading at each event, found by simulating the run again.
 fn wall_clocks(run: &Run) -> Vec<i64> {
     let events = &run.record.events;
     let mut world = World::new(run.compiled.plan.clone());
@@ -115,7 +115,7 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Json {
     Json::object([
         ("id", Some(u64::from(at.0).into())),
         ("t_us", Some(event.at.0.into())),
-        // What the node's wall clock shows.
+        // The node's wall clock reading.
         ("local_us", Some(local_us.into())),
         ("node", Some(id(run, event.node).into())),
         ("kind", Some(kind::kind(event).into())),
@@ -123,7 +123,7 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Json {
         ("message", event.message().map(|m| message(run, m))),
         // A decimal string, because a token may exceed what a double holds.
         ("token", kind::token(&run.record, event).map(|t| t.0.to_string().into())),
-        // The event in which the grant was made that this event is about.
+        // The id of the related grant event.
         ("grant", kind::grant(at, event).map(|g| u64::from(g.0.0).into())),
         ("keeps", keeps(run, event.note())),
         ("count", count(event.note())),
@@ -133,7 +133,7 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Json {
     ])
 }
 
-/// What one of several servers has: whose, and until when by its clock.
+/// A voting server's lock record: the holder, and the expiry by the server's clock.
 fn keeps(run: &Run, note: Option<&Testimony>) -> Option<Json> {
     let Some(Testimony::Keep { of, until, .. }) = note else { return None };
     Some(object([
@@ -142,7 +142,7 @@ fn keeps(run: &Run, note: Option<&Testimony>) -> Option<Json> {
     ]))
 }
 
-/// What a client has counted of the answers of several servers.
+/// A client's vote count.
 fn count(note: Option<&Testimony>) -> Option<Json> {
     let Some(Testimony::Count(_, _, ballot, elapsed, left)) = note else { return None };
     let [yes, no, of] = ballot.counts().map(u64::from);
@@ -151,19 +151,19 @@ fn count(note: Option<&Testimony>) -> Option<Json> {
         ("no", no.into()),
         ("of", of.into()),
         ("elapsed_us", elapsed.0.into()),
-        // `null` where the client may not act.
+        // `null` if the client may not act.
         ("left_us", left.map(|left| left.0).into()),
     ]))
 }
 
-/// How many servers have logged what is decided.
+/// The number of servers that have logged a decided change.
 fn decides(note: Option<&Testimony>) -> Option<Json> {
     let Some(Testimony::Decide(_, ballot)) = note else { return None };
     let [yes, _, of] = ballot.counts().map(u64::from);
     Some(object([("logged", yes.into()), ("of", of.into())]))
 }
 
-/// Who stands in a queue, in its order.
+/// The entries of a lock queue, in order.
 fn line(run: &Run, note: Option<&Testimony>) -> Option<Json> {
     let Some(Testimony::Line(_, seats)) = note else { return None };
     let seat = |seat: &Seat| {
@@ -203,11 +203,11 @@ fn intervals(run: &Run) -> Json {
             ("from_us", Some(i.from.0.into())),
             ("to_us", Some(i.to.0.into())),
             ("token", i.token.map(|t| t.0.to_string().into())),
-            // It was still open when the run ended.
+            // Whether the interval was still open when the run ended.
             ("open", Some(i.open.into())),
         ])
     });
-    // A pause is of a node, which may be a server, and of no lock.
+    // A pause has no lock, and its node may be a server.
     let pauses = pauses(run).into_iter().map(|(node, from, to)| {
         object([
             ("of", "pause".into()),
@@ -222,7 +222,7 @@ fn intervals(run: &Run) -> Json {
     judged.chain(pauses).collect()
 }
 
-/// Each node's pauses, united where they overlap; one that the end cut off has no end.
+/// Each node's pauses, with overlaps merged. A pause that outlasts the run has no end time.
 fn pauses(run: &Run) -> Vec<(ProcId, Micros, Option<Micros>)> {
     let mut pauses: Vec<(ProcId, Micros, Option<Micros>)> = Vec::new();
     for event in &run.record.events {

@@ -1,4 +1,4 @@
-//! What each node knows at a moment: the inspector's columns, and all of it in one sentence.
+//! The inspector's content: a table of each node's state at one time, and a one-sentence summary.
 
 use std::cmp::Reverse;
 
@@ -11,29 +11,29 @@ use crate::sim::{
 };
 use crate::systems::{Fact, Figures, Locks, ON_DISK, Piece};
 
-/// The key of the line that says what a client's main program is doing.
+/// The key of the row that shows the state of a client's main program.
 pub const PROGRAM: &str = "program";
 
-/// What one node knows at a moment, as a small table.
+/// One node's state at one time, as a small table.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Knows {
-    /// Which node.
+    /// The node.
     pub node: ProcId,
     /// `Client A knows`.
     pub title: String,
-    /// What, and its value, in order.
+    /// The key-value rows, in order.
     pub lines: Vec<(String, String)>,
-    /// Which of the lines are places in a queue.
+    /// The indices of the rows that are queue entries.
     pub seats: Vec<usize>,
 }
 
-/// What each node knows at the moment of a world, in the order of the lanes.
+/// The state table of every node, in lane order.
 pub fn knows(run: &Run, world: &World<Locks>) -> Vec<Knows> {
     let nodes = (0..run.names().nodes.len()).map(|lane| ProcId(lane as u16));
     nodes.map(|node| knows_of(run, world, node)).collect()
 }
 
-/// The same of one node.
+/// The state table of one node.
 pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> Knows {
     let teller = Teller::of(run);
     let (lines, seats) = teller.lines(world, node);
@@ -43,15 +43,16 @@ pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> Knows {
 /// Clients whose programs are at the same place.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Alike {
-    /// Who, as `38 clients`, or the name of one alone.
+    /// The group's size, as in `38 clients`, or a single client's label.
     pub who: String,
-    /// Where they are: a line of the program, or a state.
+    /// The shared program line or state.
     pub place: String,
-    /// Which of them, where there are several: `Client 13 to Client 50`.
+    /// The members, if there are several: `Client 13 to Client 50`.
     pub which: String,
 }
 
-/// Where the programs of many clients are, the fullest place first. Of fifty clients nobody reads fifty tables.
+/// Groups clients by program position, largest group first. Fifty separate tables would be
+/// unreadable.
 pub fn alike(run: &Run, world: &World<Locks>) -> Vec<Alike> {
     let teller = Teller::of(run);
     let mut places: Vec<(String, Vec<ProcId>)> = Vec::new();
@@ -95,7 +96,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     super::words::capital(&format!("{}.", parts.join("; ")))
 }
 
-/// The line that a task is at: what waits has already been counted as begun.
+/// A task's current line. While an instruction waits, the program counter already points past it.
 pub fn line_of(state: &TaskState, next: Pc) -> Option<Pc> {
     match state {
         TaskState::Working(..) | TaskState::Sleeping(_) | TaskState::Waiting(_) => {
@@ -110,8 +111,8 @@ pub(super) fn last_of(world: &World<Locks>) -> EventId {
     EventId(world.events().saturating_sub(1))
 }
 
-/// The clocks of a node that do not show true time, or do not run with it: those that agree in one
-/// line.
+/// Rows for a node's clocks, if any deviates from true time or rate. Clocks share one row if all
+/// agree.
 fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
     let (clocks, now) = (world.clocks(node), world.now());
     let shown = |kind: ClockKind| {
@@ -141,7 +142,7 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         vec![("wall clock", wall), ("monotonic clock", mono), ("boot clock", boot)]
     };
     let told = |(key, value): (&str, Option<String>)| {
-        // Beside one that lies, the others are worth a word.
+        // If one clock is wrong, show the correct ones for comparison.
         (key.to_string(), value.unwrap_or_else(|| format!("{}, true", moment(now))))
     };
     if lines.iter().all(|l| l.1.is_none()) {
@@ -186,7 +187,7 @@ impl Teller<'_> {
         (lines, seats)
     }
 
-    /// Where a client's main program is.
+    /// The position of a client's main program.
     fn place(&self, world: &World<Locks>, client: ProcId) -> String {
         let task = world.task(client, 0);
         let line = |pc: Pc| {
@@ -205,7 +206,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Neighbours in one breath, and what all are called but once: `Client 1, 4 to 9`.
+    /// Lists clients as ranges, with the common prefix once: `Client 1, 4 to 9`.
     fn ranges(&self, clients: &[ProcId]) -> String {
         let row = |a: &ProcId, b: &ProcId| a.0 + 1 == b.0;
         let called = clients.first().map(|client| self.label(*client)).unwrap_or_default();
@@ -222,15 +223,15 @@ impl Teller<'_> {
         format!("{called} {}", told.collect::<Vec<_>>().join(", ")).trim_start().to_string()
     }
 
-    /// Whether a fact is one: of a process that is dead only what it keeps.
+    /// Whether a fact still applies. A crashed process has only its persistent state.
     fn holds(&self, world: &World<Locks>, node: ProcId, fact: &Fact) -> bool {
         let kept = matches!(fact, Fact::Row { key, .. } if key[..] == [Piece::Word(ON_DISK)]);
         let stored = self.run.names().node(node).kind == NodeKind::Resource;
         kept || stored || !world.is_down(node)
     }
 
-    /// What one of several servers has: there are many of them, so that what belongs together stands in
-    /// one line, `Client A: 5736, 9.001 s left`.
+    /// The rows of a voting server. There are many such servers, so related facts share a row:
+    /// `Client A: 5736, 9.001 s left`.
     fn records(&self, world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         let mut lines: Vec<(String, String)> = Vec::new();
         for fact in world.facts(node).into_iter().filter(|fact| self.holds(world, node, fact)) {
@@ -253,7 +254,8 @@ impl Teller<'_> {
         lines
     }
 
-    /// What each task of a client's program does; in its own words, or an observer's.
+    /// The state of each task of a client. `own` selects the client's perspective instead of the
+    /// observer's.
     pub fn doing(&self, world: &World<Locks>, node: ProcId, own: bool) -> Vec<(String, String)> {
         let tasks = self.run.names().tasks.get(usize::from(node.0)).map_or(&[][..], |t| &t[..]);
         let mut lines = Vec::new();
@@ -265,7 +267,7 @@ impl Teller<'_> {
             }
             let key = if index == 0 { PROGRAM.into() } else { one_line(name) };
             let state = match state {
-                // How long a piece of work will still take no program knows.
+                // A program does not know how long its work will still take.
                 TaskState::Working(..) if own => "works".into(),
                 state => self.task_state(world, node, index, state, pc),
             };
@@ -315,14 +317,14 @@ impl Teller<'_> {
         }
     }
 
-    /// The locals that the client has learned something for.
+    /// The client's locals that have a known value.
     pub fn locals(&self, world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         let learned = self.run.firsts.get(usize::from(node.0)).and_then(|f| f.learned);
         let learned = learned.is_some_and(|event| event.0 < world.events());
         let names = self.run.names().locals.get(usize::from(node.0));
         let values = world.locals(node);
         let named = names.into_iter().flatten().zip(values);
-        // A local is 0 until something is read into it; before, there is nothing to know.
+        // A local is 0 before the first read, and that value means nothing.
         let known = named.filter(|(_, value)| **value != 0 || learned);
         known.map(|(name, value)| (one_line(name), value.to_string())).collect()
     }
@@ -347,7 +349,7 @@ impl Teller<'_> {
         words.join(" ")
     }
 
-    /// A token beside nothing else, and the number itself where it is written in another way.
+    /// Formats a standalone token. A token shown as a pair also gets its integer value.
     fn with_number(&self, figure: String, number: i64) -> String {
         match self.run.names().figures {
             Figures::Pair => format!("{figure} = {number}"),
@@ -355,7 +357,7 @@ impl Teller<'_> {
         }
     }
 
-    /// `deadline`, and of which lock where there are several.
+    /// `deadline`, with the lock's name if there are several locks.
     pub fn deadline_of(&self, lock: LockId) -> String {
         if self.run.names().locks.len() < 2 {
             return "deadline".into();
@@ -363,7 +365,7 @@ impl Teller<'_> {
         format!("deadline of {}", self.short_lock(lock))
     }
 
-    /// A lock as a key: its name alone, or `lock` where there is only one.
+    /// A lock as a row key: its name, or `the lock` if there is only one.
     fn short_lock(&self, lock: LockId) -> String {
         if self.run.names().locks.len() < 2 {
             return "the lock".into();
@@ -376,7 +378,7 @@ impl Teller<'_> {
             Fact::Row { key, value } => {
                 let words = self.pieces(value);
                 let value = match value[..] {
-                    // A server's own is written in full, as its tools print it.
+                    // Show a server's own change number in full, as its real tools print it.
                     [Piece::Word(_), Piece::Change(number)] => {
                         format!("{words} = {}", hex(number.cast_signed()))
                     }
@@ -390,7 +392,7 @@ impl Teller<'_> {
             Fact::Ring { lock, until, .. } => {
                 let value = match until.map(|until| (until, until.since(world.now()))) {
                     None => "not while its clock stands still".to_string(),
-                    // A deadline that has passed is shown as now: when it was is not in the fact.
+                    // The fact reports a passed deadline as now, so the original time is unknown.
                     Some((_, Micros::ZERO)) => "over".to_string(),
                     Some((until, left)) => format!("{}, {} left", moment(until), span(left)),
                 };
@@ -411,7 +413,7 @@ impl Teller<'_> {
                 (format!("waiting for {}", self.short_lock(*lock)), who.join(", then "))
             }
             Fact::Watch { watcher, of } => {
-                // A server stands for what all the queue hangs on.
+                // A server as the target denotes the parent node of the whole queue.
                 let whole = self.run.names().node(*of).kind == NodeKind::Service;
                 let of = if whole { "the parent".into() } else { self.label(*of) };
                 (format!("{} watches", self.label(*watcher)), of)
@@ -435,7 +437,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Who believes that they hold a lock.
+    /// One clause for each client that believes it holds a lock.
     fn beliefs(&self, world: &World<Locks>, lock: LockId, last: EventId) -> Vec<String> {
         let open = self.open_at(IntervalKind::Belief, last);
         let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
@@ -462,7 +464,7 @@ impl Teller<'_> {
         }) == Some(true)
     }
 
-    /// Who holds a lock by the word of the service.
+    /// Names the holders of a lock according to the service.
     fn truths(&self, world: &World<Locks>, lock: LockId, last: EventId) -> String {
         let mut services = self.run.names().of_kind(NodeKind::Service).peekable();
         if services.peek().is_some() && services.all(|p| world.is_down(p)) {
@@ -483,7 +485,7 @@ impl Teller<'_> {
         format!("{} says {}", self.service(), and(&holders))
     }
 
-    /// The highest token that a resource has seen; where it looks at none, what its cells hold.
+    /// The highest token that a resource has seen, or its cell values if it checks no tokens.
     fn seen(&self, world: &World<Locks>, node: ProcId) -> Option<String> {
         let facts = world.facts(node);
         let token = facts.iter().find_map(|fact| match fact {

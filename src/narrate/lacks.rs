@@ -1,4 +1,4 @@
-//! What is missing where nothing can go on: a majority of the servers, or a watch.
+//! Explains why a client cannot make progress: a server majority or a watch is missing.
 
 use super::teller::Teller;
 use super::why::Missing;
@@ -13,7 +13,7 @@ impl Teller<'_> {
         self.run.names().of_kind(NodeKind::Service).collect()
     }
 
-    /// Which servers answer nobody, or not the node that they are cut off from, in words.
+    /// Clauses that name the servers that are down, stopped, or cut off from `from`.
     fn silenced(&self, world: &World<Locks>, from: Option<ProcId>) -> Vec<String> {
         let (mut down, mut still, mut away) = (Vec::new(), Vec::new(), Vec::new());
         for server in self.servers() {
@@ -37,7 +37,7 @@ impl Teller<'_> {
         why
     }
 
-    /// ` It reaches none: the way to ZooKeeper A is cut.`, where no server can let a node in.
+    /// ` It reaches none: the way to ZooKeeper A is cut.`, if a node cannot connect to any server.
     pub fn no_server(&self, world: &World<Locks>, node: ProcId) -> String {
         let reached = |server: &ProcId| {
             let cut = world.is_cut(node, *server) || world.is_cut(*server, node);
@@ -49,7 +49,7 @@ impl Teller<'_> {
         }
     }
 
-    /// What waits for a majority of the servers where there is none.
+    /// Explains a wait for a server majority that is unavailable.
     pub fn no_majority(
         &self,
         world: &World<Locks>,
@@ -59,7 +59,7 @@ impl Teller<'_> {
     ) -> Option<Missing> {
         let names = self.run.names();
         let group = names.group.filter(|_| names.member(waiting.on).is_some())?;
-        // What is given back is given back to each server by itself.
+        // A release goes to each server separately and needs no majority.
         if names.counted() && waiting.verb == "release" {
             return None;
         }
@@ -105,7 +105,7 @@ impl Teller<'_> {
         Some(Missing { words, because: id(because), decides })
     }
 
-    /// What waits to be told of something that no server will tell it.
+    /// Explains a wait for a notification when no server has the client's watch.
     pub fn no_watch(
         &self,
         world: &World<Locks>,
@@ -119,7 +119,7 @@ impl Teller<'_> {
         if self.servers().iter().any(keeps) {
             return None;
         }
-        // It may be on its way there.
+        // The watch request may still be in flight.
         let answer = causes::answer(self.run, self.run.record.event(asked).message()?, last)?;
         self.run.record.message(answer).delivered.filter(|delivered| *delivered <= last)?;
         let (me, name) = (self.label(node), self.lock(lock));
@@ -139,7 +139,7 @@ impl Teller<'_> {
         Some(Missing { words, because: because.or(Some(asked)), decides: None })
     }
 
-    /// Who has which of several servers, where nobody has a majority of them.
+    /// Describes a split vote: the servers that each client has when none has a majority.
     pub fn shared_out(&self, lock: LockId, last: EventId) -> Option<String> {
         let names = self.run.names();
         let group = names.group.filter(|_| names.counted())?;
@@ -158,7 +158,7 @@ impl Teller<'_> {
         Some(format!("It takes {need} of the {all} {}. {has}.", group.name))
     }
 
-    /// Of several servers that a client asks together, the first that has not answered it.
+    /// The first voting server whose reply has not reached the client.
     pub fn silent(&self, node: ProcId, waiting: &Waiting, last: EventId) -> Waiting {
         if !self.run.names().counted() || waiting.verb == "acquire" {
             return *waiting;

@@ -1,4 +1,4 @@
-//! A run as text: the log of the terminal, and the report in Markdown.
+//! Renders a run as a terminal log or a Markdown report.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,13 +13,12 @@ use crate::judge::{Ask, Interval, IntervalKind, Testimony};
 use crate::run::{Run, kind};
 use crate::sim::{EventId, Outcome, What};
 
-/// The run for a terminal: what happened, the verdict, the counts that are not zero, the grants.
+/// The terminal log: events, verdict, non-zero counts and grants.
 pub fn log(run: &Run) -> String {
     written(run, lines(run), grants(run), "")
 }
 
-/// The same, and where it is long, one line for each stretch that only repeats what stands above it, such
-/// as a heartbeat.
+/// Like `log`, but a long log folds each repetitive stretch, such as heartbeats, into one line.
 pub fn folded_log(run: &Run) -> String {
     let (all, grants) = (lines(run), grants(run));
     let before = all.len() + grants.len();
@@ -33,11 +32,11 @@ pub fn folded_log(run: &Run) -> String {
     written(run, lines, grants, if folded { note } else { "" })
 }
 
-/// A log with more lines than these is read with a finger on the wheel.
+/// Logs with more lines than this are folded, because they need too much scrolling.
 const LONG: usize = 200;
-/// How often a line is told before more of its kind are folded.
+/// How often a line is printed before its repetitions are folded.
 const TOLD: usize = 2;
-/// Fewer lines than these are not folded: nothing would be won.
+/// The shortest stretch worth folding.
 const LEAST_FOLDED: usize = 4;
 /// How many grants of a long log are printed at its beginning, and at its end.
 const GRANTS_AT_EACH_END: usize = 10;
@@ -55,7 +54,7 @@ fn written(run: &Run, lines: Vec<Line>, grants: Vec<Vec<String>>, note: &str) ->
     text + note
 }
 
-/// One line for each stretch whose words, numbers apart, all stand above it already.
+/// Folds each stretch that repeats earlier lines, ignoring numbers, into one line.
 fn folded(lines: Vec<Line>) -> Vec<Line> {
     let mut told: BTreeMap<String, usize> = BTreeMap::new();
     let (mut out, mut again): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
@@ -86,7 +85,7 @@ fn fold(again: &mut Vec<Line>, out: &mut Vec<Line>) {
     }
 }
 
-/// The first grants and the last ones.
+/// Keeps only the first and the last grants.
 fn shortened(mut grants: Vec<Vec<String>>) -> Vec<Vec<String>> {
     let (first, last) = (1 + GRANTS_AT_EACH_END, grants.len().saturating_sub(GRANTS_AT_EACH_END));
     if first + LEAST_FOLDED <= last {
@@ -96,7 +95,7 @@ fn shortened(mut grants: Vec<Vec<String>>) -> Vec<Vec<String>> {
     grants
 }
 
-/// The run as a report: what was changed, the verdict, the diagram, the log.
+/// The Markdown report: edits, verdict, diagram and log.
 pub fn markdown(run: &Run) -> String {
     let scenario = &run.compiled.scenario;
     let mut text = "# A run of Lockscope\n\n".to_string();
@@ -125,7 +124,7 @@ pub fn markdown(run: &Run) -> String {
     text
 }
 
-/// Words of a scenario that Markdown would take for its own.
+/// Escapes Markdown syntax in text from a scenario.
 fn prose(text: &str) -> String {
     let mut out = String::new();
     for c in text.chars() {
@@ -146,20 +145,20 @@ fn fenced(language: &str, text: &str) -> String {
     format!("{fence}{language}\n{text}{fence}\n")
 }
 
-/// Whether a line of the log is worth reading: all but what follows from the lines beside it.
+/// Whether an event gets a log line. Events implied by nearby lines do not.
 fn matters(run: &Run, id: EventId) -> bool {
     let event = run.record.event(id);
     if kind::weight(event) > kind::Weight::Detail {
         return true;
     }
     let unknown = match event.note() {
-        // Its program goes on without a lock.
+        // The client's program continues without the lock.
         Some(Testimony::Answer(_, Ask::Acquire, outcome)) => *outcome != Outcome::Ok,
-        // Of several servers none refuses a release: its client counts.
+        // No single voting server refuses a release. Only the client's count shows the failure.
         Some(Testimony::Answer(_, Ask::Release, Outcome::Refused)) => run.names().counted(),
         Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome)) => outcome.unknown(),
         Some(Testimony::Close(_, why)) => *why == crate::judge::SectionEnd::Aborted,
-        // From here on the log has nothing more of that program.
+        // This line explains why the program has no further lines.
         None => matches!(event.what, What::End(_)),
         _ => false,
     };
@@ -170,7 +169,7 @@ fn matters(run: &Run, id: EventId) -> bool {
 struct Line {
     /// `time  node  sentence`.
     row: Vec<String>,
-    /// Whether its node does it by itself.
+    /// Whether the event is the node's own action.
     own: bool,
 }
 
@@ -180,7 +179,7 @@ fn story(run: &Run) -> String {
     table(&rows, &[Align::Right, Align::Left, Align::Left], "")
 }
 
-/// One line an event.
+/// One line per relevant event.
 fn lines(run: &Run) -> Vec<Line> {
     let teller = Teller::of(run);
     let ids: Vec<EventId> =
@@ -194,7 +193,7 @@ fn lines(run: &Run) -> Vec<Line> {
             // Settings and the limit belong to the run, not to the node that carries the event.
             let whole = matches!(event.what, What::Set(_) | What::Limit(_));
             let who = if whole { "(the run)".into() } else { teller.label(event.node) };
-            // Faults, settings and the end of a run are told every time.
+            // Faults, settings and the end of a run are never folded.
             let own =
                 event.note().is_some() || matches!(event.what, What::Sleep(_) | What::Work(_));
             Line { row: vec![at, who, sentence(run, id)], own }
@@ -202,7 +201,7 @@ fn lines(run: &Run) -> Vec<Line> {
         .collect()
 }
 
-/// The counts that are not zero, and those that say that something was never looked at.
+/// The non-zero counts, and a zero that shows that the invariant was never judged.
 fn told(run: &Run) -> Vec<Count> {
     let counts = counts(run).into_iter();
     counts.filter(|c| c.value.is_some_and(|n| n > 0) || never_judged(c)).collect()
@@ -218,7 +217,7 @@ fn verdict_table(run: &Run) -> String {
     table(&rows, &[Align::Left, Align::Right, Align::Left], "  ")
 }
 
-/// One line a grant: who, which token, and its truth, promise and belief.
+/// One row per grant: client, token, and the intervals of truth, promise and belief.
 fn grants(run: &Run) -> Vec<Vec<String>> {
     let teller = Teller::of(run);
     let several = run.names().locks.len() > 1;
@@ -249,7 +248,7 @@ fn from_to(interval: &Interval, decimals: usize) -> String {
     format!("{} to {to}", from.trim_end_matches(" s"))
 }
 
-/// Edits that found no occasion.
+/// Notes about edits that never triggered.
 fn notes(run: &Run) -> Vec<String> {
     let edits = run.unused_edits.iter().filter_map(|i| run.compiled.edits.get(*i));
     edits.map(|edit| format!("the edit `{edit}` found no occasion in this run.")).collect()
@@ -267,7 +266,7 @@ enum Align {
     Right,
 }
 
-/// Columns two spaces apart; the last one is as long as it is.
+/// Formats columns two spaces apart, without trailing padding.
 fn table(rows: &[Vec<String>], aligns: &[Align], indent: &str) -> String {
     let width = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));

@@ -1,9 +1,9 @@
-//! A run as a Mermaid sequence diagram.
+//! Exports a run as a Mermaid sequence diagram.
 //!
-//! Mermaid has no slanted arrows, so one moment must stand for a message's two. An arrow stands
-//! where its message arrives or is lost, and everything else where it happens: whoever reads
-//! downwards reads the order in which the nodes learned and acted, and a write that was sent early
-//! and arrived late stands late.
+//! Mermaid has no slanted arrows, so it cannot show both the send time and the arrival time. Each
+//! arrow appears when its message arrives or is lost. Other events appear when they happen. So the
+//! diagram shows the order in which the nodes learned and acted. A write that was sent early but
+//! arrived late appears late.
 
 use super::teller::Teller;
 use super::words::{and, capital, count, one_line, span};
@@ -13,8 +13,8 @@ use crate::judge::{
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
 
-/// The run as a Mermaid sequence diagram: participants in lane order, requests as solid arrows,
-/// answers dashed, what was lost with a cross, everything else as notes.
+/// Renders a run as a Mermaid sequence diagram, with participants in lane order. Requests are solid
+/// arrows, replies are dashed, and lost messages end in a cross. Other events are notes.
 pub fn mermaid(run: &Run) -> String {
     let teller = Teller::of(run);
     let mut sketch = Sketch::new(teller);
@@ -34,7 +34,7 @@ pub fn mermaid(run: &Run) -> String {
     text
 }
 
-/// Text for a label: characters that Mermaid or a browser would take for their own become entities.
+/// Escapes a label. Characters that are special to Mermaid or HTML become entities.
 fn escape(text: &str) -> String {
     let mut out = String::new();
     for c in one_line(text).chars() {
@@ -44,11 +44,11 @@ fn escape(text: &str) -> String {
             out.push(c);
         }
     }
-    // A label that begins so is broken into lines instead of shown.
+    // Mermaid treats a leading `wrap:` as a line-wrapping directive and hides it.
     out.trim().replace("wrap:", "wrap#58;")
 }
 
-/// A participant's name in the source of the diagram. Whatever its id is, some word of it may mean something to Mermaid.
+/// A generated participant name. A node id could contain a Mermaid keyword.
 fn id(node: ProcId) -> String {
     format!("p{}", node.0 + 1)
 }
@@ -89,7 +89,7 @@ fn folded(lines: Vec<Line>) -> Vec<String> {
     out
 }
 
-/// Who leads from the start is nothing that happens.
+/// Whether an event is at time zero. The diagram omits the servers' initial roles.
 fn is_at_the_start(run: &Run, id: EventId) -> bool {
     run.record.event(id).at == Micros::ZERO
 }
@@ -99,9 +99,9 @@ struct Sketch<'r> {
     lines: Vec<Line>,
     /// Messages of writes that came late.
     late: Vec<MsgId>,
-    /// `lease` where grants end by time, otherwise `lock`.
+    /// `lease` if grants expire, otherwise `lock`.
     thing: String,
-    /// For each message that asks, the grant that answers it.
+    /// Maps each request to the grant that answers it.
     granted: Table<(ProcId, ProcId, u64), EventId>,
 }
 
@@ -266,7 +266,7 @@ impl<'r> Sketch<'r> {
         self.note(&who, &format!("{both} believe they hold {lock}, for {}", span(d)));
     }
 
-    /// Harm that shows at an event, as a note over the resource.
+    /// Adds a note over the resource for each harm found at an event.
     fn harm(&mut self, id: EventId, node: ProcId) {
         let found = self.teller.found_at(id);
         let corrupted = found.iter().any(|f| matches!(f, Finding::Corruption { .. }));
@@ -299,8 +299,8 @@ impl<'r> Sketch<'r> {
         }
     }
 
-    /// What says only that its sender is there; what the servers say about a change, which one note sums
-    /// up; and what comes too late for a client whose program has ended.
+    /// Whether to omit a message: a heartbeat, replication traffic, or a message to a finished
+    /// client. One note summarises the replication of each change.
     fn chatter(&self, msg: MsgId, lost: bool) -> bool {
         let (run, info) = (self.teller.run, self.teller.run.record.message(msg));
         let traffic = &run.names().traffic;
@@ -336,7 +336,7 @@ impl<'r> Sketch<'r> {
         self.lines.push(Line::Arrow(format!("{from}{line}{head}{to}: {label}{gone}")));
     }
 
-    /// What an answer was sent for: the note that its sender made just before.
+    /// The cause of a reply: the note that its sender made just before.
     fn because(&self, msg: MsgId) -> Option<(EventId, &'r Testimony)> {
         let record = &self.teller.run.record;
         let sent = record.event(record.sending(msg));
@@ -357,7 +357,7 @@ impl<'r> Sketch<'r> {
         asked.unwrap_or_else(|| capital(info.body.name))
     }
 
-    /// ` on orders` where there are several locks.
+    /// ` on orders` if the run has several locks.
     fn on(&self, lock: LockId) -> String {
         let names = self.teller.run.names();
         let several = names.locks.len() > 1;
@@ -441,7 +441,7 @@ impl<'r> Sketch<'r> {
         })
     }
 
-    /// Messages that the end of the run cut off.
+    /// Adds notes for messages still in flight at the end of the run.
     fn still_on_the_way(&mut self) {
         for index in 0..self.teller.run.record.messages.len() as u32 {
             let info = self.teller.run.record.message(MsgId(index));

@@ -1,12 +1,12 @@
-//! What misled a client that reads a queue by itself, in words.
+//! Explains why a client misread the lock queue.
 
 use super::teller::Teller;
 use crate::run::why as causes;
 use crate::sim::EventId;
 
 impl Teller<'_> {
-    /// Why a client takes a lock for granted that another one holds, to follow that; nothing where it has not looked at
-    /// a queue.
+    /// A trailing clause on why a client assumed a lock that another client holds. Empty if the
+    /// client has not listed a queue.
     pub fn misled(&self, id: EventId) -> String {
         let Some(causes::Look { own, first, .. }) = causes::look(self.run, id) else {
             return String::new();

@@ -1,9 +1,8 @@
-//! A run in words: sentences, log, Mermaid, JSON, Markdown.
+//! Turns a run into text: sentences, log, Mermaid, JSON and Markdown.
 //!
-//! Everything here is a pure function of a [`Run`](crate::run::Run); whoever shows words (page,
-//! screen reader, terminal, export) takes them from here, so that they all say the same. Words come
-//! from labels, from the system's own facts and from what the judge found: which system runs is
-//! never asked.
+//! Everything here is a pure function of a [`Run`](crate::run::Run). The page, screen reader,
+//! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
+//! facts and the judge's findings. They should not depend on the system's name.
 
 mod aside;
 mod bounds;

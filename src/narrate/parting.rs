@@ -1,4 +1,4 @@
-//! Two runs compared, in words and figures.
+//! Describes the comparison of two runs: their divergence and the verdict counts that differ.
 
 use super::sentence::sentence;
 use super::verdict::{Count, counts};
@@ -22,7 +22,7 @@ pub fn parting(here: &Run, there: &Run, parting: Option<&Parting>, sides: [&str;
     if a == b {
         return format!("{until} Then {}: {one} {}: {other}", sides[0], sides[1]);
     }
-    // At the moment of the first difference one of them has nothing to tell yet.
+    // The differing events have different times, so give each side its own time.
     let when = |at: Option<_>| at.map_or_else(String::new, |at| format!(", at {}", moment(at)));
     format!("{until} Then {}{}: {one} {}{}: {other}", sides[0], when(a), sides[1], when(b))
 }

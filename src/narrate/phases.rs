@@ -1,4 +1,4 @@
-//! The parts that a run falls into, by who holds the lock and who believes so: headings of the log.
+//! Splits a run into phases by lock holders and beliefs. The log uses the phases as headings.
 
 use super::teller::Teller;
 use super::words::{and, one_line};
@@ -6,17 +6,17 @@ use crate::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
 
-/// A part of a run in which the same clients hold and believe.
+/// A part of a run with unchanged holders and beliefs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Phase {
-    /// The event that it begins with; it lasts until the next one begins.
+    /// The first event. The phase lasts until the next phase begins.
     pub from: EventId,
     /// `Client A holds 41`, as a heading.
     pub title: String,
 }
 
-/// The phases of a run from its first event on; neighbours differ. How things stand in the middle of a step
-/// is no phase: it lasts for nobody, and the picture shows the world after the whole step.
+/// The phases of a run from its first event on. Adjacent phases differ. A state inside a step is
+/// not a phase: it has no duration, and the diagram shows whole steps.
 pub fn phases(run: &Run) -> Vec<Phase> {
     let teller = Teller::of(run);
     let mut turns = vec![EventId(0)];
@@ -45,8 +45,8 @@ pub fn phases(run: &Run) -> Vec<Phase> {
     phases
 }
 
-/// Whether all between two events is what one node did in one instant, and nothing reached it in between:
-/// what arrives begins a step of its own.
+/// Whether two events belong to one step: one node, one instant, and no delivery in between. A
+/// delivery starts a new step.
 fn in_one_step(run: &Run, one: EventId, next: EventId) -> bool {
     let events = run.record.events.get(one.0 as usize..=next.0 as usize).unwrap_or_default();
     let alike =
@@ -60,7 +60,7 @@ fn first_from(run: &Run, at: Micros) -> EventId {
 }
 
 impl Teller<'_> {
-    /// How things stand once an event has happened.
+    /// The phase title after an event.
     fn phase(&self, id: EventId) -> String {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
         let parts: Vec<String> = locks.filter_map(|lock| self.standing(lock, id)).collect();
@@ -91,14 +91,14 @@ impl Teller<'_> {
             format!("{} holds{what}", self.label(i.client))
         };
         let open = self.open_at(IntervalKind::Truth, id);
-        // A truth whose time is up is over, whoever notices it when.
+        // A truth ends at its deadline, even if the service notices later.
         let at = self.run.record.event(id).at;
         let open = open.filter(|i| i.lock == lock && i.ended != Some(id) && (i.open || at < i.to));
         let holders: Vec<String> = open.map(holds).collect();
         (!holders.is_empty()).then(|| and(&holders))
     }
 
-    /// Who believes against each other at an event.
+    /// The clients with conflicting beliefs at an event.
     fn together(&self, lock: LockId, id: EventId) -> Vec<ProcId> {
         let at = self.run.record.event(id).at;
         let mut who = Vec::new();

@@ -1,4 +1,4 @@
-//! Why a client does not get what it asks a lock service for: refused, put off, or not answered.
+//! Sentences for lock requests that are refused, queued or unanswered.
 
 use super::sentence::{UNKNOWN, queued};
 use super::teller::Teller;
@@ -49,7 +49,7 @@ impl Teller<'_> {
                 });
                 let why = match why {
                     Reason::Error(words) => words.trim_end_matches('.').to_string(),
-                    // It cleans up after a try that got no answer.
+                    // The client is cleaning up after an unanswered attempt.
                     _ if self.holds_at(client, lock, id) => {
                         format!("{who} has {name} by another request than this one")
                     }
@@ -66,7 +66,7 @@ impl Teller<'_> {
         }
     }
 
-    /// What it would have taken for a client to be granted a lock that was refused.
+    /// The condition under which a refused lock would have been granted.
     pub fn would_be_granted(&self, id: EventId) -> Option<Missing> {
         let Testimony::Refuse(lock, client, _, why) = self.run.record.event(id).note()? else {
             return None;
@@ -86,7 +86,7 @@ impl Teller<'_> {
         Some(Missing { words, because, decides })
     }
 
-    /// What it would have taken for a client that gives up: the lock was refused, or it stood in the queue.
+    /// The unmet condition for a client that gave up after a refusal or while queued.
     pub fn gave_up(&self, id: EventId, lock: LockId) -> Option<Missing> {
         if let Some(refused) = causes::refused(self.run, id) {
             return self.would_be_granted(refused);
@@ -97,13 +97,13 @@ impl Teller<'_> {
         Some(Missing { words: words.or_else(closed)?, because, decides: None })
     }
 
-    /// `Nobody is granted it before …`, where the service grants a lock to nobody for a while.
+    /// `Nobody is granted it before …`, during a lock delay.
     pub fn closed(&self, world: &World<Locks>, lock: LockId, last: EventId) -> Option<String> {
         let until = self.closed_until(world, lock)?;
         Some(format!("{}.", capital(&self.delayed(last, Some(until)))))
     }
 
-    /// Until when that is, by what the service shows.
+    /// The end of the lock delay, according to the service's facts.
     fn closed_until(&self, world: &World<Locks>, lock: LockId) -> Option<Micros> {
         let services = self.run.names().of_kind(NodeKind::Service);
         services.flat_map(|service| world.facts(service)).find_map(|fact| match fact {
@@ -115,7 +115,7 @@ impl Teller<'_> {
         })
     }
 
-    /// ` Lock service has not heard that …`, behind a grant to one who waited and does so no longer.
+    /// ` Lock service has not heard that …`, appended to a grant for a client that stopped waiting.
     pub fn waits_there(&self, id: EventId, lock: LockId, client: ProcId) -> String {
         let mut own = self.events_to(id).filter(|e| e.node == client);
         let gone = own.find_map(|e| match (e.note(), &e.what) {
@@ -133,8 +133,8 @@ impl Teller<'_> {
         }
     }
 
-    /// `. Client A (generation 41) holds the lock: …`: what those wait for who do not get on, in the words of
-    /// "Why not?"; of the first client that is waiting now.
+    /// The "Why not?" text for the first stalled client that is waiting now. Example: `. Client A
+    /// (generation 41) holds the lock: …`.
     pub fn what_keeps(&self) -> String {
         let Some(last) = (self.events.len() as u32).checked_sub(1) else { return String::new() };
         let world = self.run.world_at(EventId(last));
@@ -142,8 +142,8 @@ impl Teller<'_> {
         missing.map_or_else(String::new, |m| format!(". {}", m.words.trim_end_matches('.')))
     }
 
-    /// `; but Client B waited for 14 s …`: the longest wait for a lock that nobody was granted because a lease
-    /// had expired.
+    /// `; but Client B waited for 14 s …`: the longest wait caused by the lock delay after an
+    /// expiry.
     pub fn delay(&self) -> String {
         let intervals = self.judged.intervals.iter();
         let truths: Vec<&Interval> = intervals.filter(|i| i.kind == IntervalKind::Truth).collect();
@@ -161,7 +161,7 @@ impl Teller<'_> {
                 _ => None,
             });
             let waited = next.from.since(asked.take(1).next()?.max(last.to));
-            // Where the setting does not exist it has no value.
+            // The value is empty in systems without this setting.
             let delays = expired && !matches!(&*delay, "" | "0s") && waited > Micros::ZERO;
             delays.then_some((waited, next.client, delay))
         });
@@ -182,14 +182,14 @@ impl Teller<'_> {
         })
     }
 
-    /// `: Client A holds it (generation 41)`, behind what a client cannot have.
+    /// The reason clause of a refusal: `: Client A holds it (generation 41)`.
     pub fn because(&self, id: EventId, lock: LockId, client: ProcId, why: Reason) -> String {
         match why {
             Reason::Delay(until) => format!(": {}", self.delayed(id, until)),
             Reason::Error(words) => format!(": {}", words.trim_end_matches('.')),
             _ => match (self.held_by_other(lock, client, id), why) {
                 (told, _) if !told.is_empty() => told,
-                // What the service has need not be what counts.
+                // This server's record may differ from the truth.
                 (_, Reason::Held(holder)) => format!(": {} has it there", self.label(holder)),
                 _ => String::new(),
             },
@@ -206,12 +206,12 @@ impl Teller<'_> {
         format!("nobody is granted it {until}, because a lease expired (lock.delay = {delay})")
     }
 
-    /// Nothing where nobody else holds it.
+    /// Names the grant that blocks a client. Empty if there is none.
     fn held_by_other(&self, lock: LockId, client: ProcId, id: EventId) -> String {
         if let Some(i) = self.other_holder(lock, client, id) {
             return format!(": {} holds it{}", self.label(i.client), self.bracket(i.grant, id));
         }
-        // Whoever started again, or forgot what it has, asks anew and stands in its own way.
+        // A client that restarted or forgot its grant asks again, and that grant blocks it.
         let mut own = self.open_at(IntervalKind::Truth, id);
         let own = own.find(|i| (i.lock, i.client) == (lock, client) && i.began < id);
         own.map_or_else(String::new, |i| {
@@ -220,7 +220,7 @@ impl Teller<'_> {
         })
     }
 
-    /// How a client's request to the service came to its end, as a sentence.
+    /// The sentence for the outcome of a client's request to the service.
     pub fn answer(
         &self,
         id: EventId,
@@ -284,7 +284,7 @@ impl Teller<'_> {
         }
     }
 
-    /// How a client's time for a lock ended without one, where that is known.
+    /// The sentence for a failed acquire, if the reason is known.
     fn without_a_lock(
         &self,
         id: EventId,

@@ -1,4 +1,4 @@
-//! One sentence for each event: who does what, and what follows from it.
+//! Builds the sentence for each event: the actor, the action and the consequences.
 
 use super::teller::Teller;
 use super::words::{and, capital, carried, moment, one_line, span, thousands};
@@ -12,12 +12,12 @@ use crate::sim::{
     Outcome, ProcId, What,
 };
 
-/// An event as a sentence, with its consequence behind it; its own time is not in it.
+/// An event's sentence, followed by its consequences. The event's time is omitted.
 pub fn sentence(run: &Run, id: EventId) -> String {
     told_by(Teller::of(run), id)
 }
 
-/// The same as it could be told when it happened: how long an overlap will last is not in it.
+/// Like `sentence`, but as of the event's time. The future duration of an overlap is omitted.
 pub fn sentence_then(run: &Run, id: EventId) -> String {
     let now = run.record.events.get(id.0 as usize).map_or(run.end, |e| e.at);
     told_by(Teller { now, ..Teller::of(run) }, id)
@@ -87,7 +87,7 @@ impl Teller<'_> {
 
     fn by_service(&self, id: EventId, me: &str, note: &Testimony) -> String {
         match note {
-            // A client that counts answers which are over already.
+            // A client assumes the grant, for example by counting votes that have already expired.
             Testimony::Grant { lock, client, token, .. } if self.label(*client) == me => {
                 let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
                 format!("{me} takes {}{token} for granted{}.", self.lock(*lock), self.misled(id))
@@ -148,7 +148,7 @@ impl Teller<'_> {
         }
     }
 
-    /// A renewal, and who asked for it where that is not the holder.
+    /// Describes a renewal. Names the requester if that is not the holder.
     fn renews(&self, me: &str, grant: Grant, term: Option<Micros>, by: ProcId) -> String {
         let holder = self.holder(grant);
         let whose = holder.map_or_else(|| "a".into(), |p| self.whose(p));
@@ -179,7 +179,7 @@ impl Teller<'_> {
             }
             TruthEnd::Expired(moment) => {
                 let by_time = self.term(grant).is_some();
-                // Redis has no sessions: a key can be set first and be given its end later.
+                // Redis has no sessions: a key can be set first and get its expiry later.
                 let keys = matches!(&*self.run.compiled.scenario.system, "redis" | "redlock");
                 let what = match (by_time, keys) {
                     (true, _) => "lease of",
@@ -201,7 +201,7 @@ impl Teller<'_> {
                 let by = self.label(by);
                 format!("{me} ends the grant of {who}{token}{of_lock}: {by} asked for it.")
             }
-            // It has said so to itself.
+            // The client only assumed this grant.
             TruthEnd::Forgotten if who == me => {
                 return format!("By what the servers have, nobody has granted it to {me}.");
             }
@@ -223,7 +223,7 @@ impl Teller<'_> {
         format!("{what}{}", self.what_its_client_knows(id, grant, client))
     }
 
-    /// What the client of a grant that just ended knows of it.
+    /// Says whether the client knows that its grant has just ended.
     fn what_its_client_knows(&self, id: EventId, grant: Grant, client: ProcId) -> String {
         let (who, whose) = (self.label(client), self.whose(client));
         if self.believes(grant, id) {
@@ -268,7 +268,7 @@ impl Teller<'_> {
         }
     }
 
-    /// What is asked, and what is sent for it, where that can be written out.
+    /// Appends the full command to a request's sentence, if the system can print it.
     fn in_full(&self, id: EventId, asked: String) -> String {
         let message = self.run.record.event(id).message();
         let body = message.map(|m| &self.run.record.message(m).body);
@@ -291,7 +291,7 @@ impl Teller<'_> {
         format!("{me} believes that it {holds} {name}{token}.{over}")
     }
 
-    /// Whether a grant is none: its client has taken it for granted, and no server ever said so.
+    /// Whether the client only assumed this grant, and no server issued it.
     pub fn is_own_making(&self, grant: Grant) -> bool {
         if !crate::run::why::is_presumed(self.run, grant.0) {
             return false;
@@ -319,7 +319,7 @@ impl Teller<'_> {
         let (me, lock) = (self.label(node), self.lock(which));
         match why {
             BeliefEnd::Released => format!("{me} gives {lock} up."),
-            // Whoever is refused concludes that it lost the lock; the service may say otherwise.
+            // A refused client concludes that it lost the lock. The service may disagree.
             BeliefEnd::Refused if self.holds_at(node, which, id) => {
                 format!("{me} concludes that it no longer holds {lock}, although it does.")
             }
@@ -344,7 +344,7 @@ impl Teller<'_> {
         let lost = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Doubt(_, why)) if why.is_loss());
         let before = self.run.record.events.iter().take(id.0 as usize).rev();
         let mut since = before.filter(|e| e.node == node).take_while(|e| e.what != What::Restart);
-        // It stops once, and its last handler may lose another lock after that.
+        // The program stops only once, but its last handler may lose another lock afterwards.
         why.is_loss() && self.setting("renew.failure", id) != "carry-on" && !since.any(lost)
     }
 
@@ -434,7 +434,7 @@ impl Teller<'_> {
         }
     }
 
-    /// A write sets out: with what token, and what its client no longer believes.
+    /// Describes the sending of a write: its token, and whether the client's belief has ended.
     fn sends_write(&self, id: EventId, me: &str, op: &Operation, value: i64) -> String {
         let token = match op.token {
             Some(token) => format!("with {} {}", self.number_word(), self.figure(token)),
@@ -444,7 +444,7 @@ impl Teller<'_> {
         let but = match self.lost_before(op, id) {
             None => String::new(),
             Some((BeliefEnd::Released, _)) => format!(", although it has released {lock}"),
-            // Whether it is right in that is not for its own line to say.
+            // The client's own sentence must not reveal whether the client is right.
             Some(_) => format!(", although it no longer believes that it holds {lock}"),
         };
         format!("{me} sends {} {} {token}{but}.", self.word(id), self.assignment(op, value))
@@ -478,7 +478,7 @@ impl Teller<'_> {
         }
     }
 
-    /// A claim is taken: what the resource knows from now on.
+    /// Describes an accepted claim and its effect on the resource's check.
     fn marked(&self, id: EventId, me: &str, op: &Operation) -> String {
         let whose = self.whose(op.section.client);
         let keeps = self.setting("resource.check", id);
@@ -500,13 +500,13 @@ impl Teller<'_> {
         }
     }
 
-    /// What a message is called: `write`, `insert`.
+    /// The name of an event's message: `write`, `insert`.
     fn word(&self, id: EventId) -> &'static str {
         let message = self.run.record.event(id).message();
         message.map_or("write", |m| self.run.record.message(m).body.name)
     }
 
-    /// A client learns what became of a write or a claim.
+    /// Describes a client learning the outcome of a write or a claim.
     fn told(&self, id: EventId, me: &str, outcome: Outcome) -> String {
         let cause = self.run.record.event(id).causes.iter().next();
         let answer = cause.and_then(|c| self.run.record.event(c).message());
@@ -517,7 +517,7 @@ impl Teller<'_> {
         told(me, outcome)
     }
 
-    /// What a resource makes of a token that somebody sent by hand.
+    /// Describes a resource's decision on a token sent by hand.
     fn handed(&self, id: EventId, me: &str, token: Token, why: Option<Rejection>) -> String {
         let token = self.figure(token);
         let by_hand = format!("token {token}, sent by hand");
@@ -540,7 +540,7 @@ impl Teller<'_> {
         }
     }
 
-    /// What happens to processes, messages, links and clocks.
+    /// The sentence for a simulator event about a process, message, link or clock.
     pub fn happening(&self, id: EventId, node: ProcId, what: &What<Testimony>) -> String {
         let me = self.label(node);
         match what {
@@ -556,7 +556,7 @@ impl Teller<'_> {
                 format!("{} is held up where the link is cut.", self.message(*msg))
             }
             What::Reset(peer) => {
-                // Whether it knows yet is another matter: whoever stands still learns of it later.
+                // Do not say that the node knows: a stopped process learns of the reset later.
                 let (whose, label) = (self.whose(node), self.label(*peer));
                 let lost =
                     self.run.record.event(id).causes.iter().next().filter(|cause| {
@@ -612,7 +612,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Which limit a run has come to, as a clause.
+    /// A clause that names the limit that the run reached.
     pub fn limited(&self, limit: Limit, node: ProcId) -> String {
         match limit {
             Limit::Steps => {
@@ -663,8 +663,8 @@ impl Teller<'_> {
         format!("{token} that somebody sends by hand reaches {me}.")
     }
 
-    /// What a message is called: written out, or by its name and ` (token 41)`, of what servers say about
-    /// a change ` (zxid 41)`.
+    /// A message in full, or else its name with ` (token 41)`. Replication messages use ` (zxid
+    /// 41)` instead.
     fn written(&self, msg: MsgId) -> String {
         let body = &self.run.record.message(msg).body;
         let names = self.run.names();
@@ -710,8 +710,8 @@ impl Teller<'_> {
         format!("{from} {name} to {to}")
     }
 
-    /// Whether a message answers another: its sender says nothing more of it, and it has the number of a
-    /// request. Clients answer nobody.
+    /// Whether a message is a reply: it has a request number and no testimony. Clients never send
+    /// replies.
     pub fn is_answer(&self, msg: MsgId) -> bool {
         if self.run.record.message(msg).body.request == 0 {
             return false;
@@ -723,7 +723,7 @@ impl Teller<'_> {
         matches!(sent.what, What::Send(_, None)) && !client
     }
 
-    /// What a client that goes on still believes although it is over.
+    /// Describes a resumed client's belief in a grant that has ended.
     pub fn still_believes(&self, id: EventId, node: ProcId) -> String {
         let at = self.run.record.event(id).at;
         let mut beliefs = self.open_at(IntervalKind::Belief, id).filter(|i| i.client == node);
@@ -747,7 +747,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Which marks a resource has forgotten with this restart, as a sentence.
+    /// Names the high-water marks that a resource lost in this restart.
     pub fn forgotten(&self, restart: EventId) -> String {
         let marks = crate::run::why::forgotten(self.run, restart);
         match marks.as_slice() {
@@ -782,7 +782,7 @@ impl Teller<'_> {
     }
 }
 
-/// What a time-out means.
+/// The sentence that explains the meaning of a timeout.
 pub(super) const UNKNOWN: &str = "Whether it was carried out is unknown.";
 
 fn told(me: &str, outcome: Outcome) -> String {
@@ -813,7 +813,7 @@ fn close(me: &str, number: u32, why: SectionEnd) -> String {
     format!("{me} ends section {number}: {how}.")
 }
 
-/// What a client finds in the queue for a lock; none where it finds nothing out.
+/// Describes the outcome of a client's queue request. `None` if the client learns nothing.
 pub(super) fn queued(me: &str, lock: &str, ask: Ask, outcome: Outcome) -> Option<String> {
     Some(match (ask, outcome) {
         (Ask::Enter, Outcome::Ok) => format!("{me} has its place in the queue for {lock}."),
@@ -844,7 +844,7 @@ pub(super) fn queued(me: &str, lock: &str, ask: Ask, outcome: Outcome) -> Option
     })
 }
 
-/// How a client's session is, as its library tells it.
+/// Describes a session state that the client library reports.
 fn session(me: &str, state: SessionState) -> String {
     match state {
         SessionState::Begun => format!("{me} begins a session with the service."),

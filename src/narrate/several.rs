@@ -1,4 +1,5 @@
-//! What is said of servers of which none grants alone, and of the client that counts their answers.
+//! Sentences for majority locks such as Redlock: each server's lock record, and the client's vote
+//! count.
 
 use super::teller::Teller;
 use super::words::{moment, span};
@@ -6,7 +7,7 @@ use crate::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
 use crate::sim::{EventId, Micros, ProcId};
 
 impl Teller<'_> {
-    /// A statement of such a server, or of such a client.
+    /// The sentence for testimony from a voting server or from the counting client.
     pub fn one_of_several(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {
@@ -53,7 +54,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Whose a lock was at such a server before an event.
+    /// The holder in a voting server's lock record just before an event.
     pub fn kept_there(&self, id: EventId, node: ProcId, lock: LockId) -> Option<ProcId> {
         let before = self.run.record.events.iter().take(id.0 as usize).rev();
         let said = before.filter(|e| e.node == node).find_map(|e| match e.note() {
@@ -63,7 +64,7 @@ impl Teller<'_> {
         said.flatten().map(|of| of.0)
     }
 
-    /// Such a server has another record of a lock than before.
+    /// The sentence for a change in a voting server's lock record.
     pub fn keeps(
         &self,
         id: EventId,
@@ -94,7 +95,7 @@ impl Teller<'_> {
         format!("At {me}, {name} is {still}{}{token}{until}{over}.", self.whose(client))
     }
 
-    /// A client counts answers, and decides.
+    /// The sentence for a client's vote count and decision.
     fn counts(
         &self,
         me: &str,

@@ -1,4 +1,5 @@
-//! What all sentences look up: labels, who held and who believed at an event, operations in words.
+//! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
+//! descriptions of operations.
 
 use super::words::{figure, one_line, span};
 use crate::judge::{
@@ -9,30 +10,31 @@ use crate::run::{NodeKind, Run, kind};
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
 use crate::systems::UNORDERED;
 
-/// Looks things up in a run. It holds nothing of its own, so that one sentence costs one sentence.
+/// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
+/// is cheap.
 #[derive(Clone, Copy)]
 pub(super) struct Teller<'r> {
     pub run: &'r Run,
-    /// What the judge says of these events.
+    /// The judge's result for `events`.
     pub judged: &'r Judgement,
-    /// The events that are told of: all of the run, or those up to a moment.
+    /// The narrated events: the whole run, or a prefix.
     pub events: &'r [Event<Testimony>],
-    /// The moment at which they are told. What lasts longer has no length yet.
+    /// The time of narration. Intervals that end later have no known duration yet.
     pub now: Micros,
 }
 
 impl<'r> Teller<'r> {
-    /// Tells of a whole run.
+    /// A narrator for a whole run.
     pub fn of(run: &'r Run) -> Teller<'r> {
         Teller { run, judged: &run.judgement, events: &run.record.events, now: run.end }
     }
 
-    /// Whether it tells of a run to its end.
+    /// Whether the narrator covers the whole run.
     pub fn tells_all(&self) -> bool {
         self.events.len() == self.run.record.events.len()
     }
 
-    /// What a node is called.
+    /// A node's label.
     pub fn label(&self, node: ProcId) -> String {
         let nodes = &self.run.names().nodes;
         nodes.get(usize::from(node.0)).map_or_else(|| "?".into(), |n| one_line(&n.label))
@@ -43,20 +45,20 @@ impl<'r> Teller<'r> {
         format!("{}'s", self.label(node))
     }
 
-    /// `the lock`, and its name only where there are several.
+    /// `the lock`, with its name if there are several locks.
     pub fn lock(&self, lock: LockId) -> String {
         let names = self.run.names();
         if names.locks.len() < 2 {
             return "the lock".into();
         }
         match names.lock(lock) {
-            // Its word alone would read as a slip.
+            // Without quotes, "the lock lock" would look like a typo.
             "lock" => "the lock “lock”".into(),
             name => format!("the lock {}", one_line(name)),
         }
     }
 
-    /// The service where a sentence needs one as a whole: its only server, or all of them.
+    /// The name of the whole service: its only server's label, or `the lock service`.
     pub fn service(&self) -> String {
         let mut servers = self.run.names().of_kind(NodeKind::Service);
         match (servers.next(), servers.next()) {
@@ -65,7 +67,7 @@ impl<'r> Teller<'r> {
         }
     }
 
-    /// `generation 41`, in the field's own word for this system's tokens.
+    /// A token with the system's term for it: `generation 41`.
     pub fn token(&self, token: Token) -> String {
         format!("{} {}", self.run.names().token_word, self.figure(token))
     }
@@ -80,7 +82,7 @@ impl<'r> Teller<'r> {
         self.run.record.events.get(grant.0.0 as usize)?.note()
     }
 
-    /// For how long a grant was given, if it ends by time.
+    /// A grant's duration, if the grant expires.
     pub fn term(&self, grant: Grant) -> Option<Micros> {
         match self.granted(grant)? {
             Testimony::Grant { term, .. } => *term,
@@ -88,7 +90,7 @@ impl<'r> Teller<'r> {
         }
     }
 
-    /// The token that a grant has at an event; it may get one later than itself.
+    /// A grant's token as of an event. The token may be issued after the grant.
     pub fn token_at(&self, grant: Grant, id: EventId) -> Option<Token> {
         match self.granted(grant)? {
             Testimony::Grant { token: Some(token), .. } => Some(*token),
@@ -113,8 +115,7 @@ impl<'r> Teller<'r> {
         events[..events.len().min(id.0 as usize + 1)].iter().rev()
     }
 
-    /// The intervals of one kind that are open at an event; one that ends there still is, unless
-    /// it had run out before and was only noticed there.
+    /// The intervals of one kind that are open at an event, including those that the event ends.
     pub fn open_at(
         &self,
         kind: IntervalKind,
@@ -125,12 +126,12 @@ impl<'r> Teller<'r> {
             .filter(move |i| i.kind == kind && i.began <= id && i.ended.is_none_or(|end| end >= id))
     }
 
-    /// The belief in a grant that is open at an event.
+    /// Whether the client still believes in a grant after an event.
     pub fn believes(&self, grant: Grant, id: EventId) -> bool {
         self.open_at(IntervalKind::Belief, id).any(|i| i.grant == grant && i.ended != Some(id))
     }
 
-    /// The lock's truth that was open just before an event, of somebody else than `client`.
+    /// A truth of this lock that another client had just before an event.
     pub fn other_holder(&self, lock: LockId, client: ProcId, id: EventId) -> Option<&'r Interval> {
         let mut truths = self.open_at(IntervalKind::Truth, id);
         truths.find(|i| i.lock == lock && i.client != client && i.began < id)
@@ -144,7 +145,7 @@ impl<'r> Teller<'r> {
         matches!(turn, Some(What::Crash(_)))
     }
 
-    /// The interval of one kind of a grant.
+    /// A grant's interval of the given kind.
     pub fn interval(&self, kind: IntervalKind, grant: Grant) -> Option<&'r Interval> {
         self.judged.intervals.iter().find(|i| i.kind == kind && i.grant == grant)
     }
@@ -180,14 +181,14 @@ impl<'r> Teller<'r> {
             .map_or_else(String::new, |t| format!(" ({} {})", self.number_word(), self.figure(t)))
     }
 
-    /// What the number is called that an operation carries: what has no order is no token.
+    /// The term for the number that an operation carries. An unordered value is not called a token.
     pub fn number_word(&self) -> &'static str {
         let word = self.run.names().token_word;
         if word == UNORDERED { word } else { "token" }
     }
 
-    /// What a write is called that comes under a newer grant: *late*, unless its holder was in time and
-    /// the service had not kept its promise.
+    /// The adjective for a write that arrives after a newer grant, normally *late*. The write is
+    /// *stale* if the holder was in time but the service broke its promise.
     pub fn overtaken(&self, op: &Operation) -> &'static str {
         let of = |finding: &Finding| match finding {
             Finding::Broken { grant, .. } => Some((*grant, false)),
@@ -254,7 +255,7 @@ impl<'r> Teller<'r> {
         if at > then { format!("{} ago", span(at.since(then))) } else { "just now".into() }
     }
 
-    /// Which cells of a section were written, and which were sent a write that never came through.
+    /// The cells that a section wrote, and the cells whose writes were sent but never applied.
     pub fn parts(&self, section: Section, id: EventId) -> (Vec<String>, Vec<String>) {
         let (mut applied, mut sent) = (Vec::new(), Vec::new());
         for event in self.events_to(id) {
@@ -285,7 +286,7 @@ impl<'r> Teller<'r> {
         cells
     }
 
-    /// The client that an event is about, where it is another node than the event's own.
+    /// The client that an event at another node refers to.
     pub fn client(&self, id: EventId) -> Option<ProcId> {
         kind::client(&self.run.record, self.run.record.event(id))
     }

@@ -1,4 +1,4 @@
-//! What one millisecond turned around, in a sentence.
+//! Describes a threshold: the two events that swap order when a fault lasts one millisecond longer.
 
 use super::teller::Teller;
 use crate::judge::Testimony;

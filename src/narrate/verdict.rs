@@ -1,4 +1,4 @@
-//! The verdict's counts with their names and a few words each.
+//! Lists the verdict's counts, each with its key and a short description.
 
 use super::words::span;
 use crate::judge::Verdict;
@@ -8,16 +8,16 @@ use crate::sim::Micros;
 /// One count of the verdict.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Count {
-    /// Its key in the JSON and in assertions: `stale_accepted`.
+    /// The key in JSON and in assertions: `stale_accepted`.
     pub key: &'static str,
-    /// How many; none where this kind of figure does not arise in the run.
+    /// The value. `None` if this count does not apply to the run.
     pub value: Option<u64>,
-    /// What it counts.
+    /// A short description of the count.
     pub about: &'static str,
 }
 
 impl Count {
-    /// The value as people read it: a span where it is one.
+    /// Formats the value for display. Durations get a unit.
     pub fn text(&self) -> String {
         match self.value {
             None => "–".into(),

@@ -1,5 +1,5 @@
-//! Why something happened, and why something does not: causes as a short list, and the one thing
-//! that is missing as a sentence.
+//! The "Why?" and "Why not?" explanations: an event's causes, and the condition that a node waits
+//! for.
 
 use super::sentence::sentence;
 use super::teller::Teller;
@@ -16,24 +16,24 @@ use crate::systems::{Fact, Locks};
 pub struct Why {
     /// The event.
     pub event: EventId,
-    /// The story from its first cause to itself, one sentence each.
+    /// The key events from the first cause to the event itself. Each gets one sentence.
     pub steps: Vec<EventId>,
-    /// How many steps were left out behind the first few.
+    /// The number of steps omitted after the first few.
     pub left_out: usize,
-    /// Every event that belongs to it, in order.
+    /// The full causal chain, in order.
     pub thread: Vec<EventId>,
-    /// What it would have taken, where the event is a refusal or the end of a vain wait.
+    /// The unmet condition, if the event is a refusal or ends an unsuccessful wait.
     pub missing: Option<Missing>,
 }
 
-/// What it takes for something to happen, or what keeps a belief alive.
+/// The explanation of an unmet condition, or of why a belief persists.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Missing {
     /// One sentence, or two.
     pub words: String,
-    /// The event that made it so.
+    /// The event that caused the situation.
     pub because: Option<EventId>,
-    /// The event of this run that decides it.
+    /// The event that resolves the situation in this run.
     pub decides: Option<EventId>,
 }
 
@@ -44,7 +44,7 @@ pub fn why(run: &Run, event: EventId) -> Why {
     Why { event, steps, left_out, thread, missing: missing(run, event) }
 }
 
-/// The same for a terminal.
+/// Explains an event as text for a terminal.
 pub fn why_text(run: &Run, event: EventId) -> String {
     if run.record.events.get(event.0 as usize).is_none() {
         return String::new();
@@ -65,7 +65,7 @@ pub fn why_text(run: &Run, event: EventId) -> String {
     text
 }
 
-/// What an event that is a refusal, or the end of a vain wait, would have taken.
+/// The unmet condition behind a refusal or an unsuccessful wait.
 pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
     let teller = Teller::of(run);
     let event = run.record.events.get(id.0 as usize)?;
@@ -113,7 +113,7 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
     }
 }
 
-/// What a node that does not go on waits for at a moment, in one sentence; nothing where it goes on.
+/// Explains what a blocked node is waiting for. `None` if the node is not blocked.
 pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
     let teller = Teller::of(run);
     let last = EventId(world.events().checked_sub(1)?);
@@ -228,7 +228,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Whose grants have to end before a client can have a lock.
+    /// Names the grants that must end before a client can get a lock.
     pub fn must_end(
         &self,
         lock: LockId,
@@ -242,7 +242,7 @@ impl Teller<'_> {
             .map(|i| format!("{}{}", self.label(i.client), self.bracket(i.grant, last)))
             .collect();
         if who.is_empty() {
-            // Whoever started again, or forgot what it has, stands in its own way.
+            // A client that restarted or forgot its grant is blocked by that grant.
             let own = holders.first()?;
             let (me, token) = (self.label(own.client), self.bracket(own.grant, last));
             let at = by_clock.map_or_else(String::new, |(service, until)| {
@@ -278,7 +278,7 @@ impl Teller<'_> {
         Some(format!("{} {hold} {name}: {it} {must} release it{or}.", and(&who)))
     }
 
-    /// Whoever has lost its connection waits for another before anything else.
+    /// Explains the wait of a disconnected client, which must reconnect first.
     fn disconnected(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
         let told = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let because = self.previous(node, last, told)?;
@@ -291,7 +291,7 @@ impl Teller<'_> {
         Some(Missing { words, because: Some(because), decides: self.next(node, last, told) })
     }
 
-    /// Who stands before a client that watches its place in the queue.
+    /// Explains the wait of a client that watches its predecessor in the queue.
     fn in_line(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
         let facts = world.facts(node).into_iter();
         let mut of = facts.filter_map(|fact| match fact {
@@ -323,7 +323,7 @@ impl Teller<'_> {
         Some(Missing { words, because: Some(asked), decides })
     }
 
-    /// What a request waits for that has no answer yet.
+    /// Explains why a pending request has no reply yet.
     fn unanswered(
         &self,
         world: &World<Locks>,
@@ -371,7 +371,7 @@ impl Teller<'_> {
         self.for_the_lock(world, node, waiting.on, *lock, last, stopped.unwrap_or_default())
     }
 
-    /// What a client waits for whose request for a lock was put off.
+    /// Explains the wait of a client whose acquire was deferred.
     fn for_the_lock(
         &self,
         world: &World<Locks>,
@@ -414,7 +414,7 @@ impl Teller<'_> {
                     _ => None,
                 })
             }
-            // Nobody keeps its place: it has to come again.
+            // The service has not queued the client, so the client must retry.
             None => {
                 let mut later = later;
                 let again = later.find(|(_, e)| {
@@ -439,7 +439,7 @@ impl Teller<'_> {
         let all = own.clone();
         let same = own.filter(|(_, m)| {
             let kind = kind::kind(self.run.record.event(m.sent));
-            // What several requests are needed for waits for the latest of them.
+            // An instruction that needs several requests waits for the latest one.
             let parts: &[&str] = match waiting.verb {
                 "acquire" => &["fetch-token", "enter", "list", "watch", "find"],
                 "enter" => &["acquire", "find"],
@@ -448,12 +448,12 @@ impl Teller<'_> {
             };
             kind == waiting.verb || parts.contains(&kind)
         });
-        // Whoever keeps a connection may have to be let in before it can ask at all.
+        // A client with a session may have to connect before it can send its request.
         let said = |index: usize| MsgId(index as u32);
         same.last().or_else(|| all.last()).map(|(index, _)| said(index))
     }
 
-    /// What became of a message that has not arrived.
+    /// Explains an undelivered message: lost, held at a cut, or in flight.
     fn on_the_way(
         &self,
         world: &World<Locks>,
@@ -488,7 +488,7 @@ impl Teller<'_> {
         Some(Missing { words, because: Some(info.sent), decides: info.delivered.or(info.lost) })
     }
 
-    /// Why a client believes, and what can end it.
+    /// Explains why a client believes that it holds a lock, and how the belief can end.
     fn rule(&self, world: &World<Locks>, belief: &Interval, last: EventId) -> String {
         let (me, lock) = (self.label(belief.client), self.lock(belief.lock));
         let began = self.run.record.event(belief.began).at;
@@ -527,7 +527,7 @@ impl Teller<'_> {
         format!("{believes} {own} {looks}")
     }
 
-    /// `, 10 s after it asked`, where the deadline lies so.
+    /// Names the event that the deadline counts from, if one matches: `, 10 s after it asked`.
     fn counted_from(&self, belief: &Interval, deadline: Micros, last: EventId) -> String {
         let Some(term) = self.term(belief.grant) else { return String::new() };
         let events = self.run.record.events.iter().take(last.0 as usize + 1).rev();

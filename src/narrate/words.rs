@@ -1,21 +1,21 @@
-//! Numbers and lists as people read them.
+//! Formats tokens, times, numbers and lists for display.
 
 use crate::judge::Token;
 use crate::run::Names;
 use crate::sim::{Halt, Micros};
 use crate::systems::{Body, Figures};
 
-/// A token as it is written wherever people read it.
+/// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
     written(names.figures, token.0)
 }
 
-/// The number of a change, in the same way.
+/// Formats the number of a replicated change for display.
 pub fn change(names: &Names, number: i64) -> String {
     written(names.traffic.figures, number)
 }
 
-/// The number that a message carries: servers that agree on changes speak of those.
+/// Formats the number in a message: a change number in replication messages, otherwise a token.
 pub fn carried(names: &Names, body: &Body) -> Option<String> {
     let among = names.traffic.round.is_some_and(|round| round.contains(&body.name));
     body.token.map(|token| if among { change(names, token.0) } else { figure(names, token) })
@@ -29,12 +29,12 @@ fn written(figures: Figures, number: i64) -> String {
     }
 }
 
-/// The number as programs print it where it is no decimal one.
+/// Formats a number in hexadecimal, as real tools print it.
 pub(super) fn hex(number: i64) -> String {
     format!("0x{number:x}")
 }
 
-/// Which of several: `first`, `second`.
+/// An ordinal: `first`, `second`.
 pub fn ordinal(which: u16) -> String {
     match which {
         1 => "first".into(),
@@ -44,15 +44,15 @@ pub fn ordinal(which: u16) -> String {
     }
 }
 
-/// A moment: `12.40 s`, or `12.345 s` where two decimals would hide a difference.
+/// Formats a time: `12.40 s`, or `12.345 s` if two decimals would hide a difference.
 ///
-/// Digits beyond a millisecond are cut off, never rounded, so that an earlier moment never reads as
-/// the later one.
+/// Digits beyond a millisecond are truncated, not rounded. So an earlier time never reads as a
+/// later one.
 pub fn moment(at: Micros) -> String {
     moment_with(at, if fits_two_decimals(at) { 2 } else { 3 })
 }
 
-/// Whether a moment loses nothing with two decimals.
+/// Whether two decimals represent a time exactly.
 pub(super) fn fits_two_decimals(at: Micros) -> bool {
     at.0.is_multiple_of(10_000)
 }
@@ -67,7 +67,7 @@ pub(super) fn moment_with(at: Micros, decimals: usize) -> String {
     }
 }
 
-/// A span: `2.2 s`, `250 ms`, `12 s`, and from an hour on `23 h 59 min`.
+/// Formats a duration: `2.2 s`, `250 ms`, `12 s`, and from an hour on `23 h 59 min`.
 pub fn span(d: Micros) -> String {
     match d.0 {
         0 => "0 s".into(),
@@ -98,7 +98,7 @@ pub(super) fn thousands(n: u32) -> String {
     }
 }
 
-/// A whole number of thousandths of a unit, without needless zeros.
+/// Formats `n / unit` with up to three decimals and no trailing zeros.
 fn decimal(n: u64, unit: u64) -> String {
     let (whole, thousandths) = (n / unit, n % unit * 1_000 / unit);
     if thousandths == 0 {
@@ -107,7 +107,7 @@ fn decimal(n: u64, unit: u64) -> String {
     format!("{whole}.{thousandths:03}").trim_end_matches('0').to_string()
 }
 
-/// What a process is while it is stopped so: `paused`.
+/// The adjective for a kind of stop: `paused`.
 pub fn stopped(how: Halt) -> &'static str {
     match how {
         Halt::Pause => "paused",
@@ -132,8 +132,8 @@ pub(super) fn count(n: usize) -> String {
     WORDS.get(n).map_or_else(|| n.to_string(), |w| (*w).to_string())
 }
 
-/// The sentence part with a capital letter at its beginning, if that is a letter of English: the
-/// cases of all others would be a table of 20 kB in the page. A name such as `iOS app` stays as it is.
+/// Capitalises the first letter if it is ASCII. Unicode case tables would add 20 kB to the page. A
+/// name such as `iOS app` stays unchanged.
 pub(super) fn capital(text: &str) -> String {
     let word = text.split(' ').next().unwrap_or_default();
     if word.chars().any(|c| c.is_ascii_uppercase()) {
@@ -143,13 +143,14 @@ pub(super) fn capital(text: &str) -> String {
     chars.next().map_or_else(String::new, |c| c.to_ascii_uppercase().to_string() + chars.as_str())
 }
 
-/// A formula, or a line of facts, with each name in letters that are written from right to left set apart (U+2068 to
-/// U+2069): such a name turns what stands beside it round, so that a browser shows `90 = יתרה` for the opposite.
+/// Wraps right-to-left names in a formula or fact line in bidi isolates (U+2068, U+2069). Otherwise
+/// such a name reorders its neighbours, and a browser shows an assignment reversed: `90 = יתרה`.
 pub fn isolated(text: &str) -> String {
     let turns = |c: char| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
     let mut out = String::new();
     let mut rest = text;
-    // Prose has an order of its own; a name that stands alone may have a figure beside it.
+    // Prose keeps its natural direction. A lone name is isolated, because a number may appear
+    // beside it.
     let alone = text.chars().all(|c| turns(c) || c == ' ');
     while let Some(start) = rest.find(turns).filter(|_| alone || text.contains(['=', '·'])) {
         let (before, name) = rest.split_at(start);
@@ -163,7 +164,7 @@ pub fn isolated(text: &str) -> String {
     out
 }
 
-/// One line without control characters, whatever a scenario's author wrote into a label.
+/// Replaces control characters with spaces, so that any label stays on one line.
 pub(super) fn one_line(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
