@@ -1,23 +1,23 @@
-//! Options of a command: `--name VALUE` or `--name=VALUE`, and what is no option.
+//! The command-line argument parser: `--name VALUE`, `--name=VALUE` and positional arguments.
 
-/// The arguments of a command, sorted.
+/// A command's arguments, split into options and positional arguments.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Args<'a> {
-    /// What is no option, in order.
+    /// The positional arguments, in order.
     pub plain: Vec<&'a str>,
     options: Vec<(&'a str, &'a str)>,
 }
 
 impl<'a> Args<'a> {
-    /// Sorts arguments; `known` are the options that take a value, with their dashes.
+    /// Parses arguments. `known` lists the options that take a value, with their dashes.
     ///
     /// # Errors
-    /// One sentence about an option that does not exist or has no value.
+    /// Returns a message if an option is unknown or has no value.
     pub fn sort(arguments: &[&'a str], known: &[&str]) -> Result<Args<'a>, String> {
         let mut args = Args::default();
         let mut rest = arguments.iter().copied();
         while let Some(argument) = rest.next() {
-            // A text program makes one dash of two hyphens.
+            // Word processors turn two hyphens into a dash.
             if let Some(name) = argument.strip_prefix(['–', '—']) {
                 return Err(format!(
                     "Found `{argument}`, expected `--{name}` with two plain hyphens."
@@ -41,10 +41,10 @@ impl<'a> Args<'a> {
         Ok(args)
     }
 
-    /// The value of an option that stands at most once.
+    /// The value of an option that may appear at most once.
     ///
     /// # Errors
-    /// One sentence where it stands twice.
+    /// Returns a message if the option is repeated.
     pub fn one(&self, name: &str) -> Result<Option<&'a str>, String> {
         let mut values = self.all(name);
         let first = values.next();

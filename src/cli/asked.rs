@@ -1,11 +1,11 @@
-//! What `run`, `link` and `search` are asked alike: a lesson, one of its variants, edits, a seed.
+//! The arguments shared by `run`, `link` and `search`: lesson file, variant, edits and seed.
 
 use super::args::Args;
 use super::{Report, beginning, runnable};
 use crate::lesson::{BASE, Lesson};
 use crate::run::ScenarioError;
 
-/// A run by its lesson, variant, edits and seed.
+/// The arguments that select a run.
 pub struct Asked<'a> {
     /// The lesson's file; `-` for standard input.
     pub file: &'a str,
@@ -13,15 +13,15 @@ pub struct Asked<'a> {
     pub variant: &'a str,
     /// Edits after the variant's own.
     pub edits: Vec<String>,
-    /// The seed, where it is not the lesson's.
+    /// The seed that overrides the lesson's, if any.
     pub seed: Option<u64>,
 }
 
 impl<'a> Asked<'a> {
-    /// Takes it from the arguments of a command.
+    /// Extracts the shared arguments of a command.
     ///
     /// # Errors
-    /// One sentence about a file that is missing or one too many, or a seed that is no number.
+    /// Returns a message for a missing or extra file, or for a seed that is not a number.
     pub fn of(args: &Args<'a>, command: &str) -> Result<Asked<'a>, String> {
         let [file] = args.plain.as_slice() else {
             return Err(format!(
@@ -39,22 +39,22 @@ impl<'a> Asked<'a> {
         })
     }
 
-    /// The lesson with that seed.
+    /// Loads the lesson and applies the seed.
     ///
     /// # Errors
-    /// What is wrong with the file, as a report.
+    /// Returns a report of the file's errors.
     pub fn lesson(&self) -> Result<Lesson, Report> {
         let mut lesson = runnable(self.file).map_err(Report::refused)?;
         lesson.scenario.seed = self.seed.unwrap_or(lesson.scenario.seed);
         Ok(lesson)
     }
 
-    /// What is wrong with the variant or an edit.
+    /// The report for errors in the variant or the edits.
     pub fn refused(&self, lesson: &Lesson, errors: &[ScenarioError]) -> Report {
         Report::refused(errors.iter().map(|e| self.complaint(lesson, e)).collect())
     }
 
-    /// An error by the part of the command line that it comes from: the file itself was right.
+    /// Attributes an error to the command-line option that caused it. The file itself was valid.
     fn complaint(&self, lesson: &Lesson, error: &ScenarioError) -> String {
         let (place, message) = (&error.place, &error.message);
         let own = lesson.variant(self.variant).map_or(0, |v| v.edits.len());

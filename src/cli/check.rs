@@ -1,4 +1,4 @@
-//! `lockscope check`: whether lessons are well formed and what they assert is so.
+//! `lockscope check`: validates lesson files and runs their assertions.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use super::{Report, clean, draft, located};
 use crate::lesson::{self, Checked, Lesson, Located, Place};
 use crate::replay;
 
-/// Folders within folders are searched so deep.
+/// The maximum depth of the folder search.
 const DEEPEST: usize = 8;
 
 /// Runs the command.
@@ -132,10 +132,10 @@ impl Tally {
     }
 }
 
-/// Which servers the lines of a lesson are typed to.
+/// The server version that a lesson's real-server commands are checked against.
 const RELEASE: &str = "redis 7.0.15";
 
-/// Types what a lesson offers to do at home to simulated servers, and compares what they print.
+/// Runs a lesson's real-server commands on simulated servers, and compares the output.
 fn typed(lesson: &Lesson, checked: &mut Checked) {
     for machine in &lesson.machines {
         let lines: Vec<&str> = machine.lines.iter().map(|line| line.text.text.as_str()).collect();
@@ -159,7 +159,7 @@ fn typed(lesson: &Lesson, checked: &mut Checked) {
     }
 }
 
-/// What lies below a folder, in the order of the names.
+/// The files under a folder, sorted by name.
 #[derive(Default)]
 struct Found {
     lessons: Vec<String>,
@@ -167,7 +167,7 @@ struct Found {
 }
 
 impl Found {
-    /// README.md is for authors, and what is hidden for nobody.
+    /// Scans a folder. Skips hidden files and README.md, which is for authors.
     fn look(&mut self, folder: &Path, depth: usize) -> std::io::Result<()> {
         let mut entries = Vec::new();
         for entry in fs::read_dir(folder)? {
@@ -184,7 +184,7 @@ impl Found {
                 if depth < DEEPEST {
                     self.look(&path, depth + 1)?;
                 }
-            // Windows hides the end that its editor puts behind another.
+            // The Windows editor appends `.txt`, and Windows hides that extension.
             } else if [".md", ".md.txt", ".markdown"].iter().any(|end| name.ends_with(end)) {
                 self.lessons.push(file);
             } else {

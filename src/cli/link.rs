@@ -1,4 +1,4 @@
-//! `lockscope link`: a run as the address that shows it.
+//! `lockscope link`: prints the URL that opens a run in the page.
 
 use super::args::Args;
 use super::asked::Asked;
@@ -18,7 +18,7 @@ pub fn command(arguments: &[&str]) -> Report {
     }
 }
 
-/// What was asked for.
+/// The parsed arguments.
 struct Wanted<'a> {
     asked: Asked<'a>,
     level: Option<Level>,
@@ -44,8 +44,8 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
     Ok(Wanted { asked, level: level.transpose()?, at: args.one("--at")?, base })
 }
 
-/// Whether an address can be that of a page: what a browser would run, or not take for one address, is
-/// none.
+/// Whether `base` can be a page's URL. Rejects schemes that a browser might execute, and characters
+/// that split a URL.
 fn leads_to_a_page(base: &str) -> bool {
     let odd = |c: char| c.is_whitespace() || c.is_control();
     let scheme = base.split_once(':').map(|s| s.0).filter(|s| !s.contains(['/', '?', '#']));
@@ -55,7 +55,7 @@ fn leads_to_a_page(base: &str) -> bool {
 
 fn carry_out(wanted: &Wanted<'_>) -> Report {
     let asked = &wanted.asked;
-    // The file's own seed needs no place in a link.
+    // Load the file with its own seed, because a link omits that seed.
     let mut lesson = match published(asked.file) {
         Ok(lesson) => lesson,
         Err(errors) => return Report::refused(errors),
@@ -75,7 +75,7 @@ fn carry_out(wanted: &Wanted<'_>) -> Report {
     }
 }
 
-/// The number of an event that is asked for by its number or by its name.
+/// Resolves an event number or an event name to an event number.
 fn event(run: &Run, at: Option<&str>) -> Result<Option<u32>, String> {
     let Some(at) = at else { return Ok(None) };
     let all = run.record.events.len() as u32;

@@ -1,8 +1,11 @@
-//! The terminal face: the same functions as the page, as commands.
+//! The command-line interface: offers the page's functions as terminal commands.
 //!
-//! Exit codes: 0 = done; 1 = the thing asked about is false (a lesson that fails); 2 = bad usage,
-//! unreadable input, a bad edit. Results go to standard output, errors in plain words to standard
-//! error.
+//! Exit codes:
+//! - 0: success
+//! - 1: the checked claim is false, such as a failing lesson
+//! - 2: bad usage, unreadable input or a bad edit
+//!
+//! Results go to standard output. Errors go to standard error, in plain words.
 
 mod args;
 mod asked;
@@ -18,7 +21,7 @@ use std::process::ExitCode;
 
 use crate::lesson::{self, Draft, Lesson, Located};
 
-/// What a command has to say at its end.
+/// A command's output and exit code.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 struct Report {
     /// For standard output.
@@ -34,7 +37,7 @@ impl Report {
         Report { out, ..Report::default() }
     }
 
-    /// The command cannot be carried out.
+    /// The report of a command that cannot run.
     fn refused(errors: Vec<String>) -> Report {
         Report { errors, code: 2, ..Report::default() }
     }
@@ -155,16 +158,16 @@ Prints the grammar of lesson files, programs, edits and assertions as JSON, with
 setting, kind of event and figure that there is.
 ";
 
-/// Commands of a later edition: named, so that nobody searches for a spelling mistake.
+/// Planned commands. They get their own error, so that users do not look for a typo.
 const PLANNED: [&str; 1] = ["sweep"];
-/// Commands of this edition.
+/// The available commands.
 const COMMANDS: [&str; 8] = ["run", "search", "check", "replay", "link", "pack", "schema", "help"];
 
 /// Carries out the command line of this process.
 pub fn main() -> ExitCode {
     let arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     let report = command(&arguments);
-    // Errors first, so that the last line is the last line where both streams meet.
+    // Print errors first, so that the summary stays last when both streams are merged.
     for error in &report.errors {
         let words = clean(error);
         let words = words.split(' ').map(|word| beginning(word, LONGEST_WORD));
@@ -179,7 +182,7 @@ pub fn main() -> ExitCode {
     }
 }
 
-/// Prints to standard output. A reader that has seen enough is no error.
+/// Prints to standard output. A broken pipe is not an error.
 fn print(out: &str) -> io::Result<()> {
     let mut stdout = io::stdout().lock();
     match stdout.write_all(out.as_bytes()).and_then(|()| stdout.flush()) {
@@ -188,21 +191,21 @@ fn print(out: &str) -> io::Result<()> {
     }
 }
 
-/// Prints to standard error; where nobody reads that either, there is nobody left to tell.
+/// Prints to standard error. Write failures are ignored, because no channel is left to report them.
 fn complain(line: &str) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
-/// The longest word of a complaint: arguments and files may hold longer ones.
+/// The maximum word length in an error message. Arguments and files may contain longer words.
 const LONGEST_WORD: usize = 200;
 
-/// A line for a terminal, whatever somebody wrote into a name: nothing in it moves the cursor or begins
-/// another line.
+/// Replaces control characters, so that user-supplied names cannot move the cursor or start a new
+/// line.
 fn clean(line: &str) -> String {
     line.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
-/// A text, or its beginning where it is longer than that.
+/// Truncates a text to `most` characters, and marks the cut with an ellipsis.
 fn beginning(text: &str, most: usize) -> String {
     let mut words: String = text.chars().take(most).collect();
     if text.chars().nth(most).is_some() {
@@ -273,12 +276,13 @@ fn pack(rest: &[&str]) -> Report {
     }
 }
 
-/// Reads what can be run of a file, or of standard input for `-`; errors as `file:line:column: …`.
+/// Loads the runnable part of a file, or of standard input for `-`. Errors have the form
+/// `file:line:column: …`.
 fn runnable(file: &str) -> Result<Lesson, Vec<String>> {
     draft(file)?.runnable().map_err(|errors| located(file, &errors))
 }
 
-/// Reads a lesson that the page can take, in the same way.
+/// Like `runnable`, but requires a complete lesson that the page can show.
 fn published(file: &str) -> Result<Lesson, Vec<String>> {
     let draft = draft(file)?;
     let only_lacks = draft.only_lacks();

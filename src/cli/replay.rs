@@ -1,4 +1,5 @@
-//! `lockscope replay`: whether the simulated servers do what real ones were recorded to do.
+//! `lockscope replay`: checks the simulated servers for conformance with transcripts of real
+//! servers.
 
 use super::args::Args;
 use super::{Report, clean};

@@ -1,4 +1,4 @@
-//! `lockscope run`: one variant of a lesson with the visitor's edits.
+//! `lockscope run`: runs one variant of a lesson with the user's edits, and prints the result.
 
 use super::Report;
 use super::args::Args;
@@ -21,14 +21,14 @@ pub fn command(arguments: &[&str]) -> Report {
     }
 }
 
-/// What was asked for.
+/// The parsed arguments.
 struct Wanted<'a> {
     asked: Asked<'a>,
     own_edits: bool,
     until: Option<&'a str>,
-    /// None for the log with its repetitions folded.
+    /// The output format. `None` selects the log with repetitions folded.
     format: Option<&'a str>,
-    /// The event whose causes are asked for, in place of the run.
+    /// The event to explain instead of printing the run.
     why: Option<&'a str>,
 }
 

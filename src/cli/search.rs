@@ -1,4 +1,4 @@
-//! `lockscope search`: proof in the small, with its bounds.
+//! `lockscope search`: runs an exhaustive search over pauses, and prints its results and bounds.
 
 use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -18,13 +18,13 @@ use crate::systems::Registry;
 const OPTIONS: [&str; 7] =
     ["--variant", "--edit", "--seed", "--goal", "--faults", "--max-faults", "--format"];
 const FORMATS: [&str; 2] = ["text", "json"];
-/// What may go wrong in a search of a later edition.
+/// Faults that the search does not support yet.
 const UNBUILT: [&str; 7] = ["cut", "crash", "kill", "delay", "drop", "duplicate", "clock"];
 
-/// How much a search handles here, where nobody waits for a page: see [`MOST_WORK`].
+/// The search budget. It exceeds [`MOST_WORK`] because no page has to wait for the result.
 const MOST_HERE: u32 = 5 * MOST_WORK;
 
-/// What was asked for.
+/// The parsed arguments.
 struct Wanted<'a> {
     asked: Asked<'a>,
     goal: &'a str,
@@ -77,7 +77,7 @@ fn carry_out(wanted: &Wanted<'_>) -> Report {
         Err(report) => return report,
     };
     match searched(&lesson, wanted) {
-        // Nothing was tried, so that nothing can be said.
+        // The search tried nothing, so there is no result.
         Ok(proof) if proof.exhausted && proof.places.is_empty() => {
             let mut said = narrate::bounds(&proof);
             said.truncate(1);
@@ -99,7 +99,7 @@ fn carry_out(wanted: &Wanted<'_>) -> Report {
 }
 
 fn searched(lesson: &Lesson, wanted: &Wanted<'_>) -> Result<Proof, Vec<ScenarioError>> {
-    // That says what is wrong with the variant's name or an edit.
+    // Compiling first reports a bad variant name or a bad edit.
     let given = lesson.compile(wanted.asked.variant, &wanted.asked.edits)?;
     let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
     let registry = Registry::standard();
@@ -114,8 +114,8 @@ fn searched(lesson: &Lesson, wanted: &Wanted<'_>) -> Result<Proof, Vec<ScenarioE
     Ok(proof)
 }
 
-/// Says on standard error how far a search has come: in place on a terminal, and elsewhere a line now
-/// and then, from the time on at which one would wonder.
+/// Reports search progress on standard error. A terminal gets updates in place. Other outputs get
+/// an occasional line once the search takes long.
 struct Meter {
     terminal: bool,
     said: Instant,
@@ -138,7 +138,7 @@ impl Meter {
             format!("{} of {} instructions looked at", proof.counted_places(), proof.places.len())
         };
         let line = if self.terminal { format!("\r\x1b[K{words}") } else { format!("{words}\n") };
-        // Whether anybody reads it or not, the search goes on.
+        // A failed progress write must not stop the search.
         let _ = std::io::stderr().write_all(line.as_bytes());
         (self.said, self.lines) = (Instant::now(), self.lines + 1);
     }
@@ -165,7 +165,7 @@ fn replay(wanted: &Wanted<'_>, edits: &[String]) -> String {
     command
 }
 
-/// As a shell reads it back.
+/// Quotes a text for the shell.
 fn quoted(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
     if !text.is_empty() && text.chars().all(plain) {
