@@ -1,4 +1,5 @@
-//! A lesson's cards on paper: a page to cut up, and on another what their runs make of them.
+//! Renders a lesson's sorting cards for print: a page to cut up, and a page of answers from the
+//! runs.
 
 use super::prose::{plain, said, tag};
 use super::words;
@@ -10,7 +11,7 @@ use crate::lesson::{Card, Class, Lesson};
 /// The trays in the order in which they are offered.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 
-/// A page of cards, each with a box to tick for whoever cuts nothing.
+/// A page of cards to cut out. Each card also has tick boxes, for use without cutting.
 pub fn to_cut(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {
         let tick = |tray: Class| {
@@ -30,14 +31,14 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
     (!lesson.cards.is_empty()).then_some(page)
 }
 
-/// Where the cards belong, on a page of its own.
+/// The answer page, which gives each card's tray.
 pub fn sorted(lesson: &Lesson) -> Option<Element> {
     let section =
         |table| tag("section", "leaf decided", [said("h2", "", words::CARDS_SORTED), table]);
     table(lesson).map(section)
 }
 
-/// Each card with its tray and why.
+/// A table of the cards, each with its tray and the reason.
 pub fn table(lesson: &Lesson) -> Option<Element> {
     let row = |card: &Card| {
         let title = lesson.variant(&card.variant.text).map_or("", |v| v.title.as_str());
@@ -52,7 +53,7 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
     (!lesson.cards.is_empty()).then(|| tag("table", "events trays-table", [head, body]))
 }
 
-/// What makes one put cards into the other tray, said once for all of them.
+/// The misconceptions that lead learners to the wrong tray, each listed once.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn tempting(lesson: &Lesson) -> Option<Element> {
     let mut beliefs: Vec<&str> = Vec::new();
@@ -65,7 +66,7 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
     (!lesson.cards.is_empty()).then(|| tag("ul", "quiet", lines))
 }
 
-/// On a page without the program: the cards, and folded under each where it belongs.
+/// The cards for a static page, each with a collapsed answer.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {

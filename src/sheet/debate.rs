@@ -1,19 +1,19 @@
-//! A debate as a table of claims and answers, what comes of it, and a label that designs have to earn: each with what
-//! its runs give, which are run for it.
+//! Renders a debate as tables: claims and replies, rulings, and the designs that earn a label. All
+//! outcomes come from running the variants.
 
 use super::prose::{Prose, plain, said, tag};
 use super::words;
 use crate::diagram::Element;
 use crate::lesson::{Lesson, Outcome, Point, Shown};
 
-/// Where a run that is named leads.
+/// How a reference to a run is rendered.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Ways {
-    /// Nowhere: it is on paper.
+    /// As plain text, for paper.
     Paper,
-    /// To the page that runs it.
+    /// As a link to the interactive page.
     Site,
-    /// It is a button of that page, marked with what it shows.
+    /// As a button in the interactive page, with attributes that identify the run.
     Page,
 }
 
@@ -22,7 +22,7 @@ struct Sheet<'l> {
     ways: Ways,
 }
 
-/// The debate and its end, if the lesson has one.
+/// The debate and its rulings, if the lesson has a debate.
 pub fn debate(lesson: &Lesson, ways: Ways) -> Option<Element> {
     let sheet = Sheet { lesson, ways };
     let body = tag("div", "debate", [said("p", "quiet", words::DEBATE_NOTE), sheet.claims()]);
@@ -35,13 +35,13 @@ pub fn debated(lesson: &Lesson, ways: Ways) -> Option<Element> {
     debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
 }
 
-/// What is a page of its own on paper stands among the rest on a page that is read on a screen.
+/// A section's CSS class: a separate page on paper, part of the normal flow on screen.
 fn leaf(ways: Ways, class: &'static str) -> &'static str {
     if ways == Ways::Paper { class } else { "wide" }
 }
 
 impl Sheet<'_> {
-    /// A row for each claim with what answers it; answers to nothing come last.
+    /// One row per claim, with its replies. Replies to no claim come last.
     fn claims(&self) -> Element {
         let lesson = self.lesson;
         let opens = lesson.opens();
@@ -96,7 +96,7 @@ impl Sheet<'_> {
             .outcome_of(variant)
             .map(|outcome| said("span", "figures-of", format!(" {}", words::figures(&outcome))));
         let way = self.way(variant, Some(point));
-        // A button breaks into lines of its own; what it shows stands below it.
+        // A button wraps as its own block, so the description goes below it.
         let shows = match self.ways {
             Ways::Page => said("span", "says", &shown.shows),
             _ => plain(format!(": {}", shown.shows)),
@@ -104,7 +104,7 @@ impl Sheet<'_> {
         tag("li", "", [way, shows]).holding(figures)
     }
 
-    /// The title of a run, and the way to it.
+    /// A run's title as text, a link or a button.
     fn way(&self, variant: &str, point: Option<usize>) -> Element {
         let title = self.lesson.variant(variant).map_or("", |v| v.title.as_str());
         match self.ways {
@@ -122,7 +122,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// What comes of it, by what may fail and by what the lock is for.
+    /// The table of rulings, by failure model and by the lock's purpose.
     fn rulings(&self) -> Option<Element> {
         let came = |variant: &str| {
             let outcome = self.lesson.outcome_of(variant).unwrap_or_default();
@@ -146,8 +146,8 @@ fn cell(inside: Element) -> Element {
     tag("td", "", [inside])
 }
 
-/// Designs against attacks, with what came of each: none of the defences, each of them, all but the one that counts,
-/// and all.
+/// The table of outcomes for each design under each attack. The designs use no defence, each single
+/// defence, all but the essential one, and all.
 pub fn pinned(lesson: &Lesson, ways: Ways) -> Option<Element> {
     let pin = lesson.pin.as_ref()?;
     let count = lesson.defences.len();

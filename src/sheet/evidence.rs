@@ -1,5 +1,5 @@
-//! Where the rules come from: a page with what was asked of real servers and every rule that is kept,
-//! and a page for each transcript.
+//! The evidence pages: an index of real-server recordings and simulated rules, and one page per
+//! transcript.
 
 use super::grounds::{anchor, whereabouts};
 use super::prose::{plain, said, tag};
@@ -10,18 +10,18 @@ use crate::replay::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, cam
 use crate::run::Ground;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
 
-/// A transcript and what became of it when it was played.
+/// A transcript and its replay result.
 #[derive(Clone, Debug)]
 pub struct Recording {
-    /// Its folder and name: `redis-7.0/set_nx_px`.
+    /// The folder and name: `redis-7.0/set_nx_px`.
     pub name: String,
-    /// What it says.
+    /// The parsed transcript.
     pub transcript: Transcript,
     played: Replayed,
 }
 
 impl Recording {
-    /// Plays it.
+    /// Replays a transcript against the simulated servers.
     pub fn new(name: String, transcript: Transcript) -> Recording {
         let played = replay(&transcript);
         Recording { name, transcript, played }
@@ -37,8 +37,8 @@ impl Recording {
     }
 }
 
-/// The page of one transcript: each step with what was asked, what the real server answered, and
-/// whether the simulated one does the same.
+/// The page of one transcript. Each step shows the request, the real reply, and whether the
+/// simulation matches.
 pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
     let transcript = &recording.transcript;
     let heads = words::STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
@@ -86,8 +86,8 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
     .with("id", format!("step-{}", step.number))
 }
 
-/// The page of all evidence: which servers were asked and what became of each transcript, the rules of
-/// every system with what they rest on, and what is known to be otherwise.
+/// The evidence index: recorded servers, replay results, each system's rules with their sources,
+/// and known deviations.
 pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
     let mut all = Replayed::default();
     for recording in recordings {
@@ -125,7 +125,7 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
 fn folders(recordings: &[Recording]) -> Vec<Element> {
     let mut names: Vec<&str> = recordings.iter().map(Recording::folder).collect();
     names.dedup();
-    // What was recorded comes before what was written by hand, the main part before the rest.
+    // Recorded transcripts precede written ones, and main folders precede supplementary ones.
     names.sort_by_key(|name| (*name == words::BY_HAND, name.starts_with(words::MORE)));
     let section = |name: &&str| {
         let of_folder = || recordings.iter().filter(|r| r.folder() == *name);
@@ -162,7 +162,7 @@ fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
     tag("section", "", [said("h3", "", rules.title), list])
 }
 
-/// As a sentence.
+/// Capitalises a text and ends it with a full stop.
 fn sentence(text: &str) -> String {
     format!("{}.", capital(text.trim_end_matches('.')))
 }

@@ -1,14 +1,14 @@
-//! Where a rule's evidence is, as addresses within the site.
+//! Builds links from a rule to its evidence pages.
 
 use crate::run::Ground;
 use crate::systems::Steps;
 
-/// The name of a rule on the page of all evidence: whose it is, and its place.
+/// A rule's anchor on the evidence index: the rule set's name and the rule's number.
 pub fn anchor(ground: &Ground) -> String {
     format!("{}-{}", ground.rules.name, ground.place + 1)
 }
 
-/// A name and steps of a transcript, in words.
+/// Formats a transcript's name and step range.
 pub fn whereabouts(steps: &Steps) -> String {
     let name = steps.transcript.rsplit('/').next().unwrap_or_default().replace('_', " ");
     match (steps.first, steps.last) {
@@ -17,7 +17,7 @@ pub fn whereabouts(steps: &Steps) -> String {
     }
 }
 
-/// The address of a rule's evidence: the first step of a recording, or the rule among all.
+/// The URL of a rule's evidence: its first recorded step, or else its entry in the evidence index.
 pub fn evidence_of(ground: &Ground) -> String {
     match ground.rule.steps.first() {
         Some(steps) => format!("evidence/{}.html#step-{}", steps.transcript, steps.first),

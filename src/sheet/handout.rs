@@ -1,4 +1,4 @@
-//! The hand-out: what happened picture by picture, then pages to draw, to decide and to compare.
+//! The printable hand-out: film strips, then pages for drawing, questions and answers.
 
 use std::rc::Rc;
 
@@ -14,22 +14,22 @@ use crate::run::Run;
 /// The height of empty lifelines: they fill a page below its heading.
 const BLANK: i32 = 680;
 
-/// A run that is told on the hand-out.
+/// A run shown on the hand-out.
 #[derive(Clone, Debug)]
 pub struct Scene<'l> {
-    /// What it is called.
+    /// The heading.
     pub title: String,
     /// The run.
     pub run: &'l Run,
-    /// Its picture, [`super::WIDTH`] wide.
+    /// The run's diagram, [`super::WIDTH`] wide.
     pub picture: &'l Picture,
-    /// Its key moments.
+    /// The run's key moments.
     pub frames: Vec<Frame<'l>>,
     /// How many decisions have no frame.
     pub left: usize,
 }
 
-/// A lesson on paper. `written` are runs of its variants by index, as far as they are there.
+/// Builds a lesson's hand-out. `written` holds the already computed runs, by variant index.
 pub fn handout(lesson: &Lesson, scenes: &[Scene<'_>], written: &[Option<Rc<Run>>]) -> Element {
     let prose = Prose { lesson, links: false };
     let asked = Asked::of(lesson, written);
@@ -53,7 +53,7 @@ pub fn patterns() -> Element {
     svg.with("width", 0).with("height", 0).holding([defs()])
 }
 
-/// Title, incident, and what sets the scene.
+/// The title, the incident and the introduction.
 pub fn opening(prose: Prose<'_>) -> Vec<Element> {
     let lesson = prose.lesson;
     let intro = tag("div", "prose", prose.blocks(&lesson.intro));
@@ -67,7 +67,7 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
     opening
 }
 
-/// What a case tells of: what was reported, and the thread, which nothing on the page depends on.
+/// A case's reported symptom and its source thread. The page does not depend on the thread.
 pub fn reported(report: &Report) -> Element {
     let thread = match report.address() {
         Some(address) => {
@@ -85,7 +85,7 @@ pub fn reported(report: &Report) -> Element {
     )
 }
 
-/// A run, picture by picture, to its verdict.
+/// The section for one run: its edits, film strip and verdict.
 pub fn shown(prose: Prose<'_>, scene: &Scene<'_>) -> Element {
     let more = (scene.left > 0).then(|| said("p", "quiet", words::more_in_log(scene.left)));
     tag(
@@ -105,7 +105,7 @@ fn logged(scene: &Scene<'_>) -> Element {
     tag("section", "", [said("h2", "", words::LOG), strip::log(scene.run)])
 }
 
-/// Where the claims come from that no run can show.
+/// The sources for claims that no run can show.
 pub fn sources(prose: Prose<'_>) -> Option<Element> {
     let list = prose.evidence()?;
     Some(tag("section", "", [said("h2", "", words::EVIDENCE), list]))

@@ -1,4 +1,4 @@
-//! The start page's list of lessons, each with the miniature of its own run.
+//! Renders the start page's lesson list, with a thumbnail of each lesson's run.
 
 use super::html::html;
 use super::prose::{plain, said, tag};
@@ -9,10 +9,10 @@ use crate::run::Run;
 
 /// The width of a miniature.
 const WIDTH: u32 = 320;
-/// The height of a client's row in it.
+/// The height of a client's row in a miniature.
 const ROW: u32 = 18;
 
-/// The gallery of cases: what was reported, each with the thread that tells of it.
+/// The gallery of cases, each with its reported symptom and source thread.
 pub fn cases(lessons: &[Lesson]) -> String {
     let cases = lessons.iter().filter_map(|lesson| Some((lesson, lesson.report.as_ref()?)));
     html(&tag(
@@ -30,20 +30,21 @@ pub fn cases(lessons: &[Lesson]) -> String {
     ))
 }
 
-/// The lessons as links: the card opens the simulation, the line under it what can be read and printed.
+/// The lesson list. Each card opens the simulation, and the links below it open the printable
+/// pages.
 ///
-/// A lesson whose base variant does not run has no miniature; `check` says why it does not.
+/// A lesson whose base variant does not run has no miniature. `check` reports the reason.
 pub fn home(lessons: &[Lesson]) -> String {
     let lessons: Vec<&Lesson> = lessons.iter().filter(|l| l.report.is_none()).collect();
     let paths: Vec<Element> = words::PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
     let paths = (!paths.is_empty()).then(|| html(&tag("ul", "paths quiet", paths)));
     let list = tag("ol", "cards", lessons.iter().copied().enumerate().map(card));
-    // There is one way to begin; who has less time than the whole list takes finds shorter ones below it.
+    // The list comes first, to give one starting point. Shorter paths follow for learners with less
+    // time.
     html(&list) + &paths.unwrap_or_default()
 }
 
-/// A way through some of the lessons, for whoever has not the time for all; none where there are
-/// not even two of them.
+/// A short learning path through some lessons. `None` if fewer than two of its lessons exist.
 fn path_of(lessons: &[&Lesson], (name, ids): &(&str, &[&str])) -> Option<Element> {
     let on: Vec<&&Lesson> =
         ids.iter().filter_map(|id| lessons.iter().find(|l| l.id == *id)).collect();
@@ -57,7 +58,7 @@ fn path_of(lessons: &[&Lesson], (name, ids): &(&str, &[&str])) -> Option<Element
 }
 
 fn card((index, lesson): (usize, &Lesson)) -> Element {
-    // Whoever has never been here begins with the first one, so it says so.
+    // Mark the first lesson as the starting point for new visitors.
     let first = index == 0;
     let number = lesson.number.map_or(String::new(), words::lesson_number);
     let facts = format!("{number}{} min · {}", lesson.minutes, lesson.class.word());
@@ -67,7 +68,7 @@ fn card((index, lesson): (usize, &Lesson)) -> Element {
     tag("li", if first { "first" } else { "" }, [link, tag("p", "card-more quiet", ways)])
 }
 
-/// What opens the simulation: title, incident, a quiet line, and the miniature of its run.
+/// The link that opens the simulation: title, incident, detail line and the run's miniature.
 fn link(lesson: &Lesson, go: Option<&str>, quiet: &str) -> Element {
     let words = tag(
         "span",
@@ -84,14 +85,14 @@ fn link(lesson: &Lesson, go: Option<&str>, quiet: &str) -> Element {
     link.holding(run.map(|run| miniature(&Miniature::of(&run))))
 }
 
-/// A page of a lesson that is read without the program.
+/// A link to one of a lesson's static pages.
 fn read(lesson: &Lesson, ending: &str, what: &str) -> Element {
     let href = format!("lessons/{}{ending}.html", lesson.id);
     said("a", "", what).with("href", href).with("aria-label", format!("{what}: {}", lesson.title))
 }
 
-/// A lesson's run at a glance: a line for each client, truth solid, belief without it in another colour
-/// and hatched, and the signs of what decided.
+/// Draws a run's miniature: one row per client, and marks for decisive events. Truth is solid.
+/// Belief without truth is hatched in another colour.
 fn miniature(tiny: &Miniature) -> Element {
     let x = |unit: u32| unit * WIDTH / 1000;
     let line = |y: u32| path("tiny-line", format!("M0 {y}H{WIDTH}"));
@@ -110,7 +111,7 @@ fn miniature(tiny: &Miniature) -> Element {
                 rect.with("width", (x(*to) - x(*from)).max(1)).with("height", height)
             }));
         }
-        // Each time that somebody is woken: a small upright stroke.
+        // A short vertical stroke marks each wake-up of the client.
         drawn.extend(lane.woken.iter().map(|at| path("tiny-woken", format!("M{} {y}v10", x(*at)))));
     }
     let base = 14 + ROW * tiny.lanes.len() as u32;

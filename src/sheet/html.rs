@@ -1,11 +1,11 @@
-//! Elements as the text of a document.
+//! Serialises an element tree to HTML.
 
 use crate::diagram::{Element, escape};
 
-/// Elements that never hold anything and have no end tag.
+/// Void elements, which have no content and no end tag.
 const VOID: [&str; 5] = ["br", "hr", "img", "link", "meta"];
 
-/// The element as HTML. Whatever it says is text, never markup.
+/// Serialises an element. All text is escaped, so it never becomes markup.
 pub fn html(element: &Element) -> String {
     let mut out = String::new();
     write(&mut out, element);

@@ -1,11 +1,11 @@
-//! What to do on a real server, as a part of a document.
+//! Renders a lesson's real-server exercises as a document section.
 
 use super::prose::{said, tag};
 use super::words;
 use crate::diagram::Element;
 use crate::lesson::{Lesson, Machine};
 
-/// The lines to type, each with what it prints, and a remark behind that.
+/// The commands to type, each followed by its output and a remark.
 pub fn lines(machine: &Machine) -> Element {
     let line = |typed: &crate::lesson::Typed| {
         let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
@@ -16,7 +16,7 @@ pub fn lines(machine: &Machine) -> Element {
     tag("pre", "machine", machine.lines.iter().flat_map(line))
 }
 
-/// All that a lesson offers to do at home.
+/// The section with all real-server exercises of a lesson.
 pub fn section(lesson: &Lesson) -> Option<Element> {
     let each = |machine: &Machine| {
         [

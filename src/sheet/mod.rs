@@ -1,8 +1,9 @@
-//! A lesson on paper: its run as a film strip, its questions, its answers, and what a teacher needs.
+//! Documents for a lesson: hand-outs with film strips, questions and answers, teacher's sheets, and
+//! static pages.
 //!
-//! Everything here is a tree of [`Element`](crate::diagram::Element)s, a pure function of a lesson and
-//! its runs. The page draws [`handout`] while it prints; natively, `site` writes the same as pages
-//! that can be read without any program, and beside them pages of what the rules rest on.
+//! Each document is a tree of [`Element`](crate::diagram::Element)s, a pure function of a lesson
+//! and its runs. The page renders [`handout`] for printing. Native builds write the same content as
+//! static pages that need no scripts. They also write the evidence pages for the rules.
 
 mod cards;
 mod debate;

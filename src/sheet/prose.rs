@@ -1,27 +1,27 @@
-//! Elements of a document, and the words of a lesson as elements.
+//! Builds document elements, and renders a lesson's prose as elements.
 
 use crate::diagram::Element;
 use crate::lesson::{BASE, Beat, Block, Inline, Lesson, Target, Variant};
 use crate::sim::EventId;
 
-/// An element of a class with these in it.
+/// An element with a class and children.
 pub fn tag(tag: &'static str, class: &str, children: impl IntoIterator<Item = Element>) -> Element {
     let element = Element::new(tag);
     let element = if class.is_empty() { element } else { element.with("class", class) };
     element.holding(children)
 }
 
-/// An element of a class that says this.
+/// An element with a class and text.
 pub fn said(name: &'static str, class: &str, text: impl Into<String>) -> Element {
     Element { text: text.into(), ..tag(name, class, []) }
 }
 
-/// Words that stand beside elements.
+/// A text node.
 pub fn plain(text: impl Into<String>) -> Element {
     Element { text: text.into(), ..Element::new("") }
 }
 
-/// The address of a moment of a lesson, from the start page on; `present` is for a room.
+/// The URL of an event in a lesson, relative to the start page. `present` selects presenter mode.
 pub fn address(lesson: &Lesson, variant: &str, event: Option<EventId>, present: bool) -> String {
     let mut address = format!("#/lesson/{}", lesson.id);
     let run = (variant != BASE).then(|| format!("run={variant}"));
@@ -34,7 +34,7 @@ pub fn address(lesson: &Lesson, variant: &str, event: Option<EventId>, present: 
     address
 }
 
-/// The words of a lesson, and whether they lead anywhere: paper has no links.
+/// The renderer for a lesson's prose. `links` is false for paper.
 #[derive(Clone, Copy)]
 pub struct Prose<'l> {
     pub lesson: &'l Lesson,
@@ -46,7 +46,7 @@ impl Prose<'_> {
         blocks.iter().map(|block| self.block(block)).collect()
     }
 
-    /// What the runs show that the words of a beat link to, where they say it themselves.
+    /// Lists the variants that a beat links to, if they have a `shows` summary.
     pub fn linked(&self, beat: &Beat) -> Option<Element> {
         let item = |variant: &Variant| {
             let shows = variant.shows.as_ref().filter(|_| variant.name != beat.variant)?;
@@ -88,7 +88,7 @@ impl Prose<'_> {
         }
     }
 
-    /// The mark behind a claim: the number of its evidence.
+    /// The footnote mark after a claim: the number of its evidence.
     pub fn mark(&self, id: &str) -> Element {
         let all = &self.lesson.evidence;
         let number = all.iter().position(|e| e.id == id).map_or(0, |i| i + 1);
@@ -102,7 +102,7 @@ impl Prose<'_> {
         }
     }
 
-    /// Where a link leads from the pages of `site`.
+    /// The URL of a link target, relative to the static lesson pages.
     fn address(&self, target: &Target) -> String {
         let own = &self.lesson.id;
         match target {
@@ -116,7 +116,7 @@ impl Prose<'_> {
         }
     }
 
-    /// Where the claims come from that no run can show, numbered as the marks are.
+    /// The sources for claims that no run can show, numbered like the footnote marks.
     pub fn evidence(&self) -> Option<Element> {
         let items = self.lesson.evidence.iter().map(|e| {
             let kind = format!("{}. ", e.kind.word());

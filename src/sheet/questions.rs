@@ -1,4 +1,4 @@
-//! The questions of a lesson with room for a hand, and their answers for a page of their own.
+//! Renders a lesson's questions as a worksheet with space to write, and a separate answer page.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use crate::lesson::{Claim, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::Run;
 
-/// The percentages that somebody may be sure by.
+/// The confidence levels that a learner can tick.
 const SURE: [&str; 3] = ["50 %", "70 %", "90 %"];
 
 /// A lesson's predictions, each with the run that decides it.
@@ -19,7 +19,8 @@ pub struct Asked<'l> {
 }
 
 impl<'l> Asked<'l> {
-    /// `written` are runs of the lesson's variants by their index, as far as they are there.
+    /// Finds the run for each prediction. `written` holds the already computed runs, by variant
+    /// index.
     pub fn of(lesson: &'l Lesson, written: &[Option<Rc<Run>>]) -> Asked<'l> {
         let run = |question: &Predict| {
             let place = lesson.variants.iter().position(|v| v.name == question.variant)?;
@@ -35,7 +36,7 @@ impl<'l> Asked<'l> {
         self.lesson.predictions.iter().zip(self.runs.iter().map(|r| r.as_deref()))
     }
 
-    /// Questions with boxes to tick and lines to write on. It tells no answer.
+    /// The worksheet: questions with tick boxes and blank lines, without the answers.
     pub fn sheet(&self) -> Element {
         let asked = self.each().map(|(question, run)| {
             let answers = question.answers.iter().map(|a| tick("li", &a.text));
@@ -65,7 +66,7 @@ impl<'l> Asked<'l> {
         )
     }
 
-    /// When and of which run a question is asked.
+    /// Names the time and the run that a question refers to.
     fn place(&self, question: &Predict, run: &Run) -> Option<Element> {
         let event = anchor(run, &question.at.text).ok()?;
         let at = narrate::moment(run.record.events.get(event.0 as usize)?.at);
@@ -73,7 +74,7 @@ impl<'l> Asked<'l> {
         Some(said("p", "kicker", words::asked(&at, title)))
     }
 
-    /// What the runs decided, and why; and what to remember.
+    /// The answer page: each run's result with its explanation, and the points to remember.
     pub fn answers(&self) -> Element {
         let decided = self.each().map(|(question, run)| {
             let answer = run.and_then(|run| decided(question, run));

@@ -1,4 +1,4 @@
-//! Lessons as pages that any browser can read and print, without the program and without scripts.
+//! Static lesson pages that any browser can show and print, without WebAssembly or scripts.
 
 use std::rc::Rc;
 
@@ -14,21 +14,21 @@ use crate::lesson::{BASE, Lesson, anchor};
 use crate::run::Run;
 use crate::sim::EventId;
 
-/// These pages run nothing at all.
+/// The Content Security Policy. These pages run no code.
 const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
-/// What all pages of a site share.
+/// The URLs that all static pages share.
 #[derive(Clone, Debug)]
 pub struct Shell<'s> {
-    /// The style sheet, from a page of the site.
+    /// The style sheet, relative to the page.
     pub style: &'s str,
-    /// The icon, from there.
+    /// The icon, relative to the page.
     pub icon: &'s str,
-    /// The start page, from there.
+    /// The start page, relative to the page.
     pub home: &'s str,
 }
 
-/// The runs of a lesson: those of all variants that a beat or a prediction is about, by index.
+/// Runs the base and each variant that a beat or prediction uses. The result is indexed by variant.
 fn runs(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
     let told = |name: &str| {
         name == BASE
@@ -47,8 +47,8 @@ fn pictures(runs: &[Option<Rc<Run>>]) -> Vec<Picture> {
     runs.iter().map(|run| run.as_ref().map(|r| layout(r, &size)).unwrap_or_default()).collect()
 }
 
-/// The page of a lesson: the words with their film strips, the questions, the log; and on paper the
-/// pages to draw, to decide and to compare.
+/// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for
+/// drawing, questions and answers.
 pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let (prose, runs) = (Prose { lesson, links: true }, runs(lesson));
     let pictures = pictures(&runs);
@@ -82,7 +82,7 @@ pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))
 }
 
-/// One scene for each variant that has beats, in the order in which they are told first.
+/// One scene for each variant that has beats, in order of first appearance.
 fn scenes<'l>(
     lesson: &'l Lesson,
     runs: &'l [Option<Rc<Run>>],
@@ -125,7 +125,7 @@ fn ways(lesson: &Lesson) -> Element {
     )
 }
 
-/// The predictions, each with its answer under it, out of sight until somebody has decided.
+/// The predictions, each with an answer that stays collapsed until the learner opens it.
 fn decide(asked: &Asked<'_>) -> Element {
     let each = asked.each().map(|(question, run)| {
         let answers = question.answers.iter().map(|a| said("li", "", &a.text));
@@ -160,7 +160,7 @@ fn recall(lesson: &Lesson) -> Element {
         .holding([said("h2", "", words::SAY), said("p", "say", &lesson.say)])
 }
 
-/// On a screen folded, on paper open.
+/// A section that is collapsed on screen and expanded on paper.
 fn folded(title: &str, inside: impl IntoIterator<Item = Element> + Clone) -> Element {
     let summary = said("summary", "", title);
     let screen = tag("details", "screen", [summary]).holding(inside.clone());

@@ -1,4 +1,4 @@
-//! The film strip: one still picture for each key moment of a run, with what is said of it.
+//! The film strip: a captioned diagram crop for each key moment of a run.
 
 use super::prose::{Prose, address, plain, said, tag};
 use super::words;
@@ -9,20 +9,20 @@ use crate::run::Run;
 use crate::run::kind::{self, Weight};
 use crate::sim::{EventId, Micros, What, sort};
 
-/// How wide the pictures of a strip are laid out: on paper, words find room beside them.
+/// The layout width of a strip's pictures. It leaves room for captions beside them on paper.
 pub const WIDTH: i32 = 600;
-/// The least and the greatest height of run that a frame shows above its moment.
+/// The minimum and maximum diagram height that a frame shows above its event.
 const LEAST: i32 = 190;
 const MOST: i32 = 440;
-/// More frames than this, of moments that no beat tells, nobody looks at.
+/// The maximum number of frames without a beat. Readers would skip any more.
 const MOST_UNTOLD: usize = 8;
 
-/// A key moment and what is said of it.
+/// A key moment and its caption.
 #[derive(Clone, Debug)]
 pub struct Frame<'l> {
     /// The event: the frame shows the run up to it.
     pub event: EventId,
-    /// The beat that tells it; a moment without one is told by its sentence.
+    /// The beat that supplies the caption. Without a beat, the event's sentence is the caption.
     pub beat: Option<&'l Beat>,
 }
 
@@ -36,8 +36,8 @@ impl Frame<'_> {
     }
 }
 
-/// The key moments of a run, and how many decisions found no room: the beats that are told of it,
-/// and after the event at which it goes its own way, what is decided there.
+/// The frames of a run, and the number of decisions that did not fit. Frames show the beats, then
+/// the decisions from `leaves` on, where the run diverges from the story.
 pub fn story<'l>(
     lesson: &'l Lesson,
     run: &Run,
@@ -55,8 +55,8 @@ pub fn story<'l>(
     (frames, left)
 }
 
-/// What decides the rest of a run from an event on: what is granted, lost, accepted, rejected or
-/// stopped, and what harms.
+/// The decisive events starting at `from`: grants, losses, accepted and rejected operations, stops
+/// and harm.
 fn decisions(run: &Run, from: EventId) -> Vec<EventId> {
     let events = run.record.events.iter().enumerate();
     let decides = events.filter(|(_, e)| {
@@ -98,16 +98,16 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
     tag("ol", "film", items)
 }
 
-/// When whoever begins something hears the first of it. Of what begins with the run nothing is to be seen
-/// before.
+/// The time of the next delivery to an event's node. A frame at time zero would be empty before
+/// then.
 fn begun(run: &Run, event: EventId) -> Option<Micros> {
     let node = run.record.events.get(event.0 as usize)?.node;
     let mut later = run.record.events.iter().skip(event.0 as usize);
     later.find(|e| e.node == node && matches!(e.what, What::Deliver(_))).map(|e| e.at)
 }
 
-/// Where a frame can be seen in the simulation. On a narrow screen, where the picture scrolls in a box
-/// of its own, this is also what the keyboard scrolls it by.
+/// The link that opens a frame in the simulation. On a narrow screen, the link also lets the
+/// keyboard scroll the picture's box.
 fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     let beat = frame.beat.filter(|_| prose.links)?;
     let to = address(prose.lesson, &beat.variant, Some(frame.event), false);
@@ -115,7 +115,7 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     Some(tag("p", "quiet screen", [link]))
 }
 
-/// What has happened since the frame before, and a little of what led to it.
+/// Crops the diagram to the time since the previous frame, plus a little context.
 fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> Still {
     let y = picture.y_of(to);
     let crop = Still::between(picture, from, to);
@@ -123,7 +123,7 @@ fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> Still 
     Still { top: Some(top), highlight: vec![event], ..crop }
 }
 
-/// What happened, as a table.
+/// The event log as a table.
 pub fn log(run: &Run) -> Element {
     let harmful = |id: EventId| run.judgement.findings.iter().any(|f| f.event() == id);
     let told = run.record.events.iter().enumerate().filter_map(|(i, e)| {
@@ -146,7 +146,7 @@ pub fn verdict(run: &Run) -> Element {
     tag("p", "ends", [word, plain(format!(" {}", headline.rest))])
 }
 
-/// What is done to a run.
+/// The list of a run's edits.
 pub fn edits(run: &Run) -> Element {
     let edits = &run.compiled.edits;
     if edits.is_empty() {

@@ -1,4 +1,4 @@
-//! The teacher's sheet: for somebody with a few spare minutes, a projector and a board.
+//! The teacher's sheet: a plan for teaching a lesson in a few minutes with a projector and a board.
 
 use super::debate::{self, Ways};
 use super::prose::{Prose, address, plain, said, tag};
@@ -9,7 +9,7 @@ use crate::lesson::{Answer, BASE, Beat, Lesson, Predict, anchor, misconception};
 use crate::narrate;
 use crate::run::Run;
 
-/// The sheet. `runs` are the runs of the variants by index; `picture` is that of the first.
+/// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.
 pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Picture) -> Element {
     let sheet = Sheet { lesson, runs };
     let prose = Prose { lesson, links: true };
@@ -55,7 +55,7 @@ struct Sheet<'l> {
 }
 
 impl Sheet<'_> {
-    /// Where the lesson is, for the wall and for everybody.
+    /// Links to the lesson's presenter mode and to its hand-out.
     fn ways(&self) -> Element {
         let wall = address(self.lesson, BASE, None, true);
         let leaf = format!("{}.html", self.lesson.id);
@@ -89,7 +89,7 @@ impl Sheet<'_> {
         self.moment(&beat.title, &beat.variant, &beat.at.text)
     }
 
-    /// A link to a moment, with its address for those who hold the sheet in their hands.
+    /// A link to an event, with the URL spelled out for the printed sheet.
     fn moment(&self, title: &str, variant: &str, line: &str) -> Element {
         let place = self.lesson.variants.iter().position(|v| v.name == variant);
         let run = place.and_then(|p| self.runs.get(p)).and_then(Option::as_ref);
@@ -101,7 +101,7 @@ impl Sheet<'_> {
         tag("span", "", [link(&format!("../{to}"), &named), plain(" "), said("code", "paper", to)])
     }
 
-    /// A question with what its answers reveal.
+    /// A question for a class vote, with the misconception behind each wrong answer.
     fn vote(&self, question: &Predict, run: Option<&Run>) -> Element {
         let right = run.and_then(|run| decided(question, run));
         let answers = question.answers.iter().enumerate().map(|(i, answer)| {

@@ -1,5 +1,5 @@
-//! The words of the sheets themselves. Words about a run come from `narrate`, those of a lesson from
-//! its file.
+//! The fixed strings of the documents. Texts about a run come from `narrate`, and lesson texts from
+//! the lesson file.
 #![cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "the page prints hand-outs only"))]
 
 use crate::lesson::{Class, Outcome};
@@ -10,7 +10,7 @@ pub const DONE_TO: &str = "What is done to this run: ";
 pub const NOTHING_DONE: &str = "nothing, everybody is punctual.";
 pub const LOG: &str = "What happened";
 pub const TIME: &str = "Time";
-/// Between two moments.
+/// The word between the two ends of a time range.
 pub const UNTIL: &str = "to";
 pub const EVIDENCE: &str = "Where this comes from";
 pub const MACHINE: &str = "Do it on your machine";
@@ -38,7 +38,7 @@ pub const CARDS_SORTED: &str = "The cards, sorted by their runs";
 pub const CARDS_HEAD: [&str; 3] = ["Card", "Done twice", "Why"];
 
 pub const START_HERE: &str = "Start here: break it";
-/// Ways through some of the lessons, by their ids.
+/// Suggested learning paths, as lists of lesson ids.
 pub const PATHS: [(&str, &[&str]); 2] = [
     ("With a class", &["break-it", "lease-expiration", "fencing-tokens"]),
     (
@@ -112,7 +112,7 @@ pub fn see(moment: &str) -> String {
     format!("See {moment} in the simulation")
 }
 
-/// Before what else is said of a lesson.
+/// The prefix of a lesson's detail line.
 pub fn lesson_number(number: u32) -> String {
     format!("Lesson {number} · ")
 }
@@ -121,7 +121,7 @@ pub fn path_minutes(minutes: u32) -> String {
     format!(", {minutes} min: ")
 }
 
-/// What a run is called above its pictures.
+/// The heading above a run's pictures.
 pub fn the_run(title: &str) -> String {
     format!("The run “{title}”")
 }
@@ -176,12 +176,12 @@ pub fn pinned_note(attacks: usize) -> String {
     )
 }
 
-/// Whether a label holds on a design.
+/// The text that says whether a design keeps its label.
 pub const fn label(stays: bool) -> &'static str {
     if stays { "stays" } else { "falls off" }
 }
 
-/// What came of a run, in a few words.
+/// A run's outcome in a few words.
 pub fn came(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome { wrong: true, .. } => "Something is wrong.",
@@ -192,7 +192,7 @@ pub fn came(outcome: &Outcome) -> &'static str {
     }
 }
 
-/// What came of an attack on a design.
+/// The outcome of an attack on a design.
 pub fn withstood(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome { wrong: true, .. } => "wrong",
@@ -202,16 +202,16 @@ pub fn withstood(outcome: &Outcome) -> &'static str {
     }
 }
 
-/// The figures that a debate about locks turns on, and what they came to.
+/// The counts that matter in a debate about locks, followed by the outcome.
 pub fn figures(outcome: &Outcome) -> String {
     let Outcome { broken, outlived, double, .. } = outcome;
     let came = came(outcome);
     format!("Promises broken {broken} · outlived {outlived} · granted twice {double}. {came}")
 }
 
-/// The folder of transcripts that nobody recorded.
+/// The folder of transcripts that were written instead of recorded.
 pub const BY_HAND: &str = "by-hand";
-/// How the folders begin that add to others.
+/// The name prefix of folders with supplementary transcripts.
 pub const MORE: &str = "more-";
 
 pub fn evidence_kicker(version: &str) -> String {
@@ -242,7 +242,7 @@ pub fn all_played(transcripts: usize, all: &Replayed) -> String {
     )
 }
 
-/// What a transcript shows, and what became of it.
+/// A transcript's subject and its replay result.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn told(establishes: &str, played: &Replayed) -> String {
     let Replayed { passed, failed, not_modelled, .. } = played;
