@@ -1,7 +1,8 @@
-//! What the command line is given to read: bytes, as editors and shells save text, become one text.
+//! Reads the command line's input files and decodes them to text.
 //!
-//! A byte-order mark says how the rest is encoded. Nothing is guessed: what has no mark is UTF-8, and
-//! bytes that are none are refused with their place and with what to do about them.
+//! Editors and shells save text in various encodings. A byte-order mark selects the encoding. Input
+//! without a mark must be UTF-8: the decoder never guesses. An error gives the position of invalid
+//! bytes and says how to fix the file.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -11,19 +12,19 @@ use encoding_rs::{Encoding, UTF_8};
 /// The largest file that is read; lessons and transcripts are a few kilobytes.
 pub const MOST_BYTES: u64 = 1024 * 1024;
 
-/// Why bytes are no text.
+/// A decoding error.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Undecoded {
-    /// The text before the place where it ends to be one.
+    /// The valid text before the error.
     pub before: String,
-    /// What was found there, and how to save the file otherwise.
+    /// The problem, and advice on how to save the file.
     pub message: String,
 }
 
-/// The bytes of a file, or of standard input for `-`; at most one more than [`MOST_BYTES`].
+/// Reads a file, or standard input for `-`. Reads at most one byte more than [`MOST_BYTES`].
 ///
 /// # Errors
-/// Why it cannot be read, in plain words.
+/// Returns a plain message if the input cannot be read.
 pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read = if file == "-" {
@@ -42,10 +43,10 @@ pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
     }
 }
 
-/// The text that these bytes are, without its byte-order mark and with `\n` at the end of each line.
+/// Decodes bytes to text, strips the byte-order mark and normalises line endings to LF.
 ///
 /// # Errors
-/// Where they are no text.
+/// Fails if the input is too large or is not valid text.
 pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
     let refused = |before: &str, message: String| {
         Err(Undecoded { before: before.into(), message: format!("{message}; {MEND}") })
@@ -67,14 +68,14 @@ pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
         return refused(before, format!("found the byte {byte:#04x}, expected text in UTF-8"));
     };
     if let Some(zero) = text.find('\0') {
-        // Letters of UTF-16 without a mark are letters with zeros between them.
+        // UTF-16 without a byte-order mark looks like letters with zero bytes between them.
         let message = "found a zero byte, expected text in UTF-8";
         return refused(&text[..zero], message.into());
     }
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
-/// What editors call it.
+/// The advice for encoding errors, in the terms that editors use.
 const MEND: &str = "save the file again with the encoding UTF-8 (in Notepad: Save as, Encoding)";
 
 #[cfg(test)]

@@ -1,37 +1,38 @@
-//! JSON in little code: a tree, a reader and a writer.
+//! A minimal JSON tree, parser and writer.
 //!
-//! The page is downloaded before it shows anything, and a derived reader of the packed lessons was a twentieth of it. So the
-//! format is defined by serde in native builds, and this reads the same; tests compare the two.
+//! The page shows nothing until its download finishes. A serde-derived parser for packed lessons
+//! took a twentieth of that download. So serde defines the format in native builds, and this module
+//! parses the same format. Tests compare the two.
 
 use std::fmt;
 
-/// A value. Numbers are whole: nothing in Lockscope is written as a fraction.
+/// A JSON value. Numbers are integers, because Lockscope writes no fractions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Json {
-    /// Nothing.
+    /// `null`.
     Null,
-    /// Yes or no.
+    /// A boolean.
     Bool(bool),
-    /// A whole number from zero up.
+    /// A non-negative integer.
     Number(u64),
-    /// A whole number below zero.
+    /// A negative integer.
     Negative(i64),
-    /// Text.
+    /// A string.
     Text(String),
-    /// Values in order.
+    /// An array.
     List(Vec<Json>),
-    /// Values by name, in the order of writing.
+    /// An object, with its fields in written order.
     Object(Vec<(String, Json)>),
 }
 
-/// How deep values may nest; what is deeper is no lesson, and would run out of stack.
+/// The maximum nesting depth, which prevents a stack overflow. No lesson nests deeper.
 const DEEPEST: usize = 64;
 
 impl Json {
-    /// Reads a text.
+    /// Parses a JSON text.
     ///
     /// # Errors
-    /// Which character, counted from 1, is not what was expected there.
+    /// Reports the position of the first unexpected character, counted from 1.
     pub fn parse(text: &str) -> Result<Json, String> {
         let mut reader = Reader { text: text.as_bytes(), at: 0 };
         let value = reader.value(0)?;
@@ -39,7 +40,7 @@ impl Json {
         if reader.at < reader.text.len() { reader.wrong("the end") } else { Ok(value) }
     }
 
-    /// The value of a name, if this is an object that has it.
+    /// The value of a field, if this is an object with that field.
     pub fn get(&self, name: &str) -> Option<&Json> {
         match self {
             Json::Object(fields) => fields.iter().find(|f| f.0 == name).map(|f| &f.1),
@@ -47,7 +48,7 @@ impl Json {
         }
     }
 
-    /// An object of these fields; those that are none are left out.
+    /// Builds an object, omitting fields that are `None`.
     pub fn object(fields: impl IntoIterator<Item = (&'static str, Option<Json>)>) -> Json {
         let there = fields.into_iter().filter_map(|(name, value)| Some((name.into(), value?)));
         Json::Object(there.collect())
@@ -244,7 +245,7 @@ impl Reader<'_> {
             while self.peek().is_some_and(|b| b != b'"' && b != b'\\') {
                 self.at += 1;
             }
-            // The text was UTF-8, and both ends stand at an ASCII character.
+            // The slice is valid UTF-8, because the input is UTF-8 and both delimiters are ASCII.
             let plain = self.text.get(from..self.at).unwrap_or_default();
             out.push_str(&String::from_utf8_lossy(plain));
             if self.peek() == Some(b'\\') {
@@ -271,7 +272,7 @@ impl Reader<'_> {
             Some(c @ (b'"' | b'\\' | b'/')) => char::from(c),
             Some(b'u') => {
                 let mut code = self.unit()?;
-                // Two units make one character beyond the first 65,536.
+                // A surrogate pair encodes one character beyond the first 65,536.
                 if (0xd800..0xdc00).contains(&code)
                     && self.text.get(self.at..self.at + 2) == Some(b"\\u")
                 {

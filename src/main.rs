@@ -1,4 +1,4 @@
-//! One binary, two faces: the page in a browser, the command line everywhere else.
+//! The entry point: starts the page on wasm32, and the command line on all other targets.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
