@@ -1,4 +1,4 @@
-//! The page's one polite region: what the queue lets through is written there.
+//! Writes queued screen reader announcements into the page's only polite live region.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use super::voice::{Saying, Voice};
 /// How long a notice is shown, in milliseconds.
 const NOTICE: u32 = 4000;
 
-/// Tells a screen reader what the state wishes to be told.
+/// Announces the state's messages to a screen reader.
 pub struct Speaker {
     region: NodeRef,
     voice: RefCell<Voice>,
@@ -32,7 +32,7 @@ impl Speaker {
         Rc::new(Speaker { region, voice, timer, notice, heard: Default::default() })
     }
 
-    /// Takes over what the state says; called after every rendering.
+    /// Queues the state's new announcement, if any. Called after every render.
     pub fn hear(self: &Rc<Self>, state: &Same<State>, to: &UseReducerDispatcher<Model>) {
         let (number, wish) = &state.spoken;
         let before = self.heard.replace((*number, Some(state.clone()))).0;
@@ -49,7 +49,7 @@ impl Speaker {
         self.turn();
     }
 
-    /// Tells what is due, and asks again when more may be.
+    /// Writes the announcement that is due, and sets a timer for the next one.
     fn turn(self: &Rc<Self>) {
         let now = platform::now();
         let said = self.voice.borrow_mut().due(now);

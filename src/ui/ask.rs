@@ -1,4 +1,5 @@
-//! Predictions: asked, committed, looked at, answered by the run.
+//! The prediction card: the question form, the learner's answer and observation, and the run's
+//! result.
 
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_state_eq};
@@ -16,10 +17,10 @@ use crate::lesson::Predict;
 use crate::narrate;
 
 const SURENESS: [u32; 3] = [50, 70, 90];
-/// How long a reason may be.
+/// The maximum length of the learner's reason, in characters.
 const LONGEST: &str = "200";
 
-/// The question that is open at the head: chosen, committed, and answered by the run.
+/// Renders the prediction that is open at the playhead.
 pub fn prediction(props: &Props) -> Html {
     let state = &props.state;
     let Some(index) = state.question().filter(|_| state.level.is_none()) else { return html! {} };
@@ -43,7 +44,7 @@ pub fn prediction(props: &Props) -> Html {
             </>
         },
     };
-    // While nothing is explained, no story stands above it.
+    // The story's heading is hidden in these cases, so the card provides the main heading.
     let words = if state.looking().is_some() { strings::LOOK } else { strings::PREDICT };
     let title = if state.looking().is_some() || state.toward.is_some() {
         html! { <h1 id="predict-title" tabindex="-1">{ words }</h1> }
@@ -62,7 +63,7 @@ fn answer(question: &Predict, index: usize) -> &str {
     question.answers.get(index).map_or("", |a| a.text.trim_end_matches('.'))
 }
 
-/// Before anything is explained: what happened at the resource?
+/// Asks the learner what happened at the resource, before any explanation.
 fn look(props: &Props, question: usize) -> Html {
     let buttons = Seen::ALL.iter().map(|seen| {
         let (to, seen) = (props.to.clone(), *seen);
@@ -154,7 +155,7 @@ fn Ask(props: &AskProps) -> Html {
             if let Some(answer) = chosen {
                 let why = platform::typed("own-why").unwrap_or_default().trim().to_string();
                 to.dispatch(Action::Commit(index, Said { answer, sure, why }));
-                // The form goes away with its button; the focus moves on to where things go on.
+                // The form disappears with its button, so move the focus to the diagram.
                 platform::focus("stage");
             }
         })

@@ -1,4 +1,4 @@
-//! Two runs compared, on screen: where they part, both pictures, both verdicts, the figures that differ.
+//! The dialog that compares two runs: their divergence, diagrams, verdicts and differing metrics.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo};
@@ -21,7 +21,7 @@ struct Props {
     versus: Same<Versus>,
 }
 
-/// The dialog of two runs, while two are compared.
+/// Renders the dialog while a comparison is open.
 pub fn beside(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Option<Html> {
     let versus = Same(state.versus.clone()?);
     Some(part::<Beside>("beside", Props { to: to.clone(), versus }))

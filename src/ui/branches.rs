@@ -1,4 +1,4 @@
-//! The list of branches, and the file of them.
+//! The branch list, with export and import of saved work.
 
 use web_sys::{HtmlInputElement, MouseEvent, SubmitEvent};
 use yew::{Callback, Html, component, use_node_ref, use_state_eq};
@@ -16,22 +16,22 @@ use crate::run::Branch;
 
 /// How many of the latest branches are shown.
 const LATEST: usize = 6;
-/// How many older ones are shown at a time: each takes time at every edit.
+/// The page size for older branches. Each visible branch adds render time to every edit.
 const OLDER: usize = 30;
 
-/// The branches, once there is more than one, and what is kept of them.
+/// Renders the branch list and the controls for saved work.
 #[component]
 pub fn Branches(props: &Props) -> Html {
     let state = &props.state;
     let told = use_state_eq(String::new);
-    // How many later ones than those in the list there are.
+    // The paging offset: the number of newer branches to skip.
     let later = use_state_eq(|| 0);
     let list = state.kept.branches.list();
-    // A run of the lesson is no list yet.
+    // A single run from the lesson needs no list.
     let several = state.made() > 0 || list.len() > 1 || state.deleted.is_some();
     let end = list.len().saturating_sub(*later);
     let start = end.saturating_sub(if *later == 0 { LATEST } else { OLDER });
-    // The one on screen is always in sight.
+    // The current branch is always listed.
     let shown = list.iter().enumerate();
     let shown = shown.filter(|(i, b)| (start..end).contains(i) || b.id == state.branch);
     let rows = shown.map(|(_, branch)| row(props, branch));
@@ -73,7 +73,7 @@ pub fn Branches(props: &Props) -> Html {
     }
 }
 
-/// One branch: what it is called and what came of it; opened, its edits and what can be done with it.
+/// Renders a branch's name and verdict. The expanded row also shows its edits and actions.
 fn row(props: &Props, branch: &Branch) -> Html {
     let (state, id) = (&props.state, branch.id);
     let name = state.name_of(branch);
@@ -125,7 +125,7 @@ struct RenameProps {
     name: String,
 }
 
-/// The field in which a branch gets its name.
+/// The form that renames a branch.
 #[component]
 fn Rename(props: &RenameProps) -> Html {
     let field = use_node_ref();
@@ -149,7 +149,8 @@ fn Rename(props: &RenameProps) -> Html {
     }
 }
 
-/// What the browser does not keep, and what can be done about that, until it has been read.
+/// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
+/// warning.
 #[component]
 pub fn Unkept(props: &Props) -> Html {
     let read = use_state_eq(|| false);
@@ -174,7 +175,7 @@ pub fn Unkept(props: &Props) -> Html {
     }
 }
 
-/// The button that takes all branches along.
+/// The button that exports all branches.
 fn save(props: &Props) -> Html {
     let (state, to) = (props.state.clone(), props.to.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -184,7 +185,7 @@ fn save(props: &Props) -> Html {
     html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
 }
 
-/// Taking all branches along, and bringing them back.
+/// The controls that export and import all branches.
 fn files(props: &Props, told: &yew::UseStateHandle<String>) -> Html {
     let (state, to, setter) = (props.state.clone(), props.to.clone(), told.setter());
     let onchange = Callback::from(move |event: yew::Event| {

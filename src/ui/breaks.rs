@@ -1,4 +1,4 @@
-//! The menu of what can be broken at the play head: stops, deaths, clocks, ways and messages.
+//! The fault menu: injects process, clock, network and message faults at the playhead.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
@@ -26,12 +26,12 @@ pub struct BreakProps {
     pub state: Same<State>,
     pub to: UseReducerDispatcher<Model>,
     pub node: ProcId,
-    /// What Enter does.
+    /// The fault that Enter injects.
     pub act: Option<Act>,
     pub on_close: Callback<()>,
 }
 
-/// What can be done to a process at the play head, as far as the lesson offers it.
+/// The dialog that offers the lesson's faults for a process at the playhead.
 #[component]
 pub fn Break(props: &BreakProps) -> Html {
     let state = &props.state;
@@ -43,7 +43,7 @@ pub fn Break(props: &BreakProps) -> Html {
     let task = use_state_eq(|| 0);
     let rate = use_state_eq(|| 0);
     let side = use_state_eq(Vec::<ProcId>::new);
-    // A lesson offers what it is about; all else is one press away.
+    // The menu starts with the lesson's faults. One button reveals the rest.
     let more = use_state_eq(|| false);
     let nodes = state.nodes();
     let me = *node;
@@ -84,7 +84,7 @@ pub fn Break(props: &BreakProps) -> Html {
     dialog(strings::break_at(&at), "break-dialog", props.on_close.clone(), body)
 }
 
-/// Which faults the lesson offers, and the way to all others.
+/// Lists the lesson's faults, with a button that reveals the rest.
 fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
     let all = FAULTS.iter().filter(|fault| **fault != "send");
     if all.clone().all(|fault| state.offers(fault)) {
@@ -103,11 +103,11 @@ fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
     }
 }
 
-/// Why something cannot be done now; none where it can.
+/// The reason why a fault is unavailable, or `None` if it is available.
 type WhyNot = Option<String>;
 
-/// A button that does something for the length that was typed. The one that is ready is what Enter
-/// does; one that can do nothing says why.
+/// A button that injects a fault of the typed duration. Enter presses the `ready` button. A
+/// disabled button shows the reason.
 fn act_button(
     props: &BreakProps,
     length: &str,
@@ -142,15 +142,15 @@ fn act_button(
     }
 }
 
-/// A button that breaks something: the key that makes it ready, its words, why it cannot, and what
-/// it does with the length.
+/// Builds a fault button from its shortcut, label, reason for being disabled, and fault
+/// constructor.
 type Button<'a> =
     dyn Fn(Option<Act>, &'static str, WhyNot, Box<dyn Fn(Micros) -> Fault>) -> Html + 'a;
 
-/// Which kinds of fault are shown, and how their buttons are made.
+/// A filter for the visible fault kinds, and the builder of their buttons.
 type Offer<'a> = (&'a dyn Fn(&str) -> bool, &'a Button<'a>);
 
-/// A group of what can be done, under its word.
+/// A labelled group of fault buttons.
 fn group(word: &'static str, acts: Vec<Html>) -> Html {
     if acts.is_empty() {
         return html! {};
@@ -163,7 +163,7 @@ fn group(word: &'static str, acts: Vec<Html>) -> Html {
     }
 }
 
-/// Stopping and killing.
+/// The controls that stop or kill a process.
 fn break_process(
     state: &State,
     me: ProcId,
@@ -173,13 +173,13 @@ fn break_process(
 ) -> Html {
     let world = state.show.world(state.head);
     let down = world.is_down(me);
-    // What is dead or has nothing left to do cannot be stopped.
+    // A crashed or finished process cannot be stopped.
     let gone = match (down, world.has_ended(me)) {
         (true, _) => Some(strings::DOWN.to_string()),
         (_, true) => Some(strings::PROGRAM_OVER.to_string()),
         _ => None,
     };
-    // A stop within one that stops as much would change nothing.
+    // A stop during an equal or stronger stop would change nothing.
     let within = |least: &[Halt]| {
         let halt = world.halt(me).filter(|h| least.contains(&h.0));
         gone.clone().or(halt.map(|h| strings::stopped_until(&narrate::moment(h.1))))
@@ -220,7 +220,7 @@ fn break_process(
     }
 }
 
-/// The ways to die, or the way back.
+/// The crash buttons, or the restart button if the process is down.
 fn deaths(me: ProcId, down: bool, gone: &WhyNot, (offers, act): Offer<'_>) -> Vec<Html> {
     if !offers("crash") {
         return Vec::new();
@@ -237,7 +237,7 @@ fn deaths(me: ProcId, down: bool, gone: &WhyNot, (offers, act): Offer<'_>) -> Ve
     ]
 }
 
-/// A choice, and beside it what is done with it.
+/// A dropdown beside the button that applies its value.
 fn row(
     label: &'static str,
     options: Vec<(String, String)>,
@@ -251,7 +251,7 @@ fn row(
     html! { <div class="row">{ choice }{ button }</div> }
 }
 
-/// Pausing one of several tasks.
+/// The controls that pause one of several tasks.
 fn one_task(
     state: &State,
     me: ProcId,
@@ -268,7 +268,7 @@ fn one_task(
     Some(row(strings::ONE_TASK, options, chosen.to_string(), on_choice, button))
 }
 
-/// Setting clocks, and letting them run at another speed.
+/// The controls that set a clock or change its rate.
 fn break_clock(me: ProcId, rate: &yew::UseStateHandle<usize>, (offers, act): Offer<'_>) -> Html {
     if !offers("clock") {
         return html! {};
@@ -293,7 +293,7 @@ fn break_clock(me: ProcId, rate: &yew::UseStateHandle<usize>, (offers, act): Off
     }
 }
 
-/// The speeds that clocks are offered; others can be typed as an edit.
+/// The clock rates in the menu. The learner can type other rates as an edit.
 const RATES: [Ratio; 6] = [
     Ratio { num: 4, den: 5 },
     Ratio { num: 1, den: 2 },
@@ -303,7 +303,7 @@ const RATES: [Ratio; 6] = [
     Ratio::ONE,
 ];
 
-/// Cutting ways, and losing or holding what goes along them.
+/// The controls that cut links and drop, delay or duplicate messages.
 fn break_ways(
     state: &State,
     me: ProcId,
@@ -359,7 +359,7 @@ fn break_ways(
     }
 }
 
-/// A cut between two sides: this node with whoever is chosen, and all the others.
+/// The controls for a partition: this node and the ticked nodes against all others.
 fn sides(
     state: &State,
     me: ProcId,
@@ -406,10 +406,10 @@ fn sides(
     }
 }
 
-/// Stands for two sides in the list of those that a way leads to.
+/// The entry in the peer list that selects a partition into two sides.
 const EVERYBODY: ProcId = ProcId(u16::MAX - 1);
 
-/// What is typed is kept, because a field is drawn anew when another one changes.
+/// Stores the typed text, because a change to another field renders this field again.
 fn typed(setter: yew::UseStateSetter<String>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
@@ -419,7 +419,7 @@ fn typed(setter: yew::UseStateSetter<String>) -> Callback<InputEvent> {
     })
 }
 
-/// The other end of a way: the one that was chosen, otherwise a lock service.
+/// The other end of a link: the chosen peer, by default a lock service.
 fn other(peers: &[(ProcId, String, NodeKind)], chosen: ProcId) -> Option<ProcId> {
     let service = || peers.iter().find(|p| p.2 == NodeKind::Service);
     let found = peers.iter().find(|p| p.0 == chosen).or_else(service).or_else(|| peers.first());
@@ -446,7 +446,7 @@ fn choose(
     )
 }
 
-/// Reads a span as people type it: seconds where they name no unit.
+/// Parses a typed duration. The default unit is seconds.
 fn span(text: &str) -> Option<Micros> {
     let span = super::hold::seconds(text)?;
     (Micros::ZERO < span && span <= LONGEST).then_some(span)

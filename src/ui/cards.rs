@@ -1,4 +1,5 @@
-//! Sorting a lesson's cards: said by the learner, decided by the run of each card.
+//! State of the card-sorting exercise. The learner sorts each card, and the card's run decides the
+//! answer.
 
 use std::rc::Rc;
 
@@ -8,37 +9,37 @@ use super::state::{Action, State};
 use super::strings;
 use crate::lesson::{Card, Class, misconception};
 
-/// How far the sorting has come.
+/// The progress of card sorting.
 #[derive(Clone, Debug)]
 pub struct Cards {
     /// The card on top.
     pub top: usize,
-    /// What was said of each card.
+    /// The tray that the learner chose for each card.
     pub said: Vec<Option<Class>>,
-    /// While cards are being sorted: where the story waits.
+    /// The story position to return to. Set while the learner sorts cards.
     pub sorting: Option<Rc<Snapshot>>,
 }
 
 impl Cards {
-    /// None of so many is sorted.
+    /// Starts with `count` unsorted cards.
     pub fn of(count: usize) -> Cards {
         Cards { top: 0, said: vec![None; count], sorting: None }
     }
 
-    /// Whether all are sorted.
+    /// Whether all cards are sorted.
     pub fn done(&self) -> bool {
         self.said.iter().all(Option::is_some)
     }
 }
 
 impl State {
-    /// The card on top, and what was said of it.
+    /// The top card and the tray that the learner chose for it.
     pub fn card(&self) -> Option<(&Card, Option<Class>)> {
         let top = self.cards.top;
         Some((self.lesson.cards.get(top)?, self.cards.said.get(top).copied().flatten()))
     }
 
-    /// What a card is called.
+    /// A card's title.
     pub fn card_title(&self, card: usize) -> &str {
         let variant = self.lesson.cards.get(card).map_or("", |c| c.variant.text.as_str());
         self.lesson.variant(variant).map_or("", |v| v.title.as_str())
@@ -50,13 +51,14 @@ impl State {
         said.filter(|(_, s)| **s == Some(tray)).map(|(i, _)| i).collect()
     }
 
-    /// Whether the run of a card agrees with what was said of it; `check` has compared run and tray.
+    /// Whether a card's run agrees with the learner's choice. `check` has already verified the
+    /// lesson's tray against the run.
     pub fn agrees(&self, card: usize) -> bool {
         let tray = self.lesson.cards.get(card).map(|c| c.tray);
         tray.is_some() && self.cards.said.get(card).copied().flatten() == tray
     }
 
-    /// Where the runs say otherwise: what makes one say it, with the names of the cards.
+    /// The misconceptions behind wrongly sorted cards, each with the titles of those cards.
     pub fn stumbled(&self) -> Vec<(&'static str, String)> {
         let mut found: Vec<(&'static str, String)> = Vec::new();
         for (index, card) in self.lesson.cards.iter().enumerate() {
@@ -74,7 +76,7 @@ impl State {
         found
     }
 
-    /// Takes up a card, and puts its run on screen if it is sorted.
+    /// Puts a card on top, and shows its run if the card is already sorted.
     pub(super) fn deal(&mut self, card: usize) {
         if card >= self.lesson.cards.len() {
             return;
@@ -88,7 +90,7 @@ impl State {
         }
     }
 
-    /// Puts the card on top into a tray, and shows what its run makes of it.
+    /// Puts the top card into a tray and shows its run.
     pub(super) fn sort_card(&mut self, tray: Class) {
         let top = self.cards.top;
         let Some(place) = self.cards.said.get_mut(top) else { return };
@@ -103,7 +105,8 @@ impl State {
         }
     }
 
-    /// What is done to the run, or to the words, ends the sorting; the story goes on where it stood.
+    /// Ends sorting if the action switches the run or the story text. The story resumes at its
+    /// saved position.
     pub(super) fn settle_cards(&mut self, action: &Action) {
         match action {
             Action::Story | Action::Next(_) | Action::Present => {
@@ -122,7 +125,7 @@ impl State {
         }
     }
 
-    /// The end of a card's run, where all that it says has happened.
+    /// Shows a card's run at its end, where the whole outcome is visible.
     fn show_card(&mut self, card: usize) {
         let lesson = self.lesson.clone();
         let Some(found) = lesson.cards.get(card) else { return };

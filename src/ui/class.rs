@@ -1,32 +1,34 @@
-//! Before a class: the lesson beat by beat on a projector, and no prediction is passed without a vote
-//! by show of hands. The counts stay in the page and are sent nowhere.
+//! State of presenter mode, and beat-by-beat story navigation.
+//!
+//! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
+//! page.
 
 use super::show::Head;
 use super::state::{Action, State, own_edits};
 use super::strings;
 
-/// The most hands that are counted for one answer.
+/// The maximum number of votes for one answer.
 const MOST: u32 = 9_999;
 
-/// The hands for the answers of one question.
+/// The vote counts for one question.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Tally {
-    /// For each answer the hands of the first and of the second vote.
+    /// Each answer's counts in the first and second round.
     pub hands: Vec<[u32; 2]>,
     /// The class has discussed and votes again.
     pub again: bool,
-    /// The question was voted on or skipped, so playing goes on.
+    /// The class voted or skipped the question, so playback can continue.
     pub over: bool,
 }
 
-/// What is done to a tally.
+/// A change to a tally.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Count {
-    /// This many hands for an answer.
+    /// Sets the count for an answer.
     Set(usize, u32),
-    /// After discussing, the second vote begins.
+    /// Starts the second round, after the discussion.
     Again,
-    /// The question is done with.
+    /// Closes the vote.
     Over,
 }
 
@@ -36,7 +38,7 @@ impl Tally {
         Tally { hands: vec![[0; 2]; answers], ..Tally::default() }
     }
 
-    /// The tally after a change.
+    /// Applies a change.
     pub fn take(&mut self, count: Count) {
         let round = usize::from(self.again);
         match count {
@@ -50,21 +52,21 @@ impl Tally {
         }
     }
 
-    /// All hands of a vote.
+    /// The total number of votes in a round.
     pub fn all(&self, round: usize) -> u32 {
         self.hands.iter().filter_map(|h| h.get(round)).sum()
     }
 }
 
 impl State {
-    /// Leaves the vote, and where there is none, the projector.
+    /// Leaves the open vote, or else presenter mode.
     pub(super) fn leave(&mut self) {
         if self.vote.take().is_none() {
             self.on_projector(false);
         }
     }
 
-    /// The last question that hands were counted for and that the run has answered.
+    /// The last question that has votes and that the run has answered.
     pub fn voted(&self) -> Option<usize> {
         let counted = |i: usize| self.tallies.get(i).is_some_and(|t| t.all(0) > 0);
         (0..self.tallies.len()).rev().find(|i| counted(*i) && self.answered(*i))
@@ -73,7 +75,7 @@ impl State {
     pub(super) fn on_projector(&mut self, on: bool) {
         self.present = on;
         if on {
-            // A class sees everything, and nothing that one reader had selected.
+            // The class sees the whole run, so reset the selection and the perspective.
             self.look = super::look::Look::default();
         }
         self.vote = None;
@@ -81,10 +83,11 @@ impl State {
         self.jumps += 1;
     }
 
-    /// Puts a question to the class where an action would pass it; whether it did.
+    /// Opens a vote if the action would skip a question. Returns whether a vote opened.
     pub(super) fn asks_first(&mut self, action: &Action) -> bool {
         let target = match action {
-            // Playing stops by itself at every question ahead, so only one that is here counts.
+            // Playback stops at every later question anyway, so only a question at the playhead
+            // counts.
             Action::Play => self.head.event,
             Action::Step(size, true) => self.show.stepped(self.head, *size, true).event,
             Action::End => self.show.last(),
@@ -96,7 +99,7 @@ impl State {
         true
     }
 
-    /// The first question without an answer that a way from one event to another passes.
+    /// The first unanswered question that a move from `from` to `target` passes.
     fn passed(&self, from: Option<u32>, target: Option<u32>, arriving: bool) -> Option<usize> {
         let mut questions = self.show.questions.iter().enumerate();
         questions.find_map(|(i, question)| {
@@ -108,11 +111,11 @@ impl State {
         })
     }
 
-    /// Shows a question to the class, at the moment that it is about.
+    /// Moves the playhead to a question and opens its vote.
     fn put(&mut self, question: usize) {
         let place = self.show.questions.get(question).copied().flatten();
         let Some((asked, shown)) = place else { return };
-        // Where the run was changed for it, its answer may be on screen already.
+        // After a switch of runs, the answer may already be visible.
         if self.head.event < Some(asked) || self.head.event >= Some(shown) {
             let head: Head = self.show.head(Some(asked));
             self.jump_and_say(head);
@@ -121,7 +124,7 @@ impl State {
         self.vote = Some(question);
     }
 
-    /// Playing has come to an event with a question.
+    /// Opens the vote when playback reaches a question in presenter mode.
     pub(super) fn ask_class(&mut self, event: u32) {
         if self.present {
             self.vote = self.passed(self.head.event, Some(event), true);
@@ -136,8 +139,8 @@ impl State {
         }
     }
 
-    /// The variant to put on screen for a beat, where it is another one: also where the words are true
-    /// of the run on screen, because only their own run asks the questions that belong to them.
+    /// The variant to switch to for a beat, if a switch is needed. The beat's text may fit the
+    /// current run too. However, only the beat's own run asks its questions.
     fn run_for(&self, beat: usize) -> Option<usize> {
         let name = &self.lesson.beats.get(beat)?.variant;
         let variant = self.lesson.variants.iter().position(|v| v.name == *name)?;
@@ -146,7 +149,7 @@ impl State {
         (other || !self.show.story.contains(&beat)).then_some(variant)
     }
 
-    /// Turns to the next or the previous beat, in whichever of the lesson's runs it happens.
+    /// Moves to the next or previous beat, and switches runs if needed.
     pub(super) fn turn_class(&mut self, forward: bool) {
         if self.vote.is_some() {
             if forward {
@@ -166,14 +169,14 @@ impl State {
                 Some(question) => self.put(question),
                 None => self.jump_and_say(target),
             }
-            // Other parts of the story may happen later in this run; the last one stays the last.
+            // Other beats may occur later in this run. Keep showing the story's last beat.
             self.told = last.filter(|l| self.show.story.contains(l));
             return;
         };
         let mut from = self.head.event;
         if let Some(variant) = self.run_for(beat) {
             self.take_edit(Action::Variant(variant));
-            // Nobody has seen anything of this run, wherever its head stands for the moment.
+            // The class has not seen this run yet, regardless of the playhead's position.
             from = None;
         }
         let event = self.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied());
@@ -188,8 +191,8 @@ impl State {
 }
 
 impl State {
-    /// Before a class the cards come after the last part of the story, one after the other; whether a
-    /// turn was one of theirs.
+    /// Steps through the cards, which follow the last beat in presenter mode. Returns whether the
+    /// cards handled the step.
     fn turn_cards(&mut self, forward: bool) -> bool {
         let (top, all) = (self.cards.top, self.lesson.cards.len());
         let next = if self.cards.sorting.is_some() && self.heard().is_none() {
@@ -206,7 +209,7 @@ impl State {
         true
     }
 
-    /// The points of a debate come there too, after the cards.
+    /// Steps through the debate points, which follow the cards.
     fn turn_points(&mut self, forward: bool) -> bool {
         let all = self.lesson.debate.len();
         let next = match self.heard() {
@@ -219,7 +222,7 @@ impl State {
         };
         match next.filter(|point| *point < all) {
             Some(point) => self.hear(point, 0),
-            // After the last word nothing begins anew: its run goes to its end.
+            // After the last point, jump to the end of its run instead of starting over.
             None if forward => self.jump_and_say(self.show.end()),
             None => self.settle_cards(&Action::Story),
         }
@@ -227,13 +230,13 @@ impl State {
     }
 }
 
-/// The story as one learner reads it.
+/// Story navigation for a single learner.
 impl State {
-    /// Goes on or back in the story. On the way, a question that was answered is decided by its run, and
-    /// one that was not is asked.
+    /// Moves forward or back in the story. Stops to reveal the result of an answered question, or
+    /// to ask an unanswered one.
     pub(super) fn turn_story(&mut self, forward: bool) {
         if forward && let Some(question) = self.looking() {
-            // Whoever would rather read on than say what was seen is told.
+            // The learner skips the observation question, so reveal the result.
             self.skip_look(question);
             return;
         }
@@ -246,7 +249,7 @@ impl State {
         let event_of = |state: &State, beat: usize| {
             state.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied())
         };
-        // What this run tells before that comes before that.
+        // If this run has a beat before the result, show that beat first.
         let here = beat.filter(|b| self.show.story.contains(b)).and_then(|b| event_of(self, b));
         let shown = decides.and_then(|q| place(self, q)).map(|p| p.1);
         if let Some(shown) = shown.filter(|s| here.is_none_or(|h| h > *s)) {
@@ -259,7 +262,7 @@ impl State {
         if let Some(name) = beat.and_then(|b| self.lesson.beats.get(b)).map(|b| b.variant.clone())
             && beat.is_some_and(|b| !self.show.story.contains(&b))
         {
-            // Whoever changed the run keeps it: then the words say which run they are about.
+            // Keep a run that the learner has edited. The text then names the run it describes.
             let untouched = own_edits(&self.lesson, self.variant) == self.edits;
             let variant = self.lesson.variants.iter().position(|v| v.name == name);
             if let Some(variant) = variant.filter(|_| untouched) {
@@ -272,8 +275,8 @@ impl State {
             None if forward => self.show.last(),
             None => None,
         };
-        // A question stands where its own part of the story comes; what was passed there is not asked
-        // again where a later part returns to the same run.
+        // Each question belongs to one part of the story. Do not repeat a skipped question when a
+        // later beat returns to the same run.
         let told = |other: &usize| beat.is_some_and(|b| *other < b);
         let told = self.show.story.iter().filter(|b| told(b)).filter_map(|b| event_of(self, *b));
         let since = since.max(told.max());
@@ -292,7 +295,7 @@ impl State {
             (None, None) if forward => {
                 let last = self.beat();
                 self.jump_and_say(self.show.end());
-                // Other parts of the story may happen later in this run; the last one stays the last.
+                // Other beats may occur later in this run. Keep showing the story's last beat.
                 self.told = last.filter(|l| self.show.story.contains(l));
             }
             (None, None) => self.jump_and_say(Head::default()),

@@ -1,4 +1,6 @@
-//! Hearing a debate point by point, each with its runs; and pinning a label on a design until an attack takes it off.
+//! State of the debate and the label exercise.
+//!
+//! Each debate point has its own runs. A label stays on a design until an attack causes harm.
 
 use std::rc::Rc;
 
@@ -7,21 +9,22 @@ use super::state::State;
 use super::strings;
 use crate::lesson::{Design, Outcome, Point};
 
-/// Where in a debate the learner is.
+/// The learner's position in the debate.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Hearing {
-    /// The point that was taken up last, and which of its runs; it is on screen while the story waits.
+    /// The indices of the last opened point and its run. They are on screen while the story is
+    /// suspended.
     pub at: Option<(usize, usize)>,
     /// All claims are shown side by side.
     pub table: bool,
 }
 
-/// A label on a design, and what came of the attacks that were tried so far.
+/// A label on a design, with the outcomes of the attacks so far.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Trial {
-    /// The design that it was pinned on.
+    /// The labelled design.
     pub design: Design,
-    /// What came of each attack, in their order.
+    /// The outcome of each attack, in order.
     pub outcomes: Vec<Outcome>,
 }
 
@@ -34,13 +37,13 @@ impl Trial {
 
 /// The debate.
 impl State {
-    /// The point on screen, and which of its runs.
+    /// The current point's index, the point, and the index of its shown run.
     pub fn heard(&self) -> Option<(usize, &Point, usize)> {
         let (index, shown) = self.hearing.at.filter(|_| self.cards.sorting.is_some())?;
         Some((index, self.lesson.debate.get(index)?, shown))
     }
 
-    /// Takes up a point: one of its runs is on screen, where it is decided.
+    /// Opens a point and shows one of its runs at the deciding event.
     pub(super) fn hear(&mut self, index: usize, shown: usize) {
         let lesson = self.lesson.clone();
         let Some(point) = lesson.debate.get(index) else { return };
@@ -58,7 +61,7 @@ impl State {
         self.done(words);
     }
 
-    /// Shows all claims side by side, or closes that.
+    /// Opens or closes the table of all claims.
     pub(super) fn show_all_claims(&mut self, on: bool) {
         self.playing = false;
         self.hearing.table = on && !self.lesson.debate.is_empty();
@@ -82,13 +85,13 @@ impl State {
         self.trial.as_ref().is_some_and(|trial| trial.outcomes.len() < attacks)
     }
 
-    /// Tries the next attack; after the last one, says what became of the label.
+    /// Runs the next attack. Announces the result after the last one.
     pub(super) fn try_attack(&mut self) {
         let (Some(pin), Some(trial)) = (&self.lesson.pin, &self.trial) else { return };
         let Some(attack) = pin.attacks.get(trial.outcomes.len()) else { return };
         let outcome = self.lesson.outcome_of_attack(&attack.text, &trial.design);
         let mut trial = (**trial).clone();
-        // What `check` has run can be run here.
+        // `check` has already run this attack, so no error is expected.
         trial.outcomes.push(outcome.unwrap_or_default());
         let words = (trial.outcomes.len() == pin.attacks.len()).then(|| self.came_of(&trial));
         self.trial = Some(Rc::new(trial));
@@ -97,20 +100,20 @@ impl State {
         }
     }
 
-    /// What became of the label, in words.
+    /// Describes whether the label survived the attacks.
     pub fn came_of(&self, trial: &Trial) -> String {
         let label = self.lesson.pin.as_ref().map_or("", |pin| pin.label.as_str());
         let harmful = trial.outcomes.iter().filter(|outcome| outcome.harmed()).count();
         strings::label_came_of(label, harmful, trial.outcomes.len())
     }
 
-    /// What an attack is called.
+    /// An attack's title.
     pub fn attack_title(&self, attack: usize) -> &str {
         let name = self.lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
         name.and_then(|name| self.lesson.variant(&name.text)).map_or("", |v| v.title.as_str())
     }
 
-    /// Puts an attack on the design on screen, where it is decided.
+    /// Shows an attack against the current design, at the deciding event.
     pub(super) fn show_attack(&mut self, attack: usize) {
         let lesson = self.lesson.clone();
         let name = lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
@@ -123,7 +126,7 @@ impl State {
         self.done(words);
     }
 
-    /// A label is on a design: on another one it has to be pinned anew.
+    /// Removes the label if the design has changed.
     pub(super) fn keep_label(&mut self) {
         let design = self.lesson.design(&self.edits);
         if self.trial.as_ref().is_some_and(|trial| trial.design != design) {

@@ -1,5 +1,7 @@
-//! Dialogs: taking the run along, help. Each is the browser's own `dialog`, which
-//! keeps the focus inside, closes on Escape, and gives the focus back.
+//! Modal dialogs: export, help, settings and go-to-step.
+//!
+//! Each uses the native `dialog` element, which traps the focus, closes on Escape and restores the
+//! focus.
 
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlDialogElement, HtmlInputElement, MouseEvent, SubmitEvent};
@@ -32,7 +34,7 @@ pub fn dialog(title: String, class: &'static str, on_close: Callback<()>, body: 
     part::<Dialog>("dialog", DialogProps { title, on_close, class, body })
 }
 
-/// A modal dialog that is open as long as it is drawn.
+/// A modal dialog that stays open while mounted.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();
@@ -41,12 +43,12 @@ pub fn Dialog(props: &DialogProps) -> Html {
         if let Some(dialog) = opened.cast::<HtmlDialogElement>() {
             let _ = dialog.show_modal();
         }
-        // Closed before it leaves the page, so that the focus goes back to its opener.
+        // Close the dialog before unmounting, so that the focus returns to its opener.
         move || {
             if let Some(dialog) = opened.cast::<HtmlDialogElement>() {
                 dialog.close();
             }
-            // What opened it may be gone, or the page itself had the focus.
+            // The opener may be gone, or the page itself had the focus.
             platform::keep_focus("stage");
         }
     });
@@ -62,7 +64,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
     });
     let own = dialog.clone();
     let shut = dialog.clone();
-    // A press beside the dialog lands on the dialog element itself.
+    // A click on the backdrop targets the dialog element itself.
     let onclick = Callback::from(move |event: MouseEvent| {
         let beside = event.target().is_some()
             && event.target().as_ref() == own.get().as_deref().map(AsRef::as_ref);
@@ -83,7 +85,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
     }
 }
 
-/// A field that the focus comes to is selected, so that typing replaces what it holds.
+/// Selects a field's text on focus, so that typing replaces it.
 pub fn whole() -> Callback<FocusEvent> {
     Callback::from(|event: FocusEvent| {
         if let Some(field) = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()) {
@@ -98,12 +100,12 @@ pub struct TakeProps {
     pub on_close: Callback<()>,
 }
 
-/// The run as a link, a picture, data and a report.
+/// The export dialog: offers the run as a link, a picture, data and a report.
 #[component]
 pub fn Take(props: &TakeProps) -> Html {
     let state = &props.state;
     let told = use_state_eq(String::new);
-    // What could not be copied, for the reader's own hands.
+    // Text that the clipboard refused, shown for manual copying.
     let left = use_state_eq(|| None::<String>);
     let copy = |word: &'static str, text: Box<dyn Fn(&State) -> String>| {
         let (state, told, left) = (state.clone(), told.setter(), left.setter());
@@ -158,7 +160,7 @@ pub fn Take(props: &TakeProps) -> Html {
     dialog(strings::TAKE.into(), "", props.on_close.clone(), body)
 }
 
-/// The keys, and how to read the picture.
+/// The help dialog: keyboard shortcuts and the diagram's legend.
 pub fn help(letters: bool, change: &Change, on_close: Callback<()>) -> Html {
     let list = |pairs: &'static [(&'static str, &'static str)]| {
         let items = pairs.iter().map(|(what, words)| {
@@ -183,7 +185,7 @@ pub fn help(letters: bool, change: &Change, on_close: Callback<()>) -> Html {
     dialog(strings::HELP.into(), "help", on_close, body)
 }
 
-/// What changes one setting: its key and its word.
+/// A callback that changes one setting, given its key and value.
 pub type Change = Callback<(&'static str, String)>;
 
 fn switch(change: &Change, label: &'static str, key: &'static str, on: bool) -> Html {
@@ -196,7 +198,7 @@ fn switch(change: &Change, label: &'static str, key: &'static str, on: bool) -> 
     }
 }
 
-/// What the reader wants of the page.
+/// The settings dialog.
 pub fn settings(now: Settings, change: &Change, on_close: Callback<()>) -> Html {
     let row = |label, key: &'static str, words: &[(&str, &str)], value: &str| {
         let on_choice = change.reform(move |word: String| (key, word));
@@ -218,7 +220,7 @@ pub fn settings(now: Settings, change: &Change, on_close: Callback<()>) -> Html 
     dialog(strings::SETTINGS.into(), "", on_close, body)
 }
 
-/// A field for the number of a step.
+/// The dialog that jumps to a step by its number.
 pub fn go(state: &Same<State>, to: &UseReducerDispatcher<Model>, on_close: Callback<()>) -> Html {
     let (all, step) = (state.show.stops.len(), state.show.step(state.head));
     let (stops, to, done) = (state.clone(), to.clone(), on_close.clone());

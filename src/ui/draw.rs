@@ -1,4 +1,4 @@
-//! Small things that several components draw with.
+//! Shared widgets and rendering helpers: icons, a dropdown, and conversion to virtual DOM nodes.
 
 use std::ops::Deref;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use super::tag::html;
 use crate::diagram::{Element, Primitive};
 use crate::narrate::Tone;
 
-/// A shared value that equals only itself: comparing two costs a pointer.
+/// A shared value that compares by pointer, which makes equality cheap.
 pub struct Same<T>(pub Rc<T>);
 
 impl<T> Clone for Same<T> {
@@ -35,7 +35,7 @@ impl<T> Deref for Same<T> {
     }
 }
 
-/// An element of a picture as a node of the page.
+/// Converts a picture element to a virtual DOM node.
 pub fn node(element: &Element) -> VNode {
     if element.tag.is_empty() {
         return VText::new(element.text.clone()).into();
@@ -43,7 +43,7 @@ pub fn node(element: &Element) -> VNode {
     tag(element).into()
 }
 
-/// An element that has a tag as a node of the page.
+/// Converts a non-text element to a virtual DOM tag.
 pub fn tag(element: &Element) -> VTag {
     let mut tag = VTag::new(element.tag);
     for (name, value) in &element.attributes {
@@ -56,7 +56,7 @@ pub fn tag(element: &Element) -> VTag {
     tag
 }
 
-/// Primitives as nodes. They have no keys: whoever draws a list of them rebuilds it as a whole.
+/// Converts primitives to nodes. The nodes have no keys, because callers rebuild the whole list.
 pub fn nodes(primitives: &[Primitive]) -> Html {
     primitives.iter().map(|p| node(&p.element())).collect()
 }
@@ -68,7 +68,7 @@ pub fn icon(path: &'static str) -> Html {
     }
 }
 
-/// The sign of the product.
+/// The product logo.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
@@ -78,7 +78,7 @@ pub fn logo() -> Html {
     }
 }
 
-/// The sign of a verdict; none stands for one that is not given yet.
+/// The icon for a verdict. `None` means that there is no verdict yet.
 pub fn tone(tone: Option<Tone>) -> Html {
     let (class, path) = match tone {
         None => ("tone tone-open", "M10 4a6 6 0 1 0 0 12 6 6 0 1 0 0-12z"),
@@ -100,26 +100,27 @@ pub fn tone(tone: Option<Tone>) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct ChoiceProps {
     pub label: &'static str,
-    /// The label is only for those who listen.
+    /// Exposes the label to screen readers only.
     #[prop_or_default]
     pub unseen: bool,
     #[prop_or_default]
     pub class: &'static str,
-    /// It has the focus in a dialog that opens.
+    /// The dropdown takes the focus when its dialog opens.
     #[prop_or_default]
     pub autofocus: bool,
-    /// Value and words of each.
+    /// Each option's value and label.
     pub options: Vec<(String, String)>,
     pub value: String,
     pub on_choice: Callback<String>,
 }
 
-/// A field to choose one of several in, always showing `value`.
+/// A dropdown that always shows `value`.
 #[component]
 pub fn Choice(props: &ChoiceProps) -> Html {
     let select = use_node_ref();
     let (shown, value) = (select.clone(), props.value.clone());
-    // A browser forgets the attribute `selected` once somebody has chosen, so the value is set.
+    // Browsers ignore the `selected` attribute after the user has chosen, so set the value
+    // directly.
     use_effect(move || {
         if let Some(select) = shown.cast::<HtmlSelectElement>() {
             select.set_value(&value);

@@ -1,4 +1,4 @@
-//! The knife edge on screen: two runs that a millisecond tells apart, side by side.
+//! The threshold dialog: shows two runs side by side whose faults differ by one millisecond.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo, use_state_eq};
@@ -27,13 +27,13 @@ struct Props {
     found: Same<Found>,
 }
 
-/// The dialog of what was found, while there is something.
+/// Renders the dialog while a search result is open.
 pub fn found(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Html {
     let Some(found) = state.found.clone() else { return html! {} };
     part::<FoundDialog>("found", Props { state: state.clone(), to: to.clone(), found: Same(found) })
 }
 
-/// What was found: both lengths with the words of their runs, both pictures, and the ways to go on.
+/// Shows both durations with their verdicts and diagrams, and buttons to open or share each run.
 #[component]
 fn FoundDialog(props: &Props) -> Html {
     let found = &props.found;
@@ -126,7 +126,7 @@ fn no_harm(why: &NoEdge) -> String {
     }
 }
 
-/// What turns where no harm does.
+/// Describes the change at the threshold when that change is not harm.
 fn instead(goal: Goal) -> &'static str {
     match goal {
         Goal::Harm => "",

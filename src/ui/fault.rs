@@ -1,4 +1,4 @@
-//! What a learner breaks at the play head, and the edit that it becomes.
+//! Faults that the learner injects at the playhead, and their conversion to edits.
 
 use super::state::{Action, State};
 use super::strings;
@@ -7,55 +7,55 @@ use crate::narrate;
 use crate::run::{Action as Deed, Edit, MOST_EDITS, NodeKind, Ways, When, Whom, kind};
 use crate::sim::{CrashKind, Halt, Micros, ProcId, Ratio, What};
 
-/// The words of a program that a pause can wait for here.
+/// The program instructions that can trigger a pause from the fault menu.
 pub const OCCASIONS: [&str; 8] =
     ["write", "read", "acquire", "enter", "list", "watch", "await", "release"];
 
-/// What a learner does to the run at the play head.
+/// A fault that the learner injects at the playhead.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// A process stops for that long.
+    /// Pauses a process for a duration.
     Pause(ProcId, Micros),
-    /// A client stops for that long just before its program executes this word for the next time.
+    /// Pauses a client for a duration, just before it next executes this instruction.
     PauseBefore(ProcId, &'static str, Micros),
-    /// The host of a process sleeps for that long.
+    /// Suspends a process's host for a duration.
     Suspend(ProcId, Micros),
-    /// Its machine is frozen for that long.
+    /// Freezes a process's machine for a duration.
     Freeze(ProcId, Micros),
-    /// One of its tasks stops for that long.
+    /// Pauses one task of a process for a duration.
     PauseTask(ProcId, usize, Micros),
-    /// A process is killed.
+    /// Kills a process.
     Crash(ProcId),
-    /// Its machine loses power.
+    /// Cuts the power of a process's machine.
     PowerOff(ProcId),
-    /// It is shut down in order.
+    /// Shuts a process down cleanly.
     ShutDown(ProcId),
-    /// A dead process starts again.
+    /// Restarts a dead process.
     Restart(ProcId),
-    /// All ways between two sides are cut for that long.
+    /// Cuts all links between two groups for a duration.
     CutSides(Vec<ProcId>, Vec<ProcId>, Micros),
-    /// All ways between two sides are whole again.
+    /// Restores all links between two groups.
     HealSides(Vec<ProcId>, Vec<ProcId>),
-    /// The way between two is cut for that long; without a second one, the way to everybody.
+    /// Cuts the link between two nodes for a duration. Without a second node, isolates the first.
     Cut(ProcId, Option<ProcId>, Micros),
-    /// Only the way from the first to the second is.
+    /// Cuts only the direction from the first node to the second.
     CutOneWay(ProcId, ProcId, Micros),
-    /// The way between two is whole again.
+    /// Restores the link between two nodes.
     Heal(ProcId, Option<ProcId>),
-    /// The next message from one to the other is lost.
+    /// Drops the next message from the first node to the second.
     Lose(ProcId, ProcId),
-    /// It is held for that long.
+    /// Delays the next message by a duration.
     Delay(ProcId, ProcId, Micros),
-    /// A copy of it arrives that much later.
+    /// Duplicates the next message. The copy arrives later by the given duration.
     Duplicate(ProcId, ProcId, Micros),
-    /// The wall clock of a process is set forward, or back, by that much.
+    /// Sets a process's wall clock forward (`true`) or back by a duration.
     Clock(ProcId, bool, Micros),
-    /// All its clocks run at that rate.
+    /// Sets the rate of all clocks of a process.
     Rate(ProcId, Ratio),
 }
 
 impl State {
-    /// Whether an action would add an edit to a run that has as many as a run may have.
+    /// Whether an action would exceed the limit on edits per run.
     pub(super) fn is_full(&self, action: &Action) -> bool {
         let adds = match action {
             Action::Break(_) | Action::Send(_) => true,
@@ -67,21 +67,21 @@ impl State {
         adds && self.edits.len() >= MOST_EDITS
     }
 
-    /// Whether the lesson offers this kind of fault; one that names none offers all.
+    /// Whether the lesson offers this kind of fault. A lesson that lists none offers all.
     pub fn offers(&self, fault: &str) -> bool {
         let faults = &self.lesson.faults;
         faults.is_empty() || faults.iter().any(|f| f == fault)
     }
 
-    /// The moment at which an injection happens: the head's, or just after it where something has
-    /// happened at that very moment, so that all of the past stays.
+    /// The injection time, normally the playhead's. If an event happened exactly then, the fault
+    /// comes just after it to preserve the past.
     pub fn moment(&self) -> Micros {
         let at = self.head.at;
         let Some(event) = self.head.event else { return Micros::ZERO };
         let next =
             self.show.run.record.events.iter().find(|e| e.at > at).map_or(u64::MAX, |e| e.at.0);
         let least = if self.show.time(event) == at { at.0 + 1 } else { at.0 };
-        // The roundest of the moments close by.
+        // Prefer the roundest nearby time.
         let round = [10_000, 1_000, 100, 10].into_iter().map(|grain| least.div_ceil(grain) * grain);
         Micros(round.into_iter().find(|m| *m < next).unwrap_or(least))
     }
@@ -91,7 +91,7 @@ impl State {
         self.head.event.map_or(0, |e| e as usize + 1)
     }
 
-    /// The number that the next execution of a word by a client has, if this run has one.
+    /// The ordinal of the client's next execution of an instruction, if this run has one.
     pub fn next_time(&self, client: ProcId, word: &str) -> Option<u32> {
         let events = self.show.run.record.events.iter().enumerate();
         let (mut number, mut paused, mut resumed) = (0, None, None);
@@ -106,7 +106,8 @@ impl State {
                 continue;
             }
             number += 1;
-            // What a client does as it wakes up it may have stood before since it was paused.
+            // The client may have been paused just before the instruction that it executes on
+            // resume.
             let stood = resumed.filter(|r| r.1 == event.at).map_or(index, |r| r.0);
             if stood >= self.happened() {
                 return Some(number);
@@ -115,7 +116,7 @@ impl State {
         None
     }
 
-    /// The number that the next message from one node to another has, if this run has one.
+    /// The ordinal of the next message from one node to another, if this run has one.
     pub fn next_message(&self, from: ProcId, to: ProcId) -> Option<u32> {
         let messages = self.show.run.record.messages.iter();
         let mut later = messages
@@ -124,7 +125,7 @@ impl State {
         later.next().map(|m| m.number)
     }
 
-    /// The edit that a fault becomes, and its moment, if it has one.
+    /// Converts a fault to an edit. Also returns the fault's time, if it has one.
     pub(super) fn edit_for(&self, fault: &Fault) -> (Edit, Option<Micros>) {
         let id = |node: ProcId| self.show.run.names().node(node).id.clone();
         let now = self.moment();

@@ -1,4 +1,4 @@
-//! What stands behind the rules of a run, one click away.
+//! Evidence badges: links from the rules behind an event to their sources.
 
 use yew::Html;
 
@@ -8,7 +8,7 @@ use crate::run::{Ground, Run, grounds};
 use crate::sheet::evidence_of;
 use crate::sim::EventId;
 
-/// The rules that an event rests on, each with a badge that leads to its evidence.
+/// Lists the rules behind an event, each with a badge that links to its evidence.
 pub fn behind(run: &Run, event: EventId) -> Html {
     html! { <ul class="grounds" aria-label={strings::GROUNDS}>{ for grounds(run, event).iter().map(rule) }</ul> }
 }
@@ -18,7 +18,8 @@ pub fn rule(ground: &Ground) -> Html {
     html! { <li>{ badge(ground) }{ " " }{ ground.rule.says }</li> }
 }
 
-/// The kind of evidence of a rule as a link to it, in a window of its own: what is on screen stays.
+/// A link that names a rule's kind of evidence. The link opens a new window, so the lesson stays on
+/// screen.
 fn badge(ground: &Ground) -> Html {
     let basis = ground.rule.basis;
     html! {
@@ -28,7 +29,7 @@ fn badge(ground: &Ground) -> Html {
     }
 }
 
-/// The badges alone, where there is little room.
+/// Renders only the badges, for tight spaces.
 pub fn badges(run: &Run, event: EventId) -> Html {
     let mut kinds: Vec<Ground> = grounds(run, event);
     kinds.truncate(2);

@@ -1,4 +1,4 @@
-//! What is done to the run on screen: the list of edits, with ways to change each.
+//! Controls for a run's edits: the edit list, time fields, and drag handles on the diagram.
 
 use wasm_bindgen::JsCast;
 use web_sys::{
@@ -21,18 +21,17 @@ use crate::run::Span;
 
 type To = UseReducerDispatcher<Model>;
 
-/// The field that opens beside an edge.
+/// The id of the field that opens beside a drag handle.
 const GRIP_FIELD: &str = "grip-field";
-/// The room that the hint takes, in pixels.
+/// The size of the hint, in pixels.
 const HINT: (i32, i32) = (88, 16);
 
-/// How much a button and an arrow key change a number: a tenth of a second; with Shift a second, with
-/// Alt a millisecond.
+/// The increments for buttons and arrow keys: 0.1 s, 1 s with Shift, and 1 ms with Alt.
 const STEP: i64 = 100_000;
 const LONG_STEP: i64 = 1_000_000;
 const SHORT_STEP: i64 = 1_000;
 
-/// All edits of the run on screen, with ways to change each and to take it back.
+/// Lists the current run's edits, with controls to change or remove each.
 pub fn edits(props: &Props) -> Html {
     let (state, to) = (&props.state, &props.to);
     let items = (0..state.edits.len()).map(|i| item(state, to, i));
@@ -62,7 +61,8 @@ fn on(to: &To, action: Action) -> Callback<MouseEvent> {
     Callback::from(move |_| to.dispatch(action.clone()))
 }
 
-/// One edit: its line, its numbers, and where it has a length, the way to the edge.
+/// Renders an edit's text and time fields. An edit with a duration also offers the threshold
+/// search.
 fn item(state: &State, to: &To, index: usize) -> Html {
     let Some(edit) = state.edits.get(index) else { return html! {} };
     let own = own_edits(&state.lesson, state.variant);
@@ -107,14 +107,14 @@ fn number_id(number: Number) -> String {
     format!("number-{}-{}", number.edit, strings::number_word(number.span))
 }
 
-/// The field of the first length that the run has, for the key that leads to it.
+/// The id of the run's first duration field, for the keyboard shortcut.
 pub fn first_length(state: &State) -> Option<String> {
     let all = (0..state.edits.len()).flat_map(|i| state.show.numbers(i));
     let mut lengths = all.filter(|n| n.0.span == Span::Length);
     lengths.next().map(|n| number_id(n.0))
 }
 
-/// A number as a field in seconds, between a button for less and one for more.
+/// A time field in seconds, between a decrement and an increment button.
 fn field(state: &State, to: &To, number: Number, word: &'static str, id: String) -> Html {
     let label = state.label(number);
     let value = state.show.number(number).unwrap_or_default();
@@ -172,7 +172,7 @@ fn field(state: &State, to: &To, number: Number, word: &'static str, id: String)
     }
 }
 
-/// How far an arrow key goes.
+/// The increment for an arrow key and its modifiers.
 fn step(event: &KeyboardEvent) -> i64 {
     match (event.shift_key(), event.alt_key()) {
         (true, _) => LONG_STEP,
@@ -181,9 +181,9 @@ fn step(event: &KeyboardEvent) -> i64 {
     }
 }
 
-/// What lies over the picture for hands: the edges of pauses, and the play head.
+/// The drag handles that overlay the diagram: pause edges and the playhead.
 ///
-/// They are buttons of the page beside the picture, because a picture has no controls inside.
+/// The handles are HTML elements outside the SVG, because an image cannot contain controls.
 pub fn grips(
     state: &Same<State>,
     to: &To,
@@ -196,7 +196,7 @@ pub fn grips(
     let field = all.iter().find(|g| Some(g.number) == **open).map(|grip| {
         let style = format!("left:{}px;top:{}px", grip.point.x + 18, grip.point.y - header + 8);
         let (shut, own) = (open.setter(), grip_id(grip.number));
-        // What cannot be read stays, with what is wrong with it.
+        // Invalid input keeps the field open, with its error message.
         let typed = state.typed.as_ref().filter(|t| t.0 == grip.number);
         let good = typed.is_none_or(|t| read(t.0, &t.1).is_some());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -231,7 +231,7 @@ pub fn grips(
         let onlostpointercapture = Callback::from(move |_: PointerEvent| {
             up.release();
         });
-        // For keys and for those who listen, the scrubber is the same.
+        // Keyboard and screen reader users have the scrubber instead.
         html! {
             <div key="now" class="now-grip" aria-hidden="true" ref={player.plate()}
                 {onpointerdown} {onpointermove} {onlostpointercapture} />
@@ -246,7 +246,7 @@ pub fn grips(
     }
 }
 
-/// Puts the focus on an element once what was just changed is drawn.
+/// Focuses an element after the pending render.
 fn focus_later(id: String) {
     gloo_timers::callback::Timeout::new(0, move || {
         platform::focus(&id);
@@ -262,7 +262,7 @@ fn field_here(state: &State, to: &To, number: Number) -> Html {
     field(state, to, number, strings::number_word(number.span), GRIP_FIELD.into())
 }
 
-/// A press that did not move the edge opens its field.
+/// Opens a handle's field on a click without a drag.
 fn opens_field(
     number: Number,
     player: &Same<Player>,
@@ -270,7 +270,7 @@ fn opens_field(
 ) -> Callback<MouseEvent> {
     let (pressed, setter) = (player.clone(), open.setter());
     Callback::from(move |_: MouseEvent| {
-        // A press that moved the edge is over with that.
+        // Ignore the click that ends a drag.
         if !pressed.has_moved() {
             setter.set(Some(number));
             platform::select_soon(GRIP_FIELD.into());
@@ -278,7 +278,7 @@ fn opens_field(
     })
 }
 
-/// The button on one edge.
+/// The drag handle on one pause edge.
 fn handle(
     state: &Same<State>,
     to: &To,
@@ -303,7 +303,7 @@ fn handle(
         up.release();
     });
     let onpointercancel = {
-        // What the system takes away has not been let go.
+        // The system cancelled the pointer, so abort the drag instead of committing it.
         let (to, player) = (to.clone(), player.clone());
         Callback::from(move |_: PointerEvent| {
             player.forget();
@@ -350,7 +350,7 @@ fn handle(
     }
 }
 
-/// That an edge can be dragged, in the first place near it where nothing else stands.
+/// Renders the drag hint in the first free spot near a handle.
 fn hint(state: &State, grip: &Grip) -> Html {
     let picture = &state.show.picture;
     let places = [-24, -32, -42, 8, 20, 32].map(|off| {
@@ -373,8 +373,8 @@ fn hint(state: &State, grip: &Grip) -> Html {
     })
 }
 
-/// Takes the pointer for the element that it pressed, which holds nothing else; only a finger or the
-/// first button does.
+/// Captures the pointer for the pressed element, which has no children. Accepts only touch or the
+/// primary button.
 fn capture(event: &PointerEvent) -> bool {
     if event.button() != 0 {
         return false;
@@ -385,10 +385,10 @@ fn capture(event: &PointerEvent) -> bool {
     element.set_pointer_capture(event.pointer_id()).is_ok()
 }
 
-/// The lesson's own runs, to start from.
+/// The dropdown that selects one of the lesson's runs as a starting point.
 pub fn runs(props: &Props) -> Html {
     let state = &props.state;
-    // In a task the run is the learner's to make.
+    // In a task, the learner must build the run.
     if state.lesson.variants.len() < 2 || state.level.is_some() {
         return html! {};
     }
@@ -418,7 +418,7 @@ fn Write(props: &Props) -> Html {
     let input = use_node_ref();
     let (to, field) = (props.to.clone(), input.clone());
     let count = props.state.past.len();
-    // What was typed stays until it has been taken over; a link may bring what cannot be.
+    // Keep the typed text until the edit is accepted. A link can also supply an invalid edit.
     let unread = props.state.wrong.as_ref().map(|w| w.0.clone());
     yew::use_effect_with(count, move |_| {
         if let Some(field) = field.cast::<HtmlInputElement>() {

@@ -1,5 +1,7 @@
-//! The judge on the way through a run. It hears events in order and cannot forget one, so that it goes on from where it
-//! was; for a step back, copies of it stay behind.
+//! Computes the verdict at the playhead incrementally.
+//!
+//! The judge consumes events in order and cannot undo one. It resumes from its last position, or
+//! from a checkpoint after a step back.
 
 use std::rc::Rc;
 
@@ -8,25 +10,26 @@ use crate::narrate::{self, Headline};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, sort};
 
-/// A copy stays behind after so many events.
+/// The number of events between checkpoints.
 const APART: u32 = 4096;
-/// So many copies are kept.
+/// The maximum number of checkpoints.
 const COPIES: usize = 2;
 
-/// The judge of one run, where a learner is in it.
+/// An incremental judge that follows the playhead through one run.
 #[derive(Clone, Default, Debug)]
 pub struct Hearing {
-    /// Each with how many events it has heard, the most at the end: the copies, and the judge itself.
+    /// The checkpoints, then the current judge. Each has its count of consumed events, in ascending
+    /// order.
     benches: Vec<(u32, Bench)>,
-    /// The events at which a verdict can become another one; found when the first is asked for.
+    /// The events that can change the verdict. Computed on first use.
     turns: Option<Vec<u32>>,
-    /// The last verdict, with its event and moment.
+    /// The cached verdict, with its event and time.
     told: Option<(EventId, Micros, Rc<Headline>)>,
 }
 
 impl Hearing {
-    /// The verdict on a run up to an event, at a moment after it. In a long run it takes as long as many steps, and most
-    /// steps change nothing about it.
+    /// The verdict on the events up to `last`, at time `now`. The result is cached. Judging a long
+    /// run costs as much as many steps, and most steps leave the verdict unchanged.
     pub fn verdict(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {
         let grows = run
             .judgement
@@ -51,12 +54,12 @@ impl Hearing {
         }
     }
 
-    /// What is to be said of a run up to an event, at a moment after it.
+    /// Judges the events up to `last`, at time `now`.
     pub fn judge(&mut self, run: &Run, last: EventId, now: Micros) -> Judgement {
         let wanted = last.0 + 1;
         self.benches.retain(|(heard, _)| *heard <= wanted);
         let (mut heard, mut bench) = match self.benches.last() {
-            // A copy stays where it is.
+            // Clone a checkpoint so that it stays available.
             Some((heard, bench)) if heard % APART == 0 => (*heard, bench.clone()),
             Some(_) => self.benches.pop().unwrap_or_default(),
             None => (0, Bench::new(run.compiled.setup.clone())),
@@ -78,7 +81,7 @@ impl Hearing {
     }
 }
 
-/// Where something is found, an overlap is over, or a write is refused.
+/// The events where a finding occurs, an overlap ends, or a write is rejected.
 fn turns(run: &Run) -> Vec<u32> {
     let events = &run.record.events;
     let rejects = events

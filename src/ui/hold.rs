@@ -1,4 +1,4 @@
-//! The numbers of edits under a learner's hand: typed, nudged, or dragged in the picture.
+//! State for changing an edit's times by dragging in the diagram, nudging or typing.
 
 use std::rc::Rc;
 
@@ -10,63 +10,64 @@ use crate::narrate;
 use crate::run::{Action as Deed, Span, Whom};
 use crate::sim::{EventId, Micros, ProcId, What};
 
-/// The shortest and the longest length, and the latest moment.
+/// The minimum and maximum duration. The maximum also limits start times.
 const SHORTEST: Micros = Micros::from_millis(1);
 const LONGEST: Micros = Micros::from_secs(600);
-/// A hand is exact to this, and where it means it, to a millisecond.
+/// Dragging snaps to this many microseconds, or to a millisecond in fine mode.
 const GRAIN: u64 = 10_000;
 const FINE: u64 = 1_000;
 
-/// One of the times of an edit.
+/// Identifies one time value of an edit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Number {
     /// The index of the edit.
     pub edit: usize,
-    /// Which of its times.
+    /// The time value within that edit.
     pub span: Span,
 }
 
-/// An edge of a pause: where a hand can take hold of the picture.
+/// A drag handle on the start or end of a pause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Grip {
-    /// What it changes: the moment at the start of a pause, the length at its end.
+    /// The value to change: the start time for a start handle, the duration for an end handle.
     pub number: Number,
-    /// Whose pause.
+    /// The paused node.
     pub node: ProcId,
-    /// Where it is in the picture.
+    /// The handle's position in the diagram.
     pub point: Point,
     /// The length of the pause.
     pub length: Micros,
 }
 
-/// An edge in a hand.
+/// A drag in progress.
 #[derive(Clone, Debug)]
 pub struct Hold {
-    /// What it changes.
+    /// The value that the drag changes.
     pub number: Number,
-    /// Where the edge is now.
+    /// The current time of the dragged edge.
     pub edge: Micros,
     map: Rc<Frozen>,
-    /// From when the number counts.
+    /// The time that the value is measured from.
     from: Micros,
     show: Rc<Show>,
     before: Snapshot,
 }
 
 impl Hold {
-    /// Where the learner was before the hand came.
+    /// The playhead before the drag.
     pub(super) fn before_head(&self) -> Head {
         self.before.head
     }
 
-    /// How high the picture was: while a hand is there it does not shrink under it.
+    /// The diagram's height before the drag. The diagram never gets shorter than this during the
+    /// drag.
     pub fn height(&self) -> i32 {
         self.show.picture.height
     }
 }
 
 impl Show {
-    /// When the pause of an edit begins in this run, whose it is, and how long it is.
+    /// The first event, start time, node and duration of an edit's pause in this run.
     fn pause(&self, edit: usize) -> Option<(EventId, Micros, ProcId, Micros)> {
         let Deed::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
             return None;
@@ -76,8 +77,8 @@ impl Show {
         Some((id, event.at, event.node, *span))
     }
 
-    /// The times of an edit, with what they are now. A pause that waits for an occasion has the
-    /// moment of that occasion, as long as there is one.
+    /// An edit's current time values. A triggered pause reports its trigger's time, if the trigger
+    /// fires.
     pub fn numbers(&self, edit: usize) -> Vec<(Number, Micros)> {
         let Some(written) = self.run.compiled.edits.get(edit) else { return Vec::new() };
         let mut spans = written.spans();
@@ -89,13 +90,13 @@ impl Show {
         spans.into_iter().map(|(span, time)| (Number { edit, span }, time)).collect()
     }
 
-    /// What a number is now.
+    /// The current value of one of an edit's times.
     pub fn number(&self, number: Number) -> Option<Micros> {
         let found = self.numbers(number.edit).into_iter().find(|n| n.0 == number);
         found.map(|n| n.1)
     }
 
-    /// The edges of pauses up to a moment, in the order of the edits.
+    /// The drag handles of pauses up to `until`, in edit order.
     pub fn grips(&self, until: Micros) -> Vec<Grip> {
         let mut grips = Vec::new();
         for edit in 0..self.run.compiled.edits.len() {
@@ -104,7 +105,7 @@ impl Show {
             let end = start.plus(length);
             let rest = self.run.record.events.iter().skip(id.0 as usize);
             let resumed = rest.filter(|e| e.node == node && matches!(e.what, What::Resume));
-            // Where several pauses are one, its end belongs to the one that lasts longest.
+            // When pauses overlap, only the one that ends last gets an end handle.
             let ends = resumed.map(|e| e.at).next() == Some(end);
             let edges = [(Span::Moment, start, true), (Span::Length, end, ends)];
             for (span, at, there) in edges {
@@ -119,7 +120,8 @@ impl Show {
 }
 
 impl State {
-    /// Where a hand can take hold now: what it holds stays under it, whatever becomes of the run.
+    /// The current drag handles. The dragged handle stays under the pointer even when the run
+    /// changes.
     pub fn grips(&self) -> Vec<Grip> {
         let mut grips = match self.head.event {
             Some(_) => self.show.grips(self.head.at),
@@ -139,7 +141,7 @@ impl State {
         grips
     }
 
-    /// What other actions end: a hand lets go, and steps of a number are over.
+    /// Ends a drag or a series of nudges when another action arrives.
     pub(super) fn settle(&mut self, action: &Action) {
         match action {
             Action::Width(_) | Action::Notice(_) | Action::Seen | Action::TakeOver(_) => return,
@@ -165,7 +167,7 @@ impl State {
         }
     }
 
-    /// Shows the run with these edits at an event; where the verdict comes later, at that.
+    /// Shows the run with these edits at `event`, or at the deciding event if that is later.
     fn open_run(&mut self, edits: Vec<String>, event: u32) {
         self.edit(self.variant, edits, None, String::new());
         let event = event.max(self.show.decided);
@@ -177,7 +179,7 @@ impl State {
         let Some((_, start, ..)) = self.show.pause(number.edit) else { return };
         let Some(value) = self.show.number(number) else { return };
         let Some(edit) = self.show.run.compiled.edits.get(number.edit) else { return };
-        // What lies beyond the edge: the same run with the edge out of reach.
+        // To map times beyond the edge, simulate the run with the edge moved out of reach.
         let (mut edits, from) = (self.edits.clone(), self.count_from(number.span, start));
         let Some(text) = edits.get_mut(number.edit) else { return };
         match number.span {
@@ -213,7 +215,7 @@ impl State {
         let lay_out = |run: &_| picture_frozen(run, width, &hold.map, edge);
         let show = Show::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
         let Ok(show) = show else { return };
-        // The learner stays where the hand came, or comes along with the edge.
+        // The playhead stays where it was before the drag, or follows the edge beyond that.
         let head = hold.show.seen_in(&show, hold.before.head);
         let head = if head.at < edge { show.head_at(edge) } else { head };
         self.show = Rc::new(show);
@@ -222,7 +224,7 @@ impl State {
         self.hold = Some(Hold { edge, ..hold });
     }
 
-    /// The hand is gone: the picture finds its place, and all of the way is one thing to undo.
+    /// Commits a drag: lays the diagram out again and records a single undo step.
     fn let_go(&mut self) {
         let Some(hold) = self.hold.take() else { return };
         if self.edits == *hold.before.course.edits {
@@ -273,7 +275,7 @@ impl State {
     fn nudge(&mut self, number: Number, by: i64) {
         let Some(value) = self.show.number(number) else { return };
         let value = within(number.span, Micros(value.0.saturating_add_signed(by)));
-        // The steps before are part of this one.
+        // Merge consecutive nudges into one undo step.
         let first = (self.nudged == Some(number)).then(|| self.past.pop()).flatten();
         let count = self.past.len();
         self.set(number, value);
@@ -297,7 +299,7 @@ impl State {
         }
     }
 
-    /// What was done to a number, and where it is known already, what came of it.
+    /// The announcement for a changed value, with the verdict if that is already known.
     fn told(&self, number: Number) -> String {
         let value = self.show.number(number).map_or_else(String::new, narrate::span);
         let label = self.label(number);
@@ -307,7 +309,7 @@ impl State {
         }
     }
 
-    /// What a number is called: `Length of the pause of Client A`.
+    /// The label of a time value: `Length of the pause of Client A`.
     pub fn label(&self, number: Number) -> String {
         let Some(edit) = self.show.run.compiled.edits.get(number.edit) else {
             return String::new();
@@ -340,25 +342,25 @@ impl State {
     }
 }
 
-/// The nearest that a number may be.
+/// Clamps a time value to its allowed range.
 fn within(span: Span, time: Micros) -> Micros {
     let least = if span == Span::Moment { Micros::ZERO } else { SHORTEST };
     time.clamp(least, LONGEST)
 }
 
-/// What was typed for a number, where that can be.
+/// Parses a typed time value. Returns `None` if the text is invalid or out of range.
 pub fn read(number: Number, text: &str) -> Option<Micros> {
     seconds(text).filter(|value| within(number.span, *value) == *value)
 }
 
-/// Reads seconds as people type them: `12`, `0.5`, `0,5`, `250 ms`.
+/// Parses typed seconds: `12`, `0.5`, `0,5`, `250 ms`.
 pub fn seconds(text: &str) -> Option<Micros> {
     let text: String = text.chars().filter(|c| !c.is_whitespace()).collect();
     let text = text.replace(',', ".");
     Micros::parse(&text).or_else(|| Micros::parse(&format!("{text}s")))
 }
 
-/// Seconds as a field shows them: `11.284`.
+/// Formats seconds for a field: `11.284`.
 pub fn in_seconds(time: Micros) -> String {
     let (whole, rest) = (time.0 / 1_000_000, time.0 % 1_000_000);
     let text = format!("{whole}.{rest:06}");

@@ -1,4 +1,5 @@
-//! The application: follows the address, fetches a lesson and opens it. The start page needs none of this.
+//! The application root and page header. The root follows the URL, fetches a lesson and opens it.
+//! The start page is static and needs none of this.
 
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ use crate::lesson;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The overlay that `static/boot.js` shows when nothing on the page can be trusted any more.
+    /// Shows the fatal error overlay from `static/boot.js`.
     #[wasm_bindgen(js_namespace = window, js_name = lockscopePanic)]
     fn show_panic(message: &str);
 }
@@ -45,7 +46,7 @@ pub fn start() {
 /// The whole page.
 #[component]
 fn App() -> Html {
-    // The number makes the same address, entered again, a new visit.
+    // The counter turns navigation to the same URL into a new visit.
     let route = use_state(|| (0_u32, Route::parse(&platform::hash())));
     let setter = route.setter();
     use_effect_with((), move |()| {
@@ -60,7 +61,7 @@ fn App() -> Html {
     });
     let (visit, route) = (*route).clone();
     match route {
-        // The start page is there without the program.
+        // The start page is static HTML.
         Route::Home | Route::Unknown(_) => html! {},
         Route::Lesson { id, place } => {
             part::<Loader>(format!("lesson {visit}"), LoaderProps { id, place })
@@ -70,18 +71,18 @@ fn App() -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct HeaderProps {
-    /// What only a lesson has: buttons for taking it along and for a projector.
+    /// Extra buttons on lesson pages: export and presenter mode.
     pub more: Html,
-    /// The reader changed a setting.
+    /// Called when the learner changes a setting.
     pub on_change: Callback<()>,
 }
 
-/// The head of a page without a lesson.
+/// The header of a page without a lesson.
 fn header() -> Html {
     part::<Header>("header", HeaderProps { more: html! {}, on_change: Callback::noop() })
 }
 
-/// What the head of the page has opened.
+/// The dialog that the header has opened.
 #[derive(Clone, Copy, PartialEq)]
 enum Opened {
     Nothing,
@@ -89,11 +90,11 @@ enum Opened {
     Settings,
 }
 
-/// The head of every page.
+/// The header of every page.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let opened = use_state_eq(|| Opened::Nothing);
-    // Settings live beside the page; the number makes the head read them again.
+    // Settings live outside the component state. The counter makes the header read them again.
     let changes = use_state_eq(|| 0_u32);
     let setter = opened.setter();
     let open = move |what: Opened| {
@@ -174,7 +175,7 @@ struct LoaderProps {
     place: Place,
 }
 
-/// Fetches a lesson and opens it; says why not, with the way back.
+/// Fetches and opens a lesson. On failure, shows the error and a link to the lesson list.
 #[component]
 fn Loader(props: &LoaderProps) -> Html {
     let state = use_state(|| Loaded::<Same<State>>::Not);

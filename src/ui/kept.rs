@@ -1,5 +1,6 @@
-//! What is kept of a learner's work in one lesson: branches, undo, predictions, tasks. Two tabs may change it without
-//! knowing of each other; what both have always becomes one.
+//! A learner's saved work in one lesson: branches, undo history, predictions and tasks.
+//!
+//! Two tabs may change the work independently. Their versions always merge.
 
 use super::learn::{Said, Seen};
 use super::past::Snapshot;
@@ -7,19 +8,19 @@ use crate::lesson::Level;
 use crate::run::Branches;
 use crate::sim::sort_by_key;
 
-/// For how many tabs of one lesson the undo list is kept.
+/// The maximum number of tabs per lesson whose undo history is saved.
 const MOST_TABS: usize = 3;
 
-/// What a learner answered to a prediction.
+/// A learner's saved answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Answer {
     /// The prediction's id.
     pub id: String,
-    /// What was said.
+    /// The committed answer.
     pub said: Option<Said>,
-    /// What was seen at the resource.
+    /// The learner's observation at the resource.
     pub looked: Option<Seen>,
-    /// The number of the last change.
+    /// The logical timestamp of the last change.
     pub changed: u64,
 }
 
@@ -28,42 +29,42 @@ pub struct Answer {
 pub struct Solved {
     /// The task.
     pub level: Level,
-    /// Whether it was.
+    /// Whether the learner solved the task.
     pub yes: bool,
-    /// The number of the last change.
+    /// The logical timestamp of the last change.
     pub changed: u64,
 }
 
-/// What a tab can undo.
+/// One tab's undo history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Undo {
-    /// Which tab: a number that no other has.
+    /// The tab's unique id.
     pub tab: u64,
-    /// The id of the course that is on screen there.
+    /// The id of the course that the tab shows.
     pub now: u64,
-    /// What undo brings back, the latest last.
+    /// The undo stack, newest last.
     pub past: Vec<Snapshot>,
-    /// What redo brings back, the latest last.
+    /// The redo stack, newest last.
     pub future: Vec<Snapshot>,
-    /// The number of the last change.
+    /// The logical timestamp of the last change.
     pub changed: u64,
 }
 
-/// Everything that is kept of one lesson.
+/// All saved work of one lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Kept {
-    /// The runs that were made.
+    /// The runs that the learner made.
     pub branches: Branches,
-    /// Predictions.
+    /// The answers to predictions.
     pub answers: Vec<Answer>,
-    /// Tasks.
+    /// The status of tasks.
     pub solved: Vec<Solved>,
-    /// Undo lists, the latest last.
+    /// The undo histories, newest last.
     pub undo: Vec<Undo>,
 }
 
 impl Kept {
-    /// The largest number of a change.
+    /// The highest logical timestamp.
     fn clock(&self) -> u64 {
         let answers = self.answers.iter().map(|a| a.changed);
         let solved = self.solved.iter().map(|s| s.changed);
@@ -71,14 +72,14 @@ impl Kept {
         answers.chain(solved).chain(undo).fold(self.branches.clock(), u64::max)
     }
 
-    /// A number larger than that of every change so far.
+    /// Returns a logical timestamp later than every change so far.
     pub fn tick(&mut self) -> u64 {
-        // What came from elsewhere may be ahead.
+        // Merged entries may have later timestamps.
         self.branches.hear(self.clock());
         self.branches.tick()
     }
 
-    /// Takes over whatever is newer in another; whether anything was.
+    /// Merges the newer entries of `other`. Returns whether anything changed.
     pub fn merge(&mut self, other: &Kept) -> bool {
         let before = self.clone();
         self.branches.merge(&other.branches);
@@ -108,13 +109,13 @@ impl Kept {
         *self != before
     }
 
-    /// Whether it has something besides undo lists that another has not.
+    /// Whether this work has changes that `other` lacks, ignoring undo histories.
     pub fn has_more_than(&self, other: &Kept) -> bool {
         let mut both = other.clone();
         both.merge(&Kept { undo: Vec::new(), ..self.clone() })
     }
 
-    /// Keeps what a tab can undo, and forgets the tabs of long ago.
+    /// Saves a tab's undo history and evicts the oldest tabs.
     pub fn keep_undo(&mut self, undo: Undo) {
         match self.undo.iter_mut().find(|u| u.tab == undo.tab) {
             Some(own) if own.changed < undo.changed => *own = undo,
@@ -126,13 +127,13 @@ impl Kept {
         self.undo.drain(..over);
     }
 
-    /// What a tab that shows this course can undo: its own list, otherwise the latest that fits. `tabs`
-    /// are the numbers that it has had.
+    /// The undo history for a tab that shows this course: its own, or else the newest match. `tabs`
+    /// lists the tab's current and former ids.
     pub fn undo_for(&self, tabs: &[u64], course: u64) -> Option<&Undo> {
         let fits = || self.undo.iter().rev().filter(|u| u.now == course);
         fits().find(|u| tabs.contains(&u.tab)).or_else(|| fits().next())
     }
-    /// What a file has of it: nothing of what was deleted, and nothing that only one tab can undo.
+    /// A copy for export, without deleted branches and per-tab undo histories.
     #[must_use]
     pub fn for_file(&self) -> Kept {
         let branches = Branches::default().with_file(&self.branches);

@@ -1,47 +1,47 @@
-//! Which key does what: a table, free of the browser.
+//! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
 use super::look::{See, View};
 use super::show::Size;
 use super::state::{Action, SPEEDS, State};
 use crate::sim::ProcId;
 
-/// A key with what was held down beside it.
+/// A key press with its modifiers.
 #[derive(Clone, Copy, Default, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Press<'a> {
-    /// The key by the browser's name for it.
+    /// The browser's name for the key.
     pub key: &'a str,
     pub shift: bool,
     pub ctrl: bool,
     pub alt: bool,
     pub meta: bool,
-    /// On a keyboard of Apple's, where Ctrl with an arrow belongs to the system.
+    /// Whether this is an Apple keyboard, where the system reserves Ctrl with an arrow.
     pub apple: bool,
 }
 
 /// A dialog.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sheet {
-    /// What can be done to the selected node, with an act that is ready.
+    /// The fault menu for the selected node, with an optional default fault.
     Break(Option<Act>),
-    /// A field for the number of a step.
+    /// The dialog that jumps to a step by its number.
     Go,
 }
 
-/// What the dialog for breaking things does at Enter.
+/// The fault that Enter injects in the fault menu.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Act {
-    /// It pauses.
+    /// Pauses the node.
     Pause,
-    /// It crashes or restarts.
+    /// Crashes or restarts the node.
     Crash,
-    /// It cuts or heals.
+    /// Cuts or heals a link.
     Cut,
-    /// Its clock is set.
+    /// Sets the node's clock.
     Clock,
 }
 
-/// A part of the page that a number leads to, in the order of the numbers.
+/// A panel that a digit key focuses, in digit order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Part {
@@ -51,29 +51,29 @@ pub enum Part {
     Knows,
 }
 
-/// What a key does.
+/// The command that a key triggers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deed {
-    /// It changes the state.
+    /// Dispatches an action.
     Do(Action),
-    /// It opens a dialog.
+    /// Opens a dialog.
     Open(Sheet),
-    /// It leads to a part of the page.
+    /// Focuses a panel.
     To(Part),
-    /// It leads to the first length of an edit.
+    /// Focuses the first duration field in the edit list.
     Length,
-    /// It copies the link.
+    /// Copies the link.
     Link,
-    /// It turns to the next or the previous beat of a class.
+    /// Moves to the next or previous beat in presenter mode.
     Turn(bool),
-    /// It makes the screen black.
+    /// Blanks the screen.
     Blank,
-    /// It ends presenting.
+    /// Leaves presenter mode.
     Leave,
 }
 
-/// What a key does in a lesson, if anything. `letters` says whether single letters, digits and signs
-/// are wanted.
+/// Maps a key press in a lesson to its command, if any. `letters` enables single-character
+/// shortcuts.
 pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
     let Press { key, shift, ctrl, alt, meta, apple } = press;
     let size = match (shift, if apple { alt } else { ctrl }) {
@@ -81,7 +81,7 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
         (_, true) => Size::Beat,
         _ => Size::Event,
     };
-    // With other keys held down an arrow belongs to the browser: it goes back a page.
+    // Leave arrows with other modifiers to the browser, which uses them for history navigation.
     let held = meta || if apple { ctrl } else { alt };
     let act = |action| Some(Deed::Do(action));
     match key {
@@ -129,8 +129,8 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
     }
 }
 
-/// What an arrow does. Where the story stands on the page, its parts are turned as its own buttons turn
-/// them: on into whichever of the lesson's runs they are told of.
+/// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
+/// switch runs.
 pub fn step(state: &State, size: Size, forward: bool) -> Action {
     let told = state.level.is_none() && state.cards.sorting.is_none() && state.look.eyes.is_none();
     match size {
@@ -147,7 +147,7 @@ fn other_view(state: &State) -> View {
     }
 }
 
-/// The eyes of the selected node, or everybody's.
+/// Toggles between the selected node's perspective and the global view.
 fn other_eyes(state: &State) -> Option<ProcId> {
     state.look.eyes.is_none().then_some(state.program)
 }

@@ -1,4 +1,5 @@
-//! The label that a design has to earn: pinned by the learner, tried by attacks, and off as soon as one does harm.
+//! The view of the label exercise. The learner pins a label on a design, and the first harmful
+//! attack removes it.
 
 use gloo_timers::callback::Timeout;
 use web_sys::MouseEvent;
@@ -13,7 +14,7 @@ use super::words::Props;
 use crate::lesson::Outcome;
 use crate::sheet;
 
-/// Tries one attack after the other, each in a turn of its own, so that the page stays at hand.
+/// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
 pub fn use_trial(state: &State, to: &UseReducerDispatcher<Model>) {
     let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
@@ -73,7 +74,7 @@ fn progress(state: &State, done: usize, all: usize) -> Html {
     }
 }
 
-/// An attack, what it did to this design, and the way to its run.
+/// Renders an attack, its outcome for this design, and a button that opens its run.
 fn attack(props: &Props, index: usize, outcome: Option<Outcome>) -> Html {
     let title = props.state.attack_title(index);
     let word = outcome.as_ref().map_or(strings::NOT_TRIED, sheet::withstood);

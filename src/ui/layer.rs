@@ -1,6 +1,8 @@
-//! Layers of the picture that draw their marks themselves. A jump in a long run changes all of them at once, and
-//! making a virtual and a real node of each took longer than a frame. Here the nodes of marks that are gone become
-//! those of marks that come: only their attributes change.
+//! SVG layers that write diagram marks directly to the DOM and recycle their nodes.
+//!
+//! A jump in a long run replaces all marks at once. Creating a virtual and a real node for each
+//! took longer than a frame. New marks therefore reuse the nodes of removed marks, and only
+//! attributes change.
 
 use std::mem::{discriminant, take};
 use std::rc::Rc;
@@ -20,14 +22,15 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
     pub picture: Same<Picture>,
-    /// Whether it has the marks that grow while time passes, or those that appear whole.
+    /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
     pub grows: bool,
-    /// The present moment; none before anything has happened. What grows is there from the start, and clipped.
+    /// The playhead's time, or `None` before the first event. Growing marks are always drawn, and
+    /// clipped.
     #[prop_or_default]
     pub at: Option<Micros>,
-    /// From where to where the picture is drawn.
+    /// The vertical range to draw.
     pub stretch: (i32, i32),
-    /// The events that are lit.
+    /// The highlighted events.
     pub lit: Rc<Vec<u32>>,
 }
 
@@ -39,7 +42,7 @@ impl Props {
     }
 }
 
-/// A layer of marks. It is rendered when an event is reached, not in between.
+/// A layer of marks. The layer renders when playback reaches an event, not in between.
 #[component]
 pub fn Layer(props: &Props) -> Html {
     let place = use_node_ref();
@@ -53,7 +56,7 @@ pub fn Layer(props: &Props) -> Html {
     html! { <g ref={place} clip-path={props.grows.then_some("url(#past)")} /> }
 }
 
-/// What a layer has drawn.
+/// The current contents of a layer.
 #[derive(Default)]
 struct Drawn {
     picture: Option<Same<Picture>>,
@@ -62,7 +65,7 @@ struct Drawn {
 
 /// A mark that is drawn.
 struct Shown {
-    /// Its place in the picture.
+    /// The mark's index in the picture.
     index: usize,
     lit: bool,
     node: Node,
@@ -109,7 +112,7 @@ impl Drawn {
         }
     }
 
-    /// Puts the nodes into the order of their marks; most are already there.
+    /// Sorts the DOM nodes into mark order. Most are already in place.
     fn order(&self, place: &web_sys::Element) {
         let mut next: Option<&web_sys::Node> = None;
         for shown in self.marks.iter().rev() {
@@ -122,7 +125,7 @@ impl Drawn {
     }
 }
 
-/// An element of the picture, and its node in the page.
+/// A picture element and its DOM node.
 struct Node {
     element: Element,
     real: web_sys::Element,
@@ -137,7 +140,7 @@ impl Node {
         Some(node)
     }
 
-    /// Changes the node into that of another element of the same tag.
+    /// Patches the node to match another element with the same tag.
     fn turn_into(&mut self, mut element: Element, document: &Document) {
         let (old, new) = (&self.element.attributes, &element.attributes);
         for (name, _) in old.iter().filter(|o| !new.iter().any(|n| n.0 == o.0)) {

@@ -1,4 +1,4 @@
-//! What the learner does beside watching: tasks, predictions, a look at the resource.
+//! State of the learner's exercises: tasks, predictions and observations at the resource.
 
 use super::show::simulated;
 use super::state::{State, own_edits};
@@ -9,57 +9,57 @@ use crate::lesson::{Claim, Lesson, Level, Line, Task, Variant, anchor};
 use crate::run::{Action as Deed, Edit, NodeKind, Run};
 use crate::sim::Micros;
 
-/// How far apart tokens sent by hand are, so that each has room in the picture.
+/// The spacing between manually sent tokens, so that each has room in the diagram.
 const APART: Micros = Micros::from_secs(1);
 
-/// The first moment at which a token is sent by hand.
+/// The earliest time for a manually sent token.
 const EARLIEST: Micros = Micros::from_millis(10);
 
-/// What a learner said to a prediction.
+/// A learner's committed answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Said {
     /// The index of the answer.
     pub answer: usize,
-    /// How sure, in per cent.
+    /// The learner's confidence, in per cent.
     pub sure: u32,
-    /// Why, in the learner's own words; it may be empty.
+    /// The learner's own reason. May be empty.
     pub why: String,
 }
 
-/// What became of a late write at the resource.
+/// The outcome of a late write at the resource.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Seen {
-    /// It was accepted.
+    /// The resource accepted the write.
     Accepted,
-    /// It was rejected.
+    /// The resource rejected the write.
     Rejected,
-    /// None came.
+    /// No late write arrived.
     Nothing,
 }
 
 impl Seen {
-    /// All of them, in the order in which they are offered.
+    /// All outcomes, in display order.
     pub const ALL: [Seen; 3] = [Seen::Accepted, Seen::Rejected, Seen::Nothing];
 }
 
-/// How a step of a task stands.
+/// The status of a task step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Standing {
-    /// The run that the task begins with has done it.
+    /// The task's initial run already completes the step.
     Given,
-    /// The run on screen has done it.
+    /// The current run completes the step.
     Done,
-    /// Neither, or not as far as the learner has seen.
+    /// The step is incomplete in the part of the run that the learner has seen.
     Open,
 }
 
-/// Whether a claim holds of a run.
+/// Parses an assertion and returns it if it holds for the run.
 fn holds(run: &Run, line: &Line) -> Option<Claim> {
     let claim = Claim::parse(&line.text, run.names()).ok()?;
     claim.test(run).is_ok().then_some(claim)
 }
 
-/// Which steps of a task are done in the run that it begins with.
+/// For each step of a task, whether the task's initial run completes it.
 pub(super) fn given(lesson: &Lesson, level: Option<Level>) -> Vec<bool> {
     let Some((_, task)) = level.and_then(|l| lesson.task(l)) else { return Vec::new() };
     let start = start(lesson, task);
@@ -86,8 +86,7 @@ impl State {
         }
     }
 
-    /// Turns to a task or the story; the run that it begins with is put on screen, and what was
-    /// there is one undo away.
+    /// Switches to a task or the story, and shows its initial run. Undo restores the previous run.
     pub(super) fn turn_to(&mut self, level: Option<Level>) {
         let lesson = self.lesson.clone();
         let task = level.and_then(|l| lesson.task(l));
@@ -100,24 +99,24 @@ impl State {
         self.set_level(level);
     }
 
-    /// Whether the run has done what a claim says, as far as the learner has seen.
+    /// Whether an assertion holds in the part of the run that the learner has seen.
     fn seen_to_hold(&self, line: &Line) -> bool {
         let show = &self.show;
         let Some(claim) = holds(&show.run, line) else { return false };
         match claim.comes_true(&show.run) {
             Some(event) => show.time(event.0) <= self.seen,
-            // What came out is known once the deciding event was seen.
+            // The learner knows the metrics after seeing the deciding event.
             None if claim.is_figure() => show.time(show.decided) <= self.seen,
             None => true,
         }
     }
 
-    /// How a step of the task on screen stands.
+    /// The status of a step of the current task.
     pub fn standing(&self, step: usize) -> Standing {
         let step_of = |(_, task): (usize, &Task)| task.steps.get(step).map(|s| s.done.clone());
         let given = self.given.get(step).copied().unwrap_or(false);
         match self.task().and_then(step_of) {
-            // What was done at the start can be undone by the learner, and then it is open.
+            // The learner's edits can reopen a step that was complete at the start.
             Some(line) if given && holds(&self.show.run, &line).is_some() => Standing::Given,
             Some(line) if self.seen_to_hold(&line) => Standing::Done,
             _ => Standing::Open,
@@ -129,7 +128,7 @@ impl State {
         self.task().is_some_and(|(_, task)| task.done.iter().all(|line| self.seen_to_hold(line)))
     }
 
-    /// The first time that a goal is reached, it is said.
+    /// Marks the task as solved and announces it, the first time the learner reaches the goal.
     pub(super) fn notice_the_goal(&mut self) {
         let Some(index) = self.task().map(|t| t.0) else { return };
         if self.solved.get(index) == Some(&false) && self.at_goal() {
@@ -157,7 +156,7 @@ impl State {
         })
     }
 
-    /// Whether everything that a lesson asks for was done; watching it is not enough.
+    /// Whether the learner has completed the lesson's exercises. Watching alone does not count.
     pub fn finished(&self) -> bool {
         self.said.iter().all(Option::is_some)
             && self.cards.done()
@@ -165,9 +164,9 @@ impl State {
     }
 }
 
-/// Links that run a variant, and tokens by hand.
+/// Links to variants, and manually sent tokens.
 impl State {
-    /// The beat whose words speak of this very run, where the run has no beats of its own.
+    /// The beat that links to the current run, if that run has no beats of its own.
     pub fn linked(&self) -> Option<usize> {
         let variant = self.lesson.variants.get(self.show.variant)?;
         let own = self.lesson.beats.iter().any(|b| b.variant == variant.name);
@@ -178,15 +177,16 @@ impl State {
         self.lesson.links_to(&variant.name).filter(|_| Some(left) <= self.head.event)
     }
 
-    /// Whether the words of a beat link to the run on screen.
+    /// Whether a beat's text links to the current run.
     pub fn speaks_of_this_run(&self, beat: usize) -> bool {
         let variant = self.lesson.variants.get(self.show.variant);
         let blocks = self.lesson.beats.get(beat).map(|b| b.blocks.as_slice()).unwrap_or_default();
         variant.is_some_and(|v| blocks.iter().any(|b| b.links_to(&v.name)))
     }
 
-    /// Runs a variant that the words on screen link to. The moment stays, unless the variant says where
-    /// to look or the words are about this very run; the words stay, unless it has some of its own.
+    /// Follows a link from the current text to a variant. The playhead stays, unless the variant
+    /// names a position or the beat belongs to that variant. The text stays, unless the variant has
+    /// its own.
     pub(super) fn follow(&mut self, index: usize) {
         let Some(variant) = self.lesson.variants.get(index) else { return };
         let (beat, title) = (self.beat(), variant.title.clone());
@@ -204,8 +204,7 @@ impl State {
         self.turned = beat;
     }
 
-    /// The variant on screen, where a link of the words at the head leads to it and it says itself what
-    /// it shows.
+    /// The current variant, if the current beat links to it and it has its own description.
     pub fn followed(&self) -> Option<&Variant> {
         let variant = self.lesson.variants.get(self.show.variant).filter(|v| v.shows.is_some())?;
         let index = self.beat().filter(|b| self.speaks_of_this_run(*b))?;
@@ -214,13 +213,13 @@ impl State {
         (other && exact).then_some(variant)
     }
 
-    /// The resource that tokens are sent to by hand: the first one.
+    /// The first resource, which receives manually sent tokens.
     pub fn target(&self) -> Option<String> {
         let names = self.show.run.names();
         names.of_kind(NodeKind::Resource).next().map(|node| names.node(node).id.clone())
     }
 
-    /// Sends a token to the resource at the play head, some time after the last one.
+    /// Sends a token to the resource at the playhead, spaced apart from other sent tokens.
     pub(super) fn send(&mut self, token: i64) {
         let Some(resource) = self.target() else { return };
         let sent = self.show.run.compiled.edits.iter().filter_map(|edit| match &edit.action {
@@ -229,7 +228,7 @@ impl State {
         });
         let mut sent: Vec<Micros> = sent.collect();
         crate::sim::sort(&mut sent);
-        // At the very start nothing can be seen to happen, so the earliest is just after it.
+        // No event is visible at time zero, so send just after it at the earliest.
         let now = self.moment().max(EARLIEST);
         let near = |at: Micros, other: Micros| at < other.plus(APART) && other <= at.plus(APART);
         let later = |at, other: Micros| if near(at, other) { other.plus(APART) } else { at };
@@ -243,8 +242,8 @@ impl State {
 
 /// Predictions.
 impl State {
-    /// The prediction whose answer has just been shown and that asks what was seen: until the story
-    /// goes on, nothing is explained.
+    /// The prediction that now asks for the learner's observation. Its result is visible, but
+    /// explanations stay hidden until the story continues.
     pub fn looking(&self) -> Option<usize> {
         let question = self.question().filter(|q| self.level.is_none() && self.must_look(*q))?;
         let shown = self.show.questions.get(question).copied().flatten()?.1;
@@ -256,7 +255,8 @@ impl State {
         (!went_on).then_some(question)
     }
 
-    /// Whether a prediction was made and its answer shown, and it is still open what was seen.
+    /// Whether a committed prediction has a visible result but still lacks the learner's
+    /// observation.
     pub fn must_look(&self, question: usize) -> bool {
         let said = self.said.get(question).is_some_and(Option::is_some);
         let looked = self.looked.get(question).is_some_and(Option::is_some);
@@ -264,7 +264,7 @@ impl State {
         asks && said && !looked && !self.skipped.contains(&question) && self.answered(question)
     }
 
-    /// The look at the resource is left out; what the run says is told.
+    /// Skips the observation question and reveals the result.
     pub(super) fn skip_look(&mut self, question: usize) {
         self.skipped.push(question);
         self.stopped = None;
@@ -272,7 +272,8 @@ impl State {
         self.done(told.unwrap_or_default());
     }
 
-    /// Whoever comes to the answer of a prediction is asked what there is to see, however they came.
+    /// When the playhead reaches an answer, first asks the learner what they observed. This holds
+    /// for playing, stepping and jumping.
     pub(super) fn ask_to_look(&mut self, before: &State) {
         if self.looking().is_none() || before.looking().is_some() {
             return;
@@ -292,12 +293,12 @@ impl State {
         self.done(strings::looked(seen, was));
     }
 
-    /// What became of the late write of a prediction, and the event that decides the prediction.
+    /// The outcome of a prediction's late write, and the event that decides the prediction.
     pub fn decided_by(&self, question: usize) -> (Seen, Option<u32>) {
         let Some((_, shown)) = self.show.questions.get(question).copied().flatten() else {
             return (Seen::Nothing, None);
         };
-        // Where nobody is asked what happened at the resource, what shows the answer decides.
+        // Without an observation question, the event that shows the answer decides.
         if !self.lesson.predictions.get(question).is_some_and(|p| p.look) {
             return (Seen::Nothing, Some(shown));
         }
@@ -310,11 +311,11 @@ impl State {
         late.map_or((Seen::Nothing, Some(shown)), |(seen, event)| (seen, Some(event)))
     }
 
-    /// The events at which playing stops: beats if they are wanted, questions, and the answers of
-    /// those that ask what was seen.
+    /// The events where playback stops: beats if enabled, questions, and results that ask for an
+    /// observation.
     pub fn halts(&self) -> Vec<u32> {
         if self.level.is_some() || self.cards.sorting.is_some() {
-            // In a task nothing is told and nothing is asked, so there is nothing to stop for.
+            // A task has no story and no questions, so playback never stops.
             return Vec::new();
         }
         let mut halts = self.show.halts(self.stop_at_beats);

@@ -1,4 +1,4 @@
-//! Looking: what is selected, what it was asked about, in which view, and through whose eyes.
+//! Selection state: the selected event, the open “why?” query, the view and the perspective.
 
 use std::rc::Rc;
 
@@ -11,59 +11,59 @@ use crate::run::eyes::{Eyes, Seen};
 use crate::run::kind;
 use crate::sim::{EventId, Micros, MsgId, ProcId, TaskState, What, sort};
 
-/// Which picture of the run the stage shows.
+/// The kind of picture that shows the run.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum View {
-    /// Time runs down.
+    /// The space-time diagram, with time running down.
     #[default]
     Diagram,
-    /// A moment, on a plane.
+    /// A map of the nodes at one moment.
     Topology,
 }
 
-/// What was asked.
+/// An open “why?” query.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Asked {
-    /// Why something happened.
+    /// The causes of an event.
     Event(Rc<Why>),
-    /// What a node waits for, and on what it relies.
+    /// A node's obstacles and the beliefs it relies on.
     Node(ProcId),
 }
 
-/// What a learner looks at.
+/// The learner's selection, view and perspective.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Look {
     /// The event that is selected.
     pub chosen: Option<u32>,
-    /// What was asked, while the answer is shown.
+    /// The query whose answer is on screen.
     pub asked: Option<Asked>,
-    /// Which picture is on the stage.
+    /// The current view.
     pub view: View,
-    /// What one node has seen, while the page is seen through its eyes.
+    /// One node's observations, while the page shows that node's perspective.
     pub eyes: Option<Rc<Eyes>>,
 }
 
-/// What a learner does with their eyes.
+/// An action that changes the selection, view or perspective.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum See {
     /// Selects an event.
     Event(u32),
     /// Selects the latest event of a line of a program: node, task, line.
     Line(ProcId, usize, usize),
-    /// Selects nothing, and asks nothing.
+    /// Clears the selection and the query.
     Clear,
-    /// Asks why the selected event happened, or this one; again, and the answer goes away.
+    /// Asks why this event happened, by default the selected one. Asking again closes the answer.
     Why(Option<u32>),
     /// Asks what a node waits for and relies on.
     WhyNode(ProcId),
-    /// Turns to a picture.
+    /// Switches the view.
     View(View),
-    /// Sees with the eyes of a node, or with everybody's.
+    /// Switches to a node's perspective, or to the global view with `None`.
     Eyes(Option<ProcId>),
 }
 
 impl View {
-    /// The word for it in an address.
+    /// The view's name in a URL.
     pub const fn word(self) -> &'static str {
         match self {
             View::Diagram => "diagram",
@@ -72,11 +72,11 @@ impl View {
     }
 }
 
-/// What the word of a view in an address begins with that is the eyes of a node.
+/// The prefix that marks a view name in a URL as a node's perspective.
 pub const AS: &str = "as-";
 
 impl State {
-    /// The word for how the page is looked at in an address; none for everybody's diagram.
+    /// The URL name of the current view or perspective. `None` for the global diagram.
     pub(super) fn view_word(&self) -> Option<String> {
         if let Some(eyes) = &self.look.eyes {
             return Some(format!("{AS}{}", self.show.run.names().node(eyes.node).id));
@@ -110,7 +110,7 @@ impl State {
         }
     }
 
-    /// Selects an event; one that has not happened yet is gone to.
+    /// Selects an event, and jumps to it if it lies after the playhead.
     fn choose(&mut self, event: u32) {
         if Some(event) > self.head.event {
             self.jump(self.show.head(Some(event)));
@@ -165,7 +165,7 @@ impl State {
         }
     }
 
-    /// After a change of the run nothing that was selected is there any more; eyes stay whose they are.
+    /// Clears the selection after the run changes. The perspective stays with the same node.
     pub(super) fn look_anew(&mut self) {
         (self.look.chosen, self.look.asked) = (None, None);
         let nodes = self.show.run.names().nodes.len();
@@ -174,7 +174,7 @@ impl State {
         self.look.eyes = node.map(|node| Rc::new(Eyes::of(&self.show.run, node)));
     }
 
-    /// What stands in a node's way, and on what it relies, at the head.
+    /// A node's obstacles and the beliefs it relies on, at the playhead.
     pub fn obstacles(&self, node: ProcId) -> Vec<narrate::Missing> {
         let (run, world) = (&self.show.run, self.show.world(self.head));
         let mut answers: Vec<_> = narrate::waits(run, &world, node).into_iter().collect();
@@ -184,13 +184,14 @@ impl State {
         answers
     }
 
-    /// What one node has seen so far, while the page is seen through its eyes.
+    /// The node's observations up to the playhead, while a perspective is active.
     pub fn seen_so_far(&self) -> Option<&[Seen]> {
         let eyes = self.look.eyes.as_ref()?;
         Some(eyes.until(&self.show.run, self.head.event.map(EventId)))
     }
 
-    /// An event in words, by whoever's eyes these are; nothing where they see nothing of it.
+    /// Describes an event from the current perspective. In a node's perspective, describes its
+    /// latest observation up to that event, if any.
     pub fn event_told(&self, event: u32) -> Option<String> {
         let run = &self.show.run;
         let Some(eyes) = &self.look.eyes else {
@@ -201,13 +202,13 @@ impl State {
         Some(format!("{}. {words}", narrate::reading(seen.local)))
     }
 
-    /// Whether an event is seen by whoever's eyes these are.
+    /// Whether an event is visible from the current perspective.
     pub fn sees(&self, event: u32) -> bool {
         let Some(eyes) = &self.look.eyes else { return true };
         eyes.seen.iter().any(|s| s.since.0 == event)
     }
 
-    /// The next or the previous thing that the node whose eyes these are has seen.
+    /// The position of the node's next or previous observation, while a perspective is active.
     pub(super) fn stepped_with_eyes(&self, forward: bool) -> Option<Head> {
         let (run, eyes) = (&self.show.run, self.look.eyes.as_ref()?);
         let mut stops: Vec<u32> = eyes
@@ -229,7 +230,8 @@ impl State {
         })
     }
 
-    /// The events that are lit: those of an answer, or the selected one and what belongs to it.
+    /// The events to highlight: the causal chain of a query, or the selection and its related
+    /// events.
     pub fn lit(&self) -> Vec<u32> {
         if let Some(Asked::Event(why)) = &self.look.asked {
             return why.thread.iter().map(|id| id.0).collect();
@@ -241,7 +243,7 @@ impl State {
         if let Some(id) = message {
             lit.extend(self.of_message(id));
         }
-        // An answer has no line in the log: what was answered has one.
+        // A reply has no log entry, so highlight its cause too.
         let mut near = chosen;
         while let Some(event) = record.events.get(near as usize)
             && kind::weight(event) == kind::Weight::Detail
@@ -267,7 +269,7 @@ impl State {
         ends.chain(held.map(|h| h as u32)).collect()
     }
 
-    /// The line of a program at which an event happened: its task and the line.
+    /// The task and program line that produced an event.
     pub fn line_of(&self, event: u32) -> Option<(usize, usize)> {
         let run = &self.show.run;
         let happened = run.record.events.get(event as usize)?;
@@ -286,7 +288,7 @@ impl State {
         })
     }
 
-    /// The latest event up to the head that a line of a program brought about.
+    /// The latest event that a program line produced, up to the playhead.
     fn event_of(&self, node: ProcId, task: usize, line: usize) -> Option<u32> {
         let run = &self.show.run;
         let text = run.names().programs.get(usize::from(node.0))?.get(task)?.get(line)?;
@@ -294,7 +296,7 @@ impl State {
         let last = self.head.event?;
         let events = run.record.events.iter().enumerate().take(last as usize + 1).rev();
         let mut own = events.filter(|(_, e)| e.node == node && kind::kind(e) == word);
-        // Each of a few candidates costs a look at its world.
+        // Limit the candidates, because each one requires rebuilding its world.
         let found = own.by_ref().take(40).find(|(index, _)| {
             let place = self.line_of(*index as u32);
             place.is_none() || place == Some((task, line))
@@ -302,7 +304,7 @@ impl State {
         found.map(|(index, _)| index as u32)
     }
 
-    /// The moment that is shown: by the clock of whoever's eyes these are.
+    /// Formats the displayed time. A node's perspective uses that node's clock.
     pub fn shown_moment(&self, at: Micros) -> String {
         match &self.look.eyes {
             None => narrate::moment(at),

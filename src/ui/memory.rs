@@ -1,49 +1,50 @@
-//! What this page remembers of a learner's work in all lessons. The browser has a copy, so that the work outlives the page;
-//! what has no copy lasts until the page is closed.
+//! The in-memory store of a learner's work in all lessons, mirrored to browser storage. Work that
+//! the browser cannot store lasts until the page closes.
 //!
-//! Whatever writes reads first and merges, because another tab may have written meanwhile.
+//! Every write first reads and merges, because another tab may have written meanwhile.
 
 use super::kept::Kept;
 use super::{saved, strings};
 use crate::run::Branches;
 
-/// Under which name the browser keeps the work in a lesson, before the lesson's id.
+/// The storage key prefix for a lesson's work. The lesson's id follows.
 pub const KEY: &str = "lockscope.kept.";
-/// Under which name the page of version 1 kept all lessons. A tab that still has that page goes on writing there.
+/// The key where version 1 stored all lessons. A tab that still runs that version keeps writing
+/// there.
 pub const OLD_KEY: &str = "lockscope.kept";
 
-/// A place for texts by their names, such as a browser's storage.
+/// A key-value store for text, such as browser storage.
 pub trait Shelf {
-    /// All names.
+    /// All keys.
     fn names(&self) -> Vec<String>;
-    /// The text of a name.
+    /// Reads a key's value.
     fn get(&self, name: &str) -> Option<String>;
-    /// Puts a text there; whether there was room.
+    /// Stores a value. Returns whether there was room.
     fn set(&self, name: &str, text: &str) -> bool;
-    /// Throws a text away.
+    /// Removes a key.
     fn remove(&self, name: &str);
 }
 
-/// What the browser has of that which this page remembers.
+/// Whether browser storage holds all the work in memory.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub enum Keeping {
-    /// All of it.
+    /// All work is stored.
     #[default]
     All,
-    /// Not all: it has no more room.
+    /// Some work is unsaved, because storage is full.
     NoMore,
-    /// Not all: what is stored cannot be read, and was left alone.
+    /// Some work is unsaved, because the stored data is unreadable and was left untouched.
     Foreign(String),
 }
 
-/// What a file brought into a lesson.
+/// The result of importing a file, for one lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Came {
     /// The lesson's id.
     pub lesson: String,
-    /// How many branches are there that were not.
+    /// The number of added branches.
     pub new: usize,
-    /// How many without a name are too old to be there beside them, of the page and of the file.
+    /// The number of old unnamed branches evicted, from both the page and the file.
     pub gone: usize,
 }
 
@@ -51,7 +52,7 @@ pub struct Came {
 #[derive(Default, Debug)]
 pub struct Memory {
     lessons: Vec<Lesson>,
-    /// What the browser has of it.
+    /// Whether browser storage holds all this work.
     pub keeping: Keeping,
 }
 
@@ -59,9 +60,10 @@ pub struct Memory {
 struct Lesson {
     id: String,
     kept: Kept,
-    /// What the browser had when this page looked last: only what others have written since is read.
+    /// The stored text at the last access. The page parses storage again only if the text has
+    /// changed.
     copy: String,
-    /// The browser has less.
+    /// Memory has changes that storage lacks.
     ahead: bool,
 }
 
@@ -70,7 +72,7 @@ impl Lesson {
         format!("{KEY}{}", self.id)
     }
 
-    /// Takes over what the browser has.
+    /// Merges the stored work into memory.
     fn hear(&mut self, shelf: &dyn Shelf) -> Result<(), String> {
         let Some(text) = shelf.get(&self.name()).filter(|text| *text != self.copy) else {
             return Ok(());
@@ -82,7 +84,7 @@ impl Lesson {
         Ok(())
     }
 
-    /// Gives the browser what it has not, together with what others have written there.
+    /// Merges the writes of other tabs, then stores the result.
     fn save(&mut self, shelf: &dyn Shelf) -> Keeping {
         if let Err(why) = self.hear(shelf) {
             return Keeping::Foreign(why);
@@ -108,19 +110,19 @@ impl Memory {
 
     fn hear(&mut self, shelf: &dyn Shelf, id: &str) -> &mut Lesson {
         let lesson = self.lesson(id);
-        // What cannot be read is said when this page is about to write there.
+        // The next write attempt reports unreadable data.
         lesson.ahead |= lesson.hear(shelf).is_err();
         lesson
     }
 
-    /// All that is known of a lesson, here and in the browser.
+    /// A lesson's work, merged from memory and storage.
     pub fn recall(&mut self, shelf: &dyn Shelf, id: &str) -> Kept {
         self.hear(shelf, id);
         self.save(shelf);
         self.lesson(id).kept.clone()
     }
 
-    /// Remembers what was done in a lesson. Returns all that is then known of it.
+    /// Saves work for a lesson. Returns the merged result.
     pub fn keep(&mut self, shelf: &dyn Shelf, id: &str, kept: &Kept) -> Kept {
         let lesson = self.lesson(id);
         lesson.kept.merge(kept);
@@ -129,7 +131,7 @@ impl Memory {
         self.lesson(id).kept.clone()
     }
 
-    /// Gives the browser what it has not.
+    /// Writes all unsaved changes to storage.
     fn save(&mut self, shelf: &dyn Shelf) {
         let old = shelf.get(OLD_KEY);
         match old.as_deref().map_or_else(|| Ok(Vec::new()), saved::read) {
@@ -153,7 +155,7 @@ impl Memory {
         }
     }
 
-    /// Throws away what cannot be read, and writes there.
+    /// Deletes unreadable stored data, then saves again.
     pub fn discard(&mut self, shelf: &dyn Shelf) {
         let ahead = self.lessons.iter().filter(|l| l.ahead).map(Lesson::name);
         for name in ahead.chain([OLD_KEY.into()]) {
@@ -164,7 +166,7 @@ impl Memory {
         self.save(shelf);
     }
 
-    /// All lessons as a file.
+    /// Serialises the work in all lessons for export.
     pub fn file(&mut self, shelf: &dyn Shelf) -> String {
         for name in shelf.names() {
             if let Some(id) = name.strip_prefix(KEY) {
@@ -177,10 +179,11 @@ impl Memory {
         format!("{:#}\n", saved::write(made))
     }
 
-    /// Adds a file; all of it is read before anything is changed. Branches that were deleted since come back.
+    /// Imports a file. Parses the whole file before changing anything. Restores branches that were
+    /// deleted after the export.
     ///
     /// # Errors
-    /// What is wrong with the file, and where.
+    /// Describes the problem in the file and its location.
     pub fn load(&mut self, shelf: &dyn Shelf, file: &[u8]) -> Result<Vec<Came>, String> {
         let text = std::str::from_utf8(file).map_err(|_| strings::NOT_UTF_8)?;
         let mut all = Vec::new();
@@ -188,7 +191,7 @@ impl Memory {
             let lesson = self.hear(shelf, &id);
             let (before, theirs) = (lesson.kept.branches.clone(), new.branches.clone());
             lesson.kept.branches = before.with_file(&theirs);
-            // What a tab can undo is a matter of that tab.
+            // Undo histories belong to their tabs and are not imported.
             lesson.kept.merge(&Kept { branches: Branches::default(), undo: Vec::new(), ..new });
             lesson.ahead = true;
             let now = &lesson.kept.branches;

@@ -1,15 +1,9 @@
-//! The page: Yew components that draw marks, facts and sentences, and know no protocol.
+//! The web interface: Yew components that render marks, facts and sentences, independent of any
+//! protocol.
 //!
-//! [`state`] is the one reducer ([`open`], [`past`], [`pace`], [`story`], [`work`], [`learn`], [`cards`] and [`debate`]
-//! are parts of it),
-//! [`show`] what it derives from a run, [`hearing`] the judge where the learner is in it, [`route`] the address, [`keys`]
-//! what a key does, [`voice`] what a screen reader is told, [`class`] what a class is asked,
-//! [`look`] what is selected and through whose eyes,
-//! [`settings`] what the reader wants, [`kept`] what is kept of a learner's work ([`memory`] all that the page knows of it, [`saved`] its text), [`versus`] two runs compared, [`fault`] what is broken, [`hold`] the times that a hand changes,
-//! [`sought`] where one of them decides; they are plain Rust and tested natively.
-//! All else exists on wasm32 only: `player` lets time pass and writes into nodes of the picture,
-//! `aloud` into the one live region, `platform` is the only other contact with the browser, the rest
-//! are components.
+//! One reducer holds the state of an open lesson. The state and its logic are plain Rust and are
+//! tested natively. Components and browser access (animation, storage, the live region) compile
+//! only for wasm32.
 
 pub mod cards;
 pub mod class;

@@ -1,5 +1,7 @@
-//! What a run looks like at the moments that were asked for last. Several parts of the page ask for the same one, and
-//! with fifty clients a world is too large to make it anew for each.
+//! A cache of the simulated world at recently requested playhead positions.
+//!
+//! Several panels request the same position. With fifty clients, a world is too large to rebuild
+//! for each panel.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,34 +12,34 @@ use crate::run::Run;
 use crate::sim::{EventId, ProcId, World};
 use crate::systems::Locks;
 
-/// So many are kept: the present one, the one before its last step, and those of the step before.
+/// The cache size: the current position, its predecessor, and the same pair from the previous step.
 const KEPT: usize = 4;
 
-/// A world, what each node knows in it, and how things stand there.
+/// A cached world, with each node's knowledge and a summary.
 #[derive(Clone, Debug)]
 struct Moment {
     head: Head,
     world: Rc<World<Locks>>,
-    /// The moment lies between two events: nothing goes on from this world.
+    /// The position lies between two events, so simulation must not resume from this world.
     between: bool,
-    /// By lane, of those that were asked for.
+    /// Each node's knowledge, indexed by lane and computed on demand.
     knows: Vec<Option<Rc<Knows>>>,
     summary: Option<Rc<str>>,
 }
 
-/// The moments of one run that were asked for last, the newest at the end.
+/// The most recently requested moments of one run, newest last.
 #[derive(Clone, Default, Debug)]
 pub struct Moments {
     kept: RefCell<Vec<Moment>>,
 }
 
 impl Moments {
-    /// The world of this run at a head.
+    /// The world at a playhead position.
     pub fn world(&self, run: &Run, head: Head) -> Rc<World<Locks>> {
         self.at(run, head, |moment| moment.world.clone())
     }
 
-    /// What a node of this run knows at a head.
+    /// A node's knowledge at a playhead position.
     pub fn knows(&self, run: &Run, head: Head, node: ProcId) -> Rc<Knows> {
         self.at(run, head, |moment| {
             let made = || Rc::new(narrate::knows_of(run, &moment.world, node));
@@ -48,7 +50,7 @@ impl Moments {
         })
     }
 
-    /// How things stand in this run at a head.
+    /// A summary of the situation at a playhead position.
     pub fn summary(&self, run: &Run, head: Head) -> Rc<str> {
         self.at(run, head, |moment| {
             let world = &moment.world;
@@ -75,8 +77,8 @@ impl Moments {
     }
 }
 
-/// The world of a run at a head, and whether that lies between two events. While it plays, the next moment is a few
-/// events later than the last one.
+/// Builds the world at `head`, and reports whether `head` lies between two events. Reuses a cached
+/// world, because playback advances only a few events at a time.
 fn made(run: &Run, head: Head, kept: &[Moment]) -> (World<Locks>, bool) {
     let Some(event) = head.event else { return (World::new(run.compiled.plan.clone()), false) };
     let before = kept.iter().filter(|m| !m.between && m.head.event < head.event);

@@ -1,4 +1,4 @@
-//! Opening a lesson where a link leads, and saying what of the link could not be followed.
+//! Builds a lesson's initial state from a link, and reports the link's unusable parts.
 
 use std::rc::Rc;
 
@@ -19,33 +19,33 @@ use crate::run::link::{Mark, RULES, VERSION, run_mark};
 use crate::run::{MOST_EDITS, Run, lengthen};
 use crate::sim::ProcId;
 
-/// The width of the picture before the page knows its own.
+/// The diagram's width until the page has measured it.
 const FIRST_WIDTH: i32 = 640;
 
-/// Where in a lesson a link leads.
+/// A link's destination within a lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Place {
-    /// The variant by name, where it is not the first.
+    /// The variant's name, unless it is the first variant.
     pub variant: Option<String>,
-    /// All edits, where they are not the variant's own.
+    /// All edits, if they differ from the variant's own.
     pub edits: Option<Vec<String>>,
-    /// The same, shortened: they can be read once the lesson's nodes are known.
+    /// The edits in compact encoding. Decoding requires the lesson's nodes.
     pub short: Option<String>,
-    /// The seed, where it is not the lesson's.
+    /// The seed, if it differs from the lesson's.
     pub seed: Option<u64>,
     /// The last event that has happened.
     pub event: Option<u32>,
-    /// It is on a projector.
+    /// Whether presenter mode is on.
     pub present: bool,
-    /// Which picture is on the stage.
+    /// The view to show.
     pub view: View,
-    /// The node through whose eyes the page looks.
+    /// The node whose perspective to show.
     pub eyes: Option<String>,
-    /// The task, where it is not the story.
+    /// The task, or `None` for the story.
     pub level: Option<Level>,
-    /// How far the link can be trusted.
+    /// The result of the link's version and integrity check.
     pub mark: Mark,
-    /// Parts of the link that mean nothing here.
+    /// Unrecognised parts of the link.
     pub unread: Vec<String>,
 }
 
@@ -56,10 +56,10 @@ pub fn own_edits(lesson: &Lesson, variant: usize) -> Vec<String> {
 }
 
 impl State {
-    /// Opens a lesson. What a link says and this lesson cannot follow is left out, and said.
+    /// Opens a lesson. Skips and reports the parts of the link that do not apply.
     ///
     /// # Errors
-    /// Why the lesson itself cannot run.
+    /// Explains why the lesson itself cannot run.
     pub fn open(mut lesson: Lesson, place: &Place) -> Result<State, String> {
         let mut notes = Vec::new();
         let (variant, level) = wanted(&lesson, place, &mut notes);
@@ -131,7 +131,7 @@ impl State {
         Ok(state.recall(Kept::default(), &[]))
     }
 
-    /// Looks through the eyes of the node with this id, if there is one.
+    /// Switches to the perspective of the node with this id, if it exists.
     fn look_through(&mut self, id: &str) {
         match self.show.run.names().nodes.iter().position(|n| n.id == id) {
             Some(node) => self.see_as(Some(ProcId(node as u16))),
@@ -152,7 +152,7 @@ fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
     written.collect()
 }
 
-/// Runs a variant with those edits that can be run, and the last one that cannot.
+/// Runs a variant and drops invalid edits. Also returns the last invalid edit with its error.
 fn ran(
     lesson: &Lesson,
     variant: usize,
@@ -169,8 +169,8 @@ fn ran(
                 let edit = edits.remove(index);
                 notes.push(strings::edit_left_out(&edit, &words));
                 wrong = Some((edit, words));
-                // A link with nothing that can be read leaves the lesson as it is; what is wrong with the
-                // lesson itself is left out too, and does not come back.
+                // If no edit is valid, fall back to the lesson's own. Do so only once, so that
+                // invalid lesson edits stay dropped.
                 if edits.is_empty() && !std::mem::replace(&mut own, true) {
                     *edits = own_edits(lesson, variant);
                 }
@@ -196,7 +196,7 @@ fn wanted(lesson: &Lesson, place: &Place, notes: &mut Vec<String>) -> (usize, Op
     (named.and_then(|n| n.1).or(task).unwrap_or(0), level)
 }
 
-/// The edits that a link asks for, as far as their letters can be read.
+/// Decodes a link's edits and skips the undecodable ones.
 fn edits_of(
     lesson: &Lesson,
     variant: usize,
@@ -209,7 +209,7 @@ fn edits_of(
     }
     let Some(short) = &place.short else { return own() };
     if matches!(place.mark, Mark::Version(_)) {
-        // The letters of another version may mean anything.
+        // Another version may use a different encoding.
         notes.push(strings::EDITS_OF_OTHER_VERSION.into());
         return own();
     }
@@ -223,11 +223,11 @@ fn edits_of(
         }
     }
     let edits = within(edits, notes);
-    // A link with nothing that can be read leaves the lesson as it is.
+    // If no edit decodes, fall back to the lesson's own.
     if edits.is_empty() && all > 0 { own() } else { edits }
 }
 
-/// As many edits as a run may have.
+/// Truncates the edits to the limit per run.
 fn within(mut edits: Vec<String>, notes: &mut Vec<String>) -> Vec<String> {
     if edits.len() > MOST_EDITS {
         edits.truncate(MOST_EDITS);
@@ -236,7 +236,7 @@ fn within(mut edits: Vec<String>, notes: &mut Vec<String>) -> Vec<String> {
     edits
 }
 
-/// What is to be said of a link besides its edits, the most important first.
+/// Adds the link warnings that do not concern edits, most important first.
 fn notes_on(place: &Place, show: &Show, notes: &mut Vec<String>) {
     let same = |run: [u8; 4]| run == run_mark(show.hash());
     let first = match place.mark {
@@ -247,7 +247,7 @@ fn notes_on(place: &Place, show: &Show, notes: &mut Vec<String>) {
         Mark::Whole { rules, run } if rules != RULES => {
             Some(strings::other_rules(rules, RULES, same(run)))
         }
-        // What was left out has been said, and of course the run is another one then.
+        // An earlier note about skipped parts already explains a different run.
         Mark::Whole { run, .. } if !same(run) && notes.is_empty() => {
             Some(strings::LESSON_CHANGED.into())
         }

@@ -1,4 +1,4 @@
-//! How a learner gets about in a run: playing, stepping, jumping, turning to a piece of the story.
+//! Playback state: playing, stepping, jumping and moving to a beat.
 
 use super::show::{Head, Size};
 use super::state::State;
@@ -20,7 +20,7 @@ impl State {
     pub(super) fn reach(&mut self, event: u32) {
         let passed = self.head.event.map_or(0, |e| e + 1)..=event;
         self.head = self.show.head(Some(event));
-        // Many events can happen between two frames; the last one that decides something is told.
+        // Many events can happen between two frames. Announce only the last decision.
         if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
             let kind = self.show.run.record.events.get(event as usize).map_or("", kind::kind);
             let words = self.event_told(event).unwrap_or_default();
@@ -32,7 +32,7 @@ impl State {
             self.jumps += 1;
             let verdict = &self.show.headline;
             let words = match self.look.eyes {
-                // Nobody in a run is told how it ended.
+                // A node never learns the verdict.
                 Some(_) => strings::NOTHING_MORE_SEEN.into(),
                 None => format!("{} {}", verdict.word, verdict.rest),
             };
@@ -40,13 +40,13 @@ impl State {
         }
     }
 
-    /// Playing came to a beat or a question: it stops there, and says why.
+    /// Stops playback at a beat or a question, and announces why.
     pub(super) fn arrive(&mut self, event: u32) {
         self.reach(event);
         self.playing = false;
         self.jumps += 1;
         if self.looking().is_some() {
-            // The title of the story would answer it.
+            // The beat's title would reveal the answer.
             self.stopped = Some(strings::STOPPED_TO_LOOK);
             let words = strings::STOPPED_TO_LOOK.to_string();
             return self.say(Wish::Passed { kind: "stop", words });
@@ -83,7 +83,7 @@ impl State {
         self.look.chosen = event;
     }
 
-    /// A step: to what happens next, or to what the node whose eyes these are sees next.
+    /// Steps to the adjacent stop, or to the adjacent observation in a node's perspective.
     pub(super) fn step(&mut self, size: Size, forward: bool) {
         let head = self.stepped_with_eyes(forward);
         let head = head.unwrap_or_else(|| self.show.stepped(self.head, size, forward));
@@ -120,7 +120,7 @@ impl State {
         self.spoken = (self.spoken.0 + 1, wish);
     }
 
-    /// Says that something has been done.
+    /// Announces a completed action.
     pub(super) fn done(&mut self, words: String) {
         self.say(Wish::Done(words));
     }

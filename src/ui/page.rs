@@ -1,4 +1,4 @@
-//! The page of a lesson: holds the state, lays the parts out, listens to the keys.
+//! The lesson page: owns the state, lays out the panels and handles the keyboard.
 
 use std::rc::Rc;
 
@@ -41,7 +41,7 @@ use super::transport;
 use super::words::{self, words};
 use crate::sim::ProcId;
 
-/// The state as the reducer keeps it.
+/// The state, wrapped for Yew's reducer.
 #[derive(Clone)]
 pub struct Model(pub Rc<State>);
 
@@ -98,7 +98,7 @@ pub fn LessonPage(props: &Props) -> Html {
         let setter = open.setter();
         Callback::from(move |_: MouseEvent| setter.set(Some(what)))
     };
-    // The same one from step to step, so that what hangs on it may rest.
+    // Keep the callback stable across steps, so that its consumers need not render again.
     let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
         to.dispatch(Action::Program(node));
         setter.set(Some(Open::Sheet(Sheet::Break(None))));
@@ -133,7 +133,7 @@ pub fn LessonPage(props: &Props) -> Html {
     }
 }
 
-/// The one live region, and what is written into it.
+/// Connects the announcer to the live region, and returns the region's node reference.
 #[hook]
 fn use_speaker(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> yew::NodeRef {
     let said = use_node_ref();
@@ -146,7 +146,7 @@ fn use_speaker(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> yew::No
     said
 }
 
-/// Another part of the story, or another question, is read from its beginning.
+/// Scrolls to the top of the story when the beat or the question changes.
 #[hook]
 fn use_sight_of_story(state: &State, in_front: bool) {
     let told = (state.beat(), state.question(), state.looking(), state.strayed(), state.toward);
@@ -158,7 +158,7 @@ fn use_sight_of_story(state: &State, in_front: bool) {
     });
 }
 
-/// What plays is seen: where the picture can be scrolled off the page, it comes back.
+/// Scrolls the diagram back into view when playback starts.
 #[hook]
 fn use_sight_of_picture(plays: bool) {
     use_effect_with(plays, move |plays| {
@@ -168,7 +168,7 @@ fn use_sight_of_picture(plays: bool) {
     });
 }
 
-/// Where the log is a tab, an answer brings it into sight.
+/// In the tabbed layout, opens the log tab to show the answer to “why?”.
 #[hook]
 fn use_answer(asks: bool, tab: &UseStateHandle<usize>) {
     let tab = tab.setter();
@@ -186,7 +186,8 @@ struct HeadProps {
     open: UseStateSetter<Option<Open>>,
 }
 
-/// The head of the page with what only a lesson has. As a component it rests while the lesson goes on.
+/// The header with the lesson's buttons. As a separate component, it skips rendering during
+/// playback.
 #[component]
 fn Head(props: &HeadProps) -> Html {
     let (to, open) = (&props.to, props.open.clone());
@@ -205,7 +206,7 @@ fn Head(props: &HeadProps) -> Html {
     part::<Header>("header", HeaderProps { more, on_change })
 }
 
-/// What of the link that led here could not be followed, until it has been read.
+/// Lists the problems with the opened link until the learner dismisses them.
 fn notes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     if state.notes.is_empty() {
         return html! {};
@@ -224,12 +225,12 @@ fn notes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-/// Address, title, focus, and what must be seen.
+/// Syncs storage, URL, title, focus and scroll position with the state.
 #[hook]
 fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
     use_store(state, to);
     {
-        // The address follows what is on screen, so that a reload or a copied link brings it back.
+        // The URL tracks the state, so that a reload or a copied link restores it.
         let at_rest = (!state.playing && state.hold.is_none()).then(|| Route::of(state));
         use_effect_with(at_rest, |hash| {
             if let Some(hash) = hash {
@@ -238,7 +239,7 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
         });
         use_effect_with((), |()| platform::forget_address);
     }
-    // So does the title: telling the browser takes as long as drawing a step.
+    // The title also updates only when paused. Setting it takes as long as rendering a step.
     let step = (!state.playing).then(|| state.show.step(state.head));
     use_effect_with((Same(state.lesson.clone()), step), |(lesson, step)| {
         if let Some(step) = step {
@@ -247,18 +248,18 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
     });
 
     {
-        // The keys work at once, because a lesson that opens has the focus.
+        // Focus the lesson on opening, so that shortcuts work at once.
         let to = to.clone();
         use_effect_with((), move |()| {
             platform::focus("lesson");
             to.dispatch(Action::StopAtBeats(platform::settings().stops));
         });
     }
-    // On a wall the focus is where the next key belongs.
+    // In presenter mode, focus the element that should receive the next key.
     use_effect_with((state.present, state.vote), move |(_, vote)| {
         platform::focus_soon(if vote.is_some() { "vote-title" } else { "lesson" });
     });
-    // Another run has other words at the same event.
+    // Another run can show different text at the same event.
     let words = (state.head.event, state.beat(), state.show.variant);
     let event = (state.present, state.vote, words, state.show.picture.width);
     use_effect_with(event, |event| {
@@ -266,9 +267,9 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
             platform::fit("fits");
         }
     });
-    // A question that playing stopped for must be seen.
+    // Scroll a question into view when playback stops for it.
     let asked = state.stopped.is_some_and(|why| why != strings::STOPPED_TO_TELL);
-    // Where it stands alone, so must the ways on and back that stand above it.
+    // If the story text is hidden, also reveal the navigation buttons above the question.
     let place = if state.tells_story() { "predict" } else { "told" };
     use_effect_with((asked, state.jumps), move |(asked, _)| {
         if *asked {
@@ -277,7 +278,7 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
     });
 }
 
-/// Listens at the window, because undo must work wherever the focus is, or nowhere.
+/// Listens for keys on the window, because undo must work with any focus or none.
 #[hook]
 fn use_keys(
     state: &Same<State>,
@@ -368,7 +369,7 @@ fn body(
 
 const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
 
-/// Where there is little room, what stands beside the stage on a wide page is one tab each.
+/// Renders the side panels as tabs on a narrow page.
 fn tabs(props: &panels::Props, chosen: &UseStateHandle<usize>, prover: &Same<Prover>) -> Html {
     let now = **chosen;
     let setter = chosen.setter();
@@ -411,7 +412,7 @@ fn tabs(props: &panels::Props, chosen: &UseStateHandle<usize>, prover: &Same<Pro
     }
 }
 
-/// Where a number leads: the element on a wide page, and the tab on a narrow one.
+/// The target of a digit key: an element id, and a tab index for narrow pages.
 const fn place_of(part: Part) -> (&'static str, usize) {
     match part {
         Part::Log => ("log", 3),
@@ -421,7 +422,7 @@ const fn place_of(part: Part) -> (&'static str, usize) {
     }
 }
 
-/// What keys can reach.
+/// The state handles that keyboard commands use.
 struct Hands {
     to: UseReducerDispatcher<Model>,
     open: UseStateSetter<Option<Open>>,
@@ -453,7 +454,7 @@ impl Hands {
             apple: platform::apple(),
         };
         let Some(deed) = deed(press, state, platform::settings().letters) else { return };
-        // Keys work wherever the focus is, and never take from a control what it does with them.
+        // Shortcuts work with any focus, but never override a control's own keys.
         let everywhere = match deed {
             Deed::Turn(_) | Deed::Leave => true,
             Deed::Blank => !platform::is_text_field(target.clone()),
@@ -469,7 +470,7 @@ impl Hands {
         if deed == Deed::Length {
             self.tab.set(0);
             if let Some(id) = super::hands::first_length(state) {
-                // Keys may come fast: a field that is there takes the next one.
+                // Select an existing field at once, so that it receives a quickly typed next key.
                 if !platform::select(&id) {
                     platform::select_soon(id);
                 }
@@ -483,7 +484,7 @@ impl Hands {
         match deed {
             Deed::Do(action @ Action::See(_)) => {
                 self.to.dispatch(action);
-                // What had the focus may be gone with what was closed.
+                // The focused element may disappear with the closed panel.
                 platform::keep_focus("stage");
             }
             Deed::Do(action) => self.to.dispatch(action),

@@ -1,4 +1,4 @@
-//! The right of the page: what each one knows, a client's program, what happened.
+//! The inspector panels: each node's knowledge, a client's program and the event log.
 
 use std::rc::Rc;
 
@@ -25,17 +25,18 @@ use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, ProcId, TaskState, World};
 use crate::systems::Locks;
 
-/// How many sentences are drawn at once.
+/// The number of log entries per page.
 pub const PAGE: usize = 100;
-/// As long as a long run is scrubbed, only so many: more than are in sight.
+/// The number of log entries while scrubbing a long run. This still exceeds the visible number.
 const FEW: usize = 15;
-/// From so many sentences to another is no step but a jump.
+/// A move across more log entries than this counts as a jump.
 const JUMP: usize = 20;
-/// More clients than this are told by the place that their programs are at, and a server has so many lines.
+/// With more clients than this, the inspector groups them by program position. Servers then show at
+/// most this many lines.
 const MANY: usize = 8;
-/// More clients than this have no room for a button each above a program.
+/// With more clients than this, a dropdown replaces the buttons above the program.
 const BUTTONS: usize = 4;
-/// How long the head must rest until all are drawn, in milliseconds.
+/// The idle time after a jump before the full log page renders, in milliseconds.
 const RESTS: u32 = 400;
 
 #[derive(Clone, Properties, PartialEq)]
@@ -44,12 +45,12 @@ pub struct Props {
     pub to: UseReducerDispatcher<Model>,
 }
 
-/// Three small tables, one a node, with what the last step changed marked in words.
+/// Renders each node's knowledge in a table, and marks the last step's changes with text.
 pub fn knowledge(props: &Props) -> Html {
     let state = &props.state;
     let show = &state.show;
     let names = show.run.names();
-    // Through the eyes of one there is nobody else to make room for.
+    // A perspective shows one node, so it needs no grouping.
     let crowd = names.of_kind(NodeKind::Client).count() > MANY && state.look.eyes.is_none();
     let told = |node: &ProcId| match &state.look.eyes {
         Some(eyes) => eyes.node == *node,
@@ -61,14 +62,14 @@ pub fn knowledge(props: &Props) -> Html {
         let (old, label) = (&then.lines, &names.node(node).label);
         let (to, selected) = (props.to.clone(), state.program == node);
         let choose = Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(node)));
-        // What a program does stands beside the program, unless there is nothing else to say.
+        // The program panel shows the program's status. Repeat it here only if it is the sole line.
         let only = knows.lines.len() < 2;
         let lines = knows.lines.iter().filter(|l| only || l.0 != narrate::PROGRAM);
         let mut lines: Vec<_> = lines.collect();
         let more = if selected || !crowd { 0 } else { lines.len().saturating_sub(MANY) };
         lines.truncate(lines.len() - more);
         let count = (lines.len() + usize::from(more > 0)).to_string();
-        // Of a long queue it is said how many more stand in it, not how many lines there are.
+        // For a truncated queue, count the hidden waiters instead of the hidden lines.
         let queued = knows.seats.iter().filter(|place| **place >= lines.len()).count();
         let rest = (more > 0).then(|| {
             let words = if queued > 0 { strings::more_queued(queued) } else { strings::more_lines(more) };
@@ -107,7 +108,7 @@ pub fn knowledge(props: &Props) -> Html {
     }
 }
 
-/// Where the programs of many clients are.
+/// Groups many clients by program position.
 fn places(state: &State) -> Html {
     let world = state.show.world(state.head);
     let rows =
@@ -122,7 +123,8 @@ fn places(state: &State) -> Html {
     html! { <tbody key="places">{ for rows }</tbody> }
 }
 
-/// What a node knows at the head, and before the last step; by its own lights, where these are its eyes.
+/// A node's knowledge at the playhead and one step earlier. A perspective uses only the node's own
+/// observations.
 fn known(state: &State, node: ProcId) -> [Rc<narrate::Knows>; 2] {
     let (show, head) = (&state.show, state.head);
     let Some(eyes) = &state.look.eyes else {
@@ -135,11 +137,11 @@ fn known(state: &State, node: ProcId) -> [Rc<narrate::Knows>; 2] {
     [head.event, before].map(|event| Rc::new(at(event)))
 }
 
-/// A client's program, line by line, with the line that it is at.
+/// A client's program, with the current line marked.
 #[component]
 pub fn Program(props: &Props) -> Html {
     let state = &props.state;
-    // Of a long one, that line is in sight.
+    // Keep the current line of a long program in view.
     use_effect_with((state.program, state.head.event), |_| platform::center_line_soon());
     let nodes = state.nodes();
     let chosen = nodes.iter().find(|n| n.0 == state.program).or_else(|| nodes.first());
@@ -150,7 +152,7 @@ pub fn Program(props: &Props) -> Html {
     let own = state.look.eyes.as_ref().and_then(|e| narrate::own_world(&state.show.run, e, last));
     let world = own.map_or_else(|| state.show.world(state.head), Rc::new);
     let lists = lines(props, client, &world);
-    // What it is doing stands here, beside the line that it is at.
+    // Show the client's activity here, near its current line.
     let [own, _] = known(state, client);
     let stuck = !foggy
         && kind == NodeKind::Client
@@ -178,7 +180,7 @@ pub fn Program(props: &Props) -> Html {
     }
 }
 
-/// Whose program is shown: a button each, and a list where there are many.
+/// The program selector: one button per client, or a dropdown for many clients.
 fn whose(
     clients: &[&(ProcId, String, NodeKind)],
     now: ProcId,
@@ -210,7 +212,8 @@ fn whose(
     html! { <div class="segments small" role="group" aria-label={strings::PROGRAM}>{ for buttons }</div> }
 }
 
-/// The lines of a node's tasks, each a way to what it did last, with those that the tasks are at.
+/// Renders a node's task programs and marks the current lines. Clicking a line selects its latest
+/// event.
 fn lines(props: &Props, client: ProcId, world: &World<Locks>) -> Html {
     let state = &props.state;
     let foggy = state.look.eyes.is_some();
@@ -255,7 +258,7 @@ fn lines(props: &Props, client: ProcId, world: &World<Locks>) -> Html {
     html! { <>{ for lists }</> }
 }
 
-/// What of the log is shown.
+/// The log filter.
 #[derive(Clone, Copy, PartialEq)]
 enum Filter {
     All,
@@ -263,8 +266,8 @@ enum Filter {
     Node(ProcId),
 }
 
-/// What happened so far: how things stand now, and before it the events, one sentence each, below
-/// headings that say who held the lock.
+/// The event log: a current summary, and one sentence per past event. Headings name the lock
+/// holder.
 #[component]
 pub fn Log(props: &Props) -> Html {
     let state = &props.state;
@@ -274,7 +277,7 @@ pub fn Log(props: &Props) -> Html {
     let run = Same(state.show.run.clone());
     let list = use_memo((run.clone(), *filter), |(run, filter)| listed(state, run, *filter));
     let phases = use_memo(run.clone(), |run| narrate::phases(run));
-    // Where the log stands beside the picture, what is selected there is in sight here.
+    // In the wide layout, scroll the log to the event selected in the diagram.
     use_effect_with(state.look.chosen, |chosen| {
         if chosen.is_some() {
             platform::reveal_lit();
@@ -288,11 +291,12 @@ pub fn Log(props: &Props) -> Html {
     let newest = past.checked_sub(1).and_then(|i| list.get(i)).copied();
     let step = |event: u32| state.show.stops.partition_point(|s| *s <= event);
     let lit = state.lit();
-    // An entry is known by its event; in a jump all are others, and only the words in their places change.
+    // Key entries by event. A jump replaces all entries, so key by position then and update only
+    // the text.
     let key = |place: usize, event: u32| if jumps { place } else { event as usize };
     let groups =
         groups(entries, &phases).into_iter().enumerate().map(|(place, (phase, title, events))| {
-            // By its first sentence here a group would be another one with each step.
+            // Key groups by phase, because a group's first visible entry changes with each step.
             let group = key(place, phase);
             let items = events.iter().enumerate().map(|(place, event)| {
                 let (event, step, current) = (*event, step(*event), newest == Some(*event));
@@ -335,8 +339,8 @@ pub fn Log(props: &Props) -> Html {
     }
 }
 
-/// Whether the head jumps about in a run that is longer than a page, or plays on after a jump, as where much happens at
-/// one moment: there is no time to draw all of one.
+/// Whether the playhead is jumping in a multi-page log, which leaves no time to render a full page.
+/// Stays true while playback continues after a jump, such as a burst of simultaneous events.
 #[hook]
 fn use_jumps(past: usize, all: usize, plays: bool) -> bool {
     let (rested, again) = (use_mut_ref(|| past), use_force_update());
@@ -344,7 +348,7 @@ fn use_jumps(past: usize, all: usize, plays: bool) -> bool {
     if !jumps {
         rested.replace(past);
     }
-    // While it plays, the next jump would take away again what is drawn in between.
+    // Do not refill the page during playback. The next jump would discard those entries.
     use_effect_with((past, jumps && !plays), move |(past, rests)| {
         let past = *past;
         let timer = rests.then(|| {
@@ -370,7 +374,7 @@ fn listed(state: &State, run: &Run, filter: Filter) -> Vec<u32> {
     }
 }
 
-/// Events below the phases that they happen in, each with the event that it begins with.
+/// Groups events by phase. Each group has the phase's first event, its title and its entries.
 fn groups<'a>(entries: &'a [u32], phases: &'a [narrate::Phase]) -> Vec<(u32, &'a str, &'a [u32])> {
     let mut groups = Vec::new();
     let mut rest = entries;

@@ -1,5 +1,4 @@
-//! The run on screen as a hand-out. It is drawn only while the browser prints, so that the page holds
-//! no node of it otherwise.
+//! The printable hand-out of the current run. Its DOM nodes exist only while the browser prints.
 
 use yew::{Html, hook, use_effect_with, use_state_eq};
 
@@ -12,10 +11,10 @@ use crate::diagram::{Layout, layout};
 use crate::sheet::{self, Scene};
 use crate::sim::EventId;
 
-/// The hand-out while the page is being printed. It stands before all else, so that its pictures refer
-/// to its own patterns: what is not shown has none.
+/// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
+/// diagrams use its own SVG patterns. Patterns in hidden elements do not render.
 ///
-/// Some browsers say by the media query that they print, some by the event.
+/// Some browsers signal printing through the media query, others through the event.
 #[hook]
 pub fn use_paper(state: &State) -> Html {
     let media = use_media("print");
@@ -27,7 +26,7 @@ pub fn use_paper(state: &State) -> Html {
                 let setter = setter.clone();
                 Listener::new(&window, name, move |_| {
                     setter.set(now);
-                    // The browser takes what is there when this returns.
+                    // The browser prints the DOM as it is when this handler returns.
                     platform::finish_drawing();
                 })
             })
@@ -41,7 +40,7 @@ pub fn use_paper(state: &State) -> Html {
     }
 }
 
-/// The hand-out: what is told of this run, and what is decided where it goes its own way.
+/// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
 fn paper(state: &State) -> Html {
     let (lesson, show) = (&state.lesson, &state.show);
     let picture = layout(&show.run, &Layout { width: sheet::WIDTH, ..Layout::default() });

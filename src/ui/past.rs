@@ -1,4 +1,4 @@
-//! Changing the run on screen, and taking that back.
+//! Edit history: applies edits to the current run, with undo and redo.
 
 use std::rc::Rc;
 
@@ -9,27 +9,27 @@ use crate::lesson::Level;
 use crate::run::Course;
 use crate::sim::Micros;
 
-/// How many steps back the undo list goes.
+/// The maximum depth of the undo stack.
 pub const MOST_UNDO: usize = 50;
 
-/// A run that was on screen, and where in it the learner was: what undo and redo bring back.
+/// An undo or redo entry: a run and the learner's position in it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Snapshot {
-    /// The task, where it was not the story.
+    /// The task, or `None` for the story.
     pub level: Option<Level>,
-    /// What was run.
+    /// The inputs that determine the run.
     pub course: Course,
-    /// Where the learner was.
+    /// The playhead.
     pub head: Head,
 }
 
 impl State {
-    /// What undo needs to bring this back.
+    /// Captures the current run and position for undo.
     pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot { level: self.level, course: self.course(), head: self.head }
     }
 
-    /// Runs other edits, if they can be read; the state before goes into the undo list.
+    /// Runs new edits if they are valid, and pushes the previous state onto the undo stack.
     pub(super) fn edit(
         &mut self,
         variant: usize,
@@ -62,7 +62,7 @@ impl State {
         }
     }
 
-    /// From here, undo leads to this.
+    /// Pushes a snapshot onto the undo stack and clears the redo stack.
     pub(super) fn remember(&mut self, before: Snapshot) {
         self.past.push(before);
         if self.past.len() > MOST_UNDO {
@@ -88,10 +88,10 @@ impl State {
         }
     }
 
-    /// Puts a run that was there before on screen again; whether that was possible.
+    /// Restores a snapshot. Returns whether that succeeded.
     pub(super) fn restore(&mut self, back: Snapshot, words: &str) -> bool {
         self.shown_solution = false;
-        // A browser may have kept it of a lesson that has no such run any more.
+        // A stored snapshot may name a variant that the lesson no longer has.
         let Some(variant) = self.variant_of(&back.course) else { return false };
         let now = self.lesson.scenario.seed;
         self.set_seed(back.course.seed.unwrap_or(self.own_seed));
@@ -102,7 +102,8 @@ impl State {
                 self.variant = variant;
                 self.show = Rc::new(show);
                 self.edits.clone_from(edits);
-                // What a browser kept may be of another edition of the lesson: with other tasks, of another length.
+                // A stored snapshot may come from a lesson version with other tasks or another run
+                // length.
                 self.set_level(back.level.filter(|level| self.lesson.task(*level).is_some()));
                 let end = self.show.end();
                 self.jump(if back.head.event <= end.event { back.head } else { end });
@@ -120,7 +121,7 @@ impl State {
         }
     }
 
-    /// From now on the lesson runs with this seed.
+    /// Sets the seed for subsequent runs.
     pub(super) fn set_seed(&mut self, seed: u64) {
         if self.lesson.scenario.seed != seed {
             Rc::make_mut(&mut self.lesson).scenario.seed = seed;

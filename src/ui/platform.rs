@@ -1,4 +1,5 @@
-//! Every contact with the browser but the animation: storage, clipboard, files, address, media queries.
+//! Wrappers for browser APIs: storage, clipboard, files, URL, focus and media queries. Animation is
+//! separate.
 
 use std::cell::{Cell, RefCell};
 use std::pin::pin;
@@ -17,7 +18,7 @@ use yew::{Callback, NodeRef, hook, use_effect_with, use_mut_ref, use_state_eq};
 
 use super::settings::{Motion, Settings, Words};
 
-/// The window; there is none only where no page is.
+/// The window, or `None` outside a page.
 pub fn window() -> Option<Window> {
     web_sys::window()
 }
@@ -27,27 +28,27 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The address's fragment, with its `#`.
+/// The URL fragment, with its `#`.
 pub fn hash() -> String {
     window().and_then(|w| w.location().hash().ok()).unwrap_or_default()
 }
 
-/// How long an address or a title waits until it is written, in milliseconds.
+/// The delay before writing the URL or the title, in milliseconds.
 const WAITS: f64 = 80.0;
-/// Safari refuses an address that changes more than a hundred times in half a minute. So changes lie this far apart
-/// on average, in milliseconds ...
+/// The average interval between writes, in milliseconds. Safari refuses more than 100 URL changes
+/// in 30 seconds.
 const APART: f64 = 350.0;
-/// ... but for a few, so that a reload right after some quick steps brings the last one back.
+/// The burst allowance, so that a reload right after a few quick steps restores the last one.
 const AHEAD: f64 = 10.0 * APART;
 
-/// A text that the browser is told: at once, or in a moment if that has just happened. Writing it is dear, and of many
-/// steps in a row only the last counts.
+/// A throttled write to the browser: immediate, or delayed after a recent write. Writes are
+/// expensive, and only the last of a series matters.
 struct Soon {
-    /// What is about to be written.
+    /// The pending text and its timer.
     next: RefCell<Option<(Timeout, String)>>,
-    /// When the last one was written, in milliseconds.
+    /// The time of the last write, in milliseconds.
     written: Cell<f64>,
-    /// When the next one would be written, had all kept their distance.
+    /// The time of the next write if all writes had kept the average interval.
     due: Cell<f64>,
 }
 
@@ -56,10 +57,10 @@ impl Soon {
         Soon { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
     }
 
-    /// Calls `write` now or in a moment, which is expected to [`take`](Soon::take) the text.
+    /// Calls `write` now or after a delay. `write` must [`take`](Soon::take) the text.
     fn put(&self, new: String, write: fn()) {
         let now = Date::now();
-        // Somebody may have set the clock back meanwhile.
+        // The system clock may have been set back meanwhile.
         let early = (self.due.get() - AHEAD - now).clamp(0.0, APART);
         self.next.replace(Some((Timeout::new(early.max(WAITS) as u32, write), new)));
         if early <= 0.0 && now - self.written.get() > 3.0 * WAITS {
@@ -81,13 +82,13 @@ impl Soon {
 }
 
 thread_local! {
-    /// The fragment of the address.
+    /// The URL fragment.
     static HASH: Soon = const { Soon::new() };
     /// The title of the tab.
     static TITLE: Soon = const { Soon::new() };
 }
 
-/// Changes the fragment, soon.
+/// Schedules a throttled change of the URL fragment.
 pub fn replace_hash_soon(new: String) {
     if new == hash() {
         HASH.with(Soon::forget);
@@ -100,12 +101,12 @@ fn write_hash() {
     if let Some(new) = HASH.with(Soon::take)
         && !replace_hash(&new)
     {
-        // Refused, so it is tried again.
+        // The browser refused, so retry.
         HASH.with(|soon| soon.put(new, write_hash));
     }
 }
 
-/// Changes the title of the tab, soon.
+/// Schedules a throttled change of the tab's title.
 pub fn set_title_soon(title: String) {
     TITLE.with(|soon| soon.put(title, write_title));
 }
@@ -116,37 +117,38 @@ fn write_title() {
     }
 }
 
-/// The lesson is left: its address and its title are not written any more.
+/// Cancels pending URL and title writes when the lesson closes.
 pub fn forget_address() {
     HASH.with(Soon::forget);
     TITLE.with(Soon::forget);
 }
 
-/// The whole address of this page with another fragment, which begins with its `#`.
+/// This page's full URL with another fragment. `fragment` includes its `#`.
 pub fn address(fragment: &str) -> String {
     let here = window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     here.split('#').next().unwrap_or_default().to_string() + fragment
 }
 
-/// Changes the fragment without a new entry in the history; a browser may refuse when it happens too often.
+/// Changes the fragment without adding a history entry. Browsers may refuse frequent changes.
 fn replace_hash(hash: &str) -> bool {
     let history = window().and_then(|w| w.history().ok());
     history.is_some_and(|h| h.replace_state_with_url(&JsValue::NULL, "", Some(hash)).is_ok())
 }
 
-/// The address's query, with its `?`.
+/// The URL query, with its `?`.
 fn search() -> String {
     window().and_then(|w| w.location().search().ok()).unwrap_or_default()
 }
 
-/// What the address asks for under a name, in its query or in its fragment.
+/// The value of a parameter in the URL's query or fragment.
 fn asked(name: &str) -> Option<String> {
     let whole = search() + "&" + &hash();
     let pairs = whole.split(['?', '&']).filter_map(|pair| pair.split_once('='));
     pairs.rev().find(|p| p.0 == name).map(|p| p.1.to_string())
 }
 
-/// A lesson's address says in one place that it is on a projector: in its fragment.
+/// Moves `present=1` from the query to the fragment, so that only the fragment controls presenter
+/// mode.
 pub fn gather_address() {
     let (search, hash) = (search(), hash());
     let has = |text: &str| text.split(['?', '&']).any(|pair| pair == "present=1");
@@ -162,22 +164,22 @@ pub fn gather_address() {
     replace_hash(&format!("{path}{mark}{}{hash}{more}", rest.join("&")));
 }
 
-/// Under which name the browser keeps the settings.
+/// The storage key for the settings.
 const SETTINGS_KEY: &str = "lockscope.settings";
 
 thread_local! {
-    /// The settings of this page; the browser's copy only outlives it.
+    /// The active settings. The stored copy serves only later visits.
     static SETTINGS: Cell<Settings> = Cell::new(Settings::default());
-    /// The browser keeps nothing.
+    /// Whether browser storage is unavailable.
     static FORGETFUL: Cell<bool> = const { Cell::new(false) };
 }
 
-/// What the reader wants.
+/// The current settings.
 pub fn settings() -> Settings {
     SETTINGS.get()
 }
 
-/// Reads what the browser kept. Colours that the address asks for win, and are not kept.
+/// Loads the stored settings. A theme in the URL takes precedence but is not stored.
 pub fn load_settings() {
     let kept = stored(SETTINGS_KEY).map_or_else(Settings::default, |line| Settings::parse(&line));
     SETTINGS.set(kept);
@@ -186,7 +188,7 @@ pub fn load_settings() {
     mark("data-motion", kept.motion.word());
 }
 
-/// Takes over what the reader wants, and keeps it if the browser lets us.
+/// Applies new settings, and stores them if the browser allows it.
 pub fn change_settings(settings: Settings) {
     let before = SETTINGS.replace(settings);
     if before.theme != settings.theme {
@@ -196,34 +198,35 @@ pub fn change_settings(settings: Settings) {
     store(SETTINGS_KEY, &settings.line());
 }
 
-/// Whether the browser refused to keep something: its storage is forbidden or full.
+/// Whether the browser refused to store a value, because storage is blocked or full.
 pub fn forgets() -> bool {
     FORGETFUL.get()
 }
 
-/// Tells the style sheet.
+/// Sets an attribute on the root element for the style sheet.
 fn mark(name: &str, word: &str) {
     if let Some(root) = document().and_then(|d| d.document_element()) {
         let _ = root.set_attribute(name, word);
     }
 }
 
-/// Reads a value that this page keeps in the browser; nothing where that is forbidden.
+/// Reads a value from local storage. Returns `None` if storage is blocked.
 pub fn stored(key: &str) -> Option<String> {
     let storage = window().and_then(|w| w.local_storage().ok().flatten());
     FORGETFUL.set(storage.is_none());
     storage?.get_item(key).ok()?
 }
 
-/// Keeps a value; a browser that forbids it, or is full, loses it with the page.
+/// Writes a value to local storage. If storage is blocked or full, the value does not outlive the
+/// page.
 pub fn store(key: &str, value: &str) {
     let storage = window().and_then(|w| w.local_storage().ok().flatten());
     let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
     FORGETFUL.set(!kept);
 }
 
-/// How much larger than on a page the picture is on a wall, in per cent: its smallest letters have
-/// 28 px where the page is 1280 by 720.
+/// The diagram's scale in presenter mode, in per cent. The smallest text is 28 px in a 1280 by 720
+/// window.
 pub fn wall() -> i32 {
     let side = |side: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
         side.ok().and_then(|s| s.as_f64()).unwrap_or(0.0) as i32
@@ -233,7 +236,7 @@ pub fn wall() -> i32 {
     (width * 234 / 1280).min(height * 234 / 720).max(168)
 }
 
-/// Marks the words on a wall as too long where they do not fit.
+/// Tells the style sheet whether the presenter text fits its element.
 pub fn fit(id: &str) {
     let Some(element) = document().and_then(|d| d.get_element_by_id(id)) else { return };
     let _ = element.set_attribute("data-fits", "yes");
@@ -247,14 +250,14 @@ pub fn now() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// Whether the keyboard is one of Apple's.
+/// Whether the device has an Apple keyboard.
 pub fn apple() -> bool {
     let platform = window().and_then(|w| w.navigator().platform().ok());
     platform.is_some_and(|p| p.starts_with("Mac") || p.starts_with("iP"))
 }
 
-/// Where a packed lesson is. The build knows the version of each of its own; one that somebody put beside
-/// them by hand has none.
+/// The URL of a packed lesson. Lessons from the build have a version parameter. Manually added
+/// lessons have none.
 pub fn lesson(id: &str) -> String {
     let boot = document().and_then(|d| d.get_element_by_id("boot"));
     let known = boot.and_then(|b| b.get_attribute("data-lessons")).unwrap_or_default();
@@ -265,10 +268,10 @@ pub fn lesson(id: &str) -> String {
     }
 }
 
-/// Fetches a text file that lies beside the page.
+/// Fetches a text file relative to the page.
 ///
 /// # Errors
-/// Why not, in a few words.
+/// Gives a short reason for the failure.
 pub async fn fetch_text(path: &str) -> Result<String, String> {
     let window = window().ok_or("there is no window")?;
     let given = JsFuture::from(window.fetch_with_str(path)).await;
@@ -282,10 +285,10 @@ pub async fn fetch_text(path: &str) -> Result<String, String> {
     text.ok().and_then(|t| t.as_string()).ok_or_else(broken)
 }
 
-/// Puts text on the clipboard; whether it worked.
+/// Copies text to the clipboard. Returns whether that succeeded.
 pub async fn copy(text: String) -> bool {
     let Some(window) = window() else { return false };
-    // Without a secure context there is no clipboard, whatever the types say.
+    // The clipboard is undefined outside a secure context, despite its type.
     let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());
     if clipboard.is_ok_and(|c| c.is_undefined()) {
         return false;
@@ -293,7 +296,7 @@ pub async fn copy(text: String) -> bool {
     JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok()
 }
 
-/// Offers text as a file to save; whether that was possible.
+/// Offers text as a download. Returns whether that succeeded.
 pub fn save(name: &str, kind: &str, text: &str) -> bool {
     let Some(document) = document() else { return false };
     let parts = Array::of1(&JsValue::from_str(text));
@@ -322,7 +325,7 @@ pub fn reduced_motion() -> bool {
         || media("(prefers-reduced-motion: reduce)").is_some_and(|m| m.matches())
 }
 
-/// Calls a function at every event of that name until dropped.
+/// A DOM event listener that unregisters when dropped.
 pub struct Listener {
     target: web_sys::EventTarget,
     name: &'static str,
@@ -330,7 +333,7 @@ pub struct Listener {
 }
 
 impl Listener {
-    /// Listens.
+    /// Registers `call` for the named event on `target`.
     pub fn new(
         target: &web_sys::EventTarget,
         name: &'static str,
@@ -349,16 +352,16 @@ impl Drop for Listener {
     }
 }
 
-/// Before a key or a press means anything, what the one before began is finished.
+/// Flushes pending renders and effects before each key or pointer press.
 ///
-/// Where drawing takes long, yew lets the browser go on before effects have run: the address is still that of the last step
-/// then, a dialog that is drawn is not open yet, and whoever listens to keys knows the state before. A hand that is faster
-/// than the machine must not notice.
+/// After a slow render, Yew yields to the browser before effects run. The URL is then stale, a
+/// rendered dialog is still closed, and key listeners hold the old state. Fast input must not
+/// observe this.
 pub fn finish_before_hands() {
     let Some(window) = window() else { return };
     for name in ["keydown", "pointerdown"] {
         let hand = Closure::<dyn FnMut(web_sys::Event)>::new(|event: web_sys::Event| {
-            // A key that is held down says the same again and again: many of them may be drawn at once.
+            // Skip the flush for auto-repeat, so that many repeats can share one render.
             if !event.dyn_ref::<KeyboardEvent>().is_some_and(KeyboardEvent::repeat) {
                 finish_drawing();
             }
@@ -369,9 +372,9 @@ pub fn finish_before_hands() {
     }
 }
 
-/// Does now what yew has put off. It is for what comes from outside, and never for what happens while something is drawn.
+/// Runs Yew's deferred work now. Call this only from external events, never during a render.
 pub fn finish_drawing() {
-    // All of it is done at the first call; what is left to wait for is a timer that finds nothing to do.
+    // The first poll does all the work. The future then only waits for a timer with nothing to do.
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }
 
@@ -398,7 +401,7 @@ pub fn use_media(query: &'static str) -> bool {
     *matches
 }
 
-/// The width of an element in whole pixels, now and after every change; 0 before it is drawn.
+/// Tracks an element's width in whole pixels. The width is 0 before the first render.
 #[hook]
 pub fn use_width(node: &NodeRef) -> i32 {
     let width = use_state_eq(|| 0);
@@ -407,7 +410,7 @@ pub fn use_width(node: &NodeRef) -> i32 {
     *width
 }
 
-/// Hands an element to the latest callback given whenever its box has another size, the first time when it is drawn.
+/// Passes an element to the latest callback after the first render and after every resize.
 #[hook]
 pub fn use_box(node: &NodeRef, call: Callback<HtmlElement>) {
     let latest = use_mut_ref(|| call.clone());
@@ -435,8 +438,8 @@ pub fn use_box(node: &NodeRef, call: Callback<HtmlElement>) {
     });
 }
 
-/// Whether a key typed at this element belongs to it, and not to the player: fields take all of them,
-/// buttons and links what presses them, the scrubber what moves it.
+/// Whether the target element handles this key itself, instead of the playback shortcuts. Fields
+/// take all keys. Buttons and links take activation keys. The scrubber takes movement keys.
 pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
     let fields = "input, select, textarea, dialog, pre, [role=tab], [contenteditable], .grip";
     let presses = matches!(key, " " | "Enter") && inside(target.clone(), "button, a, summary");
@@ -447,14 +450,14 @@ pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
     presses || inside(target, fields)
 }
 
-/// Puts the focus on the element with this id; whether there is one.
+/// Focuses the element with this id. Returns whether it exists.
 pub fn focus(id: &str) -> bool {
     let element = document().and_then(|d| d.get_element_by_id(id));
     let element = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
     element.is_some_and(|e| e.focus().is_ok())
 }
 
-/// Puts the focus on an element that is only drawn after what is going on now.
+/// Focuses an element after the pending render.
 pub fn focus_soon(id: &'static str) {
     let later = move || {
         focus(id);
@@ -462,7 +465,7 @@ pub fn focus_soon(id: &'static str) {
     Timeout::new(0, later).forget();
 }
 
-/// Puts the focus there once what was just changed is drawn, if what had it is gone by then.
+/// Focuses this element after the pending render, if that render removed the focused element.
 pub fn keep_focus(id: &'static str) {
     let later = move || {
         let active = document().and_then(|d| d.active_element());
@@ -473,13 +476,13 @@ pub fn keep_focus(id: &'static str) {
     Timeout::new(0, later).forget();
 }
 
-/// What is typed into the field with this id.
+/// The value of the field with this id.
 pub fn typed(id: &str) -> Option<String> {
     let field = document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?;
     Some(field.value())
 }
 
-/// Puts the focus on the field with this id and selects what is in it; whether there is one.
+/// Focuses the field with this id and selects its text. Returns whether it exists.
 pub fn select(id: &str) -> bool {
     let element = document().and_then(|d| d.get_element_by_id(id));
     let Some(field) = element.and_then(|e| e.dyn_into::<web_sys::HtmlInputElement>().ok()) else {
@@ -490,7 +493,7 @@ pub fn select(id: &str) -> bool {
     true
 }
 
-/// The same, once what was just changed is drawn.
+/// Focuses a field and selects its text after the pending render.
 pub fn select_soon(id: String) {
     Timeout::new(0, move || {
         select(&id);
@@ -498,7 +501,7 @@ pub fn select_soon(id: String) {
     .forget();
 }
 
-/// Brings the element with this id into view, once what was just changed is drawn.
+/// Scrolls the element with this id into view after the pending render.
 pub fn reveal(id: &'static str) {
     let later = move || {
         if let Some(element) = document().and_then(|d| d.get_element_by_id(id)) {
@@ -509,13 +512,13 @@ pub fn reveal(id: &'static str) {
     Timeout::new(0, later).forget();
 }
 
-/// Scrolls the column of the story to its top; where it is a tab, the page to the tabs if they are above
-/// what is in sight. Whoever is at work further down is left there.
+/// Scrolls the story column to its top. In the tabbed layout, scrolls to the tabs if they are above
+/// the viewport. Does nothing while the learner uses controls further down.
 pub fn to_top_of_story() {
     let Some(document) = document() else { return };
     let found = |selector: &str| document.query_selector(selector).ok().flatten();
     let active = || document.active_element().map(|e| e.unchecked_into());
-    // Nobody has the focus while it goes from a field to what is about to be pressed: nothing may move then.
+    // No element has the focus between leaving a field and pressing a control. Do not scroll then.
     let column = "#words *, #tab-panel *";
     let at_work = !inside(active(), "body *") || inside(active(), column);
     if at_work && !inside(active(), ".turns, .levels, #predict") {
@@ -528,7 +531,7 @@ pub fn to_top_of_story() {
     }
 }
 
-/// Scrolls the page back to the picture, if that is not wholly in sight.
+/// Scrolls the page back to the diagram unless it is fully visible.
 pub fn picture_in_sight() {
     let found = |id: &str| document()?.get_element_by_id(id);
     let (Some(page), Some(stage), Some(window)) = (found("lesson"), found("stage"), window())
@@ -542,7 +545,7 @@ pub fn picture_in_sight() {
     }
 }
 
-/// Opens whatever an element is folded away in.
+/// Opens every `details` element around an element.
 fn unfold(element: &Element) {
     let mut around = element.closest("details").ok().flatten();
     while let Some(details) = around {
@@ -551,8 +554,8 @@ fn unfold(element: &Element) {
     }
 }
 
-/// Brings the line that a program is at into the middle of its own box, where that scrolls: once the step that led
-/// there is drawn, because asking where a line is before lays the whole page out within the frame.
+/// Scrolls the current program line to the middle of its container, after the pending render.
+/// Measuring the line earlier would force a full page layout within the frame.
 pub fn center_line_soon() {
     Timeout::new(0, center_line).forget();
 }
@@ -568,7 +571,7 @@ fn center_line() {
     }
 }
 
-/// Brings the sentence of what is selected into view beside the picture.
+/// Scrolls the selected entry into view in the side panel's log.
 pub fn reveal_lit() {
     let later = || {
         let found = document().and_then(|d| d.query_selector(".side .entries .lit").ok().flatten());
@@ -584,13 +587,14 @@ fn inside(target: Option<web_sys::EventTarget>, selector: &str) -> bool {
     element.is_some_and(|e| e.closest(selector).ok().flatten().is_some())
 }
 
-/// What the nearest element around an event that is marked with this attribute says.
+/// Reads an attribute from the closest `data-run` element around the event's target.
 pub fn marked(event: &web_sys::MouseEvent, attribute: &str) -> Option<String> {
     let element = event.target().and_then(|t| t.dyn_into::<Element>().ok())?;
     element.closest("[data-run]").ok().flatten()?.get_attribute(attribute)
 }
 
-/// What a key belongs to: what had the focus when it was pressed, unless a dialog has opened since, or what had it is gone.
+/// The element that should receive a key: normally the event's target. If a dialog has since opened
+/// or the target is gone, returns the focused element.
 pub fn belongs_to(event: &KeyboardEvent) -> Option<web_sys::EventTarget> {
     let target: Option<Element> = event.target().and_then(|t| t.dyn_into().ok());
     let active = || document().and_then(|d| d.active_element());

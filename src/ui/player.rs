@@ -1,8 +1,7 @@
-//! Lets time pass: the one animation-frame loop, and the only place that writes to nodes of the page.
+//! The animation-frame loop that drives playback and dragging.
 //!
-//! While it plays, nothing is rendered again but when the next event is reached. What moves (the clip
-//! that hides the future, the play head, the dots of messages, the scrubber, the clock) is written
-//! straight into its node.
+//! During playback, components render only when the playhead reaches an event. The loop writes
+//! moving parts directly to the DOM: clip rectangle, playhead, message dots, scrubber and clock.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -24,15 +23,15 @@ use crate::diagram::{Picture, Shape};
 use crate::narrate;
 use crate::sim::Micros;
 
-/// How fast the play head moves at normal speed, in pixels a second.
+/// The playhead's normal speed, in pixels per second.
 const PACE: f64 = 72.0;
-/// The longest time that one frame may count: a tab that was hidden goes on where it stopped.
+/// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
 const LONGEST_FRAME: f64 = 50.0;
-/// How long each event stands when motion is unwanted, in milliseconds.
+/// The display time per event with reduced motion, in milliseconds.
 const SLIDE: f64 = 1500.0;
-/// How far a pointer may go, in pixels, and has still only pressed.
+/// The maximum pointer movement that still counts as a click, in pixels.
 const TREMBLE: i32 = 3;
-/// How near a pointer comes to the edge of the box, in pixels, before the picture comes along.
+/// The distance from the viewport's edge where dragging starts to scroll, in pixels.
 const CLOSE: i32 = 28;
 /// How many messages in flight are drawn at once.
 pub const DOTS: usize = 24;
@@ -42,52 +41,52 @@ pub const DOTS: usize = 24;
 pub struct Nodes {
     /// The rectangle that the past is clipped to.
     pub clip: NodeRef,
-    /// The play head.
+    /// The playhead.
     pub head: NodeRef,
-    /// Its label.
+    /// The playhead's label.
     pub label: NodeRef,
     /// Messages in flight.
     pub dots: [NodeRef; DOTS],
-    /// The box that the picture scrolls in.
+    /// The diagram's scroll container.
     pub scroll: NodeRef,
-    /// How that box is scrolled.
+    /// That container's scroll state.
     pub sight: Rc<Sight>,
     /// The scrubber.
     pub range: NodeRef,
-    /// The clock beside it.
+    /// The clock beside the scrubber.
     pub clock: NodeRef,
-    /// What a finger takes the play head by.
+    /// The playhead's drag handle.
     pub plate: NodeRef,
 }
 
-/// What a pointer has hold of.
+/// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Held {
-    /// The play head.
+    /// The playhead.
     Now,
     /// An edge of a pause.
     Edge(Number),
 }
 
-/// A pointer on its way.
+/// A pointer drag in progress.
 #[derive(Clone, Copy)]
 struct Pull {
     held: Held,
-    /// Where what it holds was in the picture.
+    /// The target's initial y in the diagram.
     y: i32,
-    /// Where the pointer and the scrolled box were.
+    /// The pointer's initial y and the initial scroll offset.
     from: (i32, i32),
-    /// Where the pointer is.
+    /// The pointer's current y.
     client: i32,
-    /// To the millisecond.
+    /// The drag has millisecond precision.
     fine: bool,
-    /// It went further than a hand that presses trembles.
+    /// The pointer moved too far for a click.
     moved: bool,
-    /// It went on since the last frame.
+    /// The pointer moved since the last frame.
     due: bool,
 }
 
-/// A message on its way: it is wherever its track crosses the height of the play head.
+/// A message in flight. Its dot sits where its track crosses the playhead.
 struct Flight {
     sent: f64,
     arrives: f64,
@@ -111,7 +110,7 @@ struct Inner {
     jumps: u32,
     playing: bool,
     speed: f64,
-    /// How much larger the picture is shown than it is laid out.
+    /// The ratio of displayed size to layout size.
     scale: f64,
     frame: Option<i32>,
     last: Option<f64>,
@@ -119,22 +118,22 @@ struct Inner {
     pull: Option<Pull>,
 }
 
-/// What the browser calls before it draws.
+/// The animation-frame callback.
 type Tick = Closure<dyn FnMut(f64)>;
 
-/// The loop. One for each open lesson.
+/// The animation loop. Each open lesson has one.
 pub struct Player {
     nodes: Nodes,
     to: UseReducerDispatcher<Model>,
     inner: RefCell<Inner>,
     moved: Cell<bool>,
-    /// What stands beside the picture.
+    /// The render scheduler for the side panels.
     pub side: Feed,
     tick: RefCell<Option<Tick>>,
 }
 
 impl Player {
-    /// A player at rest.
+    /// Creates a paused player.
     pub fn new(nodes: Nodes, to: UseReducerDispatcher<Model>, state: Same<State>) -> Rc<Player> {
         let inner = Inner {
             show: None,
@@ -170,7 +169,7 @@ impl Player {
         player
     }
 
-    /// Takes over what the state says; called after every rendering.
+    /// Syncs the player with the state. Called after every render.
     pub fn sync(&self, state: &Same<State>) {
         self.side.put(state);
         let mut inner = self.inner.borrow_mut();
@@ -179,7 +178,7 @@ impl Player {
             inner.flights = flights(&state.show.picture);
             inner.show = Some(state.show.clone());
         }
-        // What was said to a question can add a stop.
+        // Answering a question can add a stop.
         inner.halts = state.halts();
         let jumped = inner.jumps != state.jumps;
         let rested = inner.playing && !state.playing && !jumped;
@@ -246,11 +245,11 @@ impl Player {
         } else {
             glide(&mut inner, passed)
         };
-        // Scrolling comes before what is written, so that nothing is laid out twice in a frame.
+        // Scroll before writing to the DOM, to avoid a second layout in this frame.
         self.follow(&inner, Way::Played);
         self.draw(&inner);
         self.request(&mut inner);
-        // The action renders, and that may come back to this player.
+        // Release the borrow: the action triggers a render, which may re-enter this player.
         drop(inner);
         self.side.frame(action.is_some());
         if let Some(action) = action {
@@ -258,12 +257,12 @@ impl Player {
         }
     }
 
-    /// A pointer takes hold of something that lies at this height of the picture.
+    /// Starts dragging a target at diagram coordinate `y`.
     pub fn take_hold(&self, held: Held, y: i32, client: i32) {
         self.moved.set(false);
         let top = self.nodes.scroll.cast::<HtmlElement>().map_or(0, |s| s.scroll_top());
         let y = match held {
-            // The play head is where it is drawn.
+            // Use the playhead's drawn position.
             Held::Now => {
                 let inner = self.inner.borrow();
                 let show = inner.show.as_ref();
@@ -277,7 +276,7 @@ impl Player {
         self.nodes.sight.held.set(true);
     }
 
-    /// The pointer went on; what follows from it waits for the next frame.
+    /// Records a pointer move. The next frame applies it.
     pub fn pull(&self, client: i32, fine: bool) {
         let mut inner = self.inner.borrow_mut();
         let Some(pull) = &mut inner.pull else { return };
@@ -288,7 +287,7 @@ impl Player {
         }
     }
 
-    /// The pointer is gone; whether it moved what it had.
+    /// Ends the drag. Returns whether the target moved.
     pub fn release(&self) -> bool {
         let mut inner = self.inner.borrow_mut();
         let due = inner.pull.is_some_and(|p| p.due);
@@ -304,25 +303,25 @@ impl Player {
         moved
     }
 
-    /// Whether the press that just ended moved what it had; asked once.
+    /// Whether the last press was a drag. Reading resets the flag.
     pub fn has_moved(&self) -> bool {
         self.moved.replace(false)
     }
 
-    /// Whatever a pointer has, it has no longer.
+    /// Abandons the current drag.
     pub fn forget(&self) {
         let held = self.inner.borrow_mut().pull.take().is_some();
         self.nodes.sight.held.set(false);
-        // The click that ends such a press means nothing any more.
+        // Ignore the click that ends a cancelled drag.
         self.moved.set(held || self.moved.get());
     }
 
-    /// The node that the play head is taken by.
+    /// The playhead's drag handle.
     pub fn plate(&self) -> NodeRef {
         self.nodes.plate.clone()
     }
 
-    /// What the way of a pointer since the last frame brings about.
+    /// Converts the pointer movement since the last frame into actions.
     fn pulled(&self, inner: &mut Inner) -> [Option<Action>; 2] {
         let (Some(mut pull), Some(scroll)) = (inner.pull, self.nodes.scroll.cast::<HtmlElement>())
         else {
@@ -330,7 +329,7 @@ impl Player {
         };
         let grabs = !pull.moved;
         (pull.moved, pull.due) = (true, false);
-        // At the edge of its box the picture comes along.
+        // Scroll automatically near the viewport's edge.
         let area = scroll.get_bounding_client_rect();
         let head = inner.show.as_ref().map_or(0, |s| s.picture.header_height);
         let (top, bottom) = (area.top() as i32 + head, area.bottom() as i32);
@@ -370,7 +369,7 @@ impl Player {
         if let Some(plate) = self.nodes.plate.cast::<HtmlElement>() {
             let _ = plate.set_attribute("style", &format!("top:{}px", tenths(from_top)));
         }
-        // While it plays, digits that nobody can read in time would only flicker.
+        // Round during playback, because the last digits would only flicker.
         let grain = if inner.playing { 10_000 } else { 1 };
         let moment = narrate::moment(Micros(inner.at as u64 / grain * grain));
         for node in [&self.nodes.label, &self.nodes.clock] {
@@ -399,14 +398,14 @@ impl Player {
         }
     }
 
-    /// Scrolls the picture's own box so that the play head is in sight.
+    /// Scrolls the diagram's container to keep the playhead visible.
     fn follow(&self, inner: &Inner, way: Way) {
         let (Some(show), sight) = (&inner.show, &self.nodes.sight) else { return };
         let wanted = sight.follow(&show.picture, inner.at, inner.scale, way);
         let Some(wanted) = wanted.filter(|top| *top != sight.top.get()) else { return };
         if let Some(scroll) = self.nodes.scroll.cast::<HtmlElement>() {
             scroll.set_scroll_top(wanted);
-            // The browser has laid out the page to scroll it, so that looking costs nothing.
+            // Scrolling has already forced a layout, so this read is free.
             sight.top.set(scroll.scroll_top());
         }
     }
@@ -421,7 +420,8 @@ impl Drop for Player {
     }
 }
 
-/// Moves the head along the picture, so that a fold takes as long as it is high.
+/// Advances the playhead at constant pixel speed. Folded time therefore plays in proportion to its
+/// height.
 fn glide(inner: &mut Inner, passed: f64) -> Option<Action> {
     let show = inner.show.clone()?;
     let y = y_at(&show.picture, inner.at) + PACE * inner.speed * passed / 1000.0;
@@ -447,7 +447,7 @@ fn glide(inner: &mut Inner, passed: f64) -> Option<Action> {
     None
 }
 
-/// Shows one event after the other, each for a while.
+/// Advances event by event at a fixed interval, for reduced motion.
 fn slide(inner: &mut Inner, passed: f64) -> Option<Action> {
     let show = inner.show.clone()?;
     inner.slide += passed * inner.speed;
@@ -476,13 +476,13 @@ fn flights(picture: &Picture) -> Vec<Flight> {
     picture.marks.iter().filter_map(|m| flight(&m.shape)).collect()
 }
 
-/// A length with one decimal; writing floats would bring 20 kB of code along.
+/// Formats a length with one decimal. Float formatting would add 20 kB of code.
 fn tenths(length: f64) -> String {
     let tenths = (length * 10.0) as i64;
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// The height of a moment, finer than a pixel.
+/// Converts a time to a y coordinate, with subpixel precision.
 pub fn y_at(picture: &Picture, at: f64) -> f64 {
     let next = picture.knots.partition_point(|k| k.at.0 as f64 <= at);
     let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));
@@ -493,7 +493,7 @@ pub fn y_at(picture: &Picture, at: f64) -> f64 {
     }
 }
 
-/// The moment at a height, finer than a pixel.
+/// Converts a y coordinate to a time, with subpixel precision.
 fn time_at(picture: &Picture, y: f64) -> f64 {
     let next = picture.knots.partition_point(|k| f64::from(k.y) <= y);
     let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));

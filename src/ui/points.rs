@@ -1,4 +1,4 @@
-//! A debate on the page: its points, the one that is heard with its runs, and all of them side by side.
+//! The debate view: the list of points, the open point with its runs, and the table of claims.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html, UseReducerDispatcher};
@@ -14,7 +14,7 @@ use super::words::{Props, mark, source};
 use crate::lesson::{Outcome, Point};
 use crate::sheet::{self, Ways};
 
-/// A button that takes up a point, and leaves the focus at its title.
+/// A button that opens a point and focuses its title.
 fn to_point(
     props: &Props,
     class: &'static str,
@@ -32,7 +32,7 @@ fn to_point(
     html! { <button type="button" {class} aria-label={label} aria-current={current} {onclick}>{ words }</button> }
 }
 
-/// The debate in the column of words: the point that is heard, and the list of all.
+/// The debate card in the story column: the open point and the list of all points.
 pub fn debate(props: &Props) -> Html {
     let state = &props.state;
     if state.lesson.debate.is_empty() || state.level.is_some() {
@@ -66,7 +66,7 @@ pub fn debate(props: &Props) -> Html {
     }
 }
 
-/// The points of both, one column each; of the one who is heard, the names alone.
+/// Lists the points in one column per debater. With `brief`, shows only their ids.
 fn sides(props: &Props, brief: bool) -> Html {
     let lesson = &props.state.lesson;
     let opens = lesson.opens();
@@ -86,7 +86,7 @@ fn sides(props: &Props, brief: bool) -> Html {
     html! { <div class={if brief { "sides brief" } else { "sides" }}>{ side(opens) }{ side(other) }</div> }
 }
 
-/// The point that is heard: the claim, what its runs show, what was given up, what answers what.
+/// Renders the open point: its claim, runs, concession and related points.
 fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
@@ -96,7 +96,7 @@ fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
         let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
         let to = props.to.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Point(index, i)));
-        // The figures are those of the run on screen: nobody has written them down.
+        // The metrics come from the current run, not from the lesson file.
         let given = || sheet::figures(&Outcome::of(&state.show.run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
@@ -124,7 +124,7 @@ fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
     }
 }
 
-/// Points of the other one that belong to this one.
+/// Links to the opponent's related points.
 fn linked(props: &Props, words: &'static str, points: &[(usize, &Point)]) -> Html {
     if points.is_empty() {
         return html! {};
@@ -135,8 +135,8 @@ fn linked(props: &Props, words: &'static str, points: &[(usize, &Point)]) -> Htm
     html! { <p class="linked">{ words }{ for each }</p> }
 }
 
-/// The point that is heard, for a room: who claims what, and what the run on the wall shows; where there is little
-/// room, the latter alone.
+/// Renders the open point in presenter mode: the claim and the run's result. With `brief`, omits
+/// the claim.
 pub fn on_the_wall(point: &Point, shown: usize, brief: bool) -> Html {
     let shows = point.runs.get(shown).map_or("", |run| run.shows.as_str());
     let claim = || html! { <p>{ strings::claims(&point.by) }{ " " }{ &point.claim }</p> };
@@ -158,7 +158,8 @@ fn turns(props: &Props, index: usize) -> Html {
     }
 }
 
-/// All claims side by side, while they are shown. Its buttons are marked with the run that they lead to.
+/// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
+/// open.
 pub fn side_by_side(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Option<Html> {
     if !state.hearing.table {
         return None;

@@ -1,4 +1,4 @@
-//! The lesson on a projector: the beat, the picture, the verdict, and before each answer a vote.
+//! The presenter view for a projector: beat, diagram, verdict, and a vote before each answer.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent};
@@ -57,15 +57,14 @@ pub fn view(controls: &transport::Props) -> Html {
     }
 }
 
-/// The words at the head and the picture. At the event that the words are about they get the room that
-/// they take; later on, where they do not fit, the style sheet shows the sentence of the event in their
-/// place.
+/// Renders the current text and the diagram. At the beat's own event, the text gets all the space
+/// it needs. Later, the style sheet replaces overflowing text with the event's sentence.
 fn lesson(controls: &transport::Props) -> Html {
     let (state, to) = (&controls.state, &controls.to);
     let beat = state.beat().and_then(|i| state.lesson.beats.get(i));
     let beat = beat.filter(|_| state.strayed().is_none());
     let heard = state.heard();
-    // A run that a link led to has words of its own.
+    // A linked variant has its own text.
     let followed = state.followed().filter(|_| state.tells_story());
     let told = (heard.is_none() && state.stands_at_beat()).to_string();
     let title = match (heard, followed) {
@@ -112,7 +111,7 @@ fn lesson(controls: &transport::Props) -> Html {
     }
 }
 
-/// How a class voted, once the run has shown the answer.
+/// Shows the vote counts once the run has revealed the answer.
 fn outcome(state: &State) -> Html {
     let Some(index) = state.voted() else { return html! {} };
     let (Some(tally), Some(question)) =
@@ -134,7 +133,7 @@ fn outcome(state: &State) -> Html {
     }
 }
 
-/// The question, large, with fields for the hands of two votes.
+/// Shows the question in large type, with count fields for two voting rounds.
 fn vote(
     state: &Same<State>,
     to: &UseReducerDispatcher<Model>,

@@ -1,4 +1,5 @@
-//! Proof in the small on the page: every pause is tried, in slices of time between frames.
+//! The exhaustive search panel. The search tries every pause placement, in time slices between
+//! frames.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,30 +22,30 @@ use crate::run::{self, Run};
 use crate::search::{Aim, Proof, Row};
 use crate::systems::Registry;
 
-/// How long a slice lasts, in milliseconds: a frame has room for it and for all else.
+/// The length of a slice, in milliseconds. A frame must fit one slice and all other work.
 const SLICE: u64 = 6;
-/// How often what is drawn follows, in milliseconds.
+/// The interval between progress renders, in milliseconds.
 const FOLLOW: u64 = 120;
 
-/// A search that goes on while nobody waits for it; it is kept while its panel is out of sight.
+/// A background search. The search survives while its panel is hidden.
 #[derive(Default)]
 pub struct Prover {
     proof: RefCell<Option<Proof>>,
-    /// The next slice; none while it does not go on.
+    /// The timer for the next slice, or `None` while stopped.
     next: RefCell<Option<Timeout>>,
-    /// Whoever draws it.
+    /// The callback that renders the panel again.
     drawn: RefCell<Option<Callback<()>>>,
     shown: RefCell<u64>,
 }
 
 impl Prover {
-    /// Begins anew with the run on screen.
+    /// Starts a new search from the current run.
     fn start(self: &Rc<Self>, state: &State) {
         let given = &state.show.run.compiled;
         let registry = Registry::standard();
         let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
         let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
-        // What runs on screen can be compiled, pauses or not.
+        // The current run compiles, with or without its pauses.
         *self.proof.borrow_mut() = Proof::new(&compile, &edits, Aim::Harm).ok();
         self.go_on();
         self.draw();
@@ -75,7 +76,7 @@ impl Prover {
         }
     }
 
-    /// Stops it; what was found until now stays.
+    /// Stops the search and keeps the results so far.
     pub fn stop(&self) {
         *self.next.borrow_mut() = None;
         self.draw();
@@ -88,7 +89,8 @@ impl Prover {
     }
 }
 
-/// The search of a lesson's page, which ends with the page: nobody waits for it in another lesson.
+/// The lesson page's search. The search stops when the page unmounts, because other lessons cannot
+/// use it.
 #[hook]
 pub fn use_prover() -> Same<Prover> {
     let prover = Same(use_memo((), |()| Prover::default()));
@@ -122,7 +124,7 @@ fn Prove(props: &Props) -> Html {
     let prover = &props.prover;
     let frame = use_state(|| 0_u32);
     {
-        // Each drawing hands over the number that it saw.
+        // Each render installs a callback with its own counter value.
         let (setter, number) = (frame.setter(), *frame);
         let drawn = Callback::from(move |()| setter.set(number.wrapping_add(1)));
         *prover.drawn.borrow_mut() = Some(drawn);
@@ -133,7 +135,7 @@ fn Prove(props: &Props) -> Html {
     let proof = held.as_ref().filter(|p| p.counts(&props.state.show.run.compiled));
     let going = prover.next.borrow().is_some() && proof.is_some();
     if !going && prover.next.borrow().is_some() {
-        // Another run is on screen: nobody waits for this one any more.
+        // The run has changed, so cancel the obsolete search.
         *prover.next.borrow_mut() = None;
     }
     let press = {
@@ -142,7 +144,7 @@ fn Prove(props: &Props) -> Html {
             move |_: MouseEvent| if going { prover.stop() } else { prover.0.start(&state) },
         )
     };
-    // What was stopped on its way can go on from there; the button goes, and the focus stays beside it.
+    // A stopped search can resume. The resume button then disappears, so focus its neighbour.
     let stopped = proof.is_some_and(|p| !going && !p.is_done());
     let on = stopped.then(|| {
         let prover = prover.clone();
@@ -158,7 +160,7 @@ fn Prove(props: &Props) -> Html {
         Some(_) => strings::PROVE_AGAIN,
     };
     html! {
-        // Once something was tried it stays unfolded, also where a tab of the page was left and entered again.
+        // Keep the panel expanded after a search, even across tab switches.
         <details class="prove" id="pauses" open={held.is_some()}>
             <summary><h2>{ strings::PROVE_TITLE }</h2></summary>
             <p class="quiet">{ strings::PROVE_ABOUT }</p>
@@ -166,7 +168,7 @@ fn Prove(props: &Props) -> Html {
                 <button type="button" class="plain" id="prove" onclick={press}>{ word }</button>
                 <>if let Some(on) = on { <button type="button" class="plain" onclick={on}>{ strings::PROVE_ON }</button> }</>
             </p>
-            // In a fragment each, so that the button before them stays the same one and keeps the focus.
+            // Separate fragments preserve the identity and focus of the button above.
             <>{ for proof.map(|proof| progress(proof, going)) }</>
             <p role="status" class="aloud">{ proof.map(|proof| told(proof, going)) }</p>
             <>{ for proof.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
@@ -176,7 +178,7 @@ fn Prove(props: &Props) -> Html {
     }
 }
 
-/// How far it is, for the eye.
+/// The visible progress indicator.
 fn progress(proof: &Proof, going: bool) -> Html {
     let (done, all) = if proof.counted() {
         (proof.tried, proof.schedules.len())
@@ -203,7 +205,7 @@ fn progress(proof: &Proof, going: bool) -> Html {
     }
 }
 
-/// How far it is, for the ear: at the start, at each quarter, and what came out.
+/// The progress text for screen readers: at the start, at each quarter, and with the result.
 fn told(proof: &Proof, going: bool) -> String {
     let all = proof.schedules.len();
     if going {
@@ -229,7 +231,7 @@ fn told(proof: &Proof, going: bool) -> String {
     words
 }
 
-/// What came out, by check, each kind of harm with the way to a run that shows it.
+/// The results by check. Each kind of harm links to an example run.
 fn table(props: &Props, proof: &Proof) -> Html {
     let rows = proof.rows.iter().enumerate().map(|(index, row)| {
         let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, proof, (index, row), kind));
@@ -259,7 +261,7 @@ fn table(props: &Props, proof: &Proof) -> Html {
     }
 }
 
-/// The way to the first run that shows a kind of harm under a check.
+/// A button that opens the first run with this kind of harm under this check.
 fn way(props: &Props, proof: &Proof, (index, row): (usize, &Row), kind: usize) -> Option<Html> {
     let first = (*row.firsts.get(kind)?)?;
     let (count, word) = (*row.kinds.get(kind)?, *strings::KINDS_OF_HARM.get(kind)?);
@@ -275,7 +277,7 @@ fn way(props: &Props, proof: &Proof, (index, row): (usize, &Row), kind: usize) -
         let at = first_harm(&state, &edits);
         to.dispatch(Action::Open(edits.clone(), at));
         to.dispatch(Action::Notice(strings::HARM_OPENED));
-        // Where the picture is out of sight, it comes into sight.
+        // Scroll the diagram into view.
         platform::focus("stage");
         platform::reveal("lesson");
     });
@@ -296,7 +298,7 @@ fn first_harm(state: &State, edits: &[String]) -> u32 {
     found.unwrap_or(0)
 }
 
-/// What was tried, and what was not.
+/// Lists the bounds of the search.
 fn bounds(proof: &Proof) -> Html {
     let said = narrate::bounds(proof).into_iter().map(|words| html! { <li>{ words }</li> });
     html! {

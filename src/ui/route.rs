@@ -1,4 +1,4 @@
-//! The part of the address after `#`: which page, and for a lesson its run and place.
+//! Routing: parses and builds the URL fragment that identifies a page, run and position.
 
 use super::look::{AS, View};
 use super::state::{Place, State, own_edits};
@@ -7,24 +7,24 @@ use crate::run::link::decode;
 use crate::run::{Link, node_ids};
 use crate::systems::Registry;
 
-/// Where an address leads.
+/// The destination of a URL.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Route {
     /// The list of lessons.
     Home,
     /// A lesson.
     Lesson {
-        /// Which.
+        /// The lesson's id.
         id: String,
-        /// Where in it.
+        /// The destination within the lesson.
         place: Place,
     },
-    /// Nothing that exists.
+    /// An unrecognised fragment.
     Unknown(String),
 }
 
 impl Route {
-    /// Reads an address's fragment, with or without its `#`.
+    /// Parses a URL fragment, with or without its `#`.
     pub fn parse(hash: &str) -> Route {
         let text = hash.strip_prefix('#').unwrap_or(hash);
         if text.is_empty() || text == "/" {
@@ -68,7 +68,7 @@ impl Route {
         Route::to(state, &state.edits, state.head.event, state.show.hash())
     }
 
-    /// The fragment that leads to the same lesson with these edits, at this event; `hash` is the run's.
+    /// The fragment for the same lesson with these edits, at this event. `hash` is the run's hash.
     pub fn to(state: &State, edits: &[String], event: Option<u32>, hash: u64) -> String {
         let lesson = &state.lesson;
         let variant = lesson.variants.get(state.variant);
@@ -88,7 +88,7 @@ impl Route {
     }
 }
 
-/// The nodes that a link counts by: those of a variant.
+/// A variant's node ids. Links refer to nodes by their index in this list.
 pub(super) fn nodes(lesson: &crate::lesson::Lesson, variant: usize) -> Vec<String> {
     let scenario = lesson.variants.get(variant).map(|v| lesson.scenario_of(v));
     scenario.map_or_else(Vec::new, |s| node_ids(&s, &Registry::standard()))

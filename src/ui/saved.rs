@@ -1,7 +1,9 @@
-//! A learner's work as a text: one for each lesson in the browser, and one for all of them in a file.
+//! The JSON format of saved work. Browser storage holds one document per lesson. An exported file
+//! holds all lessons.
 //!
-//! It is JSON. Version 1 wrote out the edits of each run, where version 2 has a number; the rest is the same, and both are
-//! read. There is no limit to what is read, so that whatever was written can be.
+//! Version 1 lists each run's edits inline, and version 2 refers to a shared list by number. The
+//! versions are otherwise equal, and the parser accepts both. The parser has no size limit, so it
+//! can read every written document.
 
 use std::rc::Rc;
 
@@ -17,23 +19,25 @@ use crate::sim::{Micros, Table};
 /// The version that is written.
 const VERSION: u64 = 2;
 
-/// The work in some lessons, by their ids.
+/// Serialises saved work, keyed by lesson id.
 pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k Kept)>) -> Json {
     let lessons = lessons.map(|(id, kept)| (id.into(), written(kept))).collect();
     Json::object([("lockscope", Some(VERSION.into())), ("lessons", Some(Json::Object(lessons)))])
 }
 
-/// The lists of edits of a lesson. Each is one that stands before it and an edit more, so that a step of undo takes no more
-/// room in a long run than in a short one.
+/// A lesson's edit lists, with shared prefixes. Each list is an earlier list plus one edit. An undo
+/// step therefore takes the same space in long and short runs.
 #[derive(Default)]
 struct Lists<'k> {
-    /// The edits by their numbers, and the numbers by their edits.
+    /// The edit texts by number, followed by the reverse index.
     edits: Vec<Json>,
     edit: Table<&'k str, u64>,
-    /// Of each list, counted from 1, the one before and the edit; and the numbers by these.
+    /// The parent list and last edit of each list, followed by the reverse index. Lists count from
+    /// 1.
     lists: Vec<Json>,
     list: Table<(u64, u64), u64>,
-    /// The edits of the last run, each with the number of the list that it ends: most runs begin as the one before.
+    /// The previous run's edits, each with the number of the list it ends. Most runs share a prefix
+    /// with the previous run.
     last: Vec<(&'k str, u64)>,
 }
 
@@ -61,7 +65,7 @@ impl<'k> Lists<'k> {
         self.last.last().map_or(0, |last| last.1)
     }
 
-    /// The fields of a course and a place in it.
+    /// The JSON fields for a course and a playhead.
     fn course(&mut self, course: &'k Course, head: Head) -> [(&'static str, Option<Json>); 5] {
         [
             ("run", Some(course.variant.clone().into())),
@@ -144,10 +148,10 @@ fn solved(solved: &Solved) -> Json {
 
 // ---- Reading --------------------------------------------------------------------------------------
 
-/// The work in the lessons of a text, by their ids.
+/// Parses saved work, keyed by lesson id.
 ///
 /// # Errors
-/// Where it is not what this page or an earlier one wrote, and what was expected there.
+/// Names the location where the text matches no supported version, and the value expected there.
 pub fn read(text: &str) -> Result<Vec<(String, Kept)>, String> {
     let json = Json::parse(text).map_err(|why| format!("it is no JSON, {why}"))?;
     let version = match json.get("lockscope") {
@@ -171,7 +175,8 @@ pub fn read(text: &str) -> Result<Vec<(String, Kept)>, String> {
         }
         let mut kept = At::new(json, format!("lessons.{id}")).kept()?;
         if version == 1 {
-            // That page let the oldest of 60 branches go as if they were deleted. This one keeps them.
+            // Version 1 evicted the oldest of 60 branches by marking it deleted. Drop those marks
+            // to keep such branches.
             kept.branches = Branches::default().with_file(&kept.branches);
         }
         all.push((id.clone(), kept));
@@ -179,7 +184,7 @@ pub fn read(text: &str) -> Result<Vec<(String, Kept)>, String> {
     Ok(all)
 }
 
-/// A value with its place, for saying where something is wrong.
+/// A JSON value with its path, for error messages.
 struct At<'j> {
     json: &'j Json,
     path: String,
@@ -206,7 +211,7 @@ impl<'j> At<'j> {
 
     fn number(&self) -> Result<u64, String> {
         match self.json {
-            // A clock at its end would never change again.
+            // A logical clock at its maximum could never advance.
             Json::Number(n) if *n < u64::MAX / 2 => Ok(*n),
             _ => self.wrong("a whole number"),
         }
@@ -241,7 +246,7 @@ impl<'j> At<'j> {
         Ok(values.iter().enumerate().map(at).collect())
     }
 
-    /// The values of a list in this field; none where there is no such field.
+    /// The items of a list field. A missing field counts as empty.
     fn all(&self, name: &str) -> Result<Vec<At<'j>>, String> {
         self.field(name).map_or_else(|| Ok(Vec::new()), |at| at.list())
     }
@@ -274,7 +279,7 @@ impl<'j> At<'j> {
         })
     }
 
-    /// The edits of a run: written out, or by the number of their list.
+    /// Parses a run's edits, given inline or as a list number.
     fn edits(&self, lesson: &Json) -> Result<Vec<String>, String> {
         if let Json::List(_) = self.json {
             return self.list()?.iter().map(At::text).collect();

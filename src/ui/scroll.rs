@@ -1,4 +1,4 @@
-//! How the box is scrolled that the picture lies in, and where it has to be scrolled to.
+//! Tracks the diagram's scroll position and computes the offset that keeps the playhead visible.
 
 use std::cell::Cell;
 
@@ -7,52 +7,52 @@ use web_sys::Element;
 use super::player::y_at;
 use crate::diagram::Picture;
 
-/// The box that the picture scrolls in, as it was last seen: asking the browser makes it lay out the page.
-/// All lengths are in pixels of the screen.
+/// Cached measurements of the diagram's viewport, in screen pixels. Querying the browser would
+/// force a layout.
 #[derive(PartialEq, Default)]
 pub struct Sight {
-    /// How far it is scrolled.
+    /// The scroll offset.
     pub top: Cell<i32>,
-    /// Its height; 0 before the page knows.
+    /// The viewport's height, or 0 until measured.
     pub height: Cell<i32>,
-    /// A hand has something in it.
+    /// A drag is in progress.
     pub held: Cell<bool>,
 }
 
-/// How the play head came to where it is.
+/// The way the playhead reached its position.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Way {
     /// By playing.
     Played,
-    /// By a jump in the picture.
+    /// By a jump within the diagram.
     Jumped,
-    /// By a jump to another moment of another run, whose picture was in sight nowhere.
+    /// By a jump to another time in another run, whose diagram was not visible before.
     Elsewhere,
 }
 
 impl Way {
-    /// That of a jump.
+    /// The variant for a jump.
     pub const fn jumped(elsewhere: bool) -> Way {
         if elsewhere { Way::Elsewhere } else { Way::Jumped }
     }
 }
 
-/// What has just come about on a wall reaches so far under the present.
+/// The space that the newest marks need below the playhead in presenter mode.
 const NEWS: f64 = 54.0;
-/// A box lower than this stands above what it goes with, and not beside it.
+/// A viewport shorter than this sits above its text rather than beside it.
 const LOW: f64 = 520.0;
 
-/// The height that is taken to be in sight before the page knows better.
+/// The assumed viewport height until measured.
 pub const FIRST_HEIGHT: i32 = 800;
 
 impl Sight {
-    /// Takes over how the box really is.
+    /// Reads the measurements from the DOM.
     pub fn measure(&self, element: &Element) {
         self.top.set(element.scroll_top());
         self.height.set(element.client_height());
     }
 
-    /// How much of the picture is in sight.
+    /// The visible height of the diagram.
     pub fn height(&self) -> i32 {
         match self.height.get() {
             0 => FIRST_HEIGHT,
@@ -60,9 +60,9 @@ impl Sight {
         }
     }
 
-    /// How far the box has to be scrolled so that this moment is well in sight; none if it is already.
+    /// The scroll offset that brings this time well into view, or `None` if no scrolling is needed.
     pub fn follow(&self, picture: &Picture, at: f64, scale: f64, way: Way) -> Option<i32> {
-        // Nothing may run away under a hand.
+        // Never scroll the diagram away during a drag.
         if self.held.get() {
             return None;
         }
@@ -70,19 +70,19 @@ impl Sight {
         let height = f64::from(self.height()) / scale;
         let y = y_at(picture, at);
         let top = f64::from(self.top.get()) / scale;
-        // After a jump, what led to the present is in sight, and not only what hides the future.
+        // After a jump, show the preceding events, not only the blank future.
         let least = f64::from(picture.header_height) + 24.0;
         let above = if jumped { (height * 0.3).max(least) } else { least };
         let low = 1.0 - (NEWS / height).clamp(0.12, 0.3);
-        // On a wall there is no room to spare for what has not happened yet.
-        // In a low box neither: whoever reads under it sees its lower end.
+        // Presenter mode has no space to spare for the future. Nor has a short viewport: a learner
+        // who reads below it sees only its bottom.
         let (lowest, after_jump) = match () {
             () if scale > 1.0 => (low, low),
             () if height < LOW => (0.8, 0.8),
             () => (0.72, 0.6),
         };
-        // On a wall the present stands low, so that what led to it is in sight; so it does where nothing of this picture
-        // was in sight before.
+        // Place the playhead low to show the preceding events. This applies in presenter mode and
+        // to a newly shown diagram.
         let anew = jumped && (scale > 1.0 || way == Way::Elsewhere);
         let wanted = if anew {
             y - height * after_jump

@@ -1,12 +1,12 @@
-//! What a reader wants of the page: one line of text that the browser keeps.
+//! User settings, serialised as one line of text for browser storage.
 
-/// The version of the line. A line of another version is not read.
+/// The format version. The parser ignores lines of other versions.
 const VERSION: &str = "1";
 
-/// The colours.
+/// The colour theme.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Theme {
-    /// What the system says.
+    /// Follows the system setting.
     #[default]
     Auto,
     /// Dark on light.
@@ -15,39 +15,39 @@ pub enum Theme {
     Dark,
 }
 
-/// How much may move.
+/// The motion preference.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Motion {
-    /// What the system says.
+    /// Follows the system setting.
     #[default]
     Auto,
-    /// Nothing.
+    /// No animation.
     Reduced,
 }
 
-/// How much a screen reader is told.
+/// The verbosity of screen reader announcements.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Telling {
-    /// Nothing.
+    /// Announces nothing.
     Off,
-    /// What decides something.
+    /// Announces decisions.
     Decisions,
-    /// Each step.
+    /// Announces every step.
     #[default]
     Events,
 }
 
-/// A setting with its values, each with the word that is kept for it.
+/// A setting whose values each have a stored name.
 pub trait Words: Copy + PartialEq + 'static {
-    /// All values, in the order in which they are offered.
+    /// All values with their names, in display order.
     const ALL: &'static [(Self, &'static str)];
 
-    /// The word of a value.
+    /// The value's stored name.
     fn word(self) -> &'static str {
         Self::ALL.iter().find(|v| v.0 == self).map_or("", |v| v.1)
     }
 
-    /// The value of a word.
+    /// Parses a stored name.
     fn of(word: &str) -> Option<Self> {
         Self::ALL.iter().find(|v| v.1 == word).map(|v| v.0)
     }
@@ -75,15 +75,15 @@ impl Words for bool {
 /// All settings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Settings {
-    /// The colours.
+    /// The colour theme.
     pub theme: Theme,
-    /// How much may move.
+    /// The motion preference.
     pub motion: Motion,
-    /// How much a screen reader is told.
+    /// The verbosity of screen reader announcements.
     pub telling: Telling,
-    /// Keys with a single letter, digit or sign do something.
+    /// Whether single-character shortcuts are enabled.
     pub letters: bool,
-    /// Playing stops at beats, and not only at questions.
+    /// Whether playback stops at beats as well as questions.
     pub stops: bool,
 }
 
@@ -100,7 +100,8 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// Reads a line. What it cannot read keeps its default: somebody else may have written it.
+    /// Parses a line. Invalid entries keep their defaults, because other software may have written
+    /// the line.
     pub fn parse(line: &str) -> Settings {
         let mut settings = Settings::default();
         let mut words = line.split(' ');

@@ -1,4 +1,4 @@
-//! A run with all that is derived from it for showing: stops, beats, questions, the picture.
+//! The shown run and its derived display data: stops, beats, questions and the diagram.
 
 use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
@@ -16,50 +16,51 @@ use crate::run::{self, Run};
 use crate::sim::{EventId, Micros, ProcId, World, sort, sort_by_key};
 use crate::systems::{Locks, Registry};
 
-/// How far one step goes.
+/// The step size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Size {
-    /// To the next piece of the story.
+    /// To the next beat of the story.
     Beat,
-    /// To the next thing that happens.
+    /// To the next event.
     Event,
-    /// To the next thing that decides something.
+    /// To the next decision.
     Decision,
 }
 
-/// Where in a run the learner is: everything up to `event` has happened.
+/// The playhead: the learner's position in a run. Everything up to `event` has happened.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Head {
     /// The last event that has happened; none at the very start.
     pub event: Option<u32>,
-    /// The moment; not before that event, and before the next one.
+    /// The time: at or after that event, and before the next one.
     pub at: Micros,
 }
 
-/// A run with all that is derived from it for showing.
+/// A run with its derived display data.
 #[derive(Clone, Debug)]
 pub struct Show {
     /// The run.
     pub run: Rc<Run>,
-    /// Its picture.
+    /// The run's diagram.
     pub picture: Rc<Picture>,
     /// Events that a step stops at.
     pub stops: Vec<u32>,
-    /// Those of them that decide something.
+    /// The events that count as decisions.
     pub decisions: Vec<u32>,
-    /// Where each beat of the lesson stands in this run, or why it does not.
+    /// Each beat's event in this run, or the reason why it has none.
     pub beats: Vec<Result<u32, String>>,
-    /// The beats whose words are true of this run, by the order of their events.
+    /// The beats whose text applies to this run, in event order.
     pub story: Vec<usize>,
-    /// Where this run leaves the last run that the story was written for, and that run's variant.
+    /// The event where this run diverges from the longest-matching story run, and that run's
+    /// variant.
     pub leaves: Option<(u32, usize)>,
-    /// Where each prediction is asked and where it is answered, where it belongs to this run.
+    /// The question and answer events of each prediction that belongs to this run.
     pub questions: Vec<Option<(u32, u32)>>,
-    /// The index of the lesson's variant whose words this run comes nearest to.
+    /// The index of the lesson variant closest to this run.
     pub variant: usize,
     /// The verdict on the whole run in one sentence.
     pub headline: Rc<narrate::Headline>,
-    /// The event that decides it: the first harm, or what came nearest to one.
+    /// The event that decides the verdict: the first harm, or else the nearest miss.
     pub decided: u32,
     hash: OnceCell<u64>,
     moments: Moments,
@@ -67,10 +68,10 @@ pub struct Show {
 }
 
 impl Show {
-    /// Runs a variant of a lesson with these edits and prepares what is shown of it.
+    /// Runs a lesson variant with these edits and derives the display data.
     ///
     /// # Errors
-    /// What is wrong with the lesson or an edit, the latter with its index.
+    /// Describes the problem in the lesson or an edit. An edit's error includes its index.
     pub fn of(
         lesson: &Lesson,
         variant: usize,
@@ -81,10 +82,10 @@ impl Show {
         Show::laid_out(lesson, variant, edits, written, &|run| picture(run, width))
     }
 
-    /// The same, with its picture laid out in some other way.
+    /// Like [`Show::of`], with a custom diagram layout.
     ///
     /// # Errors
-    /// What is wrong with the lesson or an edit, the latter with its index.
+    /// Describes the problem in the lesson or an edit. An edit's error includes its index.
     pub fn laid_out(
         lesson: &Lesson,
         variant: usize,
@@ -142,7 +143,7 @@ impl Show {
         })
     }
 
-    /// The run's hash, computed when it is first asked for.
+    /// The run's hash, computed on first use.
     pub fn hash(&self) -> u64 {
         *self.hash.get_or_init(|| self.run.hash())
     }
@@ -152,27 +153,27 @@ impl Show {
         (self.run.record.events.len() as u32).checked_sub(1)
     }
 
-    /// When an event happened.
+    /// An event's time.
     pub fn time(&self, event: u32) -> Micros {
         self.run.record.events.get(event as usize).map_or(self.run.end, |e| e.at)
     }
 
-    /// The head at an event.
+    /// The playhead at an event.
     pub fn head(&self, event: Option<u32>) -> Head {
         let event = event.and_then(|e| Some(e.min(self.last()?)));
         Head { event, at: event.map_or(Micros::ZERO, |e| self.time(e)) }
     }
 
-    /// The head at a moment.
+    /// The playhead at a time.
     pub fn head_at(&self, at: Micros) -> Head {
         let at = at.min(self.run.end);
         let count = self.run.record.events.partition_point(|e| e.at <= at) as u32;
-        // At the very start nothing has happened yet, not even what happens at 0 s.
+        // The start position precedes all events, even those at 0 s.
         let event = if at == Micros::ZERO { None } else { count.checked_sub(1) };
         Head { event, at }
     }
 
-    /// The events at which playing stops: questions, and beats if they are wanted.
+    /// The events where playback stops: questions, and beats if enabled.
     pub fn halts(&self, beats: bool) -> Vec<u32> {
         let mut halts = if beats { self.beat_events() } else { Vec::new() };
         halts.extend(self.questions.iter().flatten().map(|q| q.0));
@@ -188,28 +189,28 @@ impl Show {
         events
     }
 
-    /// The step's number: how many of the stops lie at or before the head.
+    /// The step number: the count of stops at or before the playhead.
     pub fn step(&self, head: Head) -> usize {
         head.event.map_or(0, |e| self.stops.partition_point(|s| *s <= e))
     }
 
-    /// The world at the head.
+    /// The world at the playhead.
     pub fn world(&self, head: Head) -> Rc<World<Locks>> {
         self.moments.world(&self.run, head)
     }
 
-    /// What a node knows at the head.
+    /// A node's knowledge at the playhead.
     pub fn knows(&self, head: Head, node: ProcId) -> Rc<narrate::Knows> {
         self.moments.knows(&self.run, head, node)
     }
 
-    /// How things stand at the head, in one sentence.
+    /// A one-sentence summary of the situation at the playhead.
     pub fn summary(&self, head: Head) -> Rc<str> {
         self.moments.summary(&self.run, head)
     }
 
-    /// The verdict on what has happened up to the head, once something has that decides one; at the end, the verdict on
-    /// the whole run.
+    /// The verdict up to the playhead, or `None` before the deciding event. At the end, returns the
+    /// verdict on the whole run.
     pub fn verdict(&self, head: Head) -> Option<Rc<narrate::Headline>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if Some(event) == self.last() {
@@ -226,7 +227,7 @@ impl Show {
         }
     }
 
-    /// Where a step leads.
+    /// The playhead after one step.
     pub fn stepped(&self, head: Head, size: Size, forward: bool) -> Head {
         let list = self.list(size);
         if forward {
@@ -237,7 +238,7 @@ impl Show {
             return next.map_or_else(|| self.end(), |e| self.head(Some(*e)));
         }
         let Some(event) = head.event else { return Head::default() };
-        // Between two of them, the first step back leads to the one that has happened.
+        // Between two stops, a step back goes to the stop just passed.
         let count = list.partition_point(|s| *s <= event);
         let at = |count: usize| count.checked_sub(1).and_then(|i| list.get(i)).copied();
         match at(count) {
@@ -252,7 +253,7 @@ impl Show {
         Head { event: self.last(), at: self.run.end }
     }
 
-    /// The answer of a prediction that this run makes right, by its index.
+    /// The index of the prediction's answer that is correct for this run.
     pub fn answer(&self, question: &Predict) -> Option<usize> {
         question.answers.iter().position(|answer| {
             Claim::parse(&answer.when.text, self.run.names())
@@ -266,7 +267,7 @@ pub(super) fn picture(run: &Run, width: i32) -> Picture {
     diagram::layout(run, &Layout { width, ..Layout::default() })
 }
 
-/// Lays a run out while a hand moves one of its edges.
+/// Lays a run out with a frozen time axis, during a drag.
 pub(super) fn picture_frozen(run: &Run, width: i32, map: &Frozen, edge: Micros) -> Picture {
     diagram::layout_frozen(run, &Layout { width, ..Layout::default() }, map, edge)
 }
@@ -298,7 +299,7 @@ pub(super) fn simulated(
     compiled.map(Run::of).map_err(|errors| first(&errors, edits))
 }
 
-/// The variant with the same clients whose edits this list contains most of.
+/// The variant with the same clients whose edits form the largest subset of `edits`.
 fn nearest(lesson: &Lesson, variant: usize, edits: &[String]) -> usize {
     let from = lesson.variants.get(variant);
     let mut best = (variant, None);
@@ -312,15 +313,14 @@ fn nearest(lesson: &Lesson, variant: usize, edits: &[String]) -> usize {
     best.0
 }
 
-/// Up to which event, exclusive, words about one run are true of the other.
+/// The number of leading events that two runs share. Story text applies to both up to there.
 fn same_until(one: &Run, other: &Run) -> u32 {
-    // What events say is compared too: the same grant with another token is another story.
+    // Compare event contents too: a grant with another token needs different text.
     let pairs = one.record.events.iter().zip(&other.record.events);
     pairs.take_while(|(a, b)| a == b).count() as u32
 }
 
-/// The first event of a run that happens in none of the written ones, and the variant of the one
-/// that it left last.
+/// The event where a run has diverged from all story runs, and the variant that matched longest.
 fn leaves(run: &Run, written: &[Option<Rc<Run>>]) -> Option<(u32, usize)> {
     let known = written.iter().enumerate().filter_map(|(i, w)| Some((i, w.as_ref()?)));
     let mut last = None;
@@ -359,9 +359,9 @@ fn decided(run: &Run, tone: narrate::Tone) -> u32 {
 }
 
 impl Show {
-    /// Where a learner who is at `head` of this run stands in another one: at the same event where it
-    /// happened there too, otherwise at the same moment. Whoever has seen how it ends sees how that
-    /// one ends, and whoever has seen the verdict sees its verdict.
+    /// Maps a playhead in this run to another run. Keeps the event if both runs share it, otherwise
+    /// the time. If the learner has seen this run's end or verdict, shows the same point of the
+    /// other run.
     pub fn seen_in(&self, other: &Show, head: Head) -> Head {
         let Some(event) = head.event else { return head };
         if head.event == self.last() {

@@ -1,7 +1,7 @@
-//! What stands beside the picture on a wide page: what each one knows, a program, what happened.
+//! The side column of a wide page: inspector, program and event log.
 //!
-//! While it plays, all of this would take as long as the picture in each frame that an event falls into. It gets frames
-//! of its own, which follow at once, so that none of them is late.
+//! These panels take as long to render as the diagram. During playback they render in their own
+//! frames, right after an event's frame. Otherwise the diagram would drop frames.
 
 use std::cell::{Cell, RefCell};
 
@@ -16,13 +16,13 @@ use super::player::Player;
 use super::state::State;
 use super::tag::html;
 
-/// So many frames with an event in each, and what stands beside them is drawn all the same.
+/// After this many consecutive frames with events, the panels render anyway.
 const PATIENCE: u32 = 6;
 
-/// Says while it plays when what stands beside the picture is drawn, and in which state.
+/// Schedules side panel renders during playback, and holds the state to render.
 pub struct Feed {
     latest: RefCell<Same<State>>,
-    /// How many frames the latest has waited; none when it is drawn.
+    /// The number of frames that the latest state has waited, or `None` once rendered.
     waits: Cell<Option<u32>>,
     again: RefCell<Option<UseForceUpdateHandle>>,
 }
@@ -32,7 +32,7 @@ impl Feed {
         Feed { latest: RefCell::new(state), waits: Cell::new(None), again: RefCell::new(None) }
     }
 
-    /// The page is in this state now.
+    /// Records the page's latest state.
     pub fn put(&self, state: &Same<State>) {
         if *self.latest.borrow() == *state {
             return;
@@ -41,7 +41,7 @@ impl Feed {
         self.waits.set(state.playing.then(|| self.waits.get().unwrap_or(0)));
     }
 
-    /// A frame goes by; whether an event fell into it.
+    /// Handles one frame. `busy` means that playback reached an event in this frame.
     pub fn frame(&self, busy: bool) {
         match self.waits.get() {
             Some(waited) if busy && waited < PATIENCE => self.waits.set(Some(waited + 1)),
@@ -59,7 +59,7 @@ impl Feed {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What to draw; while it plays, the player says.
+    /// The state to render while paused. During playback, the player supplies the state.
     pub at_rest: Option<Same<State>>,
     pub player: Same<Player>,
     pub to: UseReducerDispatcher<Model>,

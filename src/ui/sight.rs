@@ -1,5 +1,5 @@
-//! What the page shows of looking: the bar of what is selected, the answer to “why?”, the topology,
-//! and all of it through the eyes of one node.
+//! Views for inspecting a run: the selection bar, the answer to “why?”, the topology and a node's
+//! perspective.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, MouseEvent};
@@ -26,10 +26,10 @@ use crate::sim::{EventId, ProcId};
 
 type To = UseReducerDispatcher<Model>;
 
-/// How far beside a mark a finger may land.
+/// The hit tolerance around a mark, in pixels.
 const REACH: i32 = 14;
 
-/// A click that does this.
+/// A click handler that dispatches a selection action.
 pub fn sees(to: &To, see: See) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {
@@ -38,7 +38,7 @@ pub fn sees(to: &To, see: See) -> Callback<MouseEvent> {
     })
 }
 
-/// Where in a picture a click landed; `scale` in per cent.
+/// Converts a click to picture coordinates. `scale` is in per cent.
 pub fn place(event: &MouseEvent, scale: i32, top: i32) -> Option<Point> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let picture = target.closest("svg.picture").ok()??;
@@ -48,7 +48,7 @@ pub fn place(event: &MouseEvent, scale: i32, top: i32) -> Option<Point> {
     Some(Point { x: x * 100 / scale, y: y * 100 / scale + top })
 }
 
-/// Selects the mark under a click among those that are shown.
+/// Selects the visible mark under a click.
 fn selects<'m>(
     to: &To,
     marks: impl Iterator<Item = &'m Mark>,
@@ -60,7 +60,7 @@ fn selects<'m>(
     }
 }
 
-/// A click into the diagram: what has happened can be selected.
+/// The diagram's click handler. Only past events are selectable.
 pub fn on_diagram(state: &Same<State>, to: &To, scale: i32) -> Callback<MouseEvent> {
     let (state, to) = (state.clone(), to.clone());
     Callback::from(move |event: MouseEvent| {
@@ -75,7 +75,8 @@ pub fn on_diagram(state: &Same<State>, to: &To, scale: i32) -> Callback<MouseEve
 const PLANE: &str = "M4 5h4v4H4zM12 3h4v4h-4zM12 13h4v4h-4zM8 7l4-2M8 8l4 7";
 const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1 0 0-5M4 17 16 3";
 
-/// In the corner of the stage, above the axis: the way to the other picture, or out of the fog.
+/// The corner button above the time axis. The button switches the view or leaves a node's
+/// perspective.
 pub fn corner(state: &State, to: &To) -> Html {
     let plane = state.look.view == View::Topology;
     let (name, path, see) = match (state.look.eyes.is_some(), plane) {
@@ -89,7 +90,7 @@ pub fn corner(state: &State, to: &To) -> Html {
     }
 }
 
-/// The bar of what is selected, at the foot of the stage.
+/// The selection bar below the diagram.
 pub fn chosen(state: &State, to: &To) -> Html {
     let Some(event) = state.look.chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
@@ -122,7 +123,7 @@ pub fn chosen(state: &State, to: &To) -> Html {
     }
 }
 
-/// The answer to what was asked, in place of the log.
+/// The answer to “why?”, shown in place of the log.
 pub fn answer(state: &State, to: &To, asked: &Asked) -> Html {
     let run = &state.show.run;
     let body = match asked {
@@ -183,7 +184,7 @@ pub fn answer(state: &State, to: &To, asked: &Asked) -> Html {
     }
 }
 
-/// One sentence of what is missing, with ways to the events behind it.
+/// Describes one obstacle, with buttons that select the events behind it.
 fn missing(missing: &Missing, to: &To) -> Html {
     let way = |event: Option<EventId>, word: &'static str| {
         let event = event?.0;
@@ -204,7 +205,7 @@ fn missing(missing: &Missing, to: &To) -> Html {
     }
 }
 
-/// The way to the eyes of a node, and out of them.
+/// The button that enters or leaves a node's perspective.
 pub fn eyes_button(state: &State, to: &To, node: ProcId) -> Html {
     if state.look.eyes.is_some() {
         return html! {
@@ -217,7 +218,7 @@ pub fn eyes_button(state: &State, to: &To, node: ProcId) -> Html {
     }
 }
 
-/// What stands in place of the story while the page is seen through the eyes of one node.
+/// The card that replaces the story in a node's perspective.
 pub fn eyes_card(state: &State, to: &To) -> Html {
     let Some(eyes) = &state.look.eyes else { return html! {} };
     let label = &state.show.run.names().node(eyes.node).label;
@@ -230,7 +231,7 @@ pub fn eyes_card(state: &State, to: &To) -> Html {
     }
 }
 
-/// How things stand for a node, in place of the verdict, which nobody in a run is told.
+/// Summarises the node's knowledge. This replaces the verdict, which a node never learns.
 pub fn eyes_stand(state: &State) -> String {
     let Some(eyes) = &state.look.eyes else { return String::new() };
     let last = state.head.event.map(EventId);
@@ -242,7 +243,7 @@ pub fn eyes_stand(state: &State) -> String {
     format!("{}: {}.", knows.title, lines.collect::<Vec<_>>().join("; "))
 }
 
-/// The log of one node: what it has seen, by its own clock.
+/// The log of one node's observations, timed by its own clock.
 pub fn eyes_log(state: &State, to: &To) -> Html {
     let run = &state.show.run;
     let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
@@ -282,14 +283,15 @@ pub struct Props {
     pub on_break: Callback<ProcId>,
 }
 
-/// The stage while it shows no time that runs down: one node's eyes, or the topology.
+/// Shows a node's perspective or the topology in place of the main diagram.
 #[component]
 pub fn OtherStage(props: &Props) -> Html {
     let (state, to) = (&props.state, &props.to);
     let scroll = use_node_ref();
     let width = use_width(&scroll);
     let foggy = state.look.eyes.is_some();
-    // Of a long run only what is in sight is drawn; at first that is what was seen last.
+    // Draw only the visible range of a long run. Initially that range holds the latest
+    // observations.
     let sight = use_state_eq(|| None::<(i32, i32)>);
     let setter = sight.setter();
     let onscroll = Callback::from(move |event: Event| {
@@ -299,7 +301,7 @@ pub fn OtherStage(props: &Props) -> Html {
     });
     let count = state.seen_so_far().map_or(0, <[_]>::len);
     let follows = scroll.clone();
-    // What was seen last is in sight; a plane begins at its top.
+    // A perspective scrolls to its latest observation. The topology starts at its top.
     use_effect_with((count, width, foggy), move |(.., foggy)| {
         if *foggy {
             to_the_end(&follows);
@@ -333,7 +335,7 @@ fn eyes(state: &Same<State>, to: &To, width: i32, sight: Option<(i32, i32)>) -> 
     };
     let picture = diagram::through_eyes(run, eyes.node, seen, width - 2);
     let lit = state.lit();
-    // The marks count what was seen; the page names events.
+    // These marks use observation indices, but the page uses event ids.
     let named = |id: EventId| seen.get(id.0 as usize).map(|s| s.event.0);
     let (top, bottom) =
         sight.unwrap_or_else(|| in_sight(picture.height - FIRST_HEIGHT, FIRST_HEIGHT));
@@ -370,7 +372,7 @@ fn eyes(state: &Same<State>, to: &To, width: i32, sight: Option<(i32, i32)>) -> 
     }
 }
 
-/// The names above the lanes; that of the node itself stands out.
+/// The lane headers, with the observing node emphasised.
 fn fog_header(picture: &Picture, own: ProcId) -> Html {
     let (width, height) = (picture.width, picture.header_height);
     let alone = |mine: bool| {
@@ -390,7 +392,7 @@ fn plane(props: &Props, width: i32) -> Html {
     let (state, to) = (&props.state, &props.to);
     let (run, world) = (&state.show.run, state.show.world(state.head));
     let lanes = &state.show.picture.lanes;
-    // Whatever happened in one instant has happened to the world.
+    // The world already includes all events of the same instant.
     let last = state.head.event.and_then(|_| world.events().checked_sub(1)).map(EventId);
     let plane = diagram::topology(run, lanes, &world, last, width - 2);
     let lit = state.lit();
@@ -439,7 +441,7 @@ fn style(area: Area) -> String {
     )
 }
 
-/// The stage for how the page is looked at.
+/// Mounts the perspective or topology view.
 pub fn other(props: Props) -> Html {
     part::<OtherStage>("other-stage", props)
 }

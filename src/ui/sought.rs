@@ -1,4 +1,4 @@
-//! Where one millisecond decides: what a search among runs found, made ready to be shown.
+//! Runs the threshold search for an edit's duration and prepares the result for display.
 
 use super::state::State;
 use crate::diagram::{self, Element, Layout, Still};
@@ -8,30 +8,31 @@ use crate::search::{Edge, Goal, NoEdge, knife_edge, knife_edge_between};
 use crate::sim::{EventId, Micros};
 use crate::systems::Registry;
 
-/// How much of the picture stands above the first thing that counts, in pixels.
+/// The space above the first relevant mark, in pixels.
 const ABOVE: i32 = 44;
-/// How long before the first of the swapped arrows a picture begins, and how long it goes on after the last.
+/// The time shown before the first swapped arrow and after the last.
 const MARGIN: Micros = Micros::from_millis(60);
 
-/// What a search found.
+/// The result of a threshold search.
 #[derive(Debug)]
 pub struct Found {
     /// The index of the edit whose length was varied.
     pub edit: usize,
-    /// What the length is of: `the pause of Client A`.
+    /// The label of the varied duration: `Length of the pause of Client A`.
     pub label: String,
-    /// Where it turns: to harm, or where no length harms, to a rejected write, or else to a late one.
+    /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
+    /// write.
     pub edge: Option<Edge>,
-    /// Why no length makes the difference between harm and none.
+    /// The reason why there is no threshold for harm.
     pub no_harm: Option<NoEdge>,
-    /// Where a write begins to come after a newer grant, if that is somewhere else.
+    /// The threshold where a write starts to follow a newer grant, if that differs from `edge`.
     pub stale: Option<Edge>,
-    /// How many runs it took.
+    /// The number of runs that the search took.
     pub runs: u32,
 }
 
 impl Found {
-    /// Searches the run on screen for the length of the edit with this index at which all turns.
+    /// Finds the threshold duration of the edit with this index in the current run.
     pub fn of(state: &State, edit: usize) -> Option<Found> {
         let variant = state.lesson.variants.get(state.variant)?;
         let scenario = state.lesson.scenario_of(variant);
@@ -48,7 +49,8 @@ impl Found {
         }
         if matches!(no_harm, Some(NoEdge::Never(_))) && stale.is_some() {
             edge = seek(Goal::Rejected).ok();
-            // Behind a check, harm may come only with lengths that are late and not yet rejected.
+            // With a check, harm may occur only for durations where the write is stale but not yet
+            // rejected.
             let window = stale.as_ref().zip(edge.as_ref()).map(|(s, e)| (s.safe, e.safe));
             if let Some(window) = window.filter(|w| w.0 < w.1)
                 && edge.as_ref().is_some_and(|e| Goal::Harm.is_met(&e.safe_run))
@@ -68,7 +70,7 @@ impl Found {
         Some(Found { edit, label: state.label(number), edge, no_harm, stale, runs })
     }
 
-    /// Both runs at the moment that decides, cropped to it, the swapped arrow outlined.
+    /// Both diagrams, cropped to the deciding moment, with the swapped arrow outlined.
     pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
         let edge = self.edge.as_ref()?;
         let swap = edge.swap?;
@@ -80,7 +82,7 @@ impl Found {
         let arrows = both.map(|(run, first, second)| (sent(run, first), sent(run, second)));
         let starts = both.iter().zip(&arrows).map(|((run, ..), a)| time(run, a.0.min(a.1)));
         let ends = both.iter().map(|(run, first, second)| time(run, *first.max(second)));
-        // The same stretch of time in both, so that they can be compared.
+        // Use the same time range in both diagrams, so that they are comparable.
         let from = Micros(starts.min()?.0.saturating_sub(MARGIN.0));
         let to = ends.max()?.plus(MARGIN);
         let mut draw = both.iter().zip(&arrows).map(|((run, ..), (arrow, _))| {
@@ -110,13 +112,13 @@ impl Found {
         Some((edits.clone(), event))
     }
 
-    /// What changed places, in a sentence.
+    /// Describes the events that swapped order, in one sentence.
     pub fn turned(&self) -> Option<String> {
         narrate::turned(self.edge.as_ref()?)
     }
 }
 
-/// The sending of the message that brought something about; of what no message brought, itself.
+/// The send event of the message that caused `event`, or `event` itself if no message did.
 fn sent(run: &Run, event: EventId) -> EventId {
     let causes = run.record.event(event).causes;
     let mut messages = causes.iter().filter_map(|c| run.record.event(c).message());

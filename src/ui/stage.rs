@@ -1,5 +1,7 @@
-//! The stage: the picture of the run. A still layer that playing never touches, a layer of signs that
-//! appear one by one, and a moving layer that only the player writes to.
+//! The space-time diagram component.
+//!
+//! The diagram has three layers. Playback never touches the static layer. Signs appear one by one
+//! in the second layer. Only the animation loop writes to the moving layer.
 
 use std::rc::Rc;
 
@@ -30,7 +32,7 @@ use crate::lesson::{Block, Inline};
 use crate::narrate;
 use crate::sim::{Micros, ProcId};
 
-/// The picture is drawn in stretches of this height: those in sight, and one more on either side.
+/// The diagram renders in bands of this height: the visible bands plus one on either side.
 const STRETCH: i32 = 200;
 
 #[derive(Properties, PartialEq)]
@@ -39,7 +41,7 @@ pub struct Props {
     pub to: UseReducerDispatcher<Model>,
     pub nodes: Nodes,
     pub on_break: Callback<ProcId>,
-    /// What hands are given to; before a class nobody drags.
+    /// The player that handles drags. Presenter mode has none.
     pub player: Option<Same<Player>>,
 }
 
@@ -55,7 +57,7 @@ pub fn Stage(props: &Props) -> Html {
             to.dispatch(Action::Width(*width));
         }
     });
-    // The number whose field is open beside its edge.
+    // The time value whose field is open beside its drag handle.
     let open = use_state_eq(|| None::<Number>);
     let picture = Same(state.show.picture.clone());
     let least = state.hold.as_ref().map_or(0, Hold::height);
@@ -70,7 +72,7 @@ pub fn Stage(props: &Props) -> Html {
     let headers = if state.present {
         names(&picture, at, scale)
     } else {
-        // Between two changes of the header it is the same one.
+        // Use the time of the last header change, so that the props stay equal between changes.
         let (at, selected) = (at.map(|at| picture.turned(at)), state.program);
         part::<Headers>(
             "headers",
@@ -78,7 +80,7 @@ pub fn Stage(props: &Props) -> Html {
         )
     };
     let lit = Rc::new(state.lit());
-    // What grows is drawn whole, and one rectangle hides the future.
+    // Draw growing marks in full. One clip rectangle hides the future.
     let still =
         layer::Props { picture: picture.clone(), grows: true, at: None, stretch, lit: lit.clone() };
     let signs = layer::Props { picture: picture.clone(), grows: false, at, stretch, lit };
@@ -114,11 +116,11 @@ pub fn Stage(props: &Props) -> Html {
     }
 }
 
-/// The one thing to do where nothing has happened yet, large and in the middle.
+/// The large central play button, shown before the first event.
 fn begin(to: &UseReducerDispatcher<Model>) -> Html {
     let to = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        // The button goes away with its press; the keys of the player are where it was.
+        // The button disappears, so focus the diagram, where the playback shortcuts work.
         platform::focus("stage");
         to.dispatch(Action::Play);
     });
@@ -127,7 +129,7 @@ fn begin(to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-/// How large the picture is shown, in per cent of how it is laid out.
+/// The diagram's displayed size, in per cent of its layout size.
 pub fn scale(state: &State) -> i32 {
     if state.present { platform::wall() } else { 100 }
 }
@@ -143,9 +145,8 @@ fn names(picture: &Picture, at: Option<Micros>, scale: i32) -> Html {
     }
 }
 
-/// Where nothing may move, a message is there at once when it has arrived, and the words say what the
-/// moving would have shown. What has not happened yet is not told: as far as a message has come is drawn
-/// already, and of a lost one the picture says that it is lost.
+/// Labels messages as delivered on arrival, which replaces the animation under reduced motion.
+/// Other messages need no label: the diagram already shows their progress so far, or their loss.
 fn arrivals(picture: &Picture, at: Micros) -> Html {
     let marks = picture.marks.iter().enumerate().filter_map(|(i, mark)| {
         let Shape::Message { track, arrives: Some(arrives), fate: Fate::Arrives, .. } = &mark.shape
@@ -166,12 +167,12 @@ fn arrivals(picture: &Picture, at: Micros) -> Html {
     html! { <g>{ for marks }</g> }
 }
 
-/// From where to where the picture is drawn: around what is in sight of it; and what to call when it is scrolled.
+/// Returns the vertical range to draw around the viewport, and the scroll handler.
 #[hook]
 fn use_sight(state: &Same<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
     let scale = scale(state);
     let jumps = use_mut_ref(|| state.jumps);
-    // A jump scrolls the box when all is drawn; what will be in sight then is drawn at once.
+    // A jump scrolls only after the render, so draw the destination range now.
     let jumped = jumps.replace(state.jumps) != state.jumps;
     let at = state.head.at.0 as f64;
     let way = Way::jumped(state.elsewhere);
@@ -189,7 +190,8 @@ fn use_sight(state: &Same<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::E
             again.force_update();
         }
     });
-    // On a wall a verdict takes its room from the picture when it comes, and what decided it stays in sight.
+    // In presenter mode the verdict shrinks the diagram when it appears. Keep the deciding event
+    // visible.
     let (sight, picture, changed) = (parts.sight.clone(), state.show.picture.clone(), look.clone());
     let resized = Callback::from(move |element: HtmlElement| {
         sight.measure(&element);
@@ -208,7 +210,7 @@ fn use_sight(state: &Same<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::E
     (now, onscroll)
 }
 
-/// The stretch of a picture that is drawn while this much of it is in sight.
+/// The vertical range to draw for a viewport.
 pub fn in_sight(top: i32, height: i32) -> (i32, i32) {
     ((top / STRETCH - 1) * STRETCH, ((top + height) / STRETCH + 2) * STRETCH)
 }
@@ -216,14 +218,14 @@ pub fn in_sight(top: i32, height: i32) -> (i32, i32) {
 #[derive(Properties, PartialEq)]
 struct HeadersProps {
     picture: Same<Picture>,
-    /// The present moment; none before anything has happened.
+    /// The current time, or `None` before the first event.
     #[prop_or_default]
     at: Option<Micros>,
     selected: ProcId,
     on_break: Callback<ProcId>,
 }
 
-/// The names above the lanes, each under a button: what is a picture to some is a menu to all.
+/// The lane headers. An accessible button overlays each one and opens the fault menu.
 #[component]
 fn Headers(props: &HeadersProps) -> Html {
     let picture = &props.picture;
@@ -259,14 +261,14 @@ fn Headers(props: &HeadersProps) -> Html {
     }
 }
 
-/// A mark as an element; one that is lit stands out by a thicker line or a frame.
+/// Converts a mark to an SVG group. A highlighted mark gets a thicker line or a frame.
 pub fn group(mark: &Mark, lit: bool) -> Element {
     let group = Element::new("g").with("data-event", mark.event.0);
     let group = group.holding(paths(&mark.shape, mark.role).iter().map(Primitive::element));
     if !lit {
         return group;
     }
-    // Words are underlined by their class; a sign gets a frame.
+    // The CSS class underlines text. A sign gets a frame.
     let framed = !matches!(
         mark.shape,
         Shape::Words(_) | Shape::Tick { .. } | Shape::Cap { .. } | Shape::PromiseEnd { .. }
@@ -275,14 +277,14 @@ pub fn group(mark: &Mark, lit: bool) -> Element {
     group.with("class", "lit").holding(frame)
 }
 
-/// The same as a node of the page.
+/// Converts a mark to a keyed virtual DOM node.
 pub fn drawn(mark: &Mark, index: usize, lit: bool) -> VNode {
     let mut group = tag(&group(mark, lit));
     group.key = Some(Key::from(index));
     group.into()
 }
 
-/// A frame around a mark that is lit.
+/// The frame around a highlighted mark.
 fn frame(area: Area) -> Element {
     let frame = Element::new("rect").with("class", "frame").with("rx", 3);
     let frame = frame.with("x", area.left - 3).with("y", area.top - 3);
@@ -295,12 +297,12 @@ struct MovingProps {
     nodes: Nodes,
 }
 
-/// The play head and the messages on their way. Its attributes change only through the player.
+/// The playhead and the messages in flight. Only the player changes this layer's attributes.
 #[component]
 fn MovingLayer(props: &MovingProps) -> Html {
     let width = props.picture.width;
     let last = props.picture.knots.last().map_or(Micros::ZERO, |k| k.at);
-    // Room for the longest time that it will show.
+    // Reserve space for the longest time label.
     let plate = 13 + 7 * narrate::moment(last).len().max(7) as i32;
     let dots = props.nodes.dots.iter().enumerate().map(|(i, dot)| {
         html! { <g key={i} ref={dot.clone()} class="dot" visibility="hidden"><circle r="5" /></g> }
@@ -317,7 +319,7 @@ fn MovingLayer(props: &MovingProps) -> Html {
     }
 }
 
-/// The sentence of the last event, as a caption where there is little room.
+/// The last event's sentence, as a caption for tight spaces.
 pub fn caption(state: &State) -> Html {
     let words = match state.head.event {
         Some(event) => state.event_told(event).unwrap_or_default(),
@@ -326,8 +328,8 @@ pub fn caption(state: &State) -> Html {
     html! { <p class="caption">{ words }</p> }
 }
 
-/// What stands above the picture where there is little room: the title of this part of the story and
-/// its first words; between two parts, what happened last.
+/// The text above the diagram on a narrow page: the beat's title and first paragraph. Between
+/// beats, describes the last event.
 pub fn lead(state: &State) -> Html {
     let beat = state.beat().and_then(|i| Some((i, state.lesson.beats.get(i)?)));
     let told = state.tells_story();

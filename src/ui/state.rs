@@ -1,4 +1,4 @@
-//! What the page shows and what changes it: one reducer, free of anything that only a browser has.
+//! The lesson page's state, actions and reducer, without browser dependencies.
 
 use std::rc::Rc;
 
@@ -22,9 +22,10 @@ use crate::lesson::{Class, Lesson, Level};
 use crate::run::{Branch, Run};
 use crate::sim::{Micros, ProcId};
 
-/// A search for the millisecond runs hundreds of runs while the page waits: no longer ones than this.
+/// The event limit for a threshold search, which blocks the page while it simulates hundreds of
+/// runs.
 const MOST_SOUGHT: usize = 4_000;
-/// The speeds of playing, in quarters.
+/// The playback speeds, in quarters of normal speed.
 pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];
 
 /// Everything about an open lesson.
@@ -32,17 +33,17 @@ pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];
 pub struct State {
     /// The lesson.
     pub lesson: Rc<Lesson>,
-    /// The task that is shown; none for the story.
+    /// The current task, or `None` for the story.
     pub level: Option<Level>,
-    /// Which steps of it are done in the run that it begins with.
+    /// For each task step, whether the task's initial run completes it.
     pub given: Vec<bool>,
-    /// Which tasks were reached, by their index: it is said once.
+    /// Whether each task is solved, by index. The page announces each success once.
     pub solved: Vec<bool>,
-    /// The beat that the learner was on the way to when a question came first.
+    /// The beat that the learner was moving to when a question intervened.
     pub toward: Option<usize>,
-    /// The solution on screen was asked for, and not found.
+    /// The learner requested the shown solution instead of finding it.
     pub shown_solution: bool,
-    /// The lesson's variant that the learner started from: it says which clients there are.
+    /// The variant that the learner started from. The variant determines the clients.
     pub variant: usize,
     /// All edits of the run on screen, the variant's own first.
     pub edits: Vec<String>,
@@ -50,89 +51,90 @@ pub struct State {
     pub written: Rc<Vec<Option<Rc<Run>>>>,
     /// The run on screen.
     pub show: Rc<Show>,
-    /// Where in it the learner is.
+    /// The playhead.
     pub head: Head,
     /// Counts the changes of `head` that did not come from playing.
     pub jumps: u32,
-    /// The last of them led to another moment of another run.
+    /// The last jump led to another time in another run.
     pub elsewhere: bool,
-    /// The latest moment of this run that the learner has seen: the strip tells no more.
+    /// The latest time that the learner has seen in this run. The scrubber's thumbnail hides the
+    /// rest.
     pub seen: Micros,
-    /// Time is passing.
+    /// Playback is running.
     pub playing: bool,
-    /// How far a step of the buttons goes.
+    /// The step size of the transport buttons.
     pub size: Size,
-    /// How fast, in quarters.
+    /// The playback speed, in quarters of normal speed.
     pub speed: u32,
-    /// Playing stops at beats, and not only at questions.
+    /// Whether playback stops at beats as well as questions.
     pub stop_at_beats: bool,
-    /// Why playing stopped here, where it was not the learner.
+    /// The reason why playback stopped automatically.
     pub stopped: Option<&'static str>,
-    /// A beat that the learner turned to although this run does not reach it.
+    /// A beat that the learner opened although this run does not reach it.
     pub turned: Option<usize>,
-    /// The beat that the learner turned to and still is at: others may stand at the same event.
+    /// The beat that the learner opened and has not left. Several beats can share an event.
     pub told: Option<usize>,
-    /// What was said to each prediction.
+    /// The committed answer to each prediction.
     pub said: Vec<Option<Said>>,
-    /// What the learner saw at the resource, for each prediction that asks.
+    /// The learner's observation at the resource, for each prediction that asks for one.
     pub looked: Vec<Option<Seen>>,
-    /// The predictions of which the learner would not say what was seen.
+    /// The predictions whose observation question the learner skipped.
     pub skipped: Vec<usize>,
-    /// How far the cards are sorted.
+    /// The progress of card sorting.
     pub cards: Cards,
-    /// Where in the debate the learner is.
+    /// The learner's position in the debate.
     pub hearing: Hearing,
-    /// The label on the design on screen, and what was tried on it.
+    /// The label on the current design, with the attack outcomes.
     pub trial: Option<Rc<Trial>>,
-    /// Whose program is shown.
+    /// The node whose program is shown.
     pub program: ProcId,
-    /// The seed that the lesson itself says; the lesson here has that of the run on screen.
+    /// The lesson's original seed. The `lesson` field carries the current run's seed.
     pub own_seed: u64,
-    /// What outlives the page.
+    /// The saved work, which outlives the page.
     pub kept: Rc<Kept>,
     /// The branch on screen.
     pub branch: u64,
-    /// The branch that the last step of a number made: the next step replaces it.
+    /// The branch that the last nudge created. The next nudge replaces it.
     pub fresh: Option<u64>,
     /// The branch that was just deleted.
     pub deleted: Option<Branch>,
     /// The id of a run that could not be put on screen, and why.
     pub unopened: Option<(u64, String)>,
-    /// The verdicts on branches that are known.
+    /// The cached verdicts of branches.
     pub verdicts: Verdicts,
-    /// Counts the changes of what is to be kept.
+    /// Counts the changes that need saving.
     pub keeps: u32,
-    /// Another run beside the one on screen, while they are compared.
+    /// The open comparison of two runs.
     pub versus: Option<Rc<Versus>>,
-    /// What a link said that could not be followed, a sentence each.
+    /// Problems with the opened link, one sentence each.
     pub notes: Vec<String>,
-    /// The edit that could not be read, and why.
+    /// The invalid edit and its error message.
     pub wrong: Option<(String, String)>,
-    /// Where one millisecond decides, while that is shown.
+    /// The open result of a threshold search.
     pub found: Option<Rc<Found>>,
-    /// The edge that a hand holds.
+    /// The drag in progress.
     pub hold: Option<Hold>,
-    /// The number that keys or buttons change step by step: all its steps are one thing to undo.
+    /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
     pub nudged: Option<Number>,
-    /// What is typed into the field of a number, and whether it was tried in vain.
+    /// The pending text in a time field, and whether it was rejected.
     pub typed: Option<(Number, String, bool)>,
-    /// What undo brings back, the latest last.
+    /// The undo stack, newest last.
     pub past: Vec<Snapshot>,
-    /// What redo brings back, the latest last.
+    /// The redo stack, newest last.
     pub future: Vec<Snapshot>,
-    /// What a screen reader may be told; the number tells two equal wishes apart.
+    /// The latest screen reader announcement. The counter distinguishes identical announcements.
     pub spoken: (u32, Wish),
-    /// Words that everybody is shown for a moment.
+    /// A short-lived visible notice.
     pub notice: Option<&'static str>,
-    /// The page is on a projector.
+    /// Presenter mode is on.
     pub present: bool,
-    /// The hands that a class raised for each prediction.
+    /// The class's vote counts for each prediction.
     pub tallies: Vec<Tally>,
     /// The prediction that a class is voting on.
     pub vote: Option<usize>,
     /// The screen is black.
     pub blank: bool,
-    /// What is selected, and through whose eyes.
+    /// The selection, view and perspective.
     pub look: Look,
 }
 
@@ -143,11 +145,11 @@ pub enum Action {
     Width(i32),
     Play,
     Pause,
-    /// Playing passed this event.
+    /// Playback passed this event.
     Reached(u32),
-    /// Playing came to something that it stops at.
+    /// Playback reached an event where it stops.
     Arrived(u32),
-    /// Playing ended here, between two events.
+    /// Playback paused at this time, between two events.
     Rested(Micros),
     Seek(Micros),
     GoTo(Option<u32>),
@@ -163,20 +165,20 @@ pub enum Action {
     Break(Fault),
     Add(String),
     Remove(usize),
-    /// A hand takes hold of an edge of a pause.
+    /// Starts dragging an edge of a pause.
     Grab(Number),
-    /// It is at this height of the picture; with the flag, it means it to the millisecond.
+    /// Drags to this y coordinate. The flag requests millisecond precision.
     Drag(i32, bool),
     LetGo,
-    /// Everything is as it was before the hand came.
+    /// Cancels the drag and restores the previous state.
     Cancel,
-    /// A number of an edit changes by so many microseconds.
+    /// Changes an edit's time value by this many microseconds.
     Nudge(Number, i64),
-    /// A number of an edit is being typed.
+    /// Updates the pending text of a time field.
     Type(Number, String),
-    /// What was typed holds.
+    /// Applies the typed value.
     Enter(Number),
-    /// Looks for the length of the edit with this index at which all turns, or closes what was found.
+    /// Finds the threshold duration of the edit with this index. `None` closes the result.
     Find(Option<usize>),
     /// Shows the run with these edits at this event.
     Open(Vec<String>, u32),
@@ -184,53 +186,53 @@ pub enum Action {
     Undo,
     Redo,
     Commit(usize, Said),
-    /// Selects a node, and says so.
+    /// Selects a node and announces it.
     Select(ProcId),
-    /// Says these words, and shows them.
+    /// Shows and announces a notice.
     Notice(&'static str),
-    /// The words that were shown go away.
+    /// Hides the notice.
     Seen,
-    /// Makes the screen black, or not.
+    /// Blanks or restores the screen.
     Blank(bool),
-    /// Goes on a projector.
+    /// Enters presenter mode.
     Present,
-    /// Leaves a vote, or the projector.
+    /// Leaves the vote, or else presenter mode.
     Leave,
-    /// Turns to the next or the previous beat before a class, unless it has to vote first.
+    /// Moves to the next or previous beat in presenter mode, unless a vote comes first.
     Turn(bool),
-    /// Counts hands.
+    /// Updates the vote tally.
     Count(Count),
-    /// What was seen at the resource.
+    /// Records the learner's observation at the resource.
     Look(usize, Seen),
-    /// Turns to a task, or to the story.
+    /// Switches to a task or to the story.
     Level(Option<Level>),
     /// Puts a task's solution in place of the edits.
     Solve,
-    /// Runs a variant that the words on screen link to; they stay.
+    /// Runs a variant that the current text links to. The text stays.
     Follow(usize),
-    /// Goes on or back in the story, in whichever of the lesson's runs it happens.
+    /// Moves forward or back in the story, and switches runs if needed.
     Next(bool),
-    /// Selects, asks why, turns to another picture, sees through other eyes.
+    /// Changes the selection, the “why?” query, the view or the perspective.
     See(See),
     /// Sends a token to the resource by hand.
     Send(i64),
-    /// Takes up a card.
+    /// Puts a card on top.
     Deal(usize),
     /// Puts the card on top into a tray.
     Sort(Class),
-    /// Leaves the cards or the debate; the story goes on where it stood.
+    /// Leaves the cards or the debate, and resumes the story.
     Story,
-    /// Takes up a point of the debate with one of its runs.
+    /// Opens a debate point with one of its runs.
     Point(usize, usize),
-    /// Shows all claims side by side, or closes that.
+    /// Opens or closes the table of all claims.
     AllClaims(bool),
     /// Pins the label on the design on screen.
     PinLabel,
-    /// Tries the next attack on it.
+    /// Runs the next attack against the labelled design.
     TryAttack,
-    /// Puts an attack on the design on screen.
+    /// Shows an attack against the current design.
     ShowAttack(usize),
-    /// What a link could not do has been read.
+    /// Dismisses the notes about the link.
     Heard,
     /// Puts a branch on screen.
     Branch(u64),
@@ -240,11 +242,11 @@ pub enum Action {
     Delete(u64),
     /// Brings back the branch that was deleted last.
     Revive,
-    /// Takes over what another tab or a file has.
+    /// Merges saved work from another tab or a file.
     TakeOver(Rc<Kept>),
-    /// Forgets what was answered and solved.
+    /// Clears the learner's answers and solved tasks.
     Forget,
-    /// Shows another run beside the one on screen, or closes that.
+    /// Compares the current run with another. `None` closes the comparison.
     Compare(Option<Against>),
     /// Puts one of the two compared runs on screen.
     Side(usize),
@@ -259,7 +261,7 @@ impl State {
         if !(next.present && next.asks_first(&action)) {
             next.take(action);
         }
-        // Another run has another future.
+        // A new run invalidates the selection and the time seen so far.
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
             next.look_anew();
@@ -345,7 +347,7 @@ impl State {
         }
     }
 
-    /// Looks for the millisecond, where the run is short enough to be run hundreds of times.
+    /// Runs the threshold search, if the run is short enough to simulate hundreds of times.
     fn find(&mut self, edit: Option<usize>) {
         self.playing = false;
         if edit.is_some() && self.show.run.record.events.len() > MOST_SOUGHT {

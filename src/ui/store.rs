@@ -1,5 +1,5 @@
-//! Keeps a learner's work in the browser: reads it when a lesson opens, writes it when it changed, and
-//! hears of what other tabs write.
+//! Persists a learner's work in local storage. Loads when a lesson opens, saves after changes, and
+//! merges writes from other tabs.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,23 +16,23 @@ use super::platform::{self, Listener, window};
 use super::state::{Action, State};
 use super::strings;
 
-/// How long a change waits until it is written, in milliseconds.
+/// The delay before saving a change, in milliseconds.
 const WAITS: u32 = 150;
-/// Under which name a tab remembers what it was.
+/// The session storage key for the tab's id.
 const TAB_KEY: &str = "lockscope.tab";
 
 type To = UseReducerDispatcher<Model>;
 
 thread_local! {
-    /// All that this page knows of the learner's work.
+    /// The in-memory copy of the learner's work.
     static MEMORY: RefCell<Memory> = RefCell::default();
-    /// What this tab is, and what it was before it was loaded anew.
+    /// This tab's id, and its id before the last reload.
     static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
-    /// What is about to be written.
+    /// The pending write.
     static NEXT: RefCell<Option<(Timeout, Same<State>, To)>> = const { RefCell::new(None) };
 }
 
-/// The browser's storage; one that is forbidden has nothing and no room.
+/// Local storage. Blocked storage reads as empty and refuses writes.
 struct Local(Option<Storage>);
 
 impl Shelf for Local {
@@ -62,7 +62,8 @@ fn with_memory<T>(call: impl FnOnce(&mut Memory, &Local) -> T) -> T {
     MEMORY.with_borrow_mut(|memory| call(memory, &local))
 }
 
-/// What the page says where the browser has not all that was done; and whether that can be discarded which is in the way.
+/// The warning about unsaved work, if any. The flag says whether discarding unreadable data would
+/// help.
 pub fn keeping() -> Option<(String, bool)> {
     with_memory(|memory, local| match &memory.keeping {
         Keeping::All => None,
@@ -80,7 +81,7 @@ fn tabs() -> [u64; 2] {
     let session = window().and_then(|w| w.session_storage().ok().flatten());
     let was = session.as_ref().and_then(|s| s.get_item(TAB_KEY).ok().flatten());
     let was = was.and_then(|text| text.parse().ok()).unwrap_or(0);
-    // A tab that was doubled is another one: each has a number of its own.
+    // Always create a new id, so that a duplicated tab differs from its original.
     let new = (js_sys::Math::random() * 9_007_199_254_740_991.0) as u64 + 1;
     if let Some(session) = session {
         let _ = session.set_item(TAB_KEY, &new.to_string());
@@ -89,17 +90,17 @@ fn tabs() -> [u64; 2] {
     [new, was]
 }
 
-/// The state of a lesson with all that was kept of it.
+/// Loads the lesson's saved work into the state.
 pub fn recall(state: State) -> State {
     let kept = with_memory(|memory, local| memory.recall(local, &state.lesson.id));
     state.recall(kept, &tabs())
 }
 
-/// Writes what a state has to keep, together with what is there; tells the page what else was there.
+/// Merges the state's work into storage, and passes other tabs' changes to the page.
 fn write(state: &State, to: &To) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
     let all = with_memory(|memory, local| memory.keep(local, &state.lesson.id, &kept));
-    // Also where the browser has come to its end: the page says so.
+    // Also dispatch when the storage status changes, so that the page shows the warning.
     if all != kept || keeping() != was {
         to.dispatch(Action::TakeOver(Rc::new(all)));
     }
@@ -112,7 +113,7 @@ fn flush() {
     }
 }
 
-/// Keeps what changes, and takes over what other tabs keep.
+/// Saves changes, and merges changes from other tabs.
 #[hook]
 pub fn use_store(state: &Same<State>, to: &To) {
     let (now, sender) = (state.clone(), to.clone());
@@ -145,7 +146,7 @@ pub fn use_store(state: &Same<State>, to: &To) {
     });
 }
 
-/// Offers all that is kept as a file; whether that was possible.
+/// Offers all saved work as a download. Returns whether that succeeded.
 pub fn save_file(state: &State) -> bool {
     let kept = state.to_keep(tabs()[0]);
     let file = with_memory(|memory, local| {
@@ -155,7 +156,7 @@ pub fn save_file(state: &State) -> bool {
     platform::save("lockscope-branches.json", "application/json", &file)
 }
 
-/// Adds the file that was chosen in this field, and says what came of it.
+/// Imports the file chosen in this field and reports the result.
 pub fn load_file(
     field: &HtmlInputElement,
     state: Same<State>,
@@ -171,7 +172,7 @@ pub fn load_file(
             return tell(strings::not_imported(strings::UNREADABLE));
         };
         flush();
-        // What is on screen belongs to what is kept, even before its first change.
+        // The current run counts as saved work, even before its first change.
         let (id, own) = (&state.lesson.id, state.to_keep(tabs()[0]));
         let (came, kept) = with_memory(|memory, local| {
             memory.keep(local, id, &own);
@@ -185,15 +186,15 @@ pub fn load_file(
     });
 }
 
-/// Throws away what this page cannot read, and keeps anew.
+/// Deletes unreadable stored data, then saves again.
 pub fn discard(state: &State, to: &To) {
     with_memory(|memory, local| memory.discard(local));
     write(state, to);
-    // The page no longer says that something is in the way.
+    // Trigger a render to remove the warning.
     to.dispatch(Action::TakeOver(Rc::default()));
 }
 
-/// The element that a change came from, as a field.
+/// The event's target as an input element.
 pub fn field(event: &yew::Event) -> Option<HtmlInputElement> {
     event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok())
 }

@@ -1,4 +1,4 @@
-//! Where the learner is in the story: beats, questions, whether the verdict may be told.
+//! Queries about story progress: the current beat, the open question and the verdict's visibility.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use crate::lesson::{Variant, anchor};
 use crate::narrate::Headline;
 
 impl State {
-    /// The beat whose words are shown: the last one that has happened.
+    /// The beat whose text is shown: normally the last one reached.
     pub fn beat(&self) -> Option<usize> {
         let event = self.head.event;
         let happened = |i: &&usize| match self.show.beats.get(**i) {
@@ -20,24 +20,24 @@ impl State {
             .or_else(|| self.show.story.iter().rev().find(happened).copied())
     }
 
-    /// Whether the head stands at the very event that the words on screen are about.
+    /// Whether the playhead is exactly at the event that the current text describes.
     pub fn stands_at_beat(&self) -> bool {
         let of_beat = || self.show.beats.get(self.beat()?)?.as_ref().ok().copied();
-        // The words of a run that a link led to are about where it says itself that there is to look.
+        // A linked variant's text describes the position that the variant names.
         let there = |variant: &Variant| anchor(&self.show.run, &variant.at.as_ref()?.text).ok();
         let event = self.followed().and_then(there).map(|event| event.0).or_else(of_beat);
         self.strayed().is_none() && event.is_some() && event == self.head.event
     }
 
-    /// Whether the run has gone a way that the story does not tell: then the variant that it left.
+    /// The variant that the run diverged from, once the story no longer applies.
     pub fn strayed(&self) -> Option<usize> {
         let told = self.turned.is_some() || self.linked().is_some();
         let (event, variant) = self.show.leaves.filter(|_| !told)?;
         (Some(event) <= self.head.event).then_some(variant)
     }
 
-    /// Whether it is the story that the learner reads: no task, no cards, no question whose answer is
-    /// on screen, no run that nobody has told, and not the eyes of one node.
+    /// Whether the story text is shown. Tasks, cards, pending questions, a diverged run and a
+    /// node's perspective all replace it.
     pub fn tells_story(&self) -> bool {
         self.level.is_none()
             && self.cards.sorting.is_none()
@@ -47,7 +47,7 @@ impl State {
             && self.look.eyes.is_none()
     }
 
-    /// Whether nothing is left to happen.
+    /// Whether the playhead has reached the last event.
     pub fn at_end(&self) -> bool {
         self.head.event.is_some() && self.head.event == self.show.last()
     }
@@ -65,23 +65,23 @@ impl State {
         .filter(|i| *i < self.lesson.beats.len())
     }
 
-    /// The question at the head: asked, and either answered by the learner, or neither by the run nor
-    /// by what the story has told since.
+    /// The question to show at the playhead. An unanswered question disappears once the run reveals
+    /// the result or the story moves on.
     pub fn question(&self) -> Option<usize> {
-        // Whoever sorts cards is not asked by the story.
+        // The story asks no questions during card sorting.
         let event = self.head.event.filter(|_| self.cards.sorting.is_none())?;
         let asked = |q: &Option<(u32, u32)>| q.is_some_and(|q| q.0 <= event);
         let last = self.show.questions.iter().rposition(asked)?;
         let (asked, shown) = self.show.questions.get(last).copied().flatten()?;
         let stays = match self.said.get(last).is_some_and(Option::is_some) {
-            // What was answered stays as long as the story speaks of it.
+            // An answered question stays while the story discusses it.
             true => self.must_look(last) || !self.told_since(shown),
             false => !self.answered(last) && !self.told_since(asked),
         };
         stays.then_some(last)
     }
 
-    /// Whether the story went on after an event.
+    /// Whether a beat lies after this event, up to the playhead.
     fn told_since(&self, event: u32) -> bool {
         let told = |beat: &usize| match self.show.beats.get(*beat) {
             Some(Ok(at)) => *at > event && Some(*at) <= self.head.event,
@@ -96,17 +96,17 @@ impl State {
         place.is_some_and(|(_, shown)| Some(shown) <= self.head.event)
     }
 
-    /// The verdict on what has happened, where it may be told: not to a learner who is to look for it.
+    /// The verdict up to the playhead. Hidden while the learner is asked for an observation.
     pub fn verdict(&self) -> Option<Rc<Headline>> {
         if self.looking().is_some() { None } else { self.show.verdict(self.head) }
     }
 
-    /// Whether a verdict is told.
+    /// Whether a verdict is shown.
     pub fn decided(&self) -> bool {
         self.verdict().is_some()
     }
 
-    /// Whether it is that on the whole run, whatever still happens.
+    /// Whether the shown verdict already matches the verdict on the whole run.
     pub fn knows_outcome(&self) -> bool {
         let whole = self.show.headline.word.trim_end_matches('.');
         self.verdict().is_some_and(|now| now.word.starts_with(whole))

@@ -1,4 +1,5 @@
-//! The words of the page itself. Words about a run come from `narrate`, words of a lesson from its file.
+//! The user interface strings. Text about a run comes from the narrator, and lesson text from the
+//! lesson file.
 #![allow(missing_docs, reason = "the words say what they are")]
 
 mod debate;
@@ -14,7 +15,7 @@ use crate::run::Span;
 use crate::sim::{Halt, Micros, Ratio};
 use crate::systems::Basis;
 
-/// The product.
+/// The product name.
 pub const NAME: &str = "Lockscope";
 pub const SKIP: &str = "Skip to the lesson";
 pub const LESSONS: &str = "Lessons";
@@ -218,17 +219,17 @@ pub const GO_BUTTON: &str = "Go";
 pub const LINK_COPIED: &str = "Link copied.";
 pub const LINK_NOT_COPIED: &str = "The browser did not allow copying. “Export” shows the link.";
 
-/// What is left out of a long list of what a server knows.
+/// The note below a truncated list of a server's knowledge.
 pub fn more_lines(more: usize) -> String {
     format!("and {more} more; select it to see all")
 }
 
-/// The same of a long queue.
+/// The note below a truncated queue.
 pub fn more_queued(more: usize) -> String {
     format!("and {more} more in the queue; select it to see all")
 }
 
-/// The keys, with what they do.
+/// The keyboard shortcuts and their descriptions.
 pub const KEYS: &[(&str, &str)] = &[
     ("Space", "play or pause"),
     ("→ and ←", "next and previous event"),
@@ -239,7 +240,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("Ctrl or ⌘ with Z, and with Shift", "undo and redo what you did to the run"),
     ("Esc", "closes what is open, then selects nothing, then lifts the fog"),
 ];
-/// Keys that are a single letter, digit or sign.
+/// The single-character shortcuts.
 pub const LETTER_KEYS: &[(&str, &str)] = &[
     ("K", "play or pause"),
     ("G", "go to a step by its number"),
@@ -265,7 +266,7 @@ pub const PRESENT_KEYS: &[(&str, &str)] = &[
 pub const KEYS_TITLE: &str = "Keys";
 pub const KEYS_NOTE: &str = "Keys work wherever the focus is. In a field they type, and on a button Space and Enter press it.";
 pub const HOW_TO_READ: &str = "How to read the picture";
-/// Its signs, each with what it says.
+/// The diagram's legend: each symbol and its meaning.
 pub const LEGEND: &[(&str, &str)] = &[
     (
         "Time runs down",
@@ -355,7 +356,7 @@ pub fn sent(token: i64) -> String {
     format!("Sent token {token}. What the resource does with it stands in the picture.")
 }
 
-/// What each kind of evidence is.
+/// Explains a kind of evidence.
 pub fn basis(basis: Basis) -> &'static str {
     match basis {
         Basis::Recorded => "a real server was asked, and this is what it did.",
@@ -378,7 +379,7 @@ pub fn what_was_seen(seen: Seen) -> &'static str {
     }
 }
 
-/// What was seen, beside what was.
+/// Compares the learner's observation with the actual outcome.
 pub fn looked(seen: Seen, was: Seen) -> String {
     let said = match seen {
         Seen::Accepted => "accepted",
@@ -440,7 +441,7 @@ pub fn a_change_of(setting: &str) -> String {
     format!("the change of {setting}")
 }
 
-/// A time of an edit in one word.
+/// The one-word name of an edit's time value.
 pub fn number_word(span: Span) -> &'static str {
     match span {
         Span::Moment => "Start",
@@ -449,14 +450,14 @@ pub fn number_word(span: Span) -> &'static str {
     }
 }
 
-/// What a number is called: `Length of the pause of Client A`.
+/// The label of a time value: `Length of the pause of Client A`.
 pub fn number(span: Span, thing: &str) -> String {
     format!("{} of {thing}", number_word(span))
 }
 
 pub const FIND: &str = "Find the millisecond";
 
-/// The name of a number's field.
+/// The accessible name of a time field.
 pub fn in_seconds(label: &str) -> String {
     format!("{label}, seconds")
 }
@@ -476,17 +477,17 @@ pub fn bad_number(span: Span) -> &'static str {
     }
 }
 
-/// What stands beside the end of a pause while it is dragged.
+/// The label beside the end of a pause during a drag.
 pub fn paused_for(length: Micros) -> String {
     format!("paused {}", narrate::span(length))
 }
 
-/// What stands beside its start.
+/// The label beside the start of a pause during a drag.
 pub fn starts_at(at: Micros) -> String {
     format!("from {}", narrate::moment(at))
 }
 
-/// The name of an edge.
+/// The accessible name of a drag handle.
 pub fn grip(label: &str, value: Micros) -> String {
     format!("{label}: {}. Drag, or use the arrow keys.", narrate::span(value))
 }
@@ -514,7 +515,7 @@ pub fn varied(label: &str, runs: u32) -> String {
     }
 }
 
-/// From where on a write is late before that decides anything.
+/// Describes the duration where the write becomes stale, below the main threshold.
 pub fn stale_from(from: Micros, word: &str) -> String {
     format!(
         "At {} already, the write comes after the newer grant: it is stale. The verdict at that length is “{}”",
@@ -661,12 +662,12 @@ pub fn together_with(label: &str) -> String {
     format!("On one side with {label}; the others on the other")
 }
 
-/// Which kinds of fault a lesson offers.
+/// Lists the kinds of fault that a lesson offers.
 pub fn offered(kinds: &str) -> String {
     format!("This lesson offers: {kinds}.")
 }
 
-/// A kind of fault, by the word that lesson files have for it.
+/// The display name for a fault keyword from a lesson file.
 pub fn fault(word: &'static str) -> &'static str {
     match word {
         "suspend" => "a host that sleeps",
@@ -686,7 +687,7 @@ pub fn break_at(moment: &str) -> String {
     format!("Break it at {moment}")
 }
 
-/// `just_before` is the moment of the head, where the break comes a little later.
+/// `just_before` is the playhead's time, if the fault starts slightly later.
 pub fn past_stays(just_before: Option<String>) -> String {
     let stays = match just_before {
         Some(at) => format!("What happened at {at} stays, so this begins just after it."),
@@ -764,7 +765,7 @@ pub fn lesson(id: &str) -> String {
     format!("The lesson “{id}”")
 }
 
-// What a link says that cannot be followed.
+// Problems with a link.
 
 pub const LINK_TITLE: &str = "About this link";
 pub const LINK_DAMAGED: &str = "This link was changed or cut off on its way. Here is what could be read of it; \
@@ -820,7 +821,7 @@ pub fn edit_left_out(edit: &str, why: &str) -> String {
     format!("Left out: “{}”, {}.", at_most(edit, 120), at_most(why, 400))
 }
 
-/// The beginning of what somebody else wrote, which may be endless.
+/// Truncates untrusted text, which may have any length.
 fn at_most(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
@@ -859,7 +860,7 @@ pub fn card_of(number: usize, all: usize) -> String {
     format!("Card {number} of {all}")
 }
 
-/// What was said of a card, and what its run shows.
+/// Compares the learner's choice for a card with the result of its run.
 pub fn sorted(said: Class, shown: Class) -> String {
     match (said, shown) {
         (Class::Efficiency, Class::Efficiency) => {
@@ -882,7 +883,7 @@ pub fn agreed(count: usize, all: usize) -> String {
     format!("Of {all} runs, {count} say what you said.")
 }
 
-/// Where the runs say otherwise: the cards, and what makes one say it.
+/// Names wrongly sorted cards and the misconception behind them.
 pub fn stumbled(titles: &str, belief: &str) -> String {
     format!("{titles}: who says that often thinks: “{belief}”")
 }
@@ -891,7 +892,7 @@ pub fn cards_sorted(sorted: usize, all: usize) -> String {
     format!("{sorted} of {all} cards sorted")
 }
 
-/// What one can do with one's eyes.
+/// Selection and perspective.
 pub const NOT_YET_EXECUTED: &str = "Not executed yet.";
 pub const NOTHING_SELECTED: &str = "Nothing is selected.";
 pub const WHY_IS_FOG: &str = "Why is not for one node to see. Lift the fog first.";

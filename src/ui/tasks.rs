@@ -1,4 +1,5 @@
-//! What there is to do in a lesson: the levels of guidance, the task on screen, tokens by hand.
+//! The task views: guidance levels, the current task, manual token sending and the progress
+//! checklist.
 
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html};
@@ -15,7 +16,7 @@ use crate::lesson::Level;
 const TICK: &str = "M4 10.5l4 4 8-9";
 const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
 
-/// From the worked example to the goal alone, one click each.
+/// The buttons for the guidance levels, from worked example to goal only.
 pub fn levels(props: &Props) -> Html {
     let state = &props.state;
     let level = |level: Option<Level>| {
@@ -37,7 +38,7 @@ pub fn levels(props: &Props) -> Html {
     }
 }
 
-/// A sign with the word that says the same.
+/// A status icon with equivalent text.
 fn sign(done: bool, word: &'static str) -> Html {
     let class = if done { "sign done" } else { "sign" };
     html! { <span {class}>{ icon(if done { TICK } else { RING }) }<span>{ word }</span></span> }
@@ -51,7 +52,7 @@ fn hint(words: Option<&String>) -> Html {
     }
 }
 
-/// The goal, its steps with what the run has done of them, and help for whoever wants it.
+/// The task card: the goal, the status of each step, and optional help.
 pub fn task(props: &Props) -> Html {
     let state = &props.state;
     let Some((index, task)) = state.task() else { return html! {} };
@@ -97,7 +98,7 @@ pub fn task(props: &Props) -> Html {
     }
 }
 
-/// Where the lesson offers it: a token for the resource, sent at the play head.
+/// The form that sends a token to the resource at the playhead, if the lesson offers it.
 pub fn by_hand(props: &Props) -> Html {
     let state = &props.state;
     if !state.lesson.faults.iter().any(|f| f == "send") {
@@ -119,7 +120,7 @@ pub fn by_hand(props: &Props) -> Html {
     }
 }
 
-/// At the end: what was done of it, and what is still to do.
+/// The closing checklist of completed and open exercises.
 pub fn yours(props: &Props) -> Html {
     let state = &props.state;
     let said = state.said.iter().filter(|s| s.is_some()).count();

@@ -1,4 +1,4 @@
-//! The bottom of the page: the verdict, the buttons that let time pass, the scrubber.
+//! The transport bar at the bottom of the page: verdict, playback buttons and scrubber.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent};
@@ -28,13 +28,13 @@ pub const PLAY: &str = "M6 3.5v13l10-6.5z";
 const PAUSE: &str = "M6 4h3v12H6zM11.5 4h3v12h-3z";
 const DOTS: &str = "M4 9.5h.5v.5H4zM9.5 9.5h.5v.5h-.5zM15 9.5h.5v.5H15z";
 const FORWARD: &str = "M6 4l8 6-8 6z";
-/// The height of the miniature.
+/// The height of the scrubber's thumbnail.
 const STRIP: i32 = 32;
 
 const SIZES: [(Size, &str); 3] =
     [(Size::Beat, "Beat"), (Size::Event, "Event"), (Size::Decision, "Decision")];
 
-/// What the transport needs.
+/// The transport bar's inputs.
 pub struct Props {
     pub state: Same<State>,
     pub to: UseReducerDispatcher<Model>,
@@ -85,15 +85,16 @@ pub fn transport(props: &Props) -> Html {
     }
 }
 
-/// The room that the longest reading of this run takes: with it the strip beside it keeps its width,
-/// and need not be drawn anew at each step.
+/// Reserves space for this run's longest readout. The thumbnail then keeps its width and needs no
+/// redraw per step.
 fn longest_reading(state: &State) -> String {
     let all = state.show.stops.len();
     let (steps, end) = (strings::step_of(all, all), narrate::moment(state.show.run.end));
     format!("--longest: {}", steps.chars().count() + end.chars().count() + 3)
 }
 
-/// Where in the run the page is: its step and moment, or what one node has seen and its own clock.
+/// The position readout: step and time. A node's perspective shows its observation count and its
+/// own clock.
 fn reading(props: &Props) -> Html {
     let state = &props.state;
     if let Some(seen) = state.seen_so_far() {
@@ -109,7 +110,7 @@ fn reading(props: &Props) -> Html {
     }
 }
 
-/// On a narrow page, what is seldom chosen waits behind one button.
+/// A popover for rarely used controls on a narrow page.
 fn more(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     html! {
         <>
@@ -156,8 +157,8 @@ fn speeds(state: &State, to: &UseReducerDispatcher<Model>, unseen: bool) -> Html
     )
 }
 
-/// The verdict on what has happened, once something has that decides one; before that, where things stand. On a phone
-/// it is as many lines as fit, and whole for whoever touches it.
+/// Shows the verdict so far, or a summary before the deciding event. Phones show the lines that
+/// fit, and expand the text on touch.
 pub fn verdict(state: &State) -> Html {
     if state.look.eyes.is_some() {
         return html! { <p class="verdict" id="verdict">{ tone(None) }<span>{ eyes_stand(state) }</span></p> };
@@ -264,7 +265,7 @@ fn Strip(props: &StripProps) -> Html {
     if props.width <= 0 {
         return html! {};
     }
-    // What nobody has seen yet stays hidden, or it would answer the question before the run does.
+    // Hide the unseen part, which would reveal the answer too early.
     let hidden = props.width - miniature_x(&props.run, props.width, props.seen);
     let style =
         if hidden > 0 { format!("clip-path:inset(0 {hidden}px 0 0)") } else { String::new() };

@@ -1,4 +1,4 @@
-//! The cards of a lesson: one on top, two trays, and what the runs make of it.
+//! The card-sorting view: the top card, two trays and the results.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html};
@@ -10,10 +10,10 @@ use super::tag::html;
 use super::words::Props;
 use crate::lesson::Class;
 
-/// Wasteful first: nobody guesses from the order.
+/// The wasteful tray always comes first, so the order gives no hint.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 
-/// A button that does something to the cards, and leaves the focus at their title.
+/// A button that dispatches a card action and focuses the card's title.
 fn button(props: &Props, class: &'static str, words: &str, action: Action) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -23,7 +23,7 @@ fn button(props: &Props, class: &'static str, words: &str, action: Action) -> Ht
     html! { <button type="button" {class} {onclick}>{ words }</button> }
 }
 
-/// The card on top with what was said of it, and the trays under it.
+/// Renders the top card with the learner's choice, and the trays below it.
 pub fn cards(props: &Props) -> Html {
     let state = &props.state;
     let all = state.lesson.cards.len();
@@ -48,7 +48,7 @@ pub fn cards(props: &Props) -> Html {
             </>
         },
     };
-    // While cards are sorted, no story stands above them.
+    // The story is hidden during sorting, so the card provides the main heading.
     let words = strings::card_of(top + 1, all);
     let title = match state.cards.sorting {
         Some(_) => html! { <h1 id="cards-title" tabindex="-1">{ words }</h1> },
@@ -69,7 +69,7 @@ pub fn cards(props: &Props) -> Html {
     }
 }
 
-/// What was put into a tray; each card leads back to its run.
+/// Lists a tray's cards. Each card links to its run.
 fn tray(props: &Props, tray: Class) -> Html {
     let state = &props.state;
     let cards = state.tray(tray).into_iter().map(|card| {
@@ -84,7 +84,7 @@ fn tray(props: &Props, tray: Class) -> Html {
     html! { <div><p><strong>{ name }</strong></p><ul aria-label={name}>{ for cards }</ul></div> }
 }
 
-/// Once all are sorted: how often the runs agree, and where they do not, what makes one say so.
+/// Once all cards are sorted, shows the score and the misconceptions behind wrong choices.
 fn result(props: &Props) -> Html {
     let state = &props.state;
     let all = state.lesson.cards.len();
@@ -103,7 +103,7 @@ fn result(props: &Props) -> Html {
     }
 }
 
-/// While cards are sorted: the way back to the story.
+/// The button that returns from card sorting to the story.
 pub fn back(props: &Props) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -1,4 +1,4 @@
-//! Two runs of one lesson beside each other: where they part, what becomes of each.
+//! State of a comparison between two runs of a lesson: their divergence and outcomes.
 
 use std::rc::Rc;
 
@@ -11,10 +11,10 @@ use crate::narrate::{self, Count, Headline};
 use crate::run::{Course, Parting, Run};
 use crate::sim::{EventId, Micros};
 
-/// How much of a picture stands above the first difference, in pixels.
+/// The space above the divergence, in pixels.
 const ABOVE: i32 = 120;
 
-/// What the run on screen is compared with.
+/// The run to compare the current run with.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Against {
     /// A branch, by its id.
@@ -26,24 +26,24 @@ pub enum Against {
 /// One of the two runs.
 #[derive(Debug)]
 pub struct Side {
-    /// What it is called.
+    /// The display name.
     pub name: String,
-    /// What is run.
+    /// The inputs that determine the run.
     pub course: Course,
-    /// The run; the error says why there is none.
+    /// The run, or the reason why it cannot be simulated.
     pub run: Result<Run, String>,
 }
 
-/// Two runs beside each other.
+/// A comparison of two runs.
 #[derive(Debug)]
 pub struct Versus {
-    /// What they are compared for.
+    /// The comparison's title.
     pub title: String,
-    /// The one on screen first; of a defence, the one with it.
+    /// The two runs. The current run comes first, or for a defence, the run with the defence on.
     pub sides: [Side; 2],
-    /// What sentences call the two.
+    /// The names of the two runs in sentences.
     pub called: [&'static str; 2],
-    /// Where they part; none where they never do, or where one of them cannot be run.
+    /// The divergence. `None` if the runs are equal or one cannot be simulated.
     pub parting: Option<Parting>,
 }
 
@@ -82,7 +82,7 @@ impl Versus {
         Some(Versus { title, sides, called, parting })
     }
 
-    /// Both runs, where both can be run.
+    /// Both runs, if both could be simulated.
     pub fn runs(&self) -> Option<[&Run; 2]> {
         match (&self.sides[0].run, &self.sides[1].run) {
             (Ok(one), Ok(other)) => Some([one, other]),
@@ -90,7 +90,7 @@ impl Versus {
         }
     }
 
-    /// Where they part, in words.
+    /// Describes the divergence.
     pub fn words(&self) -> String {
         match self.runs() {
             Some([one, other]) => narrate::parting(one, other, self.parting.as_ref(), self.called),
@@ -111,14 +111,14 @@ impl Versus {
         self.runs().map_or_else(Vec::new, |[one, other]| narrate::differing(one, other))
     }
 
-    /// Where one steps into a side: at its first difference.
+    /// A side's first differing event.
     pub fn place(&self, side: usize) -> Option<u32> {
         let parting = self.parting.as_ref()?;
         let event = if side == 0 { parting.here } else { parting.there };
         event.map(|e| e.0)
     }
 
-    /// Both pictures at one scale, from shortly before the first difference on.
+    /// Both diagrams at the same scale, starting shortly before the divergence.
     pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
         let runs = self.runs()?;
         let pictures = diagram::layout_both(runs, &Layout { width, ..Layout::default() });
@@ -139,7 +139,7 @@ impl Versus {
         Some([sides.next()?, sides.next()?])
     }
 
-    /// Where the learner comes to in a side that is opened.
+    /// The initial playhead when the learner opens a side.
     pub fn head(&self, side: usize) -> Head {
         let run = self.sides.get(side).and_then(|s| s.run.as_ref().ok());
         let event = self.place(side);
@@ -148,7 +148,7 @@ impl Versus {
     }
 }
 
-/// The marks of an event: its own, and the arrow that brought it.
+/// The events to highlight: this event and the sending of its message.
 fn shown(run: &Run, event: EventId) -> Vec<EventId> {
     let message = run.record.event(event).message();
     let sent = message.map(|m| run.record.message(m).sent);

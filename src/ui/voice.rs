@@ -1,50 +1,50 @@
-//! What a screen reader is told, and when: the one queue before the page's one polite region.
+//! The announcement queue: filters and paces screen reader messages for the live region.
 //!
-//! It is plain: time comes in with each call, in milliseconds.
+//! The queue reads no clock. Callers pass the time in milliseconds.
 
 use super::settings::Telling;
 
-/// The least time between two things that are told while time passes.
+/// The minimum interval between announcements during playback.
 pub const PACE: u64 = 1500;
-/// How long the play head must stand still before it is told where.
+/// The time that the playhead must rest before its position is announced.
 pub const STILL: u64 = 500;
 
-/// Something that may be worth telling.
+/// A request for an announcement.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Wish {
     /// The learner went to an event.
     Step {
-        /// Its sentence.
+        /// The event's sentence.
         words: String,
-        /// It decides something.
+        /// Whether the event is a decision.
         decision: bool,
     },
-    /// Playing passed something that decides, or stopped.
+    /// Playback passed a decision or stopped.
     Passed {
-        /// What kind of thing: the newest of a kind takes the place of one that waits.
+        /// The event's kind. A new request replaces a pending one of the same kind.
         kind: &'static str,
-        /// Its sentence.
+        /// The event's sentence.
         words: String,
     },
-    /// The play head is being moved.
+    /// The learner is scrubbing.
     Moving,
-    /// Something that the learner did has been done.
+    /// A learner's action has completed.
     Done(String),
 }
 
-/// What is told.
+/// An announcement that is due.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Saying {
-    /// These words.
+    /// A fixed text.
     Words(String),
-    /// How things stand, which is put in words when it is told.
+    /// A summary of the situation, generated at announcement time.
     Summary,
 }
 
-/// The queue.
+/// The announcement queue.
 #[derive(Clone, Default, Debug)]
 pub struct Voice {
-    /// To be told at once.
+    /// The text to announce immediately.
     now: Option<String>,
     waiting: Vec<(&'static str, String)>,
     still: Option<u64>,
@@ -52,9 +52,9 @@ pub struct Voice {
 }
 
 impl Voice {
-    /// Takes a wish.
+    /// Queues a request.
     pub fn wish(&mut self, now: u64, telling: Telling, wish: Wish) {
-        // What waits is about a place that a learner has left.
+        // Pending announcements describe a position that the learner has left.
         if !matches!(wish, Wish::Passed { .. }) {
             self.waiting.clear();
             self.still = None;
@@ -72,7 +72,7 @@ impl Voice {
         }
     }
 
-    /// What is told at this moment; asked until there is nothing more.
+    /// Takes the next due announcement. Call until it returns `None`.
     pub fn due(&mut self, now: u64) -> Option<Saying> {
         if let Some(words) = self.now.take() {
             self.last = Some(now);
@@ -89,7 +89,7 @@ impl Voice {
         Some(Saying::Words(self.waiting.remove(0).1))
     }
 
-    /// When to ask again.
+    /// The time when the next announcement is due.
     pub fn next(&self) -> Option<u64> {
         let free = (!self.waiting.is_empty()).then(|| self.free());
         self.still.into_iter().chain(free).min()
@@ -113,7 +113,8 @@ mod tests {
         Wish::Step { words: words.into(), decision }
     }
 
-    /// What is said when, given what happens when; asked as rarely as a page asks.
+    /// Replays timed requests and returns timed announcements. Polls only as often as the page
+    /// does.
     fn told(telling: Telling, script: &[(u64, Wish)]) -> Vec<String> {
         let mut voice = Voice::default();
         let mut said = Vec::new();

@@ -1,5 +1,5 @@
-//! The left of the page: the story and the defences; `tasks` has what there is to do, `ask` the
-//! predictions, `hands` what is done to the run.
+//! The story column on the left of the page: lesson prose, beat navigation, evidence and defence
+//! switches.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component};
@@ -32,11 +32,11 @@ pub struct Props {
     pub to: UseReducerDispatcher<Model>,
 }
 
-/// All of it, from the top down. Whatever has no state of its own here is a function, because each
-/// component adds to what is downloaded.
+/// Renders the whole column. Stateless parts are plain functions, because each component adds to
+/// the download.
 pub fn words(props: &Props, prover: &Same<Prover>) -> Html {
     let state = &props.state;
-    // Whoever is asked what happened looks at the picture, not at the words that explain it.
+    // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.level.is_none() && state.cards.sorting.is_some();
     let story_told = state.level.is_none() && !sorting;
     let grounds = GroundsProps {
@@ -78,13 +78,14 @@ struct GroundsProps {
     to: UseReducerDispatcher<Model>,
 }
 
-/// What the lesson stands on: machines to try it on, and rules with their evidence. No step changes it.
+/// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
+/// change this component.
 #[component]
 fn Grounds(props: &GroundsProps) -> Html {
     html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
 }
 
-/// What to type on a machine of one's own, each with a button that copies it.
+/// Commands to try on the learner's own machine, with copy buttons.
 fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
     if lesson.machines.is_empty() {
         return html! {};
@@ -116,8 +117,7 @@ fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-/// The rules that the lock service and the resource keep, each with a badge that leads to where it comes
-/// from.
+/// The rules of the lock service and the resource, each with a badge that links to its evidence.
 fn rules(run: &Run) -> Html {
     let list = |rules: &'static Rules| {
         html! { <><h3>{ rules.title }</h3><ul>{ for Ground::each(rules).map(|g| rule(&g)) }</ul></> }
@@ -132,7 +132,7 @@ fn rules(run: &Run) -> Html {
     }
 }
 
-/// The words of the beat at the head; before the first one, what opens the lesson.
+/// The current beat's text, or the lesson's introduction before the first beat.
 fn story(props: &Props) -> Html {
     let (state, to) = (&props.state, &props.to);
     let lesson = &state.lesson;
@@ -150,7 +150,7 @@ fn story(props: &Props) -> Html {
     };
     let elsewhere_told = |i: usize| !state.show.story.contains(&i) && !state.speaks_of_this_run(i);
     if state.toward.is_some() || state.looking().is_some() {
-        // A question comes first: these words would be about another part of the story, or answer it.
+        // A question is pending. The text would describe another beat or reveal the answer.
         return html! {
             <section class="story" id="told" aria-label={strings::STORY}>
                 <p class="kicker">{ kicker(state, true) }</p>
@@ -183,7 +183,7 @@ fn story(props: &Props) -> Html {
     }
 }
 
-/// A run that a link led to: what it shows, the other links beside that one, and the way back.
+/// The story section for a linked variant: its description, the sibling links and a back button.
 fn followed(
     state: &State,
     to: &UseReducerDispatcher<Model>,
@@ -194,7 +194,7 @@ fn followed(
     let to_own = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         own.iter().for_each(|own| to_own.dispatch(Action::Follow(*own)));
-        // The button goes away with its press.
+        // The button disappears on click, so move the focus.
         platform::focus("words");
     });
     html! {
@@ -210,7 +210,7 @@ fn followed(
     }
 }
 
-/// What a run shows that a link of a beat led to, and the other links beside that one.
+/// A linked variant's description, and the beat's sibling links.
 pub fn shown_there(
     variant: &Variant,
     beat: &Beat,
@@ -226,14 +226,15 @@ pub fn shown_there(
     }
 }
 
-/// Which lesson this is: its number, its title where that is not the heading below, and its minutes.
+/// The line above the heading: the lesson's number, title and duration. Omits the title if the
+/// heading shows it.
 pub fn kicker(state: &State, titled: bool) -> String {
     let lesson = &state.lesson;
     let case = lesson.report.is_some();
     strings::kicker(case, lesson.number, titled.then_some(&lesson.title), lesson.minutes)
 }
 
-/// Where the run goes a way that nobody has told: said once, instead of words that are over.
+/// The note that replaces outdated story text after the run diverges.
 fn strayed(state: &State, to: &UseReducerDispatcher<Model>, variant: usize) -> Html {
     let lesson = &state.lesson;
     let title = |i: usize| lesson.variants.get(i).map_or("", |v| v.title.as_str());
@@ -242,7 +243,7 @@ fn strayed(state: &State, to: &UseReducerDispatcher<Model>, variant: usize) -> H
     let to_other = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         to_other.dispatch(Action::Variant(variant));
-        // The button goes away with its press.
+        // The button disappears on click, so move the focus.
         platform::focus("lesson");
     });
     html! {
@@ -258,7 +259,7 @@ fn strayed(state: &State, to: &UseReducerDispatcher<Model>, variant: usize) -> H
     }
 }
 
-/// What to take along, once nothing is left to happen.
+/// The takeaways, shown at the end of the run.
 fn closing(props: &Props) -> Html {
     let state = &props.state;
     if !state.at_end() || state.level.is_some() {
@@ -288,7 +289,7 @@ fn closing(props: &Props) -> Html {
     }
 }
 
-/// For a beat that this run does not come to: why, and the way to the run that does.
+/// Explains that this run does not reach the beat, and offers the run that does.
 fn elsewhere(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     let Some(beat) = state.turned.filter(|b| !state.speaks_of_this_run(*b)) else {
         return html! {};
@@ -327,7 +328,7 @@ fn turns(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
                 platform::reveal("closing");
             }
         });
-        // Disabled buttons would lose the focus of whoever presses them last.
+        // Use `aria-disabled`, because a disabled button would lose the focus.
         let off = (!able).then_some("true");
         html! { <button type="button" class="plain" aria-disabled={off} {onclick}>{ word }</button> }
     };
@@ -352,13 +353,13 @@ fn turns(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-/// What stands behind the marks of some words: each is opened by its mark.
+/// The popovers for all evidence badges in these blocks.
 fn evidence(list: &[Block], state: &State) -> Html {
     let all = state.lesson.evidence.iter();
     all.filter(|e| list.iter().any(|b| b.refers_to(&e.id))).map(|e| source(&e.id, state)).collect()
 }
 
-/// What stands behind the mark of this evidence.
+/// The popover for one piece of evidence.
 pub fn source(id: &str, state: &State) -> Html {
     let Some(e) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
     html! {
@@ -388,7 +389,7 @@ fn list_items(items: &[Vec<Block>], state: &State, to: &UseReducerDispatcher<Mod
     items.iter().map(|item| html! { <li>{ blocks(item, state, to) }</li> }).collect()
 }
 
-/// The mark behind a claim: what kind of evidence there is, one click from it.
+/// The badge after a claim. The badge names the kind of evidence and opens its popover.
 pub fn mark(id: &str, state: &State) -> Html {
     let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
     let word = evidence.kind.word();
@@ -426,7 +427,7 @@ fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<Model>) -> 
             let onclick = Callback::from(move |_: MouseEvent| {
                 action.iter().for_each(|action| sender.dispatch(action.clone()));
                 if matches!(action, Some(Action::Level(_))) {
-                    // These words go away; the focus moves on to what takes their place.
+                    // The task replaces this text, so focus its title.
                     platform::focus_soon("task-title");
                 }
             });

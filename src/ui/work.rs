@@ -1,4 +1,4 @@
-//! A learner's work beyond the run on screen: branches, and what outlives the page.
+//! Branch management: keeps branches and saved work in sync with the page's state.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,17 +15,17 @@ use crate::narrate::{self, Tone};
 use crate::run::{Branch, Course};
 use crate::sim::Table;
 
-/// Verdicts of branches by their ids: each run is judged once.
+/// A cache of verdicts by branch id, so that each run is judged once.
 pub type Verdicts = Rc<RefCell<Table<u64, Option<(Tone, String)>>>>;
 
-/// What sort of action was taken, for what is kept.
+/// Classifies an action by its effect on saved work.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Sort {
-    /// A step of a number; with the flag, of the one that the last step was of.
+    /// A nudge. The flag is set if the previous nudge changed the same value.
     Nudges(bool),
-    /// What another tab has is taken over.
+    /// A merge of another tab's work.
     Hears,
-    /// Any other.
+    /// Any other action.
     Other,
 }
 
@@ -40,7 +40,7 @@ impl Sort {
 }
 
 impl State {
-    /// All that determines the run on screen.
+    /// The inputs that determine the current run.
     pub fn course(&self) -> Course {
         self.course_of(self.variant, self.lesson.scenario.seed, &self.edits)
     }
@@ -54,15 +54,16 @@ impl State {
         }
     }
 
-    /// Which of the lesson's variants a course is of.
+    /// The index of a course's variant.
     pub(super) fn variant_of(&self, course: &Course) -> Option<usize> {
         self.lesson.variants.iter().position(|v| v.name == course.variant)
     }
 
-    /// Notes what an action did to that which is kept. Each run that a learner makes is a branch from
-    /// then on, and so is the run of the lesson that it was made from; those that the story turns to are
-    /// the lesson's. The steps of one number are one. What another tab has written need not be written
-    /// again.
+    /// Updates saved work after an action.
+    ///
+    /// Each run that the learner makes becomes a branch, as does the lesson run it came from. Runs
+    /// that the story opens do not. Consecutive nudges of one value share a branch. Work merged
+    /// from another tab needs no new write.
     pub(super) fn keep_up(&mut self, before: &State, action: Sort) {
         if self.hold.is_some() {
             return;
@@ -87,7 +88,8 @@ impl State {
         if undone || !Rc::ptr_eq(&self.kept, &known) {
             self.keeps += 1;
         }
-        // An undo list is told from the one that this tab wrote before by its number, whatever else has changed.
+        // Only the timestamp distinguishes this undo history from the tab's previous one, so always
+        // advance it.
         if undone {
             self.keep_mut().tick();
         }
@@ -103,7 +105,7 @@ impl State {
         if id == left {
             return;
         }
-        // Where a hand came from is where the learner was.
+        // After a drag, use the playhead from before the drag.
         let was = before.hold.as_ref().map_or(before.head, |h| h.before_head());
         let goes_on = action == Sort::Nudges(true);
         let step = self.fresh.filter(|fresh| goes_on && *fresh == left);
@@ -125,7 +127,7 @@ impl State {
         self.deleted = None;
     }
 
-    /// Whether a run is one of the lesson's, and nobody has made it.
+    /// Whether a course is one of the lesson's own, unedited runs.
     pub fn is_lessons(&self, course: &Course) -> bool {
         course.seed.is_none()
             && self.variant_of(course).is_some_and(|v| own_edits(&self.lesson, v) == *course.edits)
@@ -145,7 +147,7 @@ impl State {
         list.iter().filter(|b| !self.is_lessons(&b.course)).count()
     }
 
-    /// Whoever compares two runs is told how both end.
+    /// Marks both verdicts as seen, because a comparison reveals them.
     pub(super) fn tell_compared(&mut self) {
         let Some(versus) = self.versus.clone() else { return };
         for side in versus.sides.iter().filter(|s| s.run.is_ok()) {
@@ -177,7 +179,7 @@ impl State {
         }
     }
 
-    /// What was said to each prediction and of each card.
+    /// The learner's answers to all predictions and cards.
     fn answers(&self) -> Vec<Answer> {
         let predictions = self.lesson.predictions.iter().enumerate().map(|(i, p)| Answer {
             id: p.id.clone(),
@@ -194,8 +196,7 @@ impl State {
         predictions.chain(cards).collect()
     }
 
-    /// Takes over what was kept when the lesson was open before; `tabs` are the numbers
-    /// that this tab has had.
+    /// Restores saved work from an earlier visit. `tabs` lists this tab's current and former ids.
     #[must_use]
     pub fn recall(mut self, kept: Kept, tabs: &[u64]) -> State {
         let course = self.course();
@@ -242,7 +243,7 @@ impl State {
         }
     }
 
-    /// What is to be kept, with what this tab can undo.
+    /// The work to save, including this tab's undo history.
     pub fn to_keep(&self, tab: u64) -> Kept {
         let mut kept = (*self.kept).clone();
         let changed = kept.tick();
@@ -256,21 +257,21 @@ impl State {
         kept
     }
 
-    /// Another tab, or a file, has more.
+    /// Merges work from another tab or a file.
     fn take_over(&mut self, other: &Kept) {
         let mut all = (*self.kept).clone();
         if !all.merge(other) {
             return;
         }
-        // If they have less, they may have written over what this one wrote: it writes again.
+        // If the other copy lacks changes, it may have overwritten this tab's write. Save again.
         self.keeps += u32::from(all.has_more_than(other));
         self.kept = Rc::new(all);
         self.take_answers();
-        // What is on screen is a branch, whatever others did.
+        // The current run stays a branch, even if another tab deleted it.
         self.visit(&self.course());
     }
 
-    /// The run on screen is a branch, if it is not the lesson's.
+    /// Records the current run as a branch, unless it is one of the lesson's own.
     fn visit(&mut self, course: &Course) {
         let Head { event, at } = self.head;
         if !self.is_lessons(course) {
@@ -278,7 +279,7 @@ impl State {
         }
     }
 
-    /// Everything about branches, and what is kept.
+    /// Handles the actions for branches and saved work.
     pub(super) fn take_work(&mut self, action: Action) {
         match action {
             Action::Branch(id) => self.open_branch(id),
@@ -287,7 +288,7 @@ impl State {
                 let called = self.kept.branches.get(id).map(|b| self.name_of(b));
                 self.done(called.map_or_else(String::new, |n| strings::renamed(&n)));
             }
-            // What is on screen stays where it is.
+            // The current branch cannot be deleted.
             Action::Delete(id) if id != self.branch => {
                 if let Some(branch) = self.keep_mut().branches.delete(id) {
                     self.done(strings::deleted(&self.name_of(&branch)));
@@ -313,14 +314,14 @@ impl State {
         }
     }
 
-    /// Puts a branch on screen where it was left; undo leads back.
+    /// Opens a branch at its saved playhead. Undo restores the previous run.
     fn open_branch(&mut self, id: u64) {
         let Some(branch) = self.kept.branches.get(id).cloned() else { return };
         let name = self.name_of(&branch);
         self.open_course(name, branch.course, Head { event: branch.event, at: branch.at });
     }
 
-    /// Puts one of two compared runs on screen, where they part.
+    /// Opens one of two compared runs at the divergence.
     fn open_side(&mut self, side: usize) {
         let Some(versus) = self.versus.take() else { return };
         let Some(chosen) = versus.sides.get(side) else { return };
@@ -342,7 +343,7 @@ impl State {
         if self.restore(to, &strings::branch_opened(&name)) {
             return self.remember(before.0);
         }
-        // It is the branch that cannot be read, and nothing that was typed.
+        // The error belongs to the branch, not to the edit field.
         let why = std::mem::replace(&mut self.wrong, before.1);
         let why = why.map_or_else(String::new, |(edit, why)| format!("{edit}: {why}"));
         self.cannot_open(id, &name, &why);
@@ -354,7 +355,7 @@ impl State {
         self.unopened = Some((id, words));
     }
 
-    /// What a branch is called: by its name, or by what is done to which of the lesson's runs.
+    /// A branch's given name, or else a name built from its variant and edits.
     pub fn name_of(&self, branch: &Branch) -> String {
         branch.name.clone().unwrap_or_else(|| name_of(&self.lesson, &branch.course))
     }
@@ -376,10 +377,10 @@ impl State {
         said
     }
 
-    /// Runs a course of this lesson.
+    /// Simulates a course of this lesson.
     ///
     /// # Errors
-    /// Why it cannot be run.
+    /// Explains why the course cannot run.
     pub fn run_of(&self, course: &Course) -> Result<crate::run::Run, String> {
         let variant = self.variant_of(course).ok_or(strings::NO_SUCH_RUN)?;
         let seed = course.seed.unwrap_or(self.own_seed);
@@ -391,14 +392,14 @@ impl State {
     }
 }
 
-/// What a course is called that has no name: `A long pause, with: set resource.check token`.
+/// The default name of a course: `A long pause, with: set resource.check token`.
 pub fn name_of(lesson: &Lesson, course: &Course) -> String {
     let Some(variant) = lesson.variants.iter().position(|v| v.name == course.variant) else {
         return course.variant.clone();
     };
     let title = lesson.variants.get(variant).map_or("", |v| v.title.as_str());
     let own = own_edits(lesson, variant);
-    // The same edit twice is one more than the lesson's.
+    // A duplicate of a lesson edit counts as an added edit.
     let mut missing: Vec<&str> = own.iter().map(String::as_str).collect();
     let mut more: Vec<&str> = Vec::new();
     for edit in course.edits.iter() {
@@ -410,7 +411,7 @@ pub fn name_of(lesson: &Lesson, course: &Course) -> String {
     strings::branch_name(title, &more, &missing, course.edits.is_empty(), course.seed)
 }
 
-/// Under which id it is kept what was said of a card; no prediction has a space in its id.
+/// The id of a card's saved answer. The space prevents collisions with prediction ids.
 fn card_id(card: &Card) -> String {
     format!("card {}", card.variant.text)
 }

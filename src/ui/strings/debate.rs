@@ -1,4 +1,4 @@
-//! The words of a debate, and of a label that a design has to earn.
+//! User interface strings for the debate and the label exercise.
 
 // The debate.
 
@@ -9,7 +9,7 @@ pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
 pub const POINT_BEFORE: &str = "Point before";
 pub const NEXT_POINT: &str = "Next point";
 pub const SHOWN_BY: &str = "What the runs show";
-/// Before the figures of a run that the learner has changed.
+/// The prefix for the metrics of a run that the learner has edited.
 pub const WITH_CHANGES: &str = "With your changes: ";
 pub const THE_RUN: &str = "The run: ";
 pub const GAVE_UP: &str = "What he gave up: ";
@@ -73,7 +73,7 @@ pub fn label_pinned(label: &str, attacks: usize) -> String {
     format!("“{label}” is pinned. {attacks} attacks are tried.")
 }
 
-/// What became of a label.
+/// Describes whether a label survived the attacks.
 pub fn label_came_of(label: &str, harmful: usize, all: usize) -> String {
     match harmful {
         0 => format!(

@@ -1,4 +1,4 @@
-//! The words of a learner’s work: branches, what the browser keeps, two runs compared, every pause tried.
+//! User interface strings for branches, saved work, comparison and exhaustive search.
 
 use crate::run::MOST_UNNAMED;
 use crate::ui::memory::Came;
@@ -30,7 +30,7 @@ pub fn branch_name(
         [one] => name.push_str(&format!(", with: {one}")),
         [.., last] => name.push_str(&format!(", with {count} edits, last: {last}")),
     }
-    // Where only a number is another, what stands there now has been said.
+    // If only an edit's number changed, the name already shows the new value.
     let words = |edit: &str| edit.rsplit_once(' ').map(|e| e.0.to_string());
     let instead = |edit: &&&str| more.iter().any(|other| words(other) == words(edit));
     let without: Vec<&str> = missing.iter().filter(|edit| !instead(edit)).copied().collect();
@@ -47,7 +47,7 @@ pub fn branch_name(
     name
 }
 
-/// Which runs are in the list: it is said from the first one, before any is gone.
+/// States the retention rule. The list shows it from the start, before any branch is evicted.
 pub fn branches_kept() -> String {
     format!("the latest {MOST_UNNAMED} runs, and all that you name")
 }
@@ -58,7 +58,7 @@ pub fn older_branches(count: usize) -> String {
     format!("Show {count} older")
 }
 
-/// What is said when a file brings more branches without a name than are kept.
+/// The message for an import that exceeds the limit on unnamed branches.
 fn oldest_go(gone: usize) -> String {
     format!(
         "Of the branches without a name, the latest {MOST_UNNAMED} are kept, so {gone} older ones are not here. A \
@@ -70,7 +70,7 @@ pub fn branch_opened(name: &str) -> String {
     format!("On screen: {name}.")
 }
 
-/// How many branches the learner has made, after the words that they wait behind.
+/// The count of the learner's branches, as a suffix for the collapsed section's heading.
 pub fn made(count: usize) -> String {
     if count == 0 { String::new() } else { format!(" · {count}") }
 }
@@ -95,7 +95,7 @@ pub fn act_on(act: &str, name: &str) -> String {
     format!("{act}: {name}")
 }
 
-// What the browser keeps.
+// Browser storage.
 
 pub const KEEPS_NOTHING: &str = "This browser keeps nothing here: your runs and answers last until you close \
      the page.";
@@ -128,7 +128,8 @@ pub fn not_imported(why: &str) -> String {
     )
 }
 
-/// What a file brought into which lessons; `here` is the one on screen. `lasts`: the browser keeps it.
+/// Summarises an import by lesson. `here` is the open lesson. `lasts` says whether the browser
+/// stored the result.
 pub fn imported(came: &[Came], here: &str, lasts: bool) -> String {
     let branches = |n: usize| if n == 1 { "one branch".into() } else { format!("{n} branches") };
     let there = |came: &Came| match came.lesson == here {
@@ -177,7 +178,7 @@ pub const PROVE_ABOUT: &str = "Once before every instruction, with every length 
 pub const PROVE_STOP: &str = "Stop";
 pub const PROVE_AGAIN: &str = "Try again";
 pub const PROVE_ON: &str = "Go on";
-/// A harmful schedule was opened.
+/// The notice after opening a harmful schedule.
 pub const HARM_OPENED: &str =
     "A schedule that does harm is on screen, at its harm. Undo brings back what was there.";
 pub const PROVE_BOUNDS: &str = "What was tried";
@@ -189,7 +190,7 @@ pub const KINDS_OF_HARM: [&str; 5] =
 pub const TOKEN_IS_NOT_ALL: &str = "A token is checked, and some still do harm. The check compares the writes of two \
      holders: it sees no reads, and it does not keep the writes of one section together.";
 
-/// What a check is called in the table.
+/// A check's name in the table.
 pub fn check_word(check: &str) -> String {
     if check == "none" { "nothing".into() } else { check.into() }
 }
@@ -204,32 +205,32 @@ pub fn open_harm(kind: &str, count: usize, edits: &[String]) -> String {
     format!("{kind} {count}: open the first, {}", edits.join(", "))
 }
 
-/// The same where that harm is done without a pause too: it opens that run.
+/// The button for harm that also occurs without a pause. The button opens that run.
 pub fn open_without_pause(kind: &str, count: usize) -> String {
     format!("{kind} {count}, and without a pause too: open the run without one")
 }
 
-/// Which lengths there are is being found out.
+/// The progress text while the search collects durations.
 pub fn counting(done: usize, all: usize) -> String {
     format!("Looking for the lengths that change an order: {done} of {all} instructions.")
 }
 
-/// The schedules are being tried.
+/// The progress text while the search tries schedules.
 pub fn trying(done: usize, all: usize) -> String {
     format!("Trying: {done} of {all} schedules.")
 }
 
-/// The search was stopped before it knew how many schedules there are.
+/// The text for a search stopped before it had counted the schedules.
 pub fn stopped_counting(done: usize, all: usize) -> String {
     format!("Stopped after {done} of {all} instructions. Nothing has been tried yet.")
 }
 
-/// The search was stopped among the schedules.
+/// The text for a search stopped while trying schedules.
 pub fn stopped_trying(done: usize, all: usize) -> String {
     format!("Stopped after {done} of {all} schedules. The figures are about those.")
 }
 
-/// All was tried; or nothing, where the runs are too long.
+/// The text for a finished search. Zero schedules means that the runs were too long.
 pub fn all_tried(schedules: usize, runs: u64) -> String {
     if schedules == 0 {
         return "Nothing was tried: runs of this scenario have more steps than this search takes. Pauses \
