@@ -1,7 +1,8 @@
-//! Speed of the kernel beside a bare binary heap, of seeking, and of whole judged runs.
+//! Benchmarks of the simulation kernel, seeking, judging, exhaustive search and layout. A bare
+//! binary heap is the kernel's baseline.
 //!
-//! `cargo bench` prints a table; each figure is the best of several rounds, because everything
-//! that disturbs a measurement makes it slower.
+//! `cargo bench` prints a table. Timings are the best of several rounds, because noise only slows a
+//! measurement down. Seeking reports percentiles instead.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -16,7 +17,7 @@ use lockscope::systems::{Locks, Registry};
 
 const ROUNDS: usize = 9;
 
-/// Two clients that take the lock in turn, as often as asked.
+/// Two clients that take the lock in turn, `rounds` times each.
 fn scenario(rounds: u32) -> Compiled {
     let body = "acquire;read x;work 10ms;write x = x + 1;release;sleep 5ms";
     let mut program = vec![format!("repeat {rounds}")];
@@ -54,7 +55,8 @@ fn best(mut work: impl FnMut()) -> f64 {
     best
 }
 
-/// What a bare loop costs that pops, records and pushes as many events: the limit of any kernel.
+/// The baseline: a bare loop that pops, records and pushes `events` events. No kernel can be
+/// faster.
 fn bare_heap(events: usize) {
     let mut heap = BinaryHeap::new();
     let mut record: Vec<[u64; 6]> = Vec::new();
@@ -92,7 +94,7 @@ fn main() {
     crowded();
 }
 
-/// Seeking to pseudo-random events of a run with about so many events.
+/// Measures seeking to pseudo-random events in a run of about `wanted` events.
 fn seek(wanted: usize) {
     let run = Run::of(scenario((wanted / 56) as u32));
     let events = run.record.events.len();
@@ -112,7 +114,7 @@ fn seek(wanted: usize) {
     );
 }
 
-/// Whole short runs, simulated and judged, from one plan.
+/// Measures simulating and judging many short runs of one plan.
 fn judged() {
     let compiled = scenario(1);
     let plan = compiled.plan.clone();
@@ -129,8 +131,9 @@ fn judged() {
     println!("short runs judged       {:>8.1} k runs/s", RUNS as f64 / time / 1e3);
 }
 
-/// Every placement of one pause in the lease-expiration race: first the lengths that change an order
-/// are found, then each schedule is run and judged under three checks.
+/// Measures the exhaustive search over one pause in the lease-expiration race. The search first
+/// finds the pause lengths that change the event order. Then it runs and judges each schedule under
+/// three checks.
 fn searched() {
     let path =
         concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/lessons/05-lease-expiration.md");
@@ -153,7 +156,8 @@ fn searched() {
     println!("search, from first to last {:>6.1} ms for {} runs", whole * 1e3, found.1);
 }
 
-/// Fifty clients on five servers, all woken by each release: simulated, judged and laid out.
+/// Measures simulation, judging and layout for fifty clients on five servers. Each release wakes
+/// all waiters.
 fn crowded() {
     let program = ["acquire", "read x", "work 2s", "write x = x + 1", "release"];
     let client = |number: u32| ClientSpec {

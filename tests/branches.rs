@@ -1,4 +1,4 @@
-//! What a learner made outlives an edit and an undo; and two runs are compared.
+//! Tests of branches and run comparison. A learner's runs survive edits and undo.
 
 mod support;
 
@@ -44,11 +44,11 @@ fn an_edit_keeps_the_old_future_as_a_branch() {
     let old = broken.kept.branches.list()[0].clone();
     assert_eq!((old.course, old.at), (state.course(), state.head.at));
     assert_eq!(broken.branch, broken.course().id());
-    // It comes back where it was left, and undo leads on from there.
+    // The branch reopens at its saved playhead. Undo returns to the run shown before.
     let back = broken.after(Action::Branch(old.id));
     assert_eq!((&back.edits, back.head), (&state.edits, state.head));
     assert_eq!(back.after(Action::Undo).edits, broken.edits);
-    // The same run made again is the same branch.
+    // Repeating the same edits reuses the branch.
     let again = after(back, [Action::Add(broken.edits[1].clone())]);
     assert_eq!(again.kept.branches.list().len(), 2);
 }
@@ -90,7 +90,7 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
     let state = open().after(Action::End);
     let nudged = after(state.clone(), (0..5).map(|_| Action::Nudge(LENGTH, 100_000)));
     assert_eq!(nudged.kept.branches.list().len(), 2);
-    // Another number is another branch; so is a step after something else was done.
+    // Nudging another number starts a new branch. So does a nudge after any other action.
     let start = Number { edit: 0, span: Span::Moment };
     let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
     assert_eq!(other.kept.branches.list().len(), 3);
@@ -110,7 +110,7 @@ fn branches_are_renamed_deleted_and_brought_back() {
     let deleted = named.after(Action::Delete(ids[0]));
     assert_eq!((names(&deleted).len(), deleted.edits.len()), (2, state.edits.len()));
     assert_eq!(names(&deleted.after(Action::Revive)), names(&named));
-    // The run on screen stays.
+    // The branch on screen cannot be deleted.
     assert_eq!(names(&named.after(Action::Delete(named.branch))).len(), 3);
     let nameless = named.after(Action::Rename(ids[0], "  ".into()));
     assert_eq!(names(&nameless)[0], "A long pause");
@@ -179,7 +179,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
             e.attributes.iter().find(|a| a.0 == "height").map(|a| a.1.clone())
         };
         assert_eq!(text(&one), text(&other), "one scale");
-        // A side that is opened shows the moment at which they part.
+        // Opening one side puts the playhead at the divergence.
         let opened = state.after(Action::Compare(Some(Against::Defence(0)))).after(Action::Side(1));
         assert_eq!(opened.head.at, parting.at);
         assert!(opened.versus.is_none());
@@ -204,7 +204,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let itself = Versus::of(&state, &Against::Branch(state.branch)).expect("it is there");
     assert_eq!((itself.parting, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
-    // Runs of other programs have the same nodes, and still part somewhere.
+    // Runs with the same nodes but different programs also diverge.
     let other = after(open(), [Action::Variant(2)]);
     let mine = open();
     assert!(Parting::of(&mine.show.run, &other.show.run).is_some());

@@ -1,4 +1,4 @@
-//! Tokens that somebody sends to a resource by hand.
+//! Tests of the `send` edit, which lets the learner send a token straight to a resource.
 
 mod support;
 
@@ -33,7 +33,7 @@ fn the_resource_compares_as_its_check_says() {
     assert_eq!(passes("none"), [true; 5]);
     assert_eq!(passes("token"), [true, false, true, false, true]);
     assert_eq!(passes("token-once"), [true, false, true, false, false]);
-    // Whoever sends by hand has read nothing, so that there is no version to compare.
+    // A token sent by hand follows no read, so it has no version to compare.
     assert_eq!(passes("version"), [false; 5]);
 }
 

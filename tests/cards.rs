@@ -1,4 +1,4 @@
-//! Cards: what a lesson file may say of them, and sorting them on the page.
+//! Tests of sorting cards: their validation in lesson files, and sorting them on the page.
 
 mod support;
 
@@ -75,6 +75,6 @@ fn a_lesson_with_cards_is_done_when_all_are_sorted() {
     }
     assert!(state.cards.done() && state.stumbled().is_empty());
     assert_eq!(state.tray(Class::Efficiency).len(), state.tray(Class::Correctness).len());
-    // Nothing that does not exist can be taken up.
+    // Dealing a card that does not exist changes nothing.
     assert_eq!(state.after(Action::Deal(99)).cards.top, state.cards.top);
 }

@@ -1,4 +1,4 @@
-//! The command line as a program: exit codes, and what it says of bad input.
+//! End-to-end tests of the command line: output, exit codes and error messages.
 
 mod support;
 
@@ -16,7 +16,7 @@ use support::words;
 const RACE: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/lessons/05-lease-expiration.md");
 
-/// The smallest lesson, to be spoilt in one way at a time.
+/// A minimal valid lesson. Tests insert one mistake at a time.
 const SMALL: &str = r#"+++
 id = "small"
 title = "Small"
@@ -57,7 +57,7 @@ fn lockscope(arguments: &[&str], input: &[u8]) -> Said {
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
-    // It may refuse before it has read everything.
+    // The program may exit before it has read all input.
     let _ = child.stdin.take().map(|mut stdin| stdin.write_all(input));
     let output = child.wait_with_output().expect("the program ends");
     let err = String::from_utf8_lossy(&output.stderr).into_owned();
@@ -66,7 +66,7 @@ fn lockscope(arguments: &[&str], input: &[u8]) -> Said {
     Said { code: output.status.code(), out, err }
 }
 
-/// Checks a lesson from standard input; the exit code, and the errors without the file's name.
+/// Checks a lesson from standard input. Returns the exit code and the errors without the file name.
 fn check(text: impl AsRef<[u8]>) -> (Option<i32>, Vec<String>) {
     let said = lockscope(&["check", "-"], text.as_ref());
     assert!(said.out.ends_with(" failed\n"), "{}", said.out);
@@ -74,7 +74,7 @@ fn check(text: impl AsRef<[u8]>) -> (Option<i32>, Vec<String>) {
     (said.code, said.err.lines().map(line).collect())
 }
 
-/// A file for a test, in a folder of its own.
+/// Writes a test file into its own folder.
 fn file(folder: &str, name: &str, text: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(folder);
     fs::create_dir_all(&folder).expect("a folder");
@@ -86,7 +86,7 @@ fn file(folder: &str, name: &str, text: &str) -> PathBuf {
 #[test]
 fn the_small_lesson_is_fine_before_it_is_spoilt() {
     assert_eq!(check(SMALL), (Some(0), vec![]));
-    // Line ends of other systems, and the mark that some editors put in front.
+    // CRLF line endings and a byte-order mark are accepted.
     assert_eq!(check(SMALL.replace('\n', "\r\n")), (Some(0), vec![]));
     assert_eq!(check(format!("\u{feff}{SMALL}")), (Some(0), vec![]));
 }
@@ -180,7 +180,7 @@ fn several_mistakes_are_all_reported_in_the_order_of_the_file() {
     assert_eq!(places, ["4:11", "12:13", "12:23", "14:17", "24:1"], "{errors:#?}");
 }
 
-/// Input that is made to exhaust a reader: deep, wide or endless.
+/// These inputs try to exhaust the parser with deep nesting, long lists or long lines.
 #[test]
 fn hostile_input_is_refused_quickly_and_without_a_panic() {
     let hostile = [
@@ -239,7 +239,7 @@ fn a_file_bears_the_id_of_its_lesson() {
     let said = lockscope(&["check", &path], b"");
     assert_eq!(said.code, Some(2));
     assert!(said.err.contains(":1:1: found the id `small`"), "{}", said.err);
-    // A run needs no name.
+    // `run` does not compare the id with the file name.
     assert_eq!(lockscope(&["run", &path], b"").code, Some(0));
 }
 
@@ -258,13 +258,13 @@ fn copies_of_a_lesson_and_what_editors_add_to_its_name_change_nothing() {
     let folder = file("copies", "03-small.md.txt", &SMALL.replace("\"small\"", "\"other\""));
     let folder = folder.parent().expect("a folder").display().to_string();
     let said = lockscope(&["check", &folder], b"");
-    // The second lesson is read, and its id is not that of its file.
+    // The second lesson is parsed, and its id does not match its file name.
     assert!(said.err.contains("03-small.md.txt:1:1: found the id `other`"), "{}", said.err);
     assert!(said.out.contains("notes.docx and 1 more: skipped"), "{}", said.out);
     assert!(said.out.ends_with("\n2 lessons, 2 assertions passed, 1 failed\n"), "{}", said.out);
 }
 
-/// Everything that `run` and `search` need.
+/// The minimal input for `run` and `search`.
 const SCENARIO: &str = r#"[scenario]
 system = "lease"
 [scenario.clients.client-a]
@@ -298,7 +298,7 @@ fn a_scenario_alone_runs_and_only_a_published_lesson_needs_more() {
     );
 }
 
-/// The mistakes of somebody's first hour, each with its place, its cause and what to write instead.
+/// Each typical beginner's mistake is reported with its position, its cause and a fix.
 #[test]
 fn a_mistake_is_told_its_cause_and_its_mend() {
     let program = |line: &str| ("\"read balance\"", format!("\"read balance\", \"{line}\""));
@@ -363,7 +363,7 @@ fn a_mistake_is_told_its_cause_and_its_mend() {
     told(cases);
 }
 
-/// Each mistake, put into a lesson without any, is told in these words.
+/// Inserts each mistake into the valid lesson and asserts the expected error message.
 fn told(cases: Vec<((&str, String), &str)>) {
     for ((from, to), said) in cases {
         assert!(SMALL.contains(from), "{from}");
@@ -374,7 +374,7 @@ fn told(cases: Vec<((&str, String), &str)>) {
     }
 }
 
-/// Whoever comes from other languages and tools writes as they do there.
+/// Authors bring syntax habits from other languages and tools.
 #[test]
 fn a_mistake_out_of_another_language_is_told_its_mend() {
     let program = |line: &str| ("\"read balance\"", format!("\"read balance\", \"{line}\""));
@@ -441,7 +441,7 @@ fn a_mistake_out_of_another_language_is_told_its_mend() {
     ]);
 }
 
-/// What follows from a mistake is not said beside it.
+/// One mistake causes no follow-on errors.
 #[test]
 fn a_mistake_is_said_once() {
     for (from, to) in [
@@ -453,7 +453,7 @@ fn a_mistake_is_said_once() {
         let (_, errors) = check(SMALL.replacen(from, to, 1));
         assert_eq!(errors.len(), 1, "{errors:#?}");
     }
-    // And one in a program hides none of an assertion.
+    // An error in a program does not hide an error in an assertion.
     let (_, errors) = check(SMALL.replace("\"read balance\", ", "").replace("grants", "grant"));
     assert_eq!(errors.len(), 2, "{errors:#?}");
 }
@@ -475,7 +475,7 @@ fn a_lesson_is_the_same_in_every_form_in_which_it_is_saved() {
         let said = lockscope(&["pack", "-"], &form);
         assert_eq!((said.err.as_str(), &said.out), ("", &packed));
     }
-    // Tables and addresses are shown as they are typed, which is worth a word.
+    // Tables and URLs render as plain text, so `check` warns about them.
     let said =
         lockscope(&["check", "-"], SMALL.replace("Words.", "|a|\n|--|\nhttps://x.org").as_bytes());
     assert_eq!(said.code, Some(0));
@@ -510,12 +510,12 @@ fn check_says_why_a_run_ended_before_its_events() {
     let short = SMALL.replace("at=\"grant client-a\"", "at=\"accept client-a\"");
     let (_, errors) = check(short.replace("cells = {", "until = \"120ms\"\ncells = {"));
     assert!(errors.iter().any(|e| e.contains("The run ends at 120ms")), "{errors:#?}");
-    // An event that never happens is told beside those that do.
+    // The error for a missing event lists the events that do occur.
     let (_, errors) = check(SMALL.replace("at=\"grant client-a\"", "at=\"expire client-a\""));
     assert!(errors[0].contains("`client-a` has `acquire`, `believe`"), "{errors:#?}");
 }
 
-/// A name that a scenario's author chose, and an argument of any length, cannot take a terminal over.
+/// Neither a label from a scenario nor a very long argument may control or flood the terminal.
 #[test]
 fn control_characters_and_endless_words_reach_no_terminal() {
     let label = "label = \"A\\u001b[2J\\n9 lessons\"\nprogram";
@@ -632,7 +632,7 @@ fn a_search_counts_what_each_check_lets_pass_and_prints_what_replays_it() {
     assert_eq!(check(0)["check"], "none");
     assert!(check(0)["harmful"].as_u64() > check(1)["harmful"].as_u64(), "{found:#}");
     assert_eq!(check(2)["harmful"], 0);
-    // The command that it prints shows that harm.
+    // The printed replay command reproduces that harm.
     let replay = words(check(0)["first"]["replay"].as_str().expect("a command"));
     let arguments: Vec<&str> = replay[1..].iter().map(String::as_str).collect();
     let run = lockscope(&[&arguments[..], &["--format", "json"]].concat(), b"");

@@ -1,8 +1,9 @@
-//! Clocks that lie: each figure is the one that arithmetic predicts, over a range of values.
+//! Tests of clock faults: jumps, drift, suspend and freeze. Results must match a formula over a
+//! range of values.
 //!
-//! In all of it a lease of `ttl` is granted one link delay after it was asked for, and its holder
-//! asks at 0 s. So the service ends it at `delay + ttl` on its own clock, and the holder, who counts
-//! from when it asked, at `ttl` on its own.
+//! The holder always requests a lease of `ttl` at 0 s. The service grants it one link delay later.
+//! So the lease expires at `delay + ttl` on the service's clock. The holder counts from its
+//! request, so its deadline is `ttl` on its own clock.
 
 mod support;
 
@@ -15,11 +16,10 @@ use support::{Case, released, when};
 
 const DELAY: u64 = 50_000;
 const TTL: u64 = 10_000_000;
-/// When clocks are touched.
+/// The time at which clock faults occur.
 const AT: u64 = 3_000_000;
 
-/// A holds a lease for as long as it believes; B waits for it. A timer on the clock that A reads
-/// ends its belief.
+/// A keeps a lease until its belief ends, and B waits. A timer on A's clock ends the belief.
 fn holder() -> Case {
     Case::new(&[("x", 0)])
         .set("lease.ttl", &format!("{TTL}us"))
@@ -36,7 +36,7 @@ fn span(run: &Run, of: IntervalKind) -> &Interval {
     found.expect("A was granted the lock and believed it")
 }
 
-/// When the service's word and A's belief end.
+/// The end times of A's grant at the service and of A's belief.
 fn ends(run: &Run) -> (u64, u64) {
     (span(run, IntervalKind::Truth).to.0, span(run, IntervalKind::Belief).to.0)
 }
@@ -50,11 +50,11 @@ fn a_server_whose_wall_clock_jumps_forward_ends_the_lease_that_much_earlier() {
     for n in seconds(1..=30) {
         let case = holder().set("lease.clock", "wall");
         let run = case.edits(&format!("at {AT}us clock lock-service +{n}us")).run();
-        // At once where the jump goes beyond the deadline, never before it happened.
+        // A jump past the deadline expires the lease at the jump, never earlier.
         assert_eq!(ends(&run).0, (DELAY + TTL).saturating_sub(n).max(AT), "+{n} us");
         let v = &run.judgement.verdict;
         assert_eq!((v.broken_promises, v.false_expiry), (1, 1), "+{n} us");
-        // B is granted the lock at once, and A believes on until its own deadline.
+        // B gets the lock at once. A keeps believing until its own deadline.
         let b = when(&run, "believe", "client-b", 1).0;
         assert_eq!(
             v.overlap_us,
@@ -72,7 +72,7 @@ fn a_server_whose_wall_clock_jumps_back_keeps_the_lease_that_much_longer() {
         let run = case.edits(&format!("at {AT}us clock lock-service -{n}us")).run();
         assert_eq!(ends(&run), (DELAY + TTL + n, TTL), "-{n} us");
         let v = &run.judgement.verdict;
-        // Nobody is harmed; whoever waits, waits longer.
+        // No harm is done. B only waits longer.
         assert_eq!((v.broken_promises, v.double_grant, v.overlap_us), (0, 0, 0), "-{n} us");
         assert_eq!(when(&run, "grant", "lock-service", 2).0, DELAY + TTL + n, "-{n} us");
     }
@@ -85,7 +85,7 @@ fn a_client_whose_wall_clock_jumps_back_believes_that_much_longer() {
         let run = case.edits(&format!("at {AT}us clock client-a -{n}us")).run();
         let (truth, belief) = ends(&run);
         assert_eq!((truth, belief), (DELAY + TTL, TTL + n), "-{n} us");
-        // Nobody notices: the service keeps its promise, and A asks nobody.
+        // The jump goes unnoticed: the service keeps its promise, and A sends no request.
         let v = &run.judgement.verdict;
         assert_eq!((v.broken_promises, v.double_grant, v.loss_unreported), (0, 0, 0), "-{n} us");
     }
@@ -149,12 +149,12 @@ fn the_overlap_of_drifting_clocks_is_the_difference_of_their_deadlines() {
             .client("client-b", "1s", "acquire; work 5m")
             .edits(&format!("at 0s rate client-a 100/{percent}"))
             .run();
-        // A second of A's clock takes that much longer.
+        // Each second on A's clock lasts `percent` % of a real second.
         assert_eq!(run.judgement.verdict.overlap_us, TTL * percent / 100 - TTL, "{percent} %");
     }
 }
 
-/// When A's belief ends, by the clock that it reads, where something happens to it at [`AT`].
+/// The end times of A's grant and belief when A reads `clock` and a fault occurs at [`AT`].
 fn belief_ends(clock: &str, edits: &str) -> (u64, u64) {
     ends(&holder().set("client.clock", clock).edits(edits).run())
 }
@@ -164,7 +164,7 @@ fn a_host_that_sleeps_is_late_by_its_sleep_on_the_monotonic_clock_and_by_its_wak
     for d in seconds(1..=40) {
         let edit = format!("at {AT}us suspend client-a for {d}us");
         assert_eq!(belief_ends("mono", &edit), (DELAY + TTL, TTL + d), "{d} us");
-        // These ran on: the timer is due in time, or as soon as the host is awake.
+        // These clocks keep running. The timer fires on time, or as soon as the host wakes.
         for clock in ["wall", "boot"] {
             assert_eq!(belief_ends(clock, &edit), (DELAY + TTL, TTL.max(AT + d)), "{clock} {d} us");
         }
@@ -203,7 +203,7 @@ fn a_server_that_sleeps_keeps_its_leases_that_much_longer_on_the_clock_that_slee
                 let run = case.edits(&format!("at {AT}us {stop} lock-service for {d}us")).run();
                 let later = if stands.contains(&clock) { d } else { 0 };
                 assert_eq!(ends(&run).0, DELAY + TTL + later, "{stop} {clock} {d} us");
-                // It says so when it is awake.
+                // The service records the expiry only when it is awake.
                 let said = when(&run, "expire", "lock-service", 1).0;
                 assert_eq!(said, (DELAY + TTL + later).max(AT + d), "{stop} {clock} {d} us");
                 assert_eq!(run.judgement.verdict.broken_promises, 0, "{stop} {clock} {d} us");
@@ -248,19 +248,19 @@ fn a_deadline_that_is_counted_from_the_receipt_is_late_by_the_time_that_the_answ
                 .client("client-b", "1s", "acquire; work 5m")
                 .edits(&format!("delay lock-service>client-a#1 by {late}us"))
                 .run();
-            // A that hears of its lease after the end of it by its own count does not believe at all.
+            // If the grant arrives after A's own deadline, A never believes in it.
             if rule == "send" && 2 * DELAY + late >= TTL {
                 continue;
             }
             assert_eq!(ends(&run), (DELAY + TTL, counted_from + TTL), "{rule}, {late} us late");
-            // B hears of its own grant one delay after the end of A's.
+            // B learns of its grant one link delay after A's lease expires.
             let both = (counted_from + TTL).saturating_sub(DELAY + TTL + DELAY);
             assert_eq!(run.judgement.verdict.overlap_us, both, "{rule}, {late} us late");
         }
     }
 }
 
-/// Whether A's write in the lesson about clocks is late and accepted, if that is done.
+/// Whether the resource accepts a stale write from A in the clocks lesson with these edits.
 fn late_in_the_lesson(lesson: &Lesson, variant: &str, edits: &[String]) -> bool {
     let found = lesson.variant(variant).expect("the lesson has it");
     let compiled = compile(&lesson.scenario_of(found), edits, &Registry::standard());
@@ -272,21 +272,22 @@ fn late_in_the_lesson(lesson: &Lesson, variant: &str, edits: &[String]) -> bool 
 #[test]
 fn in_the_lesson_about_clocks_each_lie_does_harm_from_the_millisecond_on_that_arithmetic_gives() {
     let lesson = released("08-clocks-lie");
-    // A asks at 0 s, reads at 0.1 s, hears at 0.2 s and works: 6 s in most runs, 12 s in some. It looks
-    // at its clock, whose deadline is at 10 s, and sends a write that arrives 0.05 s later. Until A is
-    // done its lease stands until 10.05 s, and B is granted the lock when that is over.
+    // A requests the lock at 0 s and reads at 0.1 s. The reply arrives at 0.2 s. A then works for 6
+    // s in most runs and 12 s in some. It checks its clock against its deadline of 10 s. Its write
+    // arrives 0.05 s later. Unless A releases, its lease lasts until 10.05 s. Then B gets the lock.
     let (term, delay, end) = (10_000, 50, 10_050);
     let (six, twelve) = (200 + 6_000, 200 + 12_000);
     let mono = "set lease.clock mono";
     let wall = "set client.clock wall";
-    // The variant, what is done to it, how long it may be, and from which length on it is too long.
+    // Columns: variant, fault, settings, and the threshold of the fault's length in milliseconds.
     let cases: [(&str, &str, &[&str], u64); 5] = [
-        // The service's deadline is earlier by the jump: late if it comes before A's write.
+        // The jump makes the lease expire earlier. A's write is stale if it arrives after the
+        // expiry.
         ("base", "at 3s clock lock-service +Nms", &[], end - (six + delay)),
-        // By the clock that was set back, 12.2 s less the jump have to be less than 10 s.
+        // A's clock was set back. A writes only if 12.2 s minus the jump is below 10 s.
         ("back", "at 4s clock client-a -Nms", &[mono, wall], twelve - term + 1),
-        // A sleep or a freeze stretches the six seconds, and no clock of A's counts it; A's write is
-        // late when B was granted the lock before it.
+        // A suspend or freeze lengthens the six seconds of work, unnoticed by A's clock. A's write
+        // is stale if B gets the lock first.
         ("asleep", "at 4s suspend client-a for Nms", &[mono], end - (six + delay)),
         (
             "frozen",
@@ -302,14 +303,14 @@ fn in_the_lesson_about_clocks_each_lie_does_harm_from_the_millisecond_on_that_ar
             edits.extend(settings.iter().map(ToString::to_string));
             late_in_the_lesson(&lesson, variant, &edits)
         };
-        // In that very millisecond both come at once, and the order of their making decides.
+        // At the threshold itself both events coincide, and creation order decides.
         let about = [first - 1, first + 1].map(late);
         assert_eq!(about, [false, true], "{variant}: from {first} ms on");
         for n in (500_u64..8_500).step_by(500).filter(|n| n.abs_diff(first) > 1) {
             assert_eq!(late(n), n > first, "{variant}: {n} ms");
         }
     }
-    // Whoever reads a clock that the lie does not touch, or that counts the sleep, is never late.
+    // The write is never stale if the clock in use ignores the jump or counts the suspend.
     for n in (500..8_500).step_by(500) {
         for (variant, edits) in [
             ("base", vec![format!("at 3s clock lock-service +{n}ms"), mono.into()]),
@@ -326,7 +327,7 @@ fn in_the_lesson_about_clocks_each_lie_does_harm_from_the_millisecond_on_that_ar
             assert!(!late_in_the_lesson(&lesson, variant, &edits), "{variant}: {edits:?}");
         }
     }
-    // A slow clock shows 12.2 s times its rate; only below 10 s does A believe that it is in time.
+    // A slow clock shows 12.2 s times its rate. A writes only if that is below 10 s.
     for (num, den) in [(1, 2), (3, 4), (4, 5), (819, 1000), (820, 1000), (9, 10), (1, 1), (5, 4)] {
         let edits = [format!("at 0s rate client-a {num}/{den}"), mono.into()];
         let late = twelve * num < term * den;
@@ -356,7 +357,7 @@ fn each_process_has_a_wall_a_monotonic_and_a_boot_clock_of_its_own() {
     assert_eq!(shown(8), [26, 8, 10]);
     assert_eq!(shown(11), [26, 8, 10]);
     assert_eq!(shown(12), [25, 9, 11]);
-    // What the program uses of the processor is measured on no clock.
+    // The duration of `work` is CPU time and depends on no clock.
     assert_eq!(when(&run, "end", "client-a", 1), Micros::from_secs(35));
 }
 
@@ -379,7 +380,7 @@ fn stops_of_several_kinds_do_not_disturb_each_other() {
         // The monotonic clock runs again; the process is still paused.
         (5, "wake"),
         (7, "resume"),
-        // Its monotonic clock stood still from 1 s to 5 s.
+        // The monotonic clock was stopped from 1 s to 5 s.
         (14, "end"),
     ];
     assert_eq!(told, all);

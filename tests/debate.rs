@@ -1,5 +1,5 @@
-//! A debate whose claims are runs, and a label that a design has to earn: what a lesson file may say of them, and what
-//! the page does with them.
+//! Tests of debates and design labels, in lesson files and on the page. Runs back each claim of a
+//! debate. A design earns its label by surviving attacks.
 
 mod support;
 
@@ -25,7 +25,7 @@ fn outcome(variant: &str) -> Outcome {
     lesson().outcome_of(variant).expect("it runs")
 }
 
-/// The lesson with something spoilt: the text, and what is wrong with it.
+/// Replaces `from` with `to` in the lesson. Returns the new text and its errors.
 fn spoilt(from: &str, to: &str) -> (String, Vec<Located>) {
     let text = released_text(FILE);
     assert!(text.contains(from), "{from}");
@@ -92,7 +92,7 @@ fn what_is_wrong_with_a_debate_or_a_label_is_said_at_its_place() {
     }
 }
 
-/// The label would be worth nothing if it stayed on a design that an attack breaks, or fell off one that holds.
+/// A design must keep its label exactly when no attack breaks it.
 #[test]
 fn of_all_combinations_of_defences_the_label_stays_on_those_whose_resource_checks() {
     let lesson = lesson();
@@ -112,7 +112,7 @@ fn of_all_combinations_of_defences_the_label_stays_on_those_whose_resource_check
     assert_eq!(stayed, 16);
 }
 
-/// The debate in one sentence: clocks and memory break promises, pauses and delays outlive them.
+/// Clock faults and lost state break promises. Pauses and delays make holders outlive them.
 #[test]
 fn the_cases_of_the_debate_break_promises_or_outlive_them_as_their_kind_is() {
     let table: [(&[&str], (u64, u64), bool); 5] = [
@@ -159,16 +159,16 @@ fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood(
     assert!(heard.decided() && !heard.tells_story());
     let words = format!("{:?}", heard.spoken.1);
     assert!(words.contains("K6, Martin Kleppmann: A pause while answers"), "{words}");
-    // Its figures are those of the run on screen.
+    // The point's figures come from the run on screen.
     let verdict = &heard.show.run.judgement.verdict;
     assert_eq!((verdict.broken_promises, verdict.outlived), (0, 1));
-    // A defence changes that run, and the point stays.
+    // A defence changes that run, and the point stays selected.
     let fenced = heard.after(Action::Defend(4));
     assert!(fenced.heard().is_some() && !fenced.show.run.judgement.verdict.harmed());
     let back = fenced.after(Action::Story);
     assert_eq!((back.beat(), back.head, back.variant), (beat, head, told.variant));
     assert!(back.heard().is_none());
-    // What does not exist cannot be heard.
+    // A point or run that does not exist cannot be selected.
     assert!(told.after(Action::Point(99, 0)).heard().is_none());
     assert!(told.after(Action::Point(k6, 99)).heard().is_none());
 }
@@ -201,12 +201,12 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     assert_eq!(trial.outcomes.len(), 6);
     let words = format!("{:?}", pinned.spoken.1);
     assert!(words.contains("fell off: 6 of 6 attacks did harm"), "{words}");
-    // The attack that broke it is one step away, on this very design, which keeps its label.
+    // One action shows the successful attack on the same design. The trial's result is kept.
     let shown = pinned.after(Action::ShowAttack(4));
     assert_eq!(shown.lesson.variants[shown.variant].name, "paused");
     assert!(shown.show.run.judgement.verdict.harmed() && shown.decided());
     assert_eq!(shown.trial, pinned.trial);
-    // On another design it has to be pinned anew.
+    // Changing the design discards the trial, so the label must be pinned again.
     let other = shown.after(Action::Defend(0));
     assert!(other.trial.is_none());
     let durable = tried(other);
@@ -243,7 +243,8 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
             point.id
         );
     }
-    // The figures are the runs': a promise broken by a clock, one outlived by a pause.
+    // The figures come from the runs: a clock breaks one promise, and a paused holder outlives
+    // another.
     assert!(page.contains("Promises broken 1 · outlived 0 · granted twice 1. Something is wrong."));
     assert!(page.contains("Promises broken 0 · outlived 1 · granted twice 0. Something is wrong."));
     let rows = page.split("<table class=\"events pinned\">").nth(1).expect("it is there");

@@ -1,4 +1,5 @@
-//! A picture tells the truth, in order, and its words can be read.
+//! Tests of the space-time diagram: marks match the run, time is ordered, and labels do not
+//! overlap.
 
 use lockscope::diagram::{
     Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, miniature, paths,
@@ -112,7 +113,7 @@ fn seeds() -> std::ops::Range<u64> {
     one.map_or(0..300, |s| s..s + 1)
 }
 
-/// Boxes of words and plates, with what they say.
+/// The text and bounding box of every label and plate.
 fn labels(picture: &Picture) -> Vec<(String, Area)> {
     let label = |m: &Mark| match &m.shape {
         Shape::Words(words) => Some((words.text.clone(), m.bounds)),
@@ -134,7 +135,7 @@ fn check(run: &Run, picture: &Picture, hint: &str) {
             area.top >= picture.header_height && area.bottom <= picture.height,
             "{hint}: {text}"
         );
-        // On a narrow picture words may stand across a dotted outline.
+        // In a narrow diagram, labels may cross a dotted outline.
         let narrow = picture.width < 560;
         for mark in
             picture.marks.iter().filter(|m| !narrow || !matches!(m.shape, Shape::Waiting { .. }))
@@ -185,7 +186,7 @@ fn no_words_lie_on_others_and_every_mark_has_a_sentence_in_random_runs() {
     }
 }
 
-/// The words that the picture cannot do without are there: room was made for them.
+/// The layout makes room for the essential labels.
 #[test]
 fn every_sign_keeps_its_words_in_the_lease_race() {
     let said = |edits: &[&str]| {
@@ -202,7 +203,8 @@ fn every_sign_keeps_its_words_in_the_lease_race() {
     assert!(fixed.contains("41 < 42|rejected"), "{fixed}");
 }
 
-/// Two pay the same bill, each into a cell of its own: the late payment replaces nothing, and is one too many.
+/// Two clients pay the same bill into separate cells. The late payment overwrites nothing, but is
+/// still a duplicate.
 #[test]
 fn no_mark_says_of_a_late_write_that_it_did_no_harm_where_the_run_did() {
     let pays = |job, cell| ["acquire", job, "work 1s", cell, "release"];
@@ -224,7 +226,7 @@ fn no_mark_says_of_a_late_write_that_it_did_no_harm_where_the_run_did() {
     }
 }
 
-/// A fold that hid a message without saying so would make this sum too small.
+/// Drawn messages plus the messages counted in fold labels must equal all messages.
 #[test]
 fn a_fold_hides_no_message_without_saying_so() {
     let counted = |run: &Run, hint: &str| {
@@ -257,7 +259,7 @@ fn masters(settings: &[(&str, &str)], edits: &[&str]) -> Run {
     run(&scenario, edits)
 }
 
-/// What Kleppmann's fourth example does: C's clock steps, and the next majority has C too.
+/// Kleppmann's fourth example: C's clock jumps, so C also joins the next majority.
 const STEP: [&str; 4] = [
     "at 0s cut {client-a}|{redis-d redis-e}",
     "at 2s clock redis-c +11s",
@@ -276,7 +278,7 @@ fn a_question_to_five_masters_has_one_label_and_every_arrow_is_a_mark_of_its_own
     events.dedup();
     assert_eq!(events.len(), arrows.len());
     let said = |words: &str| labels(&picture).iter().filter(|l| l.0 == words).count();
-    // Two clients take the lock one after the other, and give it back.
+    // Two clients acquire and release the lock in turn.
     assert_eq!([said("SET NX PX ×5"), said("OK ×5"), said("SET NX PX"), said("OK")], [2, 2, 0, 0]);
     assert_eq!([said("5 of 5"), said("elapsed 100 ms"), said("valid 9.798 s")], [2, 2, 2]);
 }
@@ -346,13 +348,14 @@ fn the_bar_of_a_key_ends_where_a_clock_a_restart_or_its_time_ends_it() {
     let crash: Vec<(String, u64)> = all([5_750, 5_750, 2_300]);
     let with_restart = [&restart[..], &["at 2300ms restart redis-c"]].concat();
     assert_eq!(ends(&with_restart), crash);
-    // Nothing but time: the client stands still, and every key has its ten seconds and a millisecond.
+    // Plain expiry: the client is paused, and every key lasts ten seconds plus one millisecond.
     let paused = ends(&["pause client-a before write#1 for 15s"]);
     assert_eq!(paused.len(), 5);
     assert!(paused.iter().all(|kept| kept.1 == 10_051), "{paused:?}");
 }
 
-/// Each refused try of five masters is a question, a deletion, and ten answers.
+/// Each refused attempt has 20 messages: a request and a delete for each of five masters, and ten
+/// replies.
 #[test]
 fn refused_tries_at_five_masters_are_folded_and_counted() {
     let run = masters(&[], &["pause client-a before write#1 for 15s"]);
@@ -365,7 +368,8 @@ fn refused_tries_at_five_masters_are_folded_and_counted() {
     }
     assert_eq!(drawn + 5 * 20, run.record.messages.len());
     let boxes = |m: &&Mark| matches!(m.shape, Shape::Ballot { .. });
-    // A's; of B the first that is refused, the last, after which too much happens, and the granted one.
+    // One vote count is A's. B has three: its first refusal, its last refusal and its grant. Too
+    // much happens after the last refusal to fold it.
     assert_eq!(picture.marks.iter().filter(boxes).count(), 4);
 }
 

@@ -1,4 +1,4 @@
-//! Servers of which one leads, the queue that clients keep there, and many clients, as they are drawn.
+//! Diagram tests for consensus systems: leader and followers, the lock queue, and many clients.
 
 mod support;
 
@@ -29,13 +29,13 @@ fn run(case: &Case) -> Run {
     }
 }
 
-/// Three clients that come one after the other.
+/// Three clients that start one after the other.
 fn three(edits: &str) -> Run {
     let case = zk("3").client("client-a", "0s", WORK).client("client-b", "1s", WORK);
     run(&case.client("client-c", "1100ms", WORK).edits(edits))
 }
 
-/// Many clients that come together and hold the lock for two seconds each.
+/// Many clients that start almost together and hold the lock for two seconds each.
 fn many(count: usize, servers: &str, watch: &str) -> Run {
     let mut case = zk(servers).set("lock.watch", watch);
     for number in 0..count {
@@ -169,7 +169,7 @@ fn the_head_of_a_lane_says_who_leads_at_each_moment() {
     assert_eq!(at("C", 0), Some(Standing::Leads(1)));
     assert_eq!(at("A", 0), Some(Standing::Follows(lane("C").node)));
     assert_eq!(at("B", 5_000), Some(Standing::Leads(2)));
-    // Whoever is dead leads nobody.
+    // A crashed server is no longer the leader.
     assert_eq!(at("C", 5_000), Some(Standing::Seeks));
     assert!(words(&picture).iter().any(|w| w.0.contains("leads")));
 }
@@ -229,7 +229,7 @@ fn fifty_clients_on_five_servers_have_names_that_can_be_read_and_few_elements() 
         assert!(lanes.windows(2).all(|pair| pair[1].x - pair[0].x >= 16));
         assert_eq!(lanes[49].label, "50");
         assert_eq!(picture.heads.len(), 2);
-        // What a screen of 800 pixels keeps drawn, with a stretch on either side.
+        // Count the elements rendered for a viewport of 800 pixels, plus a margin above and below.
         let drawn = |mark: &Mark| 1 + paths(&mark.shape, mark.role).len();
         let most = (0..picture.height)
             .step_by(100)
@@ -307,7 +307,7 @@ fn on_the_plane_stand_who_leads_the_queue_with_its_numbers_and_who_watches_whom(
         })
     };
     assert_eq!((says("C leads"), says("epoch 1"), says("queue")), (1, 1, 1));
-    // Three places with their numbers, of which the first is filled.
+    // The queue shows three numbered entries. The first is drawn filled.
     assert_eq!((says("0"), says("1"), says("2")), (1, 1, 1));
     assert_eq!(has(&|shape| matches!(shape, Shape::Watch { fired: false, .. })), 2);
     assert_eq!(has(&|shape| matches!(shape, Shape::Session { left: Some(_), .. })), 3);
@@ -336,7 +336,7 @@ fn many_clients_are_told_by_the_place_that_their_programs_are_at() {
     );
 }
 
-/// What each node knows once the last event of a kind has happened, as lines of one text.
+/// The inspector text of each node after the last event that matches `until`.
 fn knows(run: &Run, until: impl Fn(&Run, EventId) -> bool) -> Vec<String> {
     let events = (0..run.record.events.len() as u32).map(EventId);
     let last = events.filter(|id| until(run, *id)).last().expect("it happens");
@@ -367,7 +367,7 @@ fn a_number_is_written_alike_on_plates_and_in_sentences_and_in_full_where_it_is_
     let known = knows(&run, |run, id| run.record.event(id).message().is_some());
     assert!(known.iter().any(|k| k.contains("highest seen for the lock 1:8 = 4294967304")));
     assert!(known.iter().any(|k| k.contains("leads zxid 1:") && k.contains(" = 0x1000000")));
-    // Whatever else is compared, what a server has is its own number.
+    // A server shows its own czxid, even when clients use another token.
     let run = three("set lock.token sequence");
     let held = |run: &Run, id: EventId| {
         matches!(run.record.event(id).note(), Some(Testimony::Believe(..)))

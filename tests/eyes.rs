@@ -1,4 +1,4 @@
-//! A run through the eyes of one of its nodes: whoever has seen the same sees the same.
+//! Tests of a single node's perspective on a run. Equal observations must render equally.
 
 mod support;
 
@@ -16,7 +16,7 @@ fn eyes(run: &Run, node: &str) -> Eyes {
     Eyes::of(run, run.names().find(node).expect("the node exists"))
 }
 
-/// What is shown of some things that were seen: the picture, the log.
+/// Renders a node's observations as a diagram and a log.
 fn shown(run: &Run, node: ProcId, seen: &[Seen]) -> (Picture, Vec<String>) {
     let told = seen
         .iter()
@@ -25,14 +25,15 @@ fn shown(run: &Run, node: ProcId, seen: &[Seen]) -> (Picture, Vec<String>) {
     (through_eyes(run, node, seen, 640), told.collect())
 }
 
-/// The log through a node's eyes, up to a reading of its own clock.
+/// The log from a node's perspective, up to a time on its own clock.
 fn log(run: &Run, node: &str, until: i64) -> Vec<String> {
     let eyes = eyes(run, node);
     let count = eyes.seen.partition_point(|s| s.local.0 <= until);
     shown(run, eyes.node, &eyes.seen[..count]).1
 }
 
-/// Both see the same up to this moment by their clock, and not for ever.
+/// Asserts that the node observes the same in both runs until local time `at`, and something
+/// different later.
 fn alike_until(one: &Run, other: &Run, node: &str, at: i64) {
     let (a, b) = (eyes(one, node), eyes(other, node));
     let same = alike((one, &a), (other, &b));
@@ -47,7 +48,7 @@ fn to_b_a_slow_holder_and_a_dead_one_look_alike() {
     let slow = race().run();
     let dead = Case { edits: vec!["at 1200ms crash client-a".into()], ..race() }.run();
     let (a, b) = (eyes(&slow, "client-b"), eyes(&dead, "client-b"));
-    // From its first request to the end of its program.
+    // B's observations match from its first request to the end of its program.
     assert_eq!((alike((&slow, &a), (&dead, &b)), a.seen.len()), (b.seen.len(), b.seen.len()));
     assert_eq!(log(&slow, "client-b", i64::MAX), log(&dead, "client-b", i64::MAX));
     assert!(slow.judgement.verdict.harmed() && !dead.judgement.verdict.harmed());
@@ -59,7 +60,7 @@ fn to_a_client_a_cut_and_a_service_that_stands_still_look_alike_until_something_
     let cut = edits("at 1010ms cut client-b lock-service for 20s");
     let still = edits("at 1010ms pause lock-service for 20s");
     alike_until(&cut, &still, "client-b", 8_000_000);
-    // For A they are two worlds: its release is answered in the one only.
+    // A can tell the runs apart: its release gets a reply in only one.
     let (a, b) = (eyes(&cut, "client-a"), eyes(&still, "client-a"));
     assert!(alike((&cut, &a), (&still, &b)) < a.seen.len());
 }
@@ -112,7 +113,7 @@ fn the_fog_hides_what_only_an_observer_knows() {
     }
 }
 
-/// Two runs of one random scenario that differ in what is done to them.
+/// Two runs of one random scenario with different edits.
 fn pair(seed: u64) -> Option<(Run, Run)> {
     let mut draws = Draws::new(seed);
     let case = busy(&mut draws);
@@ -120,7 +121,8 @@ fn pair(seed: u64) -> Option<(Run, Run)> {
         let mut edits = Vec::new();
         for _ in 0..1 + draws.up_to(3) {
             let edit = random_edit(draws);
-            // Settings change what somebody does from the start: that is another scenario.
+            // Skip settings: they change a node's behaviour from the start, which makes a different
+            // scenario.
             if !edit.contains(" set ") {
                 edits.push(edit);
             }
@@ -143,7 +145,7 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
             compared += same;
             let hint = format!("replay with SEED={seed}, lane {lane}");
             assert_eq!(shown(&one, a.node, first), shown(&other, b.node, second), "{hint}");
-            // What it knows of itself, wherever both stand between two instants.
+            // Compare the node's inspector text at the last boundary between two instants.
             let whole = (1..same).rev().find(|k| a.seen[*k].local != a.seen[k - 1].local);
             let Some(k) = whole else { continue };
             let knows = |run: &Run, eyes: &Eyes| {

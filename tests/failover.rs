@@ -1,4 +1,5 @@
-//! A Redis with replicas: what reaches them late, who takes the master's place, what a client can know.
+//! Tests of Redis replication and failover: replication lag, promotion, and the limits of a
+//! client's knowledge.
 
 mod support;
 
@@ -10,14 +11,15 @@ use support::{Case, counters};
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONGER: &str = "acquire; read x; work 6s; write x = x + 1; release";
 
-/// Two clients that count, on a master with so many replicas. A works for long.
+/// Two clients increment a counter, using a master with `count` replicas. A holds the lock longer.
 fn with_replicas(count: &str) -> Case {
     counters("redis", PROGRAM, "200ms")
         .client("client-a", "0s", LONGER)
         .set("redis.replicas", count)
 }
 
-/// B40: the answer was faster than the replica, and the replica takes the master's place without it.
+/// B40: the master replies before it replicates the lock. The replica is then promoted without the
+/// lock.
 fn b40() -> Case {
     with_replicas("1").edits(
         "at 40ms cut redis-a>redis-b; at 1s kill redis-a; at 2s fail-over redis-a to redis-b",
@@ -29,13 +31,13 @@ fn count(run: &Run, what: &str, node: &str) -> usize {
     run.record.events.iter().filter(|e| kind::kind(e) == what && Some(e.node) == node).count()
 }
 
-/// How often a message of that name arrived.
+/// The number of delivered messages with this name.
 fn arrived(run: &Run, name: &str) -> usize {
     let messages = run.record.messages.iter();
     messages.filter(|m| m.body.name == name && m.delivered.is_some()).count()
 }
 
-/// What a node shows in words at the end of a run.
+/// Whether a node's facts contain `words` at the end of the run.
 fn shows(run: &Run, node: &str, words: &str) -> bool {
     let last = lockscope::sim::EventId(run.record.events.len() as u32 - 1);
     let node = run.names().find(node).expect("it is there");
@@ -52,7 +54,7 @@ fn shows(run: &Run, node: &str, words: &str) -> bool {
 
 fn truths_are_apart(run: &Run) {
     let truths = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
-    // What counts for nothing ends as it is made.
+    // Skip a deposed master's grants, which have zero length.
     let truths: Vec<_> = truths.filter(|i| i.from < i.to).map(|i| (i.from, i.to)).collect();
     for (index, one) in truths.iter().enumerate() {
         for other in &truths[index + 1..] {
@@ -76,7 +78,7 @@ fn b40_a_lock_that_no_replica_has_is_granted_twice() {
     let v = &run.judgement.verdict;
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
     assert!(run.edit_events.iter().all(Option::is_some));
-    // Both clients were told, and turned to the new master.
+    // Both clients were notified and switched to the new master.
     assert_eq!(arrived(&run, "+switch-master"), 2);
     let log = lockscope::narrate::log(&run);
     assert!(log.contains("Redis B takes the place of Redis A"), "{log}");
@@ -90,7 +92,7 @@ fn a_lock_that_the_replica_has_survives_the_master() {
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.broken_promises, v.double_grant, v.lost_updates), (2, 0, 0, 0));
     assert_eq!((v.stalled, v.false_expiry), (0, 0));
-    // A releases at the new master, and B does.
+    // Both A and B release at the new master.
     assert_eq!(count(&run, "free", "redis-b"), 2);
 }
 
@@ -104,15 +106,17 @@ fn b41_wait_counts_one_replica_and_another_takes_the_place() {
     let run = case("1", "correct").run();
     let v = &run.judgement.verdict;
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
-    // The replica that had the key follows the one that has not, and has it no more.
+    // The replica with the key follows the new master, which lacks it. So the replica loses the
+    // key.
     assert!(shows(&run, "redis-b", "no copy"));
-    // Two replicas would have been short, and A would have given it back, or not.
+    // Waiting for two replicas fails. A correct client then releases the lock; a careless one keeps
+    // it.
     let run = case("2", "correct").run();
     let v = &run.judgement.verdict;
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (0, 0, 0));
     let v = case("2", "careless").verdict();
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
-    // Where both have it, whoever takes the place has it.
+    // If both replicas have the key, it survives either promotion.
     let v = with_replicas("2")
         .set("lock.wait", "2")
         .edits("at 2s kill redis-a; at 3s fail-over redis-a to redis-c; at 4s restart redis-a")
@@ -155,10 +159,10 @@ fn b98_a_counter_that_was_not_replicated_counts_the_same_number_again() {
 fn b87_an_evicted_key_is_a_promise_broken() {
     let v = with_replicas("0").edits("at 2s evict redis-a lock").verdict();
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
-    // What is not there is not thrown out.
+    // Evicting a missing key does nothing.
     let run = with_replicas("0").edits("at 20s evict redis-a lock").run();
     assert_eq!(run.edit_events, [None]);
-    // A replica throws nothing out by itself, and follows its master in it.
+    // A replica never evicts by itself. It only replicates its master's evictions.
     let run = with_replicas("1").edits("at 2s evict redis-b lock").run();
     assert_eq!(run.edit_events, [None]);
     let run = with_replicas("1")
@@ -166,7 +170,7 @@ fn b87_an_evicted_key_is_a_promise_broken() {
         .edits("at 2s evict redis-a lock; at 2040ms fail-over redis-a to redis-b")
         .run();
     assert_eq!(run.judgement.verdict.broken_promises, 1);
-    // One of five masters is not missed.
+    // Redlock tolerates an eviction at one of five masters.
     let many = || counters("redlock", PROGRAM, "200ms").client("client-a", "0s", LONGER);
     let run = many().edits("at 2s evict redis-c lock").run();
     assert!(run.edit_events[0].is_some());
@@ -194,7 +198,8 @@ fn the_new_master_judges_the_same_moment_by_its_own_clock() {
 
 #[test]
 fn a_master_that_was_only_cut_off_grants_what_does_not_count_and_discards_it_later() {
-    // A and its master are on one side. A's lock is over, and it takes another one there.
+    // A and the old master share one side of the partition. A releases its lock and acquires it
+    // there again.
     let program = "acquire; read x; work 500ms; release; sleep 2s; acquire; read x; work 1s; \
                    write x = x + 1; release";
     let run = with_replicas("1")
@@ -205,7 +210,8 @@ fn a_master_that_was_only_cut_off_grants_what_does_not_count_and_discards_it_lat
         .run();
     truths_are_apart(&run);
     let v = &run.judgement.verdict;
-    // B finds the old master out of reach until the new one's word has come; A never asked another.
+    // B fails to reach the old master until the new master's announcement arrives. A never contacts
+    // the new master.
     assert_eq!((v.double_grant, v.broken_promises), (1, 1));
     assert!(v.overlap_us > 0 && v.lost_updates == 1, "{v:?}");
     assert!(shows(&run, "redis-a", "replica of") && shows(&run, "redis-b", "master"));
@@ -249,7 +255,7 @@ fn a_master_that_restarts_empty_takes_its_replicas_keys_with_it() {
 
 #[test]
 fn of_two_fail_overs_the_later_one_holds_however_late_its_word_is() {
-    // C never hears of the first one, and takes the place that it believes to be free.
+    // C misses the first failover and takes over, believing that there is no master.
     let run = with_replicas("2")
         .edits("at 500ms cut redis-b redis-c for 6s; at 1s kill redis-a")
         .edits("at 2s fail-over redis-a to redis-b; at 3s fail-over redis-a to redis-c")
@@ -271,7 +277,7 @@ fn whoever_missed_the_news_is_told_by_the_old_master_once_it_follows() {
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.broken_promises, v.double_grant), (2, 0, 0, 0));
     assert!(arrived(&run, "READONLY") > 0 && arrived(&run, "ROLE") > 0);
-    // The news can be late: until then B asks a master that is dead.
+    // The announcement can be late. Until it arrives, B sends requests to the dead master.
     let late = |edit| {
         let case = with_replicas("1").edits("at 1s kill redis-a");
         let run = case.edits("at 2s fail-over redis-a to redis-b").edits(edit).until("90s").run();

@@ -1,5 +1,5 @@
-//! What can go wrong, one by one: stops at any instruction, losses of either half of an exchange,
-//! connections that come late, copies, and three ways to die.
+//! Tests of each fault on its own. They cover pauses, lost requests and replies, late messages,
+//! duplicates and three kinds of crash.
 
 mod support;
 
@@ -8,7 +8,7 @@ use lockscope::run::{Run, kind};
 use lockscope::sim::{CrashKind, Disk, Micros, Outcome, ProcId, What};
 use support::{Case, lines, when};
 
-/// The lines of a program that does a little of everything.
+/// A program with many different instructions.
 const PROGRAM: &str =
     "acquire; read x; work 1s; sleep 500ms; check; write x = x + 1; renew; release";
 
@@ -16,7 +16,7 @@ fn one() -> Case {
     Case::new(&[("x", 0)]).set("lease.ttl", "60s").client("client-a", "0s", PROGRAM)
 }
 
-/// The kinds of what a client does, in order.
+/// The kinds of a node's events, in order.
 fn told(run: &Run, node: u16) -> Vec<&'static str> {
     let own = run.record.events.iter().filter(|e| e.node == ProcId(node));
     own.map(kind::kind).collect()
@@ -31,7 +31,7 @@ fn a_process_can_be_stopped_before_any_instruction_in_each_way() {
             let edit = format!("{stop} client-a before {word}#1 for 3s");
             let run = one().edits(&edit).run();
             assert!(run.unused_edits.is_empty(), "{edit}");
-            // It does what it would have done, three seconds later from there on.
+            // The client does the same as without the fault, but three seconds later.
             let mut all = told(&run, 0);
             let at = all.iter().position(|k| *k == stop).expect(&edit);
             assert_eq!(&all[at..at + 2], [stop, "resume"], "{edit}");
@@ -49,7 +49,7 @@ fn a_process_can_be_stopped_before_any_instruction_in_each_way() {
 #[test]
 fn on_resume_the_program_goes_first_then_what_arrived_then_timers_unless_the_switch_says_otherwise()
 {
-    // Under the pause an answer to the heartbeat arrives, and the deadline passes.
+    // During the pause, a heartbeat reply arrives and the deadline passes.
     let case = || {
         Case::new(&[("x", 0)])
             .set("lease.ttl", "3s")
@@ -82,14 +82,14 @@ fn a_task_that_is_paused_alone_keeps_its_place_and_its_answers_while_the_others_
         .client("client-a", "0s", "acquire; read x; work 1s; write x = 1; release")
         .task("client-a", "heartbeat", "loop; sleep 500ms; renew; end")
         .client("client-b", "500ms", "acquire; read x; release");
-    // The worker stands still for longer than the lease; the heartbeat keeps it.
+    // The main task pauses for longer than the lease lasts. The heartbeat keeps renewing it.
     let run = case.edits("at 120ms pause client-a.main for 9s").run();
     assert_eq!(when(&run, "pause-task", "client-a", 1), Micros::from_millis(120));
     let learns = when(&run, "learn", "client-a", 1);
     assert_eq!(learns, when(&run, "resume-task", "client-a", 1), "the answer waited for it");
     assert_eq!(run.judgement.verdict.false_expiry, 0);
     assert!(when(&run, "grant", "lock-service", 2) > Micros::from_secs(9));
-    // The heartbeat alone stands still: the lease ends under a worker that notices nothing.
+    // Only the heartbeat pauses. The lease expires, and the main task does not notice.
     let case = Case::new(&[("x", 0)])
         .set("lease.ttl", "2s")
         .client("client-a", "0s", "acquire; work 5s; write x = 1; release")
@@ -114,7 +114,7 @@ fn a_request_and_its_answer_are_lost_independently_and_both_look_the_same_to_the
         case().edits("drop resource>client-a#1").run(),
     );
     assert_eq!(told(&lost, 0), {
-        // The loss of a request is seen at its sender; everything else is the same.
+        // A lost request is recorded at its sender. All other events are the same.
         let mut all = told(&unanswered, 0);
         let write = all.iter().position(|k| *k == "write").expect("it writes");
         all.insert(write + 1, "lose");
@@ -138,7 +138,7 @@ fn what_is_on_an_old_connection_arrives_after_what_was_sent_on_the_next() {
 #[test]
 fn what_comes_to_a_dead_process_is_lost_with_all_behind_it_until_the_next_life_closes_the_connection()
  {
-    // Its first read comes while the resource is down, its second when it is up again.
+    // The first read arrives while the resource is down, the second after its restart.
     let run = Case::new(&[("x", 0)])
         .set("request.timeout", "9s")
         .client("client-a", "1s", "read x; work 1s; read x")
@@ -172,7 +172,8 @@ fn a_copy_arrives_on_a_connection_of_its_own_and_counts_as_no_send() {
         assert_eq!(one.metrics.attempts, two.metrics.attempts);
         // The resource answers twice, and the client takes one answer.
         assert_eq!(two.metrics.messages, one.metrics.messages + 1);
-        // Two seconds later B has been granted the lock, and the judge hears an attempt of its own.
+        // A copy delayed by two seconds arrives after B's grant. The judge counts it as a separate
+        // attempt.
         let late = u64::from(!later.is_empty());
         assert_eq!((one.verdict.stale_attempts, two.verdict.stale_attempts), (0, late));
         let fenced = case().edits(&format!("duplicate client-a>resource#2{later}"));
@@ -183,7 +184,8 @@ fn a_copy_arrives_on_a_connection_of_its_own_and_counts_as_no_send() {
 
 #[test]
 fn what_a_service_still_knows_depends_on_how_it_died_and_on_what_it_had_synced() {
-    // A holds the lock when the service dies, and believes in it for ten seconds; B asks meanwhile.
+    // A holds the lock when the service crashes, and believes in it for ten seconds. B requests it
+    // meanwhile.
     let forgets = |store: &str, death: &str| {
         let run = Case::new(&[("x", 0)])
             .set("lease.store", store)
@@ -192,7 +194,7 @@ fn what_a_service_still_knows_depends_on_how_it_died_and_on_what_it_had_synced()
             .edits(&format!("at 2s {death} lock-service; at 3s restart lock-service"))
             .run();
         let v = &run.judgement.verdict;
-        // A service that forgot its leases has forgotten its last number too.
+        // A service that loses its leases also loses its token counter.
         assert_eq!(
             (v.double_grant, v.broken_promises),
             (v.token_regress.unwrap_or(0), v.double_grant)
@@ -207,7 +209,7 @@ fn what_a_service_still_knows_depends_on_how_it_died_and_on_what_it_had_synced()
         let deaths = ["kill", "power-off", "shut-down"].map(|death| forgets(store, death));
         assert_eq!(deaths, forgotten, "{store}");
     }
-    // Each resource keeps its marks in its own way too: with the data, or in memory.
+    // A resource likewise stores its highest tokens either durably with the data, or in memory.
     let lets_in = |check: &str, death: &str| {
         let case = Case::new(&[("x", 0)])
             .set("resource.check", check)
@@ -237,18 +239,19 @@ fn three_ways_to_die_differ_in_what_survives_and_in_who_is_told() {
     disk.crash(CrashKind::Power);
     assert_eq!(*disk.read(), 3, "what was synced survives everything");
 
-    // A waits in the service's queue. Whose host is alive is told that the service is gone, and asks
-    // again; behind a machine without power there is silence.
+    // A waits in the service's queue. If the service's host stays up, A gets a connection reset and
+    // retries. A host without power sends nothing.
     for (word, told) in [("kill", true), ("shut-down", true), ("power-off", false)] {
         let run = Case::new(&[("x", 0)])
             .client("client-b", "0s", "acquire; work 30s; release")
             .client("client-a", "1s", "acquire; write x = 1; release")
             .edits(&format!("at 3s {word} lock-service; at 5s restart lock-service"))
             .run();
-        // Before the restart: after it, whoever uses the old connection learns that it is gone.
+        // Count only resets before the restart. Afterwards, any use of the old connection causes a
+        // reset.
         let dead = run.record.events.iter().filter(|e| e.at < Micros::from_secs(5));
         assert_eq!(dead.filter(|e| kind::kind(e) == "reset").count() > 0, told, "{word}");
-        // The lease survives each of them.
+        // The lease survives every kind of crash.
         assert_eq!(run.judgement.verdict.double_grant, 0, "{word}");
         assert_eq!(run.compiled.edits[0].to_string(), format!("at 3s {word} lock-service"));
     }
@@ -256,8 +259,8 @@ fn three_ways_to_die_differ_in_what_survives_and_in_who_is_told() {
 
 #[test]
 fn whoever_learns_late_that_a_connection_is_gone_loses_only_what_was_asked_on_it() {
-    // The service dies and starts again under the pause. When A goes on it first asks for more time,
-    // on a new connection, and then reads that the old one is gone.
+    // The service crashes and restarts during A's pause. On resume, A first renews on a new
+    // connection. Only then does it handle the old connection's reset.
     let case = |edits: &str| {
         Case::new(&[("x", 0)])
             .set("lease.ttl", "60s")
@@ -272,12 +275,12 @@ fn whoever_learns_late_that_a_connection_is_gone_loses_only_what_was_asked_on_it
     assert!(when(&run, "reset", "client-a", 1) < when(&run, "resume", "client-a", 1));
     assert_eq!(when(&run, "extend", "lock-service", 1).0, 6_150_000);
     assert_eq!(run.judgement.verdict.renewal_failures, Some(0), "the renewal was answered");
-    // Nobody says that a process which stands still finds something out.
+    // The log must not say that a paused process notices something.
     let log = lockscope::narrate::log(&run);
     let line = log.lines().find(|l| l.contains("connection to Lock service is gone"));
     assert!(line.is_some_and(|l| l.contains("Client A's connection")), "{log}");
     assert!(!log.contains("finds its connection"), "{log}");
-    // B waits in the service's queue. That the resource dies is nothing to that request.
+    // B waits in the service's queue. A crash of the resource does not affect that request.
     let run = case("at 700ms kill resource; at 800ms restart resource").run();
     let asked = |who| run.record.events.iter().filter(move |e| e.node == ProcId(who));
     assert_eq!(asked(1).filter(|e| kind::kind(e) == "acquire").count(), 1);
@@ -301,9 +304,9 @@ fn a_dead_process_refuses_at_once_and_a_machine_without_power_or_behind_a_cut_sa
     }
     assert_eq!(told("at 0s power-off resource"), (Outcome::Timeout, 3_000));
     assert_eq!(told("at 0s kill resource; at 0s cut resource>client-a"), (Outcome::Timeout, 3_000));
-    // Who starts in time is there.
+    // A resource that restarts before the request arrives serves it.
     assert_eq!(told("at 0s kill resource; at 1040ms restart resource"), (Outcome::Ok, 1_100));
-    // A process that dies later tells what it is connected with, once.
+    // A crash with the request in flight resets the connection exactly once.
     let case = Case::new(&[("x", 0)]).client("client-a", "1s", "read x; sleep 1us");
     let run = case.edits("at 1040ms kill resource").run();
     assert_eq!(run.record.events.iter().filter(|e| matches!(e.what, What::Reset(_))).count(), 1);

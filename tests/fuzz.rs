@@ -1,9 +1,9 @@
-//! Whatever somebody writes, sends or imports is answered: never a panic, never a hang, and what is
-//! wrong is said at a place inside the text.
+//! Fuzz tests of user input: edits, programs, assertions, lessons, links and imports. No input may
+//! cause a panic or a hang. Every error position must lie inside the text.
 //!
-//! Each test mutates samples with keyed randomness, so that a case is its number.
-//! `LOCKSCOPE_FUZZ=60 cargo test --release --test fuzz` goes on for 60 seconds in each test instead of a
-//! fixed number of cases; a failure prints the command that replays it.
+//! Each test mutates samples with keyed randomness, so a seed identifies a case.
+//! `LOCKSCOPE_FUZZ=60 cargo test --release --test fuzz` runs each test for 60 seconds instead of a
+//! fixed case count. A failure prints the command that replays it.
 
 #[path = "support/browser.rs"]
 mod browser;
@@ -27,10 +27,10 @@ use lockscope::ui::saved;
 use lockscope::ui::state::{Action, State};
 use support::{Draws, RELEASED, busy, lines, race, random_edit};
 
-/// How long a case may take before it counts as hanging: a hundred times what the slowest one takes.
+/// The timeout for one case: a hundred times the duration of the slowest case.
 const HANG: Duration = Duration::from_secs(60);
 
-/// What is put in the place of something else, or between two things.
+/// Fragments that mutations insert or substitute.
 const STRANGE: &[&str] = &[
     "0",
     "-1",
@@ -159,7 +159,7 @@ const STRANGE: &[&str] = &[
     "balance",
 ];
 
-/// Where random texts are cut: before and after anything that a reader could take for one thing.
+/// Splits a text wherever a parser might see a token boundary.
 fn tokens(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
     let mut start = 0;
@@ -181,7 +181,7 @@ fn tokens(text: &str) -> Vec<&str> {
     found
 }
 
-/// A sample with a few things changed in it, some of them taken from another one.
+/// A random sample with a few mutations. Some mutations copy tokens from another sample.
 fn mutated(draws: &mut Draws, samples: &[String]) -> String {
     let any = |d: &mut Draws| samples[d.up_to(samples.len() as u64 - 1) as usize].clone();
     let mut text = any(draws);
@@ -217,7 +217,7 @@ fn mutated_once(draws: &mut Draws, text: &str, other: &str) -> String {
         }
         8 => parts[a] = parts[a].chars().rev().collect(),
         _ => {
-            // Within a word, at whatever letter.
+            // Insert a character at a random position within a token.
             let mut letters: Vec<char> = parts[a].chars().collect();
             let at = draws.up_to(letters.len() as u64) as usize;
             letters
@@ -228,13 +228,14 @@ fn mutated_once(draws: &mut Draws, text: &str, other: &str) -> String {
     parts.concat()
 }
 
-/// Tries cases: a fixed number, or for as many seconds as are asked for, or the one that is named.
+/// Runs `cases` cases. `LOCKSCOPE_FUZZ` sets a duration in seconds instead, and `SEED` selects one
+/// case.
 fn fuzz(test: &str, cases: u64, case: impl Fn(&mut Draws)) {
     let number = |key: &str| std::env::var(key).ok().and_then(|s| s.parse::<u64>().ok());
     let replay = |seed: u64| format!("replay with: SEED={seed} cargo test --test fuzz {test}");
     let (one, seconds) = (number("SEED"), number("LOCKSCOPE_FUZZ"));
     let begun = Instant::now();
-    // What hangs cannot say so itself.
+    // A hanging case cannot report itself, so a watchdog thread does.
     let now = Arc::new((AtomicU64::new(0), Mutex::new(Instant::now())));
     let watched = Arc::downgrade(&now);
     let name = test.to_string();
@@ -302,7 +303,7 @@ fn all_lessons() -> Vec<Lesson> {
 
 const NODES: [&str; 6] = ["client-a", "client-b", "client-c", "lock-service", "resource", "ledger"];
 
-/// Errors of a scenario point into the text that they are about.
+/// Asserts that each scenario error points inside the text it refers to.
 fn are_located(errors: &[ScenarioError], text_of: impl Fn(&[String]) -> Option<String>) {
     assert!(!errors.is_empty(), "refused without a word");
     for error in errors {
@@ -456,7 +457,7 @@ fn links_open_with_what_can_be_followed() {
         let Route::Lesson { place, .. } = Route::parse(&text) else { return };
         let lesson = &lessons[draws.up_to(lessons.len() as u64 - 1) as usize];
         if let Ok(state) = State::open(lesson.clone(), &place) {
-            // What it shows has a link of its own, which leads there without a note.
+            // The opened state has its own link, which must reopen it without a warning.
             let Route::Lesson { place, .. } = Route::parse(&Route::of(&state)) else {
                 panic!("the link of `{text}` leads nowhere")
             };

@@ -1,4 +1,5 @@
-//! What stands behind each answer: every rule of a system has its evidence, and every answer has its rule.
+//! Tests of rules and their evidence. Every rule of a system has evidence, and every server reply
+//! has a rule.
 
 mod support;
 
@@ -35,7 +36,7 @@ fn what_is_called_recorded_is_in_a_recording_of_that_server() {
             let transcript = replay::read(&text).expect("it is a transcript");
             assert!(steps.first >= 1 && steps.first <= steps.last, "{named}");
             assert!(usize::from(steps.last) <= transcript.steps.len(), "{named}");
-            // Who packed the server is the transcript's business.
+            // Ignore the packager's suffix in the version. Only the transcript needs it.
             let asked = transcript.version.split(" (").next().unwrap_or_default();
             assert!(
                 rule.place.to_lowercase().contains(asked),
@@ -46,7 +47,7 @@ fn what_is_called_recorded_is_in_a_recording_of_that_server() {
     }
 }
 
-/// What a server decides: its answers, and what it says of its locks and cells.
+/// Whether the event is a server's decision: a reply, or testimony about its locks and cells.
 fn is_decided(run: &Run, event: &Event<lockscope::judge::Testimony>) -> bool {
     let by = run.names().node(event.node).kind;
     let asked = matches!(event.what, What::Send(_, Some(_)));
@@ -54,7 +55,7 @@ fn is_decided(run: &Run, event: &Event<lockscope::judge::Testimony>) -> bool {
     serves && !asked && (event.note().is_some() || matches!(event.what, What::Send(..)))
 }
 
-/// What of the run has no rule, with what it happened under.
+/// Collects the server decisions that have no rule. `under` names the configuration of the run.
 fn bare(run: &Run, under: &str, bare: &mut BTreeMap<String, BTreeSet<String>>) {
     for (index, event) in run.record.events.iter().enumerate() {
         let id = EventId(index as u32);

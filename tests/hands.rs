@@ -1,5 +1,5 @@
-//! A hand on the numbers of a run: what it drags, nudges and types changes the run at once, is one
-//! thing to undo, and leaves the learner where the learner was.
+//! Tests of dragging, nudging and typing the times in edits. Each change updates the run at once,
+//! is one undo step, and keeps the playhead.
 
 mod support;
 
@@ -49,7 +49,7 @@ fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_h
         state = state.after(Action::Drag(y, false));
         let edge = grip(&state, LENGTH).point.y;
         assert!((edge - y).abs() <= 4, "the hand is at {y}, the edge at {edge}");
-        // The picture says the same as the handle.
+        // The diagram ends the pause at the drag handle.
         let at = state.show.pause_end();
         assert!((state.show.picture.y_of(at) - edge).abs() <= 1);
         verdicts.push(state.show.headline.tone);
@@ -111,10 +111,10 @@ fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     assert_eq!(cancelled.show.picture, open.show.picture);
     assert!(cancelled.past.is_empty());
 
-    // A hand that comes back to where it was has done nothing.
+    // A drag that returns to its start changes nothing.
     let back = after(&held, [Action::Drag(from, true), Action::LetGo]);
     assert_eq!((back.edits, back.past.len()), (open.edits.clone(), 0));
-    // Whatever else happens lets go first.
+    // Any other action ends the drag first.
     assert_eq!(held.after(Action::Start).past.len(), 1);
 }
 
@@ -131,11 +131,11 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     assert_eq!(shorter.head.at, at.head.at.min(shorter.show.run.end));
     let longer = after(&at, [Action::Grab(LENGTH), Action::Drag(y + 60, false), Action::LetGo]);
     assert_eq!(longer.head.at, longer.show.pause_end());
-    // Whoever has seen how it ends sees how it ends now.
+    // If the learner has seen the end of the run, the page shows the new end.
     let end = after(&open, [Action::End, Action::Grab(LENGTH), Action::Drag(y - 90, false)]);
     assert!(end.at_end());
     assert_eq!(end.seen, end.show.run.end);
-    // Nothing is shown of what has not happened.
+    // A pause that the playhead has not reached has no drag handles.
     assert!(open.grips().is_empty());
 }
 
@@ -148,7 +148,8 @@ fn dragging_the_start_moves_the_whole_pause() {
     assert!(at < Micros::from_millis(1_200), "{at}");
     assert_eq!(moved.edits[0], format!("at {at} pause client-a for 12s"));
     assert_eq!(length(&moved), Micros::from_secs(12));
-    // Out of the client's life it finds no occasion, and the hand still has it.
+    // Dragged past the client's lifetime, the pause has no effect. Its handle still follows the
+    // pointer.
     let far = after(&open, [Action::Grab(START), Action::Drag(y + 9_000, false)]);
     assert!(far.show.run.unused_edits.contains(&0));
     assert!((grip(&far, START).point.y - y - 9_000).abs() <= 1);
@@ -165,7 +166,7 @@ fn steps_of_one_number_are_one_thing_to_undo() {
     let other = after(&state, [Action::Nudge(START, -100_000), Action::Nudge(LENGTH, 1_000)]);
     assert_eq!(other.past.len(), 3);
     assert_eq!(state.after(Action::Undo).edits, open.edits);
-    // It ends where a number ends.
+    // A nudge stops at the smallest allowed value.
     let least = after(&open, [Action::Nudge(LENGTH, -900_000_000)]);
     assert_eq!(length(&least), Micros::from_millis(1));
 }
@@ -202,7 +203,7 @@ fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapp
     let open = race();
     let found = Found::of(&open, 0).expect("the run has a pause");
     let edge = found.edge.as_ref().expect("there is an edge");
-    // B's read arrives at 10.45 s; A's write leaves when the pause ends and is on its way for 50 ms.
+    // B's read arrives at 10.45 s. A's write leaves when the pause ends and takes 50 ms.
     assert_eq!((edge.safe, edge.harmful), (Micros::from_millis(9_200), Micros::from_millis(9_201)));
     let stale = found.stale.as_ref().expect("the write is stale before it does harm");
     // B is granted the lock at 10.35 s.
@@ -229,7 +230,7 @@ fn behind_the_check_harm_comes_only_between_too_late_and_rejected() {
     let edge = found.edge.as_ref().expect("there is an edge");
     assert_eq!((edge.goal, edge.harmful), (Goal::Harm, Micros::from_millis(9_201)));
     assert!(found.pictures(430).is_some());
-    // An edit without a length has no edge, and no run of it is opened.
+    // An edit without a duration has no threshold and no run to open.
     let none = Found::of(&fixed, 1).expect("an answer");
     assert!(matches!(none.no_harm, Some(NoEdge::NoLength)));
     assert!(none.edge.is_none() && none.pictures(430).is_none() && none.place(true).is_none());

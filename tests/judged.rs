@@ -1,4 +1,4 @@
-//! Runs whose verdict is known beforehand, each a thought experiment that a judge can get wrong.
+//! Tests of the judge on runs with known verdicts. Each run is a case that is easy to misjudge.
 
 mod support;
 
@@ -186,7 +186,7 @@ fn a_run_cut_before_the_stale_holder_resumes_shows_no_harm() {
 
 #[test]
 fn a_late_write_between_anothers_read_and_write_makes_its_corruption_inevitable() {
-    // A resumes after B's read and before B's write: B, innocent, closes the cycle.
+    // A resumes between B's read and B's write. B's valid write then closes the conflict cycle.
     let run = race().edits("").with_pause("10500ms").run();
     let accepted = when(&run, "accept", "resource", 1);
     let found = run.judgement.findings.iter().find_map(|f| match f {
@@ -234,7 +234,8 @@ fn corruption_begins_at_the_millisecond_that_the_arithmetic_predicts() {
                 )
                 .edits(&format!("pause client-a before write#1 for {pause_ms}ms"))
         };
-        // Grant after one delay; the read takes two more after its consumption; then the work.
+        // The grant takes one link delay and its reply another. The read takes two more. Then A
+        // works.
         let pause_start = 4 * delay + work;
         let expiry = delay + ttl;
         let newer_grant = expiry.max(b_start + delay);
@@ -262,7 +263,8 @@ fn a_service_that_was_paused_past_the_deadline_refuses_the_renewal_it_finds() {
     assert_eq!(when(&run, "expire", "lock-service", 1).0, 15_000_000);
     assert_eq!(when(&run, "refuse", "lock-service", 1).0, 15_000_000);
     let truth = run.judgement.intervals.iter().find(|i| i.kind == IntervalKind::Truth);
-    // The service's clock ran on: the truth ended at its deadline, not when it was noticed.
+    // The service's clock kept running. The grant ended at its deadline, before the service
+    // noticed.
     assert_eq!(truth.map(|t| t.to.0), Some(10_050_000));
     assert_eq!(run.judgement.verdict.renewal_failures, Some(1));
 }
@@ -299,7 +301,8 @@ fn two_locks_guard_two_resources_and_each_has_its_own_mark() {
     let case = case.edits("pause client-a before write#2 for 12s");
     let run = case.run();
     let v = &run.judgement.verdict;
-    // Generations are counted per lock: the other lock's 42 refuses 41 at the ledger, and A is torn.
+    // Generations count per lock. The ledger has seen the other lock's 42 and rejects 41. That
+    // tears A's section.
     assert_eq!((v.grants, v.stale_rejected, v.torn_sections), (3, 1, 1));
 }
 
@@ -383,24 +386,24 @@ fn figures_that_are_easily_miscounted() {
         .task("client-a", "heartbeat", "loop; sleep 3s; renew; end")
         .edits("at 3050ms pause client-a for 5s");
     assert_eq!(late.verdict().renewal_failures, Some(1));
-    // A process that is gone waits for nothing: its lease is an orphan.
+    // A process that has exited awaits no reply, so its lease is an orphan.
     let gone = Case::new(&[]).client("client-a", "0s", "acquire; work 3s").task(
         "client-a",
         "heartbeat",
         "loop; sleep 3050ms; renew; end",
     );
     assert!(gone.verdict().orphan_us > 9_000_000);
-    // A job that is named after its write is the same job.
+    // A `job` line after the write still names the same job.
     let job = "acquire; write x = 1; job digest; release";
     let twice = Case::new(&[("x", 0)]).client("client-a", "0s", job).client("client-b", "0s", job);
     assert_eq!(twice.verdict().duplicate_work, Some(1));
-    // The way that the program takes tells whether another write was to come, not the next line.
+    // Control flow decides whether another write was pending. The next source line does not.
     let aside = "acquire; write x = 1; goto fin; write y = 1; fin:; work 3s; release";
     let whole = Case::new(&[("x", 0), ("y", 0)])
         .client("client-a", "0s", aside)
         .edits("at 2s crash client-a");
     assert_eq!(whole.verdict().torn_sections, 0);
-    // A loop that was left by `goto` counts anew when it is entered again.
+    // A loop left by `goto` restarts its count on the next entry.
     let counted = "let n = 0; let k = 0; again:; let k = k + 1; repeat 3; let n = n + 1; \
                    if n == 2 goto out; end; out:; if k < 2 goto again; write x = n";
     let run = Case::new(&[("x", 0)]).client("client-a", "0s", counted).run();
@@ -425,8 +428,8 @@ fn a_broken_promise_lasts_until_its_holder_gives_it_up() {
     let knows_nothing = "acquire; work 8s; release";
     assert_eq!(counts(case(knows_nothing, "4s")), (1, 1));
     assert_eq!(counts(case(knows_nothing, "11s")), (1, 0));
-    // Its release is refused, its renewal is refused, or it declares the lock lost by itself: from
-    // then on nobody counts on that promise. Before that B is granted what A still counts on.
+    // A stops relying on the promise after a refused release, a refused renewal or `give-up`. A
+    // grant to B is a double grant only before that point.
     for a in [
         "acquire; work 2s; release",
         "acquire; work 2s; renew; work 9s",
@@ -435,11 +438,11 @@ fn a_broken_promise_lasts_until_its_holder_gives_it_up() {
         assert_eq!(counts(case(a, "4s")), (1, 0), "{a}");
         assert_eq!(counts(case(a, "1500ms")), (1, 1), "{a}");
     }
-    // A is over its own deadline, a cautious one, when the service breaks its word.
+    // A's own cautious deadline has already passed when the service breaks its promise.
     let cautious = case("acquire; work 9s", "4s").set("client.margin", "9500ms");
     assert_eq!(counts(cautious.set("deadline.rule", "timer")), (1, 0));
-    // A promise that is kept goes on although its holder no longer believes: what was on the way
-    // when its own deadline passed has not outlived it.
+    // A kept promise continues after its holder stops believing. A write in flight at the holder's
+    // own deadline does not outlive the promise.
     let v = Case::new(&[("x", 0)])
         .set("client.margin", "9s")
         .set("deadline.rule", "timer")
@@ -457,13 +460,13 @@ fn the_judge_compares_writes_and_not_values() {
             .client("client-b", "200ms", program)
             .edits("duplicate client-a>resource#1 by 3s")
     };
-    // The copy lands on the write that it is a copy of. It is late, and changes nothing: what B has
-    // read is what is there, and what B then writes replaces what B has read.
+    // The duplicate overwrites its own original. It is stale but changes nothing. B's read is still
+    // current, and B's write replaces the value B read.
     let seen = "acquire; read x; work 5s; write y = x; write x = x + 1; release";
     let v = b(seen).verdict();
     assert_eq!((v.stale_accepted, v.corruption, v.lost_updates), (1, 0, 0), "{v:?}");
     assert!(!v.harmed());
-    // The copy lands on what B has written: then it undoes that, whatever the numbers are.
+    // The duplicate overwrites B's write. That loses an update, even if the values are equal.
     for program in [
         "acquire; read x; write x = 1; work 5s; release",
         "acquire; read x; write x = 7; work 5s; release",
@@ -471,7 +474,7 @@ fn the_judge_compares_writes_and_not_values() {
         let v = b(program).verdict();
         assert_eq!((v.stale_accepted, v.corruption, v.lost_updates), (1, 1, 1), "{program}");
     }
-    // What has a name and was done twice was done twice.
+    // A named job whose write is applied twice still counts as duplicate work.
     let named = b("work 1s").client("client-a", "0s", "acquire; job mail; write x = 1; release");
     assert_eq!(named.verdict().duplicate_work, Some(1));
 }

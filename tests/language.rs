@@ -1,5 +1,4 @@
-//! What a scenario can say and how it is answered where it says something wrong: the words of
-//! programs, locks by name, and messages.
+//! Tests of the scenario language: program instructions, named locks and error messages.
 
 mod support;
 
@@ -8,13 +7,13 @@ use lockscope::sim::{Limit, Micros};
 use lockscope::systems::Registry;
 use support::{Case, when};
 
-/// All that is wrong with a scenario.
+/// All compile errors of a scenario.
 fn wrong(case: &Case) -> Vec<String> {
     let errors = compile(&case.scenario, &case.edits, &Registry::standard()).expect_err("wrong");
     errors.iter().map(ToString::to_string).collect()
 }
 
-/// The one thing that is wrong with a program of client A.
+/// The single compile error that this program causes in client A.
 fn wrong_line(program: &str) -> String {
     let case = Case::new(&[("x", 0)]).client("client-a", "0s", program);
     let errors = wrong(&case.client("client-b", "0s", ""));
@@ -46,15 +45,15 @@ fn left_and_right() -> Case {
 #[test]
 fn two_locks_for_one_cell_exclude_nobody_and_their_tokens_cannot_be_compared() {
     let v = left_and_right().verdict();
-    // Nobody is late, nobody believes against another: each lock did all that it promised.
+    // No write is stale and no beliefs overlap: each lock kept its promise.
     assert_eq!((v.overlap_us, v.stale_attempts, v.outlived), (0, 0, 0));
     assert_eq!((v.lost_updates, v.corruption, v.invariant_broken), (1, 1, Some(1)));
-    // A check helps only where it does not compare what the locks hand out.
+    // Only a check that does not depend on the locks' tokens helps.
     for (check, harm) in [("token", 1), ("token-once", 1), ("session", 1), ("version", 0)] {
         let v = left_and_right().set("resource.check", check).verdict();
         assert_eq!(v.corruption, harm, "{check}");
     }
-    // The same program under one lock is right.
+    // The same program is correct under one lock.
     let one = left_and_right().client(
         "client-b",
         "300ms",
@@ -78,7 +77,7 @@ fn each_lock_counts_its_own_tokens_and_a_resource_keeps_a_mark_for_each() {
     assert_eq!(tokens, [Some(41), Some(7)]);
     assert_eq!(run.compiled.settings.text("lock.first_token.right"), "7");
     assert_eq!(run.compiled.settings.text("lock.first_token.left"), "41");
-    // 7 is below 41, and is let in: it is of another lock.
+    // The resource accepts 7 despite 41, because the tokens belong to different locks.
     assert_eq!(run.judgement.verdict.stale_rejected + run.judgement.verdict.legit_rejected, 0);
     let no_lock = case().set("lock.first_token.rihgt", "1");
     assert!(wrong(&no_lock)[0].contains("the locks are `left` and `right`"));
@@ -88,7 +87,7 @@ fn each_lock_counts_its_own_tokens_and_a_resource_keeps_a_mark_for_each() {
     );
     assert!(wrong(&case().edits("at 3s set lock.first_token.right 9"))[0].contains("whole run"));
     assert!(case().edits("set lock.first_token.right 9").run().unused_edits.is_empty());
-    // Whoever claims for a lock reaches the resources that programs name it for.
+    // A claim reaches every resource that a program accesses under that lock.
     let claims = left_and_right().set("resource.check", "claim").client(
         "client-b",
         "0s",
@@ -118,19 +117,19 @@ fn a_client_that_declares_its_lock_lost_believes_no_more_and_the_service_is_told
     assert_eq!(when(&run, "expire", "lock-service", 1).0, 10_050_000);
     assert_eq!(when(&run, "grant", "lock-service", 2).0, 10_050_000);
     assert!(!kinds(&run, "client-a").contains(&"release"));
-    // Its section was dropped there; a careless program went on in it and wrote the rest.
+    // `give-up` dropped the section, but the careless program went on and wrote the rest.
     assert_eq!((v.torn_sections, v.overlap_us, v.loss_unreported), (0, 0, 0));
     assert_eq!((v.outlived, v.broken_promises), (1, 0), "it had given its promise up");
     assert!(v.orphan_us > 8_000_000);
     let said = lockscope::narrate::log(&run);
     assert!(said.contains("Client A declares the lock lost, and tells nobody."), "{said}");
-    // No handler runs: it knew before it said so.
+    // The `lost` handler does not run, because the program itself declared the loss.
     let handled = Case::new(&[("x", 0)]).client("client-a", "0s", "acquire; give-up; work 1s");
     let mut handled = handled;
     let client = handled.scenario.clients.get_mut("client-a").expect("it is there");
     client.on.insert("lost".into(), vec!["write x = 1".into()]);
     assert!(!kinds(&handled.run(), "client-a").contains(&"handle"));
-    // Dropped with a write still to come, and never written: torn.
+    // The section is torn: it was dropped with a pending write that never happens.
     let torn = Case::new(&[("x", 0), ("y", 0)]).client(
         "client-a",
         "0s",
@@ -165,8 +164,8 @@ fn messages_say_what_was_meant() {
     assert_eq!(errors, ["edits.200, character 1: found 201 edits, expected at most 200 in a run"]);
 }
 
-/// awslabs and others, as cirello-io/dynamolock#280 tells it: a renewal is applied, its answer is lost,
-/// and the library declares the lock lost although the service has just renewed it.
+/// Reported for awslabs and others in cirello-io/dynamolock#280. The service applies a renewal, but
+/// the reply is lost. The library then declares the freshly renewed lock lost.
 #[test]
 fn whoever_takes_a_lost_answer_for_a_lost_lock_leaves_a_lease_that_nobody_uses() {
     let case = |heartbeat: &str| {
@@ -183,19 +182,19 @@ fn whoever_takes_a_lost_answer_for_a_lost_lock_leaves_a_lease_that_nobody_uses()
     let (renewed, declared) =
         (when(&run, "extend", "lock-service", 1), when(&run, "doubt", "client-a", 1));
     assert_eq!((renewed.0, declared.0), (5_050_000, 7_000_000));
-    // The lease stands until 20 s after the renewal: nobody holds it, and B waits.
+    // The lease lasts until 20 s after the renewal. No client uses it, and B waits.
     assert_eq!(v.orphan_us, 25_050_000 - 7_000_000);
     assert_eq!(when(&run, "grant", "lock-service", 2).0, 25_050_000);
     assert_eq!((v.overlap_us, v.loss_unreported, v.double_grant), (0, 0, 0));
     assert!(!v.harmed());
-    // An unknown is no failure: whoever asks again finds its lease there.
+    // A timeout is not a refusal. A client that retries finds its lease intact.
     let right = case("loop; sleep 5s; renew; if refused goto lost; end; lost:; stop main");
     assert_eq!(right.judgement.verdict.orphan_us, 0);
     assert!(kinds(&right, "resource").contains(&"accept"));
 }
 
-/// Two locks number their grants each for itself; a resource with one mark for both compares what has
-/// no order.
+/// Two locks number their grants independently. A resource with one highest token for both compares
+/// unrelated numbers.
 #[test]
 fn one_mark_for_two_locks_refuses_a_rightful_holder_for_ever() {
     let case = |marks: &str| {

@@ -1,4 +1,5 @@
-//! What a learner does beside watching: tasks, predictions, a look at the resource, tokens by hand.
+//! Tests of learner activities: tasks, predictions, observing the resource, and sending tokens by
+//! hand.
 
 mod support;
 
@@ -46,12 +47,12 @@ fn every_lesson_has_help_and_a_challenge_that_only_a_change_fulfils() {
             // Watching to the end is not enough.
             let watched = state.after(Action::End);
             assert!(!watched.at_goal() && !watched.solved[index], "{file} {level:?}");
-            // The solution is there at once, and counts when it was seen.
+            // The solution loads at once, but counts only after the learner has watched it.
             let solved = watched.after(Action::Solve);
             assert!(solved.shows_solution() && !solved.at_goal(), "{file} {level:?}");
             let seen = solved.after(Action::End);
             assert!(seen.at_goal() && seen.solved[index], "{file} {level:?}");
-            // And what was there before is one undo away.
+            // One undo restores the previous edits.
             let back = seen.after(Action::Undo);
             assert_eq!(back.edits, state.edits, "{file} {level:?}");
             assert!(!back.at_goal() && back.solved[index], "{file} {level:?}");
@@ -89,12 +90,12 @@ fn steps_are_given_open_or_done_as_far_as_the_run_was_seen() {
     assert_eq!(standings(&state), [Given, Open, Open, Open]);
     let state = state.after(Action::Solve);
     assert_eq!(standings(&state), [Given, Open, Open, Open]);
-    // At 7.2 s A has gone on, and its write is under way.
+    // At 7.2 s A has resumed, and its write is in flight.
     let state = state.after(Action::Seek(Micros::from_millis(7_220)));
     assert_eq!(standings(&state), [Given, Done, Done, Open]);
     let state = state.after(Action::End);
     assert_eq!(standings(&state), [Given, Done, Done, Done]);
-    // What was seen stays seen.
+    // Steps stay done after a rewind.
     assert_eq!(standings(&state.after(Action::Start)), [Given, Done, Done, Done]);
 }
 
@@ -120,7 +121,7 @@ fn a_level_survives_the_address_and_the_undo_list() {
     let story = after(state, [Action::Undo, Action::Undo]);
     assert_eq!((story.level, variant(&story)), (None, "base"));
     assert_eq!(story.after(Action::Redo).level, Some(Level::Help));
-    // The level alone leads to the run that its task begins with.
+    // A link with only a level opens the starting run of that level's task.
     let place = Place { level: Some(Level::Help), ..Place::default() };
     let bare = State::open(released(FENCING), &place).expect("it runs");
     assert_eq!(variant(&bare), "by-hand");
@@ -145,7 +146,7 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
     );
     assert_eq!(state.head.at, Micros::from_secs(4));
     assert!(state.at_goal() && state.finished() != state.said.iter().any(Option::is_none));
-    // In the middle of a run it is sent at the play head, and what was before stays.
+    // During a run, the token is sent at the playhead. Earlier events do not change.
     let race = after(open(FENCING), [Action::Seek(Micros::from_millis(10_500)), Action::Send(42)]);
     assert_eq!(race.edits[1], "at 10500ms send resource 42");
 }
@@ -171,7 +172,7 @@ fn the_resource_is_looked_at_before_anything_is_explained() {
     let mut state =
         state.after(Action::Commit(late_write, said.clone())).after(Action::StopAtBeats(false));
     assert_eq!(state.looking(), None);
-    // It stops at the answer although it stops at no beat.
+    // Playback stops at the answer even when stops at beats are off.
     state = play(state);
     assert_eq!(state.looking(), Some(late_write));
     assert!(state.answered(late_write) && !state.decided());
@@ -183,12 +184,12 @@ fn the_resource_is_looked_at_before_anything_is_explained() {
     let (was, event) = looked.decided_by(late_write);
     assert_eq!(was, Seen::Accepted);
     assert_eq!(event.map(|e| looked.show.time(e)), Some(Micros::from_millis(13_250)));
-    // Whoever goes on without looking is held up by nothing.
+    // The learner may continue without reporting an observation.
     let on = after(state, [Action::StopAtBeats(true), Action::End]);
     assert_eq!(on.after(Action::Beat(8)).looking(), None);
 }
 
-/// Which questions the story stops for when nobody answers any, in the order in which it does.
+/// The questions at which the story stops, in order, if the learner answers none.
 fn asked_on_the_way(file: &str) -> Vec<usize> {
     let mut state = open(file);
     let mut asked = Vec::new();
@@ -312,12 +313,12 @@ fn a_link_runs_a_variant_and_its_words_stay() {
         assert!(state.speaks_of_this_run(beat), "{name}");
         assert_eq!(state.head.at, Micros::from_millis(13_250), "{name}");
     }
-    // A run without words of its own is told by those that link to it, also after playing on.
+    // A variant without beats shows the beat that links to it, even after further playback.
     let starved = after(state, [Action::Follow(index("starved")), Action::End]);
     assert_eq!((starved.beat(), starved.strayed()), (Some(beat), None));
 }
 
-/// The lesson with something spoilt, and what is wrong with it.
+/// Replaces `from` with `to` in the lesson. Returns the new text and its errors.
 fn wrong(from: &str, to: &str) -> (String, Vec<Located>) {
     let text = released_text(RACE);
     assert!(text.contains(from), "{from}");

@@ -1,4 +1,5 @@
-//! Every lesson is run and proven; the manual for authors is tested like code.
+//! Tests of every lesson and case, and of the authors' manual. Each lesson is run and its
+//! assertions are checked.
 
 mod support;
 
@@ -10,7 +11,7 @@ use lockscope::lesson::{self, BASE, Block, Class, Inline, Lesson, Level, MarkKin
 use lockscope::run::Run;
 use support::{cases, lessons, released};
 
-/// How many spoilt lessons are tried.
+/// The number of mutated lessons to try.
 const ROUNDS: usize = 400;
 
 fn folder() -> PathBuf {
@@ -39,7 +40,7 @@ fn every_assertion_of_every_lesson_holds_and_every_edit_finds_its_occasion() {
     }
 }
 
-/// A case names where people speak of it, tells what happened step by step, and shows what mends it.
+/// A case links to its public report, tells the incident step by step, and shows a fix.
 #[test]
 fn every_case_has_its_thread_its_timeline_and_a_run_that_mends_it() {
     for case in cases() {
@@ -60,7 +61,7 @@ fn the_base_of_a_lesson_does_harm_and_its_fix_does_not() {
     for lesson in lessons() {
         let verdict = |name| lesson.variant(name).map(|_| run(&lesson, name).judgement.verdict);
         let bad = verdict(BASE).expect("every lesson has a base");
-        // A lock that saves work wastes it: a job is done twice, or more are woken than have a turn.
+        // An efficiency lesson must show waste: a duplicate job, or more wake-ups than releases.
         let metrics = &run(&lesson, BASE).judgement.metrics;
         let waste = bad.duplicate_work > Some(0) || metrics.wakeups > metrics.releases;
         match lesson.class {
@@ -76,7 +77,7 @@ fn the_base_of_a_lesson_does_harm_and_its_fix_does_not() {
 fn every_lesson_has_its_beats_its_predictions_and_something_to_break() {
     for lesson in lessons() {
         assert!((6..=14).contains(&lesson.beats.len()), "{}", lesson.id);
-        // A story of one run has six moments of it; one that compares several has three of the first.
+        // The base run needs six beats. Three suffice if the story compares four or more runs.
         let told =
             |v: &lesson::Variant| lesson.beats.iter().filter(|b| b.variant == v.name).count();
         let runs = lesson.variants.iter().filter(|v| told(v) > 0).count();
@@ -86,7 +87,7 @@ fn every_lesson_has_its_beats_its_predictions_and_something_to_break() {
         assert_eq!(lesson.recall.len(), 2, "{}", lesson.id);
         assert!(!lesson.faults.is_empty(), "{}", lesson.id);
         assert!(Level::ALL.iter().all(|l| lesson.task(*l).is_some()), "{}", lesson.id);
-        // Where the base has a late write, somebody has to look at it.
+        // If the base run has a stale write, a prediction must ask the learner to observe it.
         let late = run(&lesson, BASE).judgement.verdict.stale_attempts > 0;
         assert!(!late || lesson.predictions.iter().any(|p| p.look), "{}", lesson.id);
         assert!(!lesson.evidence.is_empty(), "{}", lesson.id);
@@ -186,7 +187,7 @@ fn a_miniature_is_of_the_run_that_happens() {
     assert!(miniature.marks.iter().all(|m| m.at <= 1000));
 }
 
-/// Fifty clients are written as one, and a variant has as many of them as it says.
+/// One client entry can stand for fifty clients. A variant may set its own count.
 #[test]
 fn copies_of_a_client_are_clients_and_a_variant_may_have_more_of_them() {
     let manual = manual();
@@ -224,7 +225,7 @@ fn copies_of_a_client_are_clients_and_a_variant_may_have_more_of_them() {
     assert!(wrong("3", "61").contains("found 61 copies"));
 }
 
-/// Spoils a lesson in small ways, as tired authors do; nothing of it may bring the reader down.
+/// Mutates a lesson with small typos. None may make the parser panic.
 #[test]
 fn a_spoilt_lesson_is_an_error_and_never_a_panic() {
     let manual = manual();
@@ -233,7 +234,7 @@ fn a_spoilt_lesson_is_an_error_and_never_a_panic() {
     let bits = "\"'{}[]#=.-+<>*`\\\n\u{e9}9 ".chars().collect::<Vec<_>>();
     let mut state = 7_u64;
     let mut random = |below: usize| {
-        // A linear congruence is random enough to hit every kind of place.
+        // A linear congruential generator is random enough to reach every part of the file.
         state =
             state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (state >> 33) as usize % below.max(1)
@@ -258,7 +259,7 @@ fn a_spoilt_lesson_is_an_error_and_never_a_panic() {
     assert!(errors > ROUNDS / 2, "most of them are noticed: {errors}");
 }
 
-/// What is said of the first example of the manual with each of these words in place of others.
+/// The error messages for the manual's first example after these replacements.
 fn altered(changes: &[(&str, &str)]) -> Vec<String> {
     let manual = manual();
     let example = manual.split("````markdown\n").nth(1).and_then(|e| e.split("````").next());
@@ -319,7 +320,7 @@ fn the_examples_of_the_manual_are_lessons_that_hold() {
     }
 }
 
-/// Who has only the manual and the schema can write a lesson.
+/// The manual and the schema must be enough to write a lesson.
 #[test]
 fn the_manual_names_everything_that_the_schema_lists() {
     let manual = manual();

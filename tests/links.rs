@@ -1,5 +1,5 @@
-//! Links: whatever is done to a run goes into one and comes out of it again; what cannot be followed is
-//! said, and never worse than the lesson without it.
+//! Tests of shareable links. Every edit survives the round trip through a link. The page reports
+//! unusable parts of a link and opens the lesson without them.
 
 mod support;
 
@@ -25,7 +25,7 @@ fn open(address: &str) -> State {
     State::open(race(), &place(address)).expect("the lesson runs")
 }
 
-/// A run of the race with some of everything done to it.
+/// The lease race with many kinds of edits.
 fn busy() -> State {
     let mut state = open("#/lesson/lease-expiration?run=fixed");
     for edit in TWENTY {
@@ -80,7 +80,8 @@ fn every_list_of_edits_comes_back_as_it_was() {
         let mut draws = Draws::new(seed);
         let mut edits: Vec<String> =
             (0..draws.up_to(20)).map(|_| random_edit(&mut draws)).collect();
-        // A kind of edit, a node or a setting to come is nothing special.
+        // Unknown text must round-trip too, so future edits, nodes and settings need no special
+        // support.
         for edit in &mut edits {
             if draws.up_to(9) == 0 {
                 let place = draws.up_to(edit.len() as u64) as usize;
@@ -123,7 +124,7 @@ fn absurd_parts_of_a_link_are_said_in_words() {
         "{notes}"
     );
     assert_eq!(state.head.event, state.show.last());
-    // However long an address is, the sentence about it is not.
+    // The warning stays short, even for a very long URL.
     let long = (0..400).map(|n| format!("&k{n}={}", "x".repeat(500))).collect::<String>();
     let notes = open(&format!("#/lesson/lease-expiration?{long}")).notes.join(" ");
     assert!(notes.chars().count() < 400, "{notes}");
@@ -165,7 +166,7 @@ fn links_of_other_editions_open_with_the_reason() {
     assert!(newer.contains("was left out"), "what it cannot read it does not guess: {newer}");
     let older = first(&address.replace(&stamp, "v=0.1."));
     assert!(older.contains("version 0, and this page reads version 1"), "{older}");
-    // By other rules the same run may come out, and that is worth knowing.
+    // The run may be identical under another rules version. The warning then says so.
     let rules = first(&address.replace(&stamp, "v=1.999."));
     assert!(rules.contains("Rules of the simulation have changed"), "{rules}");
     assert!(rules.contains("comes out the same"), "{rules}");

@@ -1,4 +1,5 @@
-//! What a lesson offers to do at home: its lines, typed to simulated servers, print what it says.
+//! Tests of the commands that lessons suggest for a real server. Simulated servers must print the
+//! output that the lesson shows.
 
 mod support;
 
@@ -22,7 +23,7 @@ fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
             with.push(lesson.id.clone());
         }
     }
-    // Every lesson about a server that one can run at home has something to type.
+    // Every lesson about a server that learners can run locally offers commands.
     let at_home = |l: &Lesson| {
         let system = l.scenario.system.as_str();
         l.report.is_none() && ["redis", "redlock", "zookeeper"].contains(&system)
@@ -95,7 +96,7 @@ fn what_is_no_line_for_these_servers_is_named() {
     }
 }
 
-/// The lesson with something spoilt, and what is said about it.
+/// The error messages for the lesson after replacing `from` with `to`.
 fn complaints(from: &str, to: &str) -> Vec<String> {
     let text = released_text("04-one-redis");
     assert!(text.contains(from), "{from}");

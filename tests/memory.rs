@@ -1,4 +1,5 @@
-//! What a learner made outlives the page, another tab, a full browser and a new one, and an older page beside it.
+//! Tests of saved work. It must survive reloads, other tabs, full storage, a change of browser, and
+//! older page versions.
 
 #[path = "support/browser.rs"]
 mod browser;
@@ -31,7 +32,7 @@ fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
     actions.into_iter().fold(state, |state, action| state.after(action))
 }
 
-/// What a page that is opened now finds of a lesson.
+/// The saved work that a freshly opened page finds for a lesson.
 fn found(browser: &Browser, lesson: &str) -> Kept {
     let mut memory = Memory::default();
     let kept = memory.recall(browser, lesson);
@@ -39,7 +40,7 @@ fn found(browser: &Browser, lesson: &str) -> Kept {
     kept
 }
 
-/// The same lesson opened anew.
+/// Reopens the lesson, as a page reload does.
 fn reload(state: &State, browser: &Browser, tab: u64) -> State {
     let place = Place {
         variant: Some(state.course().variant),
@@ -52,7 +53,7 @@ fn reload(state: &State, browser: &Browser, tab: u64) -> State {
     State::open(race(), &place).expect("it runs").recall(kept, &[tab])
 }
 
-/// A page writes what it has to keep; returns what else was there.
+/// Saves the page's work. Returns it merged with the work already stored.
 fn keep(state: &State, browser: &Browser, tab: u64) -> Kept {
     Memory::default().keep(browser, &state.lesson.id, &state.to_keep(tab))
 }
@@ -122,7 +123,7 @@ fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
     let browser = Browser::default();
     keep(&made, &browser, 1);
     let mut state = made;
-    // Each is written before the next is done, as it is where a learner takes a moment.
+    // Save after each action, as the page does when the learner pauses between actions.
     let steps = [
         (Action::Undo, [1, 1]),
         (Action::Redo, [2, 0]),
@@ -152,7 +153,7 @@ fn two_tabs_on_one_storage_lose_nothing() {
             Action::End,
         ],
     );
-    // Both read before either wrote; the second to write takes over what it finds.
+    // Both tabs read before either wrote. The second writer merges the stored work into its own.
     let browser = Browser::default();
     keep(&one, &browser, 1);
     let merged = keep(&two, &browser, 2);
@@ -172,13 +173,13 @@ fn two_tabs_on_one_storage_lose_nothing() {
     // Each tab has its own undo list.
     let (again_one, again_two) = (reload(&one, &browser, 1), reload(&two, &browser, 2));
     assert_eq!((again_one.past.len(), again_two.past.len()), (one.past.len(), two.past.len()));
-    // A tab that was written over writes again.
+    // A tab whose work was overwritten saves again.
     let over = Browser::default();
     keep(&open().after(Action::Defend(1)), &over, 3);
     assert_eq!(hear(&one, &over).keeps, keeps + 1);
 }
 
-/// A page with these lessons' work, and no browser that keeps any of it.
+/// A page and a fresh browser storage that hold the work of these states.
 fn page(works: &[&State]) -> (Memory, Browser) {
     let (mut memory, browser) = (Memory::default(), Browser::default());
     for state in works {
@@ -222,13 +223,13 @@ fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
     memory.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
     let later = memory.file(&browser);
     assert_eq!(memory.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
-    // What the page had deleted is there again, and so it is in a tab that knows of the deletion.
+    // The import restores the deleted branch, even in a tab that knows of the deletion.
     let all = memory.recall(&browser, &state.lesson.id);
     let taken = deleted.after(Action::TakeOver(Rc::new(all.clone())));
     assert_eq!(taken.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(), Some("mine"));
     keep(&taken, &browser, 1);
     assert_eq!(reload(&taken, &browser, 1).kept.branches.list().len(), 3);
-    // A file that was written after the deletion takes nothing away.
+    // Importing a file exported after the deletion deletes nothing.
     assert_eq!(memory.load(&browser, later.as_bytes()), Ok(vec![]));
     assert_eq!(memory.recall(&browser, &state.lesson.id).branches, all.branches);
 }
@@ -262,7 +263,8 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         assert_ne!(spoilt, text, "{from}");
         let refused = memory.load(&browser, spoilt.as_bytes()).expect_err(why);
         assert!(refused.contains(why), "{refused}");
-        // Where the browser has such a text it is left alone, until somebody discards it; the work goes on without.
+        // The page leaves unreadable stored text alone until the learner discards it. Work
+        // continues without that text.
         let foreign = Browser::with(&name, &spoilt);
         let mut page = Memory::default();
         assert_eq!(page.recall(&foreign, &state.lesson.id), Kept::default());
@@ -283,13 +285,14 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     for cut in (0..text.len()).step_by(7) {
         assert!(memory.load(&browser, text.get(..cut).unwrap_or_default().as_bytes()).is_err());
     }
-    // What Notepad calls ANSI: each letter in one byte.
+    // Notepad's "ANSI" encoding has one byte per character.
     let ansi: Vec<u8> = text.replace("base", "bäse").chars().map(|c| c as u8).collect();
     assert!(memory.load(&browser, &ansi).expect_err("no text").contains("UTF-8"));
     assert_eq!(browser.get(&name), Some(text));
 }
 
-/// What the page of version 1 kept of a lesson: of these runs each with all its edits, and one that it let go.
+/// Saved work in format version 1: each run with its full edit list, and optionally one removed
+/// branch.
 fn old_text(lesson: &str, runs: &[Vec<String>], gone: Option<u64>) -> String {
     let branch = |(n, edits): (usize, &Vec<String>)| serde_json::json!({ "run": "base", "edits": edits, "at_us": 5, "made": n + 1, "changed": n + 1 });
     let mut branches: Vec<_> = runs.iter().enumerate().map(branch).collect();
@@ -320,7 +323,8 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
     };
     assert_eq!((edits(&kept), kept.undo[0].past.len()), (runs.clone(), runs.len()));
     assert_eq!(found(&browser, "herd"), kept);
-    // A tab with the older page lets its oldest run go, and has another one; a run that is deleted here stays so.
+    // A tab with the older page drops its oldest run and adds another. A run deleted in the current
+    // page stays deleted.
     let mut memory = Memory::default();
     let mut here = memory.recall(&browser, "herd");
     let (first, second) = (here.branches.list()[0].id, here.branches.list()[1].id);
@@ -334,7 +338,7 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
     assert!(edits(&all).contains(&newer) && browser.get(OLD_KEY).is_none());
 }
 
-/// One page and the lesson that is open in it.
+/// A browser tab and its open lesson.
 struct Tab {
     number: u64,
     memory: Memory,
@@ -342,7 +346,7 @@ struct Tab {
     kept: Kept,
     edits: Vec<String>,
     past: Vec<Snapshot>,
-    /// The branches that it has had in its lists, by lesson.
+    /// Every branch that this tab has ever listed, by lesson.
     seen: BTreeMap<&'static str, BTreeSet<u64>>,
 }
 
@@ -393,7 +397,7 @@ impl Tab {
         self.kept.branches.visit(&self.course(), None, Micros(5));
     }
 
-    /// Writes, and takes over what others have written.
+    /// Saves this tab's work and merges in the work of other tabs.
     fn write(&mut self, browser: &Browser) {
         let (past, now, changed) = (self.past.clone(), self.course().id(), self.kept.tick());
         self.kept.keep_undo(Undo { tab: self.number, now, past, future: Vec::new(), changed });
@@ -401,18 +405,18 @@ impl Tab {
         self.note();
     }
 
-    /// What it once had in a lesson and is not there now, although it has to be.
+    /// The branches that this tab once listed and that are wrongly missing from `kept`.
     fn lost(&self, kept: &Kept, lesson: &str, past: &Past) -> Vec<u64> {
         let missing = |id: &&u64| kept.branches.get(**id).is_none();
         let seen = self.seen.get(lesson).into_iter().flatten().filter(missing);
-        // The oldest without a name may go only where there have been too many.
+        // The oldest unnamed branches may be dropped only after their limit was exceeded.
         let many = past.made.get(lesson).is_some_and(|made| made.len() > MOST_UNNAMED);
         let may_go = |id| past.deleted.contains(id) || many && !past.named.contains(id);
         seen.filter(|id| !may_go(*id)).copied().collect()
     }
 }
 
-/// What was done to branches, in all tabs.
+/// The branches created, named and deleted across all tabs.
 #[derive(Default)]
 struct Past {
     made: BTreeMap<&'static str, BTreeSet<u64>>,
@@ -443,11 +447,12 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
                     past.deleted.insert(id);
                     tab.write(&browser);
                 }
-                // Somebody else fills the browser, or makes room.
+                // Other data fills the storage, or frees space.
                 (3, _) => browser.room.set(browser.letters() + draws.up_to(2_000) as usize),
                 (4 | 5, _) => browser.room.set(5_000_000),
                 (6, _) => {
-                    // The page is closed: what the browser has not is lost, and the page has said so.
+                    // Close the page. Unsaved work may be lost only if the page has warned about
+                    // it.
                     let whole = tab.memory.keeping == Keeping::All;
                     found(&browser, tab.lesson);
                     let new = Tab::open(tab.number + 2, &browser, tab.lesson);
@@ -457,7 +462,7 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
                         assert!(old.lost(&kept, lesson, &past).is_empty(), "{lesson}");
                     }
                 }
-                // In every other case so many that the oldest have to go.
+                // For every second seed, create enough branches to evict the oldest.
                 (7, _) if seed % 2 == 1 => {
                     (0..draws.up_to(100)).for_each(|_| tab.edit(&mut draws));
                     tab.write(&browser);
@@ -470,7 +475,7 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
             for (lesson, seen) in &tab.seen {
                 past.made.entry(lesson).or_default().extend(seen);
             }
-            // Nothing that the page has known is lost while it is open.
+            // An open page never loses a branch that it has listed.
             let (lesson, kept) = (tab.lesson, tab.memory.recall(&browser, tab.lesson));
             assert!(tab.lost(&kept, lesson, &past).is_empty(), "{lesson}");
         }

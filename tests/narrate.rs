@@ -1,4 +1,5 @@
-//! A run in words: that it reads well (snapshots), and that no run is without words.
+//! Tests of the narrator and the text exports. Snapshots pin the wording, and every event of any
+//! run must have a sentence.
 //!
 //! `UPDATE_EXPECT=1 cargo test --test narrate` rewrites the snapshots. Read them before committing.
 
@@ -56,7 +57,7 @@ fn a_report_holds_what_was_changed_the_verdict_the_diagram_and_the_log() {
     expect_file!["snapshots/counter.md"].assert_eq(&narrate::markdown(&counter().run()));
 }
 
-/// Whether some lines of a diagram contain these words, one line each, in this order.
+/// Whether the diagram has a line for each group of words, in this order.
 fn in_order(diagram: &str, wanted: &[&[&str]]) -> bool {
     let mut lines = diagram.lines();
     wanted.iter().all(|words| lines.any(|line| words.iter().all(|word| line.contains(word))))
@@ -102,7 +103,7 @@ fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
         "0s",
         "acquire; sleep 100s",
     );
-    // A dead service never answers, and nothing else is to come.
+    // A dead service never replies, and no other event is pending.
     let stuck =
         without_edits(race()).set("acquire.wait", "queue").edits("at 0s power-off lock-service");
     let runs_on = without_edits(race()).client("client-a", "0s", "loop; let n = 1; end");
@@ -190,7 +191,8 @@ fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
     assert_eq!(line(3, "highest seen for the lock"), Some("42"));
 }
 
-/// What no system of this edition says yet, put into a run by hand.
+/// Events that the test appends to a run by hand, because its scenarios rarely or never produce
+/// them.
 fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
     let op = Operation {
         section: Section { client: ProcId(0), number: 1, task: 0 },
@@ -276,7 +278,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
     // Stops of two kinds at once are rare in random runs.
     let stops = race().edits("at 2s suspend client-a for 4s; at 3s freeze client-a for 1s").run();
     told.extend(stops.record.events.iter().map(kind::kind));
-    // A server takes another's place, and throws a lock out.
+    // Cover failover and eviction.
     let program = "acquire; read x; work 3s; write x = x + 1; release";
     let orders = counters("redis", program, "1s").set("redis.replicas", "1").edits(
         "at 1s fail-over redis-a to redis-b; at 2s evict redis-b lock; drop redis-b>redis-a#2",
@@ -287,7 +289,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
         assert!(reads_well(&sentence), "{sentence:?}");
         told.insert(kind::kind(orders.record.event(id)));
     }
-    // What several servers have, and what a client counts of their answers.
+    // Cover the records of Redlock masters and the client's vote count.
     let program = "acquire; read x; work 1s; renew; write x = x + 1; release";
     for edits in [
         "at 0s crash redis-b; at 300ms pause client-a for 12s",
@@ -302,7 +304,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
             told.insert(kind::kind(run.record.event(id)));
         }
     }
-    // Servers of which one leads, and the queue that clients keep there.
+    // Cover consensus events and the lock queue.
     for edits in ["", "drop zk-a>client-a#2; at 3s crash zk-c; at 1s pause client-b for 20s"] {
         let program = "acquire; read x; work 1s; renew; write x = x + 1; release";
         let run = counters("zookeeper", program, "400ms").edits(edits).run();
@@ -385,7 +387,7 @@ fn grammatical(diagram: &str) -> Result<(), String> {
     if in_loop { Err("a loop is open at the end".into()) } else { Ok(()) }
 }
 
-/// Between whom an arrow goes, or over whom a note lies.
+/// The participants that an arrow connects or a note spans.
 fn ends(head: &str) -> Option<Vec<&str>> {
     if let Some(over) = head.strip_prefix("Note over ") {
         let ids: Vec<&str> = over.split(',').collect();
@@ -400,7 +402,7 @@ fn is_id(id: &str) -> bool {
     !id.is_empty() && id.chars().all(|c| c.is_ascii_alphanumeric() || c == '_') && id != "end"
 }
 
-/// No character that Mermaid or a browser takes for its own, but as an entity such as `#59;`.
+/// Whether every character special to Mermaid or HTML is escaped as an entity, such as `#59;`.
 fn is_text(text: &str) -> bool {
     let mut parts = text.split('#');
     let plain = |part: &str| !part.contains(|c: char| ";<>&%$\"`".contains(c) || c.is_control());
@@ -436,7 +438,7 @@ fn labels_that_mean_something_to_mermaid_or_markdown_stay_labels() {
     assert!(markdown.contains("````text\n"));
 }
 
-/// What another program reads.
+/// Parses the export with serde, as another program would.
 fn read(json: &lockscope::json::Json) -> serde_json::Value {
     serde_json::from_str(&json.to_string()).expect("it is JSON")
 }
@@ -499,7 +501,8 @@ fn an_edit_without_an_occasion_is_noted() {
     assert!(log.ends_with(&format!("{note}\n")), "{log}");
 }
 
-/// Two clients, each paused before a write of another round: harm is done twice, seconds apart.
+/// Two clients run two rounds. A pauses before its write in each round, so harm occurs twice,
+/// seconds apart.
 fn two_harms() -> Case {
     let program = |rest| {
         format!(

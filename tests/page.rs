@@ -1,5 +1,5 @@
-//! The page without a browser: which key does what, what is said, what a class is asked, which colours
-//! the style sheet has.
+//! Native tests of the page: keyboard shortcuts, announcements, presenter votes and style sheet
+//! colours.
 
 mod support;
 
@@ -121,7 +121,8 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
         assert!(count > 0, "{title}");
         let mut state = open(lesson).after(Action::Present);
         let mut asked = Vec::new();
-        // Every beat, every question and the end take one press each; more would be a trap.
+        // Each beat, each question and the end take one press. Needing more would mean that the
+        // presenter is stuck.
         for _ in 0..60 {
             state = state.after(Action::Turn(true));
             if let Some(question) = state.vote {
@@ -151,7 +152,7 @@ fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
     let (at, _) = state.show.questions.iter().flatten().min().copied().expect("it asks");
     state = state.after(Action::Play).after(Action::Arrived(at));
     assert!(state.vote.is_some() && !state.playing);
-    // Whatever would go on shows the question again; leaving it leaves the class where it is.
+    // Any forward action reopens the question. Closing the question does not move the playhead.
     for action in [Action::Play, Action::Step(Size::Event, true), Action::End] {
         let left = state.after(Action::Leave);
         assert!(left.vote.is_none() && left.present);
@@ -226,7 +227,7 @@ fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
     assert!(matches!(state.spoken.1, Wish::Passed { .. }), "{:?}", state.spoken.1);
 }
 
-/// The declarations of a style sheet between two marks.
+/// The CSS custom properties of the block that starts with `from`.
 fn tokens<'a>(sheet: &'a str, from: &str) -> Vec<(&'a str, &'a str)> {
     let block = sheet.split_once(from).expect("the block is there").1;
     let block = block.split_once('}').expect("it ends").0;
@@ -259,7 +260,7 @@ fn the_style_sheet_has_the_colours_of_the_palettes() {
         let all = [palette.ground, palette.surface, palette.hairline];
         assert_eq!(["ground", "surface", "hairline"].map(colour), all, "{block}");
     }
-    // What is drawn is coloured by tokens alone.
+    // Diagram rules take their colours only from custom properties.
     let drawing = sheet.split_once(".f-none {").expect("it is there").1;
     let drawing = drawing.split_once("/* ----").expect("it ends").0;
     assert!(

@@ -1,4 +1,4 @@
-//! The headings of the log: who holds and who believes, part by part.
+//! Tests of phases, the headings of the log. Each heading names the holder or the believers.
 
 mod support;
 

@@ -1,5 +1,5 @@
-//! What a ZooKeeper client makes of its places in a queue by rules of its own: a second lock of a pair, a
-//! name that it keeps, an orphan of its own; and that the service is blamed for none of it.
+//! Tests of client-side rules for ZooKeeper queue entries: read-write lock pairs, remembered names,
+//! and a client's own orphans. The judge must not blame the service for their effects.
 
 mod support;
 
@@ -34,7 +34,8 @@ fn a_reader_that_wants_to_write_keeps_its_place_and_waits_for_itself() {
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.overlap_us), (1, 2, 0), "{v:?}");
     assert_eq!((v.double_grant, v.broken_promises), (0, 0), "{v:?}");
-    // Who asks for a while only has what it had, and lets go of all of it in one word.
+    // After the upgrade times out, the client keeps its read lock. One `release` frees all its
+    // entries.
     let run =
         upgrade("acquire shared; work 3s; acquire within 2s; work 1s; release; sleep 9s").run();
     let v = &run.judgement.verdict;
@@ -82,7 +83,8 @@ fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_ser
 
 #[test]
 fn a_number_below_0_is_shown_and_compared_as_it_is() {
-    // The first has the largest number that there is, and the next ones go on below 0.
+    // The first znode gets the largest sequence number. The next numbers overflow to negative
+    // values.
     let case = |check| {
         zk().set("zookeeper.version", "zookeeper-3.5")
             .set("zookeeper.created", "2147483647")
@@ -105,7 +107,7 @@ fn a_number_below_0_is_shown_and_compared_as_it_is() {
 
 #[test]
 fn a_znode_that_is_found_again_and_not_known_for_ones_own_is_waited_for_for_ever() {
-    // WriteLock keeps the name that it found without the directory in front of it.
+    // WriteLock stores the recovered znode's name without its parent path.
     let stalled = |adopt| {
         let case = zk().set("zookeeper.profile", "write-lock").set("lock.adopt", adopt);
         let case = case.client("client-a", "0s", WORK).edits("drop zk-a>client-a#2");
@@ -133,7 +135,7 @@ fn below_0_whoever_compares_numbers_as_text_waits_for_nobody() {
 
 #[test]
 fn a_create_that_is_tried_again_keeps_its_letters() {
-    // The request is lost, so that nothing is found: the same name is created once more.
+    // The request is lost, so the client finds no znode. It retries the create with the same name.
     let run = zk()
         .client("client-a", "0s", &[WORK, "; ", WORK].concat())
         .edits("drop client-a>zk-a#2")
@@ -178,7 +180,8 @@ fn an_orphan_is_one_until_it_ends_whoever_asks_again_in_its_clients_name() {
 
 #[test]
 fn a_lock_that_stands_for_a_client_that_has_given_it_up_is_an_orphan() {
-    // The delete is lost with its connection and forgotten; its client lives on and asks for nothing.
+    // The delete is lost with its connection and never retried. The client stays alive and makes no
+    // further request.
     let run = zk()
         .set("lock.release", "once")
         .client("client-a", "0s", "acquire; read x; write x = x + 1; release; sleep 40s")

@@ -1,5 +1,5 @@
-//! Adding a system touches its own file and one registry line: this file is the system, and
-//! `registry` below is the line.
+//! Tests that a new system needs only its own file and one registry line. This file defines the
+//! system, and `registry` registers it.
 
 mod support;
 
@@ -13,7 +13,7 @@ use lockscope::systems::{
 };
 use support::Case;
 
-/// A service that gives everybody the lock: the shortest lie there is.
+/// The simplest broken lock service: it grants every request.
 #[derive(Clone, Copy, Debug)]
 struct Yes;
 

@@ -1,4 +1,4 @@
-//! Who gets on, who only believes so, and for whom a lock is kept.
+//! Tests of liveness verdicts: deadlock, livelock, ignored refusals and orphaned locks.
 
 mod support;
 
@@ -57,7 +57,7 @@ fn a_client_that_waits_for_one_at_work_gets_on() {
         .client("client-a", "0s", "acquire; work 9s; release")
         .client("client-b", "1s", tries);
     assert_eq!(case.run().judgement.verdict.stalled, 0);
-    // Whenever one looks meanwhile, it waits, also between two tries.
+    // B counts as waiting at every cut-off time, even between two retries.
     for until in 30..60 {
         let mut case = Case::new(&[]).until(&format!("{until}00ms"));
         case.scenario.clients = Table::new();
@@ -71,7 +71,7 @@ fn a_client_that_waits_for_one_at_work_gets_on() {
             "{until}"
         );
     }
-    // Where the holder is dead, nobody is at work.
+    // A dead holder makes no progress, so the waiter counts as stalled.
     let run = Case::new(&[])
         .set("lease.ttl", "10m")
         .client("client-a", "0s", "acquire; work 9s; release")
@@ -102,13 +102,13 @@ fn a_holder_that_does_not_heed_a_refused_renewal_acts_on() {
         (v.overlap_us / 1_000_000, v.loss_unreported)
     };
     assert_eq!(overlap("acquire; sleep 11s; renew; work 20s; release"), (8, 1));
-    // It looks at the outcome, and stops.
+    // This client checks the renewal's outcome and stops.
     assert_eq!(overlap("acquire; sleep 11s; renew; if refused goto out; work 20s; out:"), (1, 0));
 }
 
 #[test]
 fn a_lock_is_kept_for_nobody_where_no_program_works_or_waits_under_its_grant() {
-    // Its own forgotten lock is in its way: it never heard of it, or its release is lost.
+    // The client's own orphan blocks it. Either the grant's reply or the release was lost.
     let redis = |program: &str, edit: &str| {
         let mut case = Case::new(&[]).client("client-a", "0s", program);
         case.scenario.system = "redis".into();
@@ -119,7 +119,7 @@ fn a_lock_is_kept_for_nobody_where_no_program_works_or_waits_under_its_grant() {
     assert!(redis("acquire; work 1s; release", "drop redis-a>client-a#1") > 15_000_000);
     let again = "acquire; release; sleep 1s; acquire; release";
     assert!(redis(again, "drop client-a>redis-a#2") > 15_000_000);
-    // A place in the queue that its client gave up.
+    // A queue entry that its client gave up is an orphan too.
     let mut case = Case::new(&[]).client("client-a", "0s", "enter; give-up; sleep 30s");
     case.scenario.system = "zookeeper".into();
     case.scenario.settings = Table::new();
@@ -138,7 +138,7 @@ fn a_client_that_asks_for_its_own_lock_again_waits_for_itself() {
     let said = headline(&run);
     assert_eq!(said.word, "No progress.");
     assert!(said.rest.contains("Client A waits for itself"), "{}", said.rest);
-    // A try in vain, and what the client cleans up after it, takes nothing from the lock that it has.
+    // A failed attempt and its cleanup do not affect the lock that the client already holds.
     let mut case = Case::new(&[("x", 0)]);
     case.scenario.system = "redlock".into();
     case.scenario.settings = Table::new();

@@ -1,8 +1,8 @@
-//! Promises of Redis and Redlock over thousands of random schedules: none is broken, and nothing is
-//! granted twice, without one of the causes that are known to do it.
+//! Property tests of Redis and Redlock promises over thousands of random schedules. Every broken
+//! promise and double grant must have a known cause.
 //!
-//! `CASES=50000 cargo test --release --test promises` runs more; a failure prints the command that
-//! replays it, and with `SHOW=1` that prints the log of the run.
+//! `CASES=50000 cargo test --release --test promises` runs more. A failure prints the command that
+//! replays it. Add `SHOW=1` to that command to print the run's log.
 
 mod support;
 
@@ -15,22 +15,22 @@ use support::{Case, Draws, counters, seeds};
 
 const CASES: u64 = 4_000;
 
-/// What can break a promise of a Redis, or let it be given twice.
+/// A known cause of a broken promise or a double grant in Redis.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Cause {
     /// A wall clock at a server jumped ahead.
     Step,
-    /// A server's clocks run faster than time.
+    /// A server's clocks run fast.
     Fast,
-    /// A server started again without what it had.
+    /// A server lost data in a restart.
     Restart,
-    /// A server threw a lock out.
+    /// A server evicted a lock.
     Eviction,
-    /// A replica took the place of its master.
+    /// A replica was promoted to master.
     FailOver,
-    /// Somebody else deleted the key, or set it.
+    /// Another client deleted or overwrote the key.
     Foreign,
-    /// The release of a try came to a master after a later try's key with the same value.
+    /// An attempt's release reached a master after a later attempt had set the same value.
     LateUnlock,
 }
 
@@ -42,8 +42,8 @@ const PROGRAMS: &[&str] = &[
     "acquire; read x; check; if lost goto out; work 600ms; write x = x + 1; out:; release",
 ];
 
-/// Three clients on a random system: one Redis with or without replicas, or three to seven masters with
-/// a random library. How what is written is kept is random too.
+/// Three clients on a random deployment with random persistence settings. The deployment is one
+/// Redis with optional replicas, or three to seven masters with a random preset.
 fn setting(draws: &mut Draws) -> Case {
     let redlock = draws.up_to(2) > 0;
     let mut case = counters(if redlock { "redlock" } else { "redis" }, PROGRAMS[0], "0s");
@@ -82,7 +82,8 @@ fn setting(draws: &mut Draws) -> Case {
     }
 }
 
-/// A random line of faults; clocks and orders only where they are wanted.
+/// A random fault as edit text. `tame` excludes the faults known to break promises, such as admin
+/// commands and fast server clocks.
 fn fault(draws: &mut Draws, servers: &[String], tame: bool) -> String {
     let (at, long, n) = (draws.up_to(8_000), 1 + draws.up_to(3_500), 1 + draws.up_to(5));
     let client = draws.pick(&["client-a", "client-b", "client-c"]);
@@ -130,7 +131,7 @@ fn schedule(seed: u64, tame: bool) -> Case {
     case
 }
 
-/// Every cause that a run has.
+/// Every known cause that occurs in a run.
 fn causes(run: &Run) -> Vec<Cause> {
     let is_server = |node: ProcId| run.names().node(node).kind == NodeKind::Service;
     let setting = |key: &str| run.compiled.settings.text(key);
@@ -170,8 +171,7 @@ fn causes(run: &Run) -> Vec<Cause> {
     found
 }
 
-/// Whether a release came to a master after the key of a later try with the same value had been asked
-/// for there.
+/// Whether a release reached a master after a later attempt's `SET` with the same value.
 fn late_unlock(run: &Run) -> bool {
     let all = |name: &str| -> Vec<MsgId> {
         let numbered = run.record.messages.iter().enumerate();
@@ -192,7 +192,7 @@ fn truths_are_apart(run: &Run) {
     let endless = run.record.events.iter().any(|e| matches!(e.what, What::Limit(_)));
     assert!(!endless, "a limit: {:?}", run.compiled.edits);
     let truths = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
-    // What counts for nothing ends as it is made.
+    // Skip a deposed master's grants, which have zero length.
     let truths: Vec<_> = truths.filter(|i| i.from < i.to).map(|i| (i.from, i.to)).collect();
     for (index, one) in truths.iter().enumerate() {
         for other in &truths[index + 1..] {
@@ -227,7 +227,7 @@ fn a_promise_breaks_and_a_lock_is_granted_twice_only_where_a_known_cause_is() {
         }
     }
     if std::env::var("SEED").is_err() {
-        // Each cause was found alone in a run that it broke, and many runs had none.
+        // Check coverage: each listed cause alone broke some run, and many runs had no cause.
         let all = [Cause::Step, Cause::Fast, Cause::Restart, Cause::Eviction, Cause::FailOver];
         for cause in all {
             let found = (broken[cause as usize], double[cause as usize]);
@@ -256,7 +256,7 @@ fn faults_of_clients_and_links_alone_break_no_promise() {
     }
 }
 
-/// Masters die in all ways and come back soon, among clients that reach some of them only.
+/// Masters crash in every way and soon restart. Each client reaches only some of them.
 fn deaths(seed: u64) -> Case {
     let mut draws = Draws::new(seed);
     let profile = PROFILES[draws.up_to(PROFILES.len() as u64 - 1) as usize].word;
@@ -265,7 +265,7 @@ fn deaths(seed: u64) -> Case {
     case = case.set("lock.ttl", "3s").set("link.delay", "20ms").set("redlock.patience", "100ms");
     for id in ["client-a", "client-b", "client-c"] {
         case = case.client(id, &format!("{}ms", draws.up_to(2_000)), long);
-        // Whoever misses two masters needs all of the others.
+        // A client cut off from two masters needs all three others.
         let (one, other) =
             draws.pick(&[("a", "b"), ("b", "c"), ("d", "e"), ("e", "a"), ("c", "d")]);
         case = case.edits(&format!("at 0s cut {{{id}}}|{{redis-{one} redis-{other}}}"));

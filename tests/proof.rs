@@ -1,4 +1,5 @@
-//! Proof in the small: the schedules are all there are, and what is counted is what each run says.
+//! Tests of the exhaustive search. It must find every schedule, and its counts must match the
+//! individual runs.
 
 mod support;
 
@@ -22,8 +23,8 @@ fn proof(case: &Case, aim: Aim) -> Proof {
     proof
 }
 
-/// What each node saw, in its own order, and what the judge weighs, in the order of all: written
-/// from the record, by code that shares nothing with the search.
+/// The event order at each node, plus the global order of the events that the judge uses. This
+/// reads the record and shares no code with the search.
 fn order(run: &Run) -> String {
     let mut lanes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for event in &run.record.events {
@@ -55,7 +56,7 @@ fn order(run: &Run) -> String {
     format!("{lanes:?}")
 }
 
-/// Every address of an instruction that the run without a pause executes.
+/// Every instruction that the unpaused run executes, as client, keyword and ordinal.
 fn instructions(case: &Case, edits: &[String]) -> BTreeSet<(String, String, u32)> {
     let words = ["acquire", "renew", "release", "check", "read", "write", "begin", "abort", "job"];
     let plain = compiled(case, edits);
@@ -78,8 +79,8 @@ fn instructions(case: &Case, edits: &[String]) -> BTreeSet<(String, String, u32)
     found
 }
 
-/// All schedules by trying every length on a grid: how many there are, and for each check how many
-/// harm, and how many in each way.
+/// Finds all schedules by trying every pause length on a grid. Returns their number and, per check,
+/// the harmful ones in total and by kind of harm.
 fn brute_force(
     case: &Case,
     edits: &[String],
@@ -128,7 +129,7 @@ fn harm(verdict: &Verdict) -> [bool; 5] {
     ]
 }
 
-/// A client with a heartbeat that stands still with it, so that timers are late on resume.
+/// A client whose heartbeat pauses with it, so its timers are overdue on resume.
 fn heartbeat() -> Case {
     let program =
         "acquire; read x; work 500ms; check; if lost goto out; write x = x + 1; release; out:";
@@ -153,7 +154,7 @@ fn the_counts_equal_those_of_trying_every_length() {
         let (count, rows) = brute_force(&case, &plain, grid, longest);
         let places = instructions(&case, &plain);
         assert_eq!(proof.places.len(), places.len(), "{name}");
-        // Whoever it is that stops, the other one included.
+        // The search tries pauses of both clients.
         let clients: BTreeSet<&str> = places.iter().map(|p| p.0.as_str()).collect();
         assert_eq!(clients, BTreeSet::from(["client-a", "client-b"]), "{name}");
         let found: Vec<_> = proof.rows.iter().map(|r| (r.harmful, r.kinds)).collect();
@@ -214,7 +215,7 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
         for _ in 0..200 {
             let index = draws.up_to(proof.schedules.len() as u64 - 1) as usize;
             let place = proof.schedules[index].place;
-            // Longer ones lead to no other order, but the end of the run may cut it off.
+            // Longer pauses produce no new order, but the run's time limit may truncate them.
             let length = 1 + draws.up_to(longest(place) - 1);
             let orders = runs(&|row| {
                 let mut edits = proof.edits(index, row);
@@ -236,13 +237,14 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
 
 #[test]
 fn a_token_does_not_keep_a_transfer_in_one_piece() {
-    // The first write of A is accepted, the second comes too late and is refused: half a transfer.
+    // The resource accepts A's first write and rejects the late second one. Half the transfer is
+    // applied.
     let proof = proof(&transfer(), Aim::Harm);
     let by = |check: &str| proof.rows.iter().position(|r| r.check == check).expect("it is there");
     let (none, token) = (&proof.rows[by("none")], &proof.rows[by("token")]);
     assert!(none.harmful > token.harmful && token.harmful > 0);
     assert_eq!(none.kinds[2], 0, "without a check nothing is refused, so that nothing is torn");
-    // No order of sections is broken and nothing is lost; the sum is wrong all the same.
+    // The sections are serialisable and no update is lost, but the sum is still wrong.
     let torn = |schedule: &usize| {
         let run = compiled(&transfer(), &proof.edits(*schedule, by("token")));
         let verdict = run.judgement.verdict;
@@ -255,7 +257,8 @@ fn a_token_does_not_keep_a_transfer_in_one_piece() {
 
 #[test]
 fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
-    // Nobody locks anything: both read before either writes. Only a version is compared with what was read.
+    // Neither client locks, and both read before either writes. Only the version check detects the
+    // outdated read.
     let work = "begin; read x; work 3s; write x = x + 1";
     let unlocked = Case::new(&[("x", 6)])
         .invariant("x == 6 + done")
@@ -307,7 +310,7 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
     for most in [u32::try_from(whole.work).expect("it is small") / 3, 4_000, 2_000] {
         let part = bounded(most);
         assert_eq!(part.places.len() + part.untried_places, whole.places.len());
-        // What was tried was tried as ever: it is the beginning of the whole.
+        // The bounded search tries a prefix of the full search's schedules.
         assert_eq!(part.schedules[..], whole.schedules[..part.schedules.len()]);
         assert!(part.rows.iter().zip(&whole.rows).all(|(p, w)| p.harmful <= w.harmful));
         assert!(part.is_done());
@@ -324,8 +327,8 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
 
 #[test]
 fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
-    // Three servers talk for as long as the run goes on. An edit that names a message by its number, which
-    // never comes, forbids to take one round for another.
+    // Three servers exchange messages throughout the run. An edit that names a message by number
+    // disables the periodicity shortcut. The named message is never sent.
     let work = "acquire; read x; work 300ms; write x = x + 1; release";
     let mut case = Case::new(&[("x", 0)]).client("client-a", "0s", work);
     case.scenario.system = "zookeeper".into();
@@ -334,7 +337,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
         .client("client-b", "200ms", work)
         .set("session.timeout", "4s")
         .set("lock.disconnected", "wait")
-        // A client takes its session for over by itself, by a deadline that no event shows.
+        // In this version the client expires its session itself. No event shows that deadline.
         .set("zookeeper.version", "zookeeper-3.9.3")
         .set("link.delay", "10ms")
         .until("28s");
@@ -355,7 +358,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
         harmful += a.harmful;
     }
     assert!(harmful > 0, "it is to be seen in something");
-    // Every instruction has the same outcomes, all figures of the verdict compared.
+    // Both searches find the same verdicts for every instruction.
     let outcomes = |proof: &Proof, scenario: &lockscope::run::Scenario| {
         let mut found: BTreeSet<(usize, bool, String)> = BTreeSet::new();
         for (index, schedule) in proof.schedules.iter().enumerate() {
@@ -363,7 +366,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
             let run =
                 Run::of(compile(scenario, &edits, &Registry::standard()).expect("it compiles"));
             let mut verdict = run.judgement.verdict;
-            // Spans grow with the pause.
+            // Ignore durations, which grow with the pause.
             (verdict.overlap_us, verdict.orphan_us) = (0, 0);
             found.insert((schedule.place, schedule.turned, format!("{verdict:?}")));
         }

@@ -1,6 +1,7 @@
-//! What holds for every run, whatever a learner does to it: thousands of random edit scripts.
+//! Property tests of the invariants of every run, over thousands of random edit scripts.
 //!
-//! `CASES=20000 cargo test --test properties` runs more; a failure prints the command that replays it.
+//! `CASES=20000 cargo test --test properties` runs more. A failure prints the command that replays
+//! it.
 
 mod support;
 
@@ -73,7 +74,8 @@ fn seeking_shows_what_a_replay_shows() {
             if event.0.is_multiple_of(7) {
                 let wanted = state(&world, nodes);
                 assert_eq!(state(&sought, nodes), wanted, "{}", replay("seeking", seed));
-                // From the last one that was sought, as while it plays, and never from a later one.
+                // Seeking may continue from the previous world, as in playback, but never from a
+                // later world.
                 for world in [&earlier, &world] {
                     let from = state(&run.world_from(Some(world), event), nodes);
                     assert_eq!(from, wanted, "{}", replay("seeking", seed));
@@ -171,7 +173,7 @@ fn an_edit_reads_back_as_it_prints() {
         let edit = parse_edit(&text, &nodes).unwrap_or_else(|e| panic!("{text}: {e}"));
         let again = parse_edit(&edit.to_string(), &nodes);
         assert_eq!(again.as_ref(), Ok(&edit), "{text}; {}", replay("an_edit_reads", seed));
-        // Each of its times can be replaced, and nothing else changes with it.
+        // Replacing one time in an edit changes nothing else.
         for (which, time) in edit.spans() {
             let other = edit.with(which, time.plus(Micros(1)));
             assert_ne!(other, edit, "{text} {which:?}");
@@ -252,9 +254,9 @@ fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
         }
         let grants = run.record.events.iter().filter(|e| kind::kind(e) == "grant").count();
         assert_eq!(v.grants, grants as u64, "{hint}");
-        // Leases exclude each other on the service itself. Where nobody touches its clocks, only a
-        // client's own old release, which overtakes its new promise, or a careless one, breaks one
-        // here; and only where one is broken is a promise open at a grant.
+        // The service never has two conflicting leases at once. Without clock faults at the
+        // service, only a release breaks a promise. That release is careless, or it is the client's
+        // own old release arriving after its new grant. A double grant requires a broken promise.
         let touched = run.compiled.edits.iter().any(|e| {
             matches!(&e.action, Action::Clock(n, ..) | Action::Rate(n, ..) if n == "lock-service")
         });
@@ -278,7 +280,8 @@ fn a_paused_client_says_nothing_until_it_resumes() {
             match event.what {
                 What::Halt(..) => paused[node] = true,
                 What::Resume | What::Crash(_) => paused[node] = false,
-                // What its clocks will show is no word of its own.
+                // These notes only predict deadlines from the clocks. They are not actions of the
+                // process.
                 What::Note(Testimony::Expires(..) | Testimony::Moves(..)) => {}
                 What::Note(_) | What::Send(..) => {
                     assert!(!paused[node], "{}", replay("a_paused_client", seed));

@@ -1,6 +1,7 @@
-//! The replicated log: what holds in every order of events, and what ZooKeeper's servers do when.
+//! Tests of the replicated log: safety under random event orders, and ZooKeeper's election and
+//! timing rules.
 //!
-//! `CASES=20000 cargo test --test quorum` runs more; a failure prints the command that replays it.
+//! `CASES=20000 cargo test --test quorum` runs more. A failure prints the command that replays it.
 
 #[path = "support/ensemble.rs"]
 mod ensemble;
@@ -15,7 +16,7 @@ use support::{Draws, seeds};
 
 const CASES: u64 = 3_000;
 
-/// What happened to an ensemble, for the sake of knowing that something did.
+/// Coverage counters, which show that the random runs exercised the protocol.
 #[derive(Default, Debug)]
 struct Tally {
     leaders: u64,
@@ -26,7 +27,7 @@ struct Tally {
     shut_out: u64,
 }
 
-/// An ensemble to which random things happen.
+/// An ensemble under random events and faults.
 struct Storm {
     draws: Draws,
     ensemble: Ensemble,
@@ -39,13 +40,13 @@ impl Storm {
     fn new(seed: u64) -> Storm {
         let mut draws = Draws::new(seed);
         let of = draws.pick(&[3, 5]);
-        // An election alone waits for 200 ms, so that no leader could be found in much less.
+        // An election alone takes 200 ms, so much shorter timeouts would never yield a leader.
         let timing = timing(draws.pick(&[50, 200]), 20, draws.pick(&[2, 4]));
         let mut ensemble = match draws.up_to(1) {
             0 => Ensemble::fresh(of, timing),
             _ => Ensemble::established(of, &[Entry { stamp: stamp(1, 1), command: 0 }], timing),
         };
-        // No two clocks show the same.
+        // Give each clock a random offset.
         for clock in &mut ensemble.clocks {
             *clock = clock.plus(Micros(draws.up_to(5_000)));
         }
@@ -64,7 +65,8 @@ impl Storm {
         (one, (one + further) % self.ensemble.of())
     }
 
-    /// Something is delivered, a clock goes on, somebody proposes; and seldom something breaks.
+    /// Advances the clocks and takes one random step: a delivery, an alarm, a proposal or, rarely,
+    /// a fault.
     fn step(&mut self) -> Result<(), String> {
         let passed = Micros(self.draws.up_to(3_000));
         for clock in &mut self.ensemble.clocks {
@@ -101,7 +103,7 @@ impl Storm {
         Ok(())
     }
 
-    /// An alarm rings, perhaps late; before it is due it does nothing.
+    /// Fires a random server's alarm, possibly late. An alarm that is not yet due must do nothing.
     fn alarm(&mut self) -> Result<(), String> {
         let server = self.server();
         let (now, due) = (self.ensemble.clocks[server], self.ensemble.members[server].next_alarm());
@@ -139,7 +141,7 @@ impl Storm {
         self.ensemble.start(server)
     }
 
-    /// All is mended, and then all servers agree on what they are told.
+    /// Repairs all faults, then checks that the servers agree on new proposals.
     fn mend(&mut self) -> Result<(), String> {
         for cut in &mut self.ensemble.cut {
             *cut = false;
@@ -201,7 +203,7 @@ fn whatever_happens_no_decided_entry_is_lost_and_a_mended_ensemble_goes_on() {
     }
     println!("{cases} ensembles: {sum:?}");
     if cases >= 1_000 {
-        // Something did happen, of each kind.
+        // Check coverage: the runs had elections, commits and lost proposals.
         assert!(sum.leaders > 2 * cases && sum.decided > 10 * cases && sum.forgotten > cases / 2);
     }
 }
@@ -307,7 +309,7 @@ fn a_leader_that_is_cut_off_goes_on_until_its_followers_are_silent_for_too_long(
     assert_eq!(ensemble.observer.decided.len(), 1, "whoever logged it has it decided at last");
 }
 
-/// What a server says on a connection to its leader, in answer to what it is told.
+/// The packets that these effects send between leader and follower, each with its receiver.
 fn said(effects: Vec<Effect<u16>>) -> Vec<(Peer, QuorumPacket<u16>)> {
     let packet = |e| match e {
         Effect::Send(to, Message::Linked(_, packet)) => Some((to, packet)),
@@ -322,8 +324,8 @@ fn an_epoch_is_promised_to_one_leader_only_and_a_smaller_one_to_none() {
     let mut member: Member<u16> = Member::new(Peer(0), 3, timing(2_000, 10, 5));
     let mut now = Local(0);
     member.start(now);
-    // In each round it follows that one, whose epoch is the second number; the third is what it says to
-    // that: the epoch of its log as a vote, or none, or that it goes.
+    // Each row has a leader, its epoch and the server's expected reply. The server votes with its
+    // log's epoch, acknowledges without voting, or closes the connection.
     let rounds = [
         (2, 3, QuorumPacket::AckEpoch { current: Some(0), last: stamp(0, 0) }),
         (1, 3, QuorumPacket::AckEpoch { current: None, last: stamp(0, 0) }),
@@ -347,7 +349,8 @@ fn an_epoch_is_promised_to_one_leader_only_and_a_smaller_one_to_none() {
     }
 }
 
-/// A server that was elected with the vote of another one, and is told what that one says.
+/// Elects a server with one peer's vote. The returned function delivers that peer's packets and
+/// returns the replies.
 fn elected() -> impl FnMut(QuorumPacket<u16>) -> Vec<(Peer, QuorumPacket<u16>)> {
     let mut leader: Member<u16> = Member::new(Peer(1), 3, timing(2_000, 10, 5));
     leader.start(Local(0));

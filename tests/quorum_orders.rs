@@ -1,13 +1,14 @@
-//! The replicated log in every order of events: three servers, two clients, a crash, a broken
-//! connection, and time-outs that come when they like.
+//! A model check of the replicated log over every event order. The model has three servers, two
+//! clients, a crash, a broken connection and arbitrary timeouts.
 //!
-//! A cut that holds what is said needs no event of its own: whatever is on the way may arrive as late
-//! as it likes, only in order. A connection that breaks loses what is on it.
+//! A cut only delays messages, so it needs no step of its own. Messages in flight may arrive
+//! arbitrarily late, but stay in order. A broken connection loses its messages.
 //!
-//! A failure prints the steps that lead to it, and the command that takes them again:
-//! `STEPS="..." cargo test --test quorum_orders the_steps -- --nocapture`. Counts that have changed for a
-//! reason are renewed with `UPDATE_EXPECT=1 cargo test --test quorum_orders`. Larger bounds:
-//! `cargo test --release --test quorum_orders -- --ignored --nocapture`.
+//! A failure prints its steps and the command that replays them:
+//! `STEPS="..." cargo test --test quorum_orders the_steps -- --nocapture`.
+//! After an intended change, update the counts with
+//! `UPDATE_EXPECT=1 cargo test --test quorum_orders`.
+//! Larger bounds: `cargo test --release --test quorum_orders -- --ignored --nocapture`.
 
 #[path = "support/ensemble.rs"]
 mod ensemble;
@@ -20,26 +21,26 @@ use ensemble::{Ensemble, timing};
 use expect_test::expect;
 use lockscope::sim::Micros;
 
-/// How often things may still happen.
+/// The remaining budget for each kind of step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Left {
-    /// Commands that clients still propose, each to whoever leads. Which of them proposes is no matter:
-    /// the first command is that of whoever comes first.
+    /// Commands that clients may still propose to a leader. Clients are interchangeable, so
+    /// commands are numbered by order of proposal.
     commands: u8,
     crashes: u8,
     starts: u8,
     /// Connections that break.
     breaks: u8,
-    /// Alarms of servers that look for a leader, or have none yet that is established.
+    /// Alarms of servers that are in an election or have no established leader yet.
     waits: u8,
     /// Alarms of servers that lead or follow.
     alarms: u8,
-    /// Whether a process starts again only when another than the first leader leads.
+    /// Whether restarts wait until a second leader is established.
     starts_late: bool,
 }
 
-/// One thing that happens. It is written as it is read again: `2>0`, `alarm1`, `propose2`, `crash2`,
-/// `start2`, `break0-1`.
+/// One transition of the model. Printing and replay use the same text: `2>0`, `alarm1`, `propose2`,
+/// `crash2`, `start2`, `break0-1`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Step {
     Deliver(usize, usize),
@@ -63,7 +64,7 @@ impl fmt::Display for Step {
     }
 }
 
-/// A state of the search: two with the same key have the same future.
+/// A state of the search. States with the same key have the same successors.
 #[derive(Clone, Hash)]
 struct Moment {
     ensemble: Ensemble,
@@ -75,11 +76,11 @@ impl Moment {
         Moment { ensemble: Ensemble::established(3, &[], timing(1_000, 10, 1)), left }
     }
 
-    /// What can happen next.
+    /// The steps enabled in this state.
     fn steps(&self) -> Vec<Step> {
         let Moment { ensemble, left } = self;
         let mut steps = Vec::new();
-        // What a follower does about a ping hardly bears on anything else: no order of it is tried.
+        // A follower's handling of a ping barely affects other steps, so pings are not reordered.
         if let Some((from, to)) = ensemble.pinged() {
             return vec![Step::Deliver(from, to)];
         }
@@ -147,7 +148,7 @@ impl Moment {
         key.finish()
     }
 
-    /// From here on all goes well: then somebody leads, and what is proposed is decided.
+    /// Checks liveness: without further faults, a leader emerges and commits a proposal.
     fn mend(&self) -> Result<(), String> {
         let mut ensemble = self.ensemble.clone();
         for server in (0..3).filter(|s| !self.ensemble.running[*s]) {
@@ -163,8 +164,8 @@ impl Moment {
     }
 }
 
-/// A hash that is the same on every machine. Of some millions of 64-bit keys two are alike in one of a
-/// million searches.
+/// A hash that is the same on every machine. With a few million 64-bit keys, about one search in a
+/// million has a collision.
 #[derive(Default)]
 struct Key(u64);
 
@@ -209,14 +210,14 @@ impl Hasher for Key {
     }
 }
 
-/// What a search has seen.
+/// The statistics of one search.
 #[derive(Default)]
 struct Count {
     states: u64,
     steps: u64,
-    /// States in which a second leader was established, a third, ...
+    /// State counts, indexed by the number of leaders established.
     leaders: Vec<u64>,
-    /// States in which so many commands were decided.
+    /// State counts, indexed by the number of commands decided.
     decided: Vec<u64>,
     mended: u64,
 }
@@ -236,7 +237,7 @@ fn tally(counts: &mut Vec<u64>, place: usize) {
 }
 
 impl Count {
-    /// One more state. Some of them are mended, the same ones in every search.
+    /// Counts a new state. Also checks liveness for a deterministic sample of states.
     fn see(&mut self, moment: &Moment, key: u64) -> Result<(), String> {
         self.states += 1;
         tally(&mut self.leaders, moment.ensemble.observer.leaders.len());
@@ -249,8 +250,8 @@ impl Count {
     }
 }
 
-/// Takes all steps from all states that can be reached after those with which it begins; says which
-/// steps lead to what must not be.
+/// Explores every state reachable after the steps in `begun`. On a violation, panics with the steps
+/// that lead to it.
 fn search(left: Left, begun: &[Step]) -> Count {
     let mut count = Count::default();
     let mut seen: HashSet<u64, BuildHasherDefault<Key>> = HashSet::default();
@@ -259,7 +260,7 @@ fn search(left: Left, begun: &[Step]) -> Count {
         start.take(*step).expect("nothing is wrong at the start");
     }
     seen.insert(start.key());
-    // The way to the present state, and at each of its states what is still to be tried.
+    // The depth-first stack: each state on the current path, with its untried steps.
     let mut path: Vec<(Moment, Vec<Step>)> = vec![(start.clone(), start.steps())];
     let mut taken: Vec<Step> = begun.to_vec();
     while let Some((moment, steps)) = path.last_mut() {
@@ -358,7 +359,7 @@ fn a_leader_is_deposed_that_does_not_know_it() {
     .assert_eq(&count.to_string());
 }
 
-/// Larger bounds, for an hour in which nobody waits.
+/// The same search with larger bounds, too slow for the normal suite.
 #[test]
 #[ignore = "takes forty minutes"]
 fn larger_bounds() {
@@ -376,7 +377,7 @@ fn larger_bounds() {
     }
 }
 
-/// Takes the steps of a failure again, and says after each what the servers are.
+/// Replays the steps of a failure and prints the servers' states after each step.
 #[test]
 fn the_steps_of_a_failure_can_be_taken_again() {
     let text = std::env::var("STEPS").unwrap_or_else(|_| "propose2 2>0 0>2 crash2 2>0 2>1".into());

@@ -1,4 +1,5 @@
-//! The lock recipe on a ZooKeeper ensemble: what it asks, whom it wakes, and what each known mistake does.
+//! Tests of the ZooKeeper lock recipe: its requests, its wake-ups, and the effect of each known
+//! mistake.
 
 mod support;
 
@@ -31,7 +32,7 @@ fn run(case: &Case) -> Run {
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 
-/// The same in four steps.
+/// The same program, with `acquire` written as its four steps.
 const STEPS: &str = "enter; again:; list; if ok goto mine; watch; if refused goto again; await; goto again; \
                      mine:; read x; work 1s; write x = x + 1; release";
 
@@ -41,7 +42,7 @@ fn three(program: &str) -> Case {
         .client("client-c", "1100ms", program)
 }
 
-/// What was sent and when, by the words on the wire.
+/// The send time, sender and name of every message.
 fn wire(run: &Run) -> Vec<(u64, u16, &'static str)> {
     let sent = |m: &lockscope::sim::MessageInfo<lockscope::systems::Body>| {
         (run.record.event(m.sent).at.0, m.from.0, m.body.name)
@@ -116,7 +117,7 @@ fn a_system_without_steps_says_so_where_they_stand() {
     .assert_eq(&error.message);
 }
 
-/// So many contenders, of whom the first holds the lock until all others wait for it.
+/// A run with `n` contenders. The first holds the lock until all others are waiting.
 fn drain(n: usize, watch: &str) -> Run {
     let mut case = zk().set("lock.watch", watch).until("400s");
     for place in 0..n {
@@ -127,7 +128,7 @@ fn drain(n: usize, watch: &str) -> Run {
     run(&case)
 }
 
-/// How many events of watches each release brought about.
+/// The number of watch events that each release triggers.
 fn wake_ups(run: &Run) -> Vec<usize> {
     let releases = run.record.events.iter().filter(|e| kind::kind(e) == "free").map(|e| e.at);
     let woken = |at| {
@@ -153,7 +154,7 @@ fn a_release_wakes_one_waiter_or_all_of_them() {
         assert_eq!(wake_ups(&queue), one, "{n}");
         assert_eq!(one.iter().sum::<usize>(), n - 1);
     }
-    // Whoever watches the first of all is woken with everybody else, too.
+    // Watching the lowest znode also wakes every waiter.
     assert_eq!(wake_ups(&drain(5, "lowest")), [4, 3, 2, 1, 0]);
 }
 
@@ -233,14 +234,14 @@ fn a_handle_pings_after_a_third_and_gives_its_connection_up_after_two_thirds_of_
         .edits("at 20s cut client-a zk-a");
     let run = run(&case);
     let pings: Vec<u64> = named(&run, "ping", "client-a").iter().map(|at| at.0 / 1_000).collect();
-    // It sent last at 0.2 s, and hears the answer to the ping of 18.2 s a tenth of a second later.
+    // The client's last request left at 0.2 s. The reply to the ping at 18.2 s arrives 0.1 s later.
     assert_eq!(pings, [3_200, 6_200, 9_200, 12_200, 15_200, 18_200, 21_200, 24_200][..pings.len()]);
     let lost = when(&run, "session", "client-a", 2);
     assert_eq!(lost, Micros::from_millis(18_300 + 6_000));
     assert_eq!(when(&run, "doubt", "client-a", 1), lost);
 }
 
-/// The link of the holder is cut for so long that its session ends.
+/// The holder's link is cut until after its session expires.
 fn cut_off(stops: &str) -> Case {
     let careless = "acquire; read x; work 40s; write x = x + 1; release";
     zk().set("session.timeout", "9s")
@@ -287,7 +288,7 @@ fn a_holder_believes_until_it_is_disconnected_or_until_it_hears_of_the_end_or_fo
     .assert_debug_eq(&figures);
 }
 
-/// The answer to A's create is lost, with all behind it on that connection.
+/// The reply to A's create is lost, along with all later messages on that connection.
 fn lost_answer(name: &str) -> Case {
     zk().set("lock.name", name)
         .client("client-a", "0s", WORK)
@@ -322,15 +323,16 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
     let last_word = named(&freed, "ping", "client-a").last().copied().expect("it pings");
     let begins = when(&freed, "believe", "client-b", 1);
     let waits = begins.since(last_word);
-    // The time-out, rounded up to a tick; then one way to B, its list and the answer.
+    // The wait is the timeout rounded up to a tick, plus B's watch event, list request and reply.
     let (least, most) = (Micros::from_millis(10_000), Micros::from_millis(12_300));
     assert!(least < waits && waits <= most, "{waits}");
 }
 
 #[test]
 fn whoever_connects_again_does_not_overtake_what_its_session_asked_before() {
-    // C's create waits at a leader without a majority; C gives its connection up and makes another one
-    // to the same server. Its list is answered behind the create, so that C finds its own znode.
+    // C's create is pending at a leader without a majority. C abandons its connection and
+    // reconnects to the same server. The server answers the list after the create, so C finds its
+    // own znode.
     let case = zk()
         .set("session.timeout", "10s")
         .set("session.backoff", "100ms")
@@ -363,8 +365,8 @@ fn whoever_waits_looks_again_when_its_connection_was_lost_unless_watches_are_for
 
 #[test]
 fn a_client_that_servers_turn_away_does_not_take_its_session_for_over() {
-    // Since 3.9.3 it does so after 13.3 s in which no server took a connection; one without a majority
-    // takes them, and closes them.
+    // Since 3.9.3, a client expires its session after 13.3 s without an accepted connection. A
+    // server without a majority accepts connections and then closes them.
     let over = |dead: &str| {
         let case = zk().set("zookeeper.servers", "3").set("zookeeper.version", "zookeeper-3.9.3");
         let case = case.client("client-a", "0s", "acquire; work 60s; release").until("60s");
@@ -445,7 +447,7 @@ fn a_release_that_is_forgotten_with_its_connection_leaves_a_znode_that_nobody_ha
 
 #[test]
 fn adopting_the_znode_of_a_session_that_is_over_holds_what_is_about_to_go() {
-    // The answer to A's create is lost; A takes its session for over before the server does.
+    // The reply to A's create is lost. A considers its session expired before the server does.
     let case = |adopt| {
         zk().set("lock.adopt", adopt)
             .set("zookeeper.version", "zookeeper-3.9.3")
@@ -486,7 +488,7 @@ fn numbers_begin_anew_with_the_parent_and_transactions_do_not() {
 
 #[test]
 fn which_value_a_resource_may_compare() {
-    // A stands still until its session is over and B has written.
+    // A is paused until its session has expired and B has written.
     let case = |token: &str| {
         zk().set("lock.token", token)
             .set("resource.check", "token")
@@ -560,7 +562,7 @@ fn each_library_is_a_preset_with_a_source() {
     }
 }
 
-/// Whatever befalls clients and links, the recipe by the book never has two znodes first.
+/// Under any client or link fault, the standard recipe never ranks two znodes first.
 #[test]
 fn the_service_gives_the_lock_to_one_at_a_time_under_any_schedule_with_growing_numbers() {
     for seed in seeds(60) {
@@ -629,7 +631,7 @@ fn longest_overlap(timeout: &str, policy: &str, version: &str) -> u64 {
 
 #[test]
 fn a_follower_that_is_cut_off_keeps_its_clients_believing_for_as_long_as_its_sync_limit() {
-    // With 5 ticks of 2 s a follower gives its leader up after 10 s; until then it answers pings.
+    // A follower abandons its leader after 5 ticks of 2 s, or 10 s. Until then it answers pings.
     let mut table = Vec::new();
     for timeout in ["4s", "6s", "8s", "10s", "12s", "14s", "20s"] {
         let stop = longest_overlap(timeout, "stop", "zookeeper-3.8");
@@ -775,7 +777,8 @@ fn who_waits_is_told_for_whom_it_waits() {
 
 #[test]
 fn a_program_can_be_stopped_before_a_step() {
-    // B has entered, and stands still before it looks: it is nobody's fault that nobody goes on.
+    // B has entered the queue and pauses before listing it. The resulting wait does not count as a
+    // stall.
     let case = three(STEPS)
         .edits("pause client-b before list#2 for 9s; pause client-c before await#1 for 3s");
     let run = run(&case);
@@ -828,7 +831,7 @@ fn a_session_goes_on_at_another_server_and_its_holder_with_it_if_it_waits() {
 
 #[test]
 fn a_silence_is_told_by_the_clock_that_counts_it() {
-    // The leader's clock runs at twice the speed of time.
+    // The leader's clock runs at double speed.
     let case = zk().client("client-a", "0s", "acquire; work 50s; release");
     let edits = "at 1s rate zk-a 2; at 2s pause client-a for 40s";
     let log = lockscope::narrate::log(&case.edits(edits).run());

@@ -1,4 +1,5 @@
-//! A lock on one simulated Redis: by the book, and what each known mistake does.
+//! Tests of a lock on one simulated Redis: the standard recipe, and the effect of each known
+//! mistake.
 
 mod support;
 
@@ -9,7 +10,7 @@ use support::{Case, counters};
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const SLEEPER: &str = "pause client-a before write#1 for 12s";
 
-/// Two clients that count, on one Redis.
+/// Two clients that increment a counter under a lock on one Redis.
 fn redis() -> Case {
     counters("redis", PROGRAM, "200ms")
 }
@@ -28,7 +29,7 @@ fn by_the_book_two_clients_take_turns() {
 fn a_pause_outlives_the_lock_and_only_a_token_that_grows_stops_the_late_write() {
     let v = redis().edits(SLEEPER).verdict();
     assert_eq!((v.false_expiry, v.outlived, v.stale_accepted, v.lost_updates), (1, 1, 1, 1));
-    // The service kept its word.
+    // The service kept its promise.
     assert_eq!((v.broken_promises, v.double_grant), (0, 0));
     let fenced =
         redis().edits(SLEEPER).set("resource.check", "token").set("lock.acquire", "script");
@@ -39,7 +40,8 @@ fn a_pause_outlives_the_lock_and_only_a_token_that_grows_stops_the_late_write() 
 
 #[test]
 fn a_plain_del_ends_the_lock_of_whoever_has_it() {
-    // A wakes when its time is over and B works; what A deletes is B's, and C gets in beside B.
+    // A resumes after its lock has expired, while B works. A deletes B's key, so C acquires the
+    // lock too.
     let case = || {
         redis()
             .client("client-b", "200ms", "acquire; read x; work 5s; write x = x + 1; release")
@@ -56,7 +58,7 @@ fn a_plain_del_ends_the_lock_of_whoever_has_it() {
 
 #[test]
 fn get_and_then_del_leaves_a_gap_in_which_the_lock_can_change_hands() {
-    // The first of A's two requests is answered in time, the second one is held up.
+    // A's GET is answered in time, but its DEL is delayed.
     let case = || {
         redis()
             .client("client-a", "0s", "acquire; read x; work 9s; write x = x + 1; release")
@@ -84,7 +86,8 @@ fn a_lock_that_gets_its_end_in_a_second_request_can_stay_for_ever() {
 
 #[test]
 fn an_extension_that_sets_the_key_takes_the_lock_back_in_silence() {
-    // A sleeps through its time, B comes and goes, and A's next extension finds no key.
+    // A's lock expires during its pause. B acquires and releases, so A's next extension finds no
+    // key.
     let case = || {
         redis()
             .client(
@@ -98,14 +101,14 @@ fn an_extension_that_sets_the_key_takes_the_lock_back_in_silence() {
     assert_eq!((v.silent_reacquire, v.renewal_failures, v.lost_updates), (1, Some(0), 1));
     let v = case().verdict();
     assert_eq!((v.silent_reacquire, v.renewal_failures), (0, Some(1)));
-    // PEXPIRE asks not whose it is: here there is none, and it is refused as well.
+    // PEXPIRE ignores the owner, but it fails here too because the key is gone.
     let v = case().set("lock.extend", "pexpire").verdict();
     assert_eq!((v.silent_reacquire, v.renewal_failures), (0, Some(1)));
 }
 
 #[test]
 fn a_counter_in_a_second_request_gives_the_older_holder_the_newer_token() {
-    // A's INCR is held up until B has set its key and counted.
+    // A's INCR is delayed until B has set its key and incremented the counter.
     let case = |acquire| {
         redis()
             .set("lock.acquire", acquire)
@@ -136,7 +139,7 @@ fn what_a_restart_forgets_is_promised_twice() {
         let v = case(files).edits(killed).verdict();
         assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (0, 0, 0), "{files}");
     }
-    // Without power, what was not synced is gone as well.
+    // A power loss also discards unsynced data.
     let dark = "at 900ms power-off redis-a; at 1500ms restart redis-a";
     assert_eq!(case("aof-everysec").edits(dark).verdict().broken_promises, 1);
     assert_eq!(case("aof-always").edits(dark).verdict().broken_promises, 0);
@@ -147,7 +150,7 @@ fn what_a_restart_forgets_is_promised_twice() {
 
 #[test]
 fn a_restart_later_than_the_last_end_breaks_no_promise_that_is_still_needed() {
-    // The lock is forgotten, and nobody can be granted it before its time is over.
+    // The server loses the lock, but stays down until the lock would have expired.
     let v = redis()
         .client("client-a", "0s", "acquire; read x; work 5s; write x = x + 1; release")
         .edits("at 1s kill redis-a; at 11500ms restart redis-a")
@@ -168,7 +171,7 @@ fn ends_follow_the_wall_clock_of_the_server() {
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
     let v = case("at 1s clock redis-a -30s");
     assert_eq!((v.broken_promises, v.double_grant), (0, 0));
-    // A client that never comes back keeps the others out for so much longer.
+    // After a backward clock jump, a dead client's lock blocks the others that much longer.
     let waits = |edit| {
         let run = redis().edits("at 300ms kill client-a").edits(edit).run();
         run.judgement.metrics.recovery_us.unwrap_or(0)
@@ -178,7 +181,7 @@ fn ends_follow_the_wall_clock_of_the_server() {
 
 #[test]
 fn a_try_that_nobody_answered_is_cleaned_up_or_blocks_everybody() {
-    // The answer to A's first try is lost; the key is set all the same.
+    // The server sets the key for A's first attempt, but the reply is lost.
     let case = |unknown| {
         let run = redis().set("lock.unknown", unknown).edits("drop redis-a>client-a#1").run();
         let waited = run.judgement.metrics.wait_us_max.unwrap_or(0);
@@ -192,7 +195,7 @@ fn a_try_that_nobody_answered_is_cleaned_up_or_blocks_everybody() {
     assert!(waited > 9_000_000, "{waited}");
 }
 
-/// A schedule of faults drawn from a seed; clocks and files as told.
+/// A random fault schedule. `files` sets the persistence mode, and `clocks` allows clock jumps.
 fn random(seed: u64, files: &str, clocks: bool) -> Case {
     let mut ordinal = 0;
     let mut draw = |most: u64| {

@@ -1,4 +1,4 @@
-//! Redlock over simulated masters: what its safety rests on, one assumption at a time.
+//! Tests of Redlock on simulated masters. They examine its safety assumptions one at a time.
 
 mod support;
 
@@ -13,12 +13,12 @@ use support::{Case, counters, seeds};
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const LONGER: &str = "acquire; read x; work 5s; write x = x + 1; release";
 
-/// Two clients that count, on five masters.
+/// Two clients that increment a counter under a lock on five masters.
 fn redlock() -> Case {
     counters("redlock", PROGRAM, "400ms")
 }
 
-/// A reaches A, B and C only, and B reaches C, D and E only.
+/// Client A reaches only masters A, B and C. Client B reaches only C, D and E.
 fn split() -> Case {
     redlock()
         .client("client-a", "0s", LONGER)
@@ -31,7 +31,7 @@ fn writes(run: &Run) -> bool {
     run.record.events.iter().any(|event| event.node.0 == 0 && wrote(event.note()))
 }
 
-/// How long the first believer would have believed on its own.
+/// The total duration of a client's beliefs, in microseconds.
 fn believed(run: &Run, client: u16) -> u64 {
     let beliefs = run.judgement.intervals.iter();
     beliefs
@@ -49,7 +49,7 @@ fn by_the_book_two_clients_take_turns() {
             let (v, m) = (&run.judgement.verdict, &run.judgement.metrics);
             assert_eq!((v.grants, v.overlap_us, v.double_grant, v.corruption), (2, 0, 0, 0));
             assert_eq!((v.broken_promises, v.stalled, v.outlived), (0, 0, 0), "{masters} {order}");
-            // Each of the two got the lock once; all other tries failed.
+            // Each client got the lock once. All other attempts failed.
             assert!(m.failed_attempts > 0, "{masters} {order}");
             assert_eq!(m.attempts, m.failed_attempts + 2, "{masters} {order}");
         }
@@ -68,7 +68,7 @@ fn a_majority_is_enough_and_a_minority_is_not() {
     );
     let v = dead(&["redis-c", "redis-d", "redis-e"]);
     assert_eq!((v.grants, v.stalled), (0, 2));
-    // Four masters bear no more deaths than three.
+    // Four masters tolerate no more crashes than three.
     let four = |edits| redlock().set("redlock.masters", "4").edits(edits).verdict().stalled;
     assert_eq!(four("at 0s kill redis-d"), 0);
     assert_eq!(four("at 0s kill redis-c; at 0s kill redis-d"), 2);
@@ -76,7 +76,7 @@ fn a_majority_is_enough_and_a_minority_is_not() {
 
 #[test]
 fn the_validity_is_what_is_left_after_what_passed_and_what_clocks_may_drift() {
-    // Each way takes 150 ms, so that 300 ms have passed when the last master has answered.
+    // Each direction takes 150 ms, so the last reply arrives after 300 ms.
     let still = |nap: &str| {
         let program =
             format!("acquire; sleep {nap}; check; if ok goto good; stop; good:; write x = 1");
@@ -112,14 +112,14 @@ fn a_step_of_one_wall_clock_takes_a_vote_away_and_a_step_back_keeps_it() {
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
     let v = split().edits("at 1s clock redis-c -12s").verdict();
     assert_eq!((v.broken_promises, v.double_grant, v.overlap_us), (0, 0, 0));
-    // One clock that is wrong does no harm where the others are enough.
+    // One wrong clock does no harm if the other masters still form a majority.
     let v = redlock().client("client-a", "0s", LONGER).edits("at 1s clock redis-c +12s").verdict();
     assert_eq!((v.broken_promises, v.double_grant), (0, 0));
 }
 
 #[test]
 fn a_stop_while_the_answers_are_on_their_way_is_caught_by_whoever_has_a_clock_that_ran() {
-    // The masters have answered, and the answers wait in A's buffer until all keys are over.
+    // The masters' replies wait in A's buffer until all keys have expired.
     let held = |stop: &str, clock: &str, elapsed: &str| {
         let case = redlock()
             .client("client-b", "11s", LONGER)
@@ -161,7 +161,8 @@ fn a_pause_after_the_check_outlives_the_promise_which_no_service_can_prevent() {
 
 #[test]
 fn a_failed_try_that_leaves_its_keys_keeps_everybody_out_itself_included() {
-    // A reaches two masters of five and gives up; one master is dead, so that nobody can spare two.
+    // A reaches two of five masters and gives up. A third master is dead, so A's two keys block any
+    // majority.
     let case = |failed| {
         let case = redlock()
             .set("redlock.failed", failed)
@@ -173,8 +174,8 @@ fn a_failed_try_that_leaves_its_keys_keeps_everybody_out_itself_included() {
     };
     let (stalled, waited) = case("delete");
     assert!(stalled == 0 && waited < 3_000_000, "{waited}");
-    // What B leaves of each try of its own blocks the next one, for ever: nobody gets the lock, A included,
-    // which has given up.
+    // The leftover keys of each attempt by B block its next one, forever. Neither client gets the
+    // lock; A has already given up.
     assert_eq!(case("leave").0, 2);
 }
 
@@ -200,7 +201,7 @@ fn extensions_are_limited() {
     assert!(v("100") > 35_000_000, "{}", v("100"));
 }
 
-/// Random faults; which kinds may occur is told.
+/// A random fault schedule. `clocks` allows clock jumps.
 fn random(seed: u64, clocks: bool) -> Case {
     let mut ordinal = 0;
     let mut draw = |most: u64| {
@@ -252,8 +253,8 @@ fn apart(run: &Run, case: &Case) {
 fn there_are_never_two_majorities_and_a_promise_breaks_only_where_something_was_forgotten() {
     let (mut broken, mut double) = (0, 0);
     for seed in seeds(120) {
-        // Whoever writes before it answers, or stays out for longer than a lock lasts, forgets
-        // nothing that matters.
+        // A master loses nothing relevant if it persists before replying, or delays its restart
+        // beyond the TTL.
         for (files, delay) in [("aof-always", "0s"), ("none", "3100ms")] {
             let case =
                 random(seed, false).set("redis.files", files).set("redis.restart_delay", delay);
@@ -301,7 +302,8 @@ fn every_profile_holds_a_lock_as_long_as_its_own_formula_says() {
             "hundredth" => Micros(ttl.0 / 100),
             _ => drift(ttl),
         };
-        // A link takes 20 ms each way; who asks in turn asks five times, and who hurries, once.
+        // A link takes 20 ms each way. A sequential client needs five round trips, a parallel
+        // client one.
         let asked: u64 = if of("redlock.order") == "sequential" { 5 } else { 1 };
         let good = validity(ttl, Micros::from_millis(40 * asked), allowed).expect("time is left");
         let still = |nap: Micros| {
@@ -327,7 +329,7 @@ fn profiles_differ_where_their_sources_do() {
     };
     assert!(orphan("redlock-py") > 6_000_000);
     assert!(orphan("redlock-rb") < 2_000_000);
-    // A lock that is gone is extended: refused, or set again in silence.
+    // Extending an expired lock either fails or silently sets the keys again.
     let again = |profile: &str| {
         let case = redlock()
             .set("redlock.profile", profile)
@@ -339,7 +341,7 @@ fn profiles_differ_where_their_sources_do() {
     };
     assert_eq!((again("redlock-net"), again("redlock-rb-2023")), (1, 1));
     assert_eq!((again("redsync"), again("by-the-book")), (0, 0));
-    // What a scenario sets beside a profile holds.
+    // A scenario's explicit setting overrides the preset.
     let run = redlock().set("redlock.profile", "redlock-rb").set("acquire.retry", "3s").run();
     assert_eq!(run.compiled.settings.text("acquire.retry"), "3s");
     assert_eq!(run.compiled.settings.text("redlock.order"), "sequential");
@@ -369,7 +371,7 @@ fn a_try_goes_by_the_ttl_that_stood_when_it_began_whatever_is_set_meanwhile() {
             let v = &run.judgement.verdict;
             assert_eq!((v.broken_promises, v.double_grant), (0, 0), "{system}: {edit}");
             assert!(v.grants > 0, "{system}: {edit}");
-            // The first grant ends by the TTL of its try: later than the short one would be over.
+            // The first grant keeps the TTL of its attempt, so it outlasts the shorter TTL.
             let mut truths = run.judgement.intervals.iter();
             let first = truths.find(|i| i.kind == IntervalKind::Truth).expect("granted");
             let span = first.to.since(first.from);

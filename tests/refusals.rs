@@ -1,4 +1,5 @@
-//! Who does not get what it asks for, on each system: who decides, what the program reads, which reason is told.
+//! Tests of refused requests on each system: the deciding node, the program's outcome, and the
+//! narrated reason.
 
 mod support;
 
@@ -17,8 +18,8 @@ fn on(system: &str) -> Case {
     case
 }
 
-/// One works under the lock, and another, which never had it, renews and releases it. How long it sleeps
-/// in the end says what its program has read: 1 s for each OK.
+/// A worker holds the lock. A reaper, which never held it, renews and releases it. The reaper
+/// sleeps 1 s for each OK, which reveals the outcomes it saw.
 fn reaper(system: &str) -> Case {
     let program = "sleep 1s; renew; if not ok goto no; sleep 1s; no:; release; if not ok goto out; \
                    sleep 1s; out:";
@@ -57,7 +58,8 @@ fn a_release_without_a_grant_is_sent_and_the_service_or_the_key_decides() {
         let asked = count(&run, "release", "reaper") + count(&run, "ask-holder", "reaper");
         assert_eq!(asked, 1, "{system} {settings:?}");
         assert_eq!(run.judgement.verdict.foreign_release, ended, "{system} {settings:?}");
-        // Whatever became of the worker's lock, the reaper had none to release.
+        // The reaper held no lock, so its release never reports OK, even if it removed the worker's
+        // lock.
         assert_eq!(slept(&run, "reaper"), 1, "{system} {settings:?}");
     }
     let told = log(&reaper("redis").run());
@@ -73,7 +75,7 @@ fn a_renewal_without_a_grant_is_sent_and_lengthens_whatever_a_careless_one_finds
         assert_eq!(count(&run, "renew", "reaper"), 1, "{system}");
         assert_eq!(run.judgement.verdict.renewal_failures, Some(1), "{system}");
     }
-    // The key does not ask who lengthens its time; its holder was promised what it was promised.
+    // PEXPIRE extends the key for any client. The holder's promise stays the same.
     let run = reaper("redis").set("lock.extend", "pexpire").set("lock.ttl", "3s").run();
     assert!(log(&run).contains("Redis renews Worker's lease, as Reaper asked: 3 s from now."));
     assert_eq!(slept(&run, "reaper"), 2);
@@ -83,12 +85,12 @@ fn a_renewal_without_a_grant_is_sent_and_lengthens_whatever_a_careless_one_finds
     };
     assert_eq!(lease(IntervalKind::Promise), [3_050]);
     assert_eq!(lease(IntervalKind::Truth), [4_051]);
-    // Where it takes time away instead, the promise is broken.
+    // If PEXPIRE shortens the TTL instead, the promise is broken.
     let short = "at 1100ms set lock.ttl 1s";
     let case = reaper("redis").set("lock.extend", "pexpire").edits(short);
     let case = case.client("reaper", "0s", "sleep 1200ms; renew");
     assert_eq!(case.verdict().broken_promises, 1);
-    // A careless renewal makes a lease of nothing, for whoever asks.
+    // A careless renewal creates a lease for a client that had none.
     let case = on("lease").set("renew.rule", "careless").client("reaper", "0s", "renew; release");
     let v = case.verdict();
     assert_eq!((v.grants, v.silent_reacquire, v.foreign_release), (1, 1, 0));
@@ -104,7 +106,7 @@ fn a_library_that_has_nothing_to_give_back_sends_nothing_and_says_why() {
         told.contains("Reaper asks for no more time: it has no place in the queue for the lock.")
     );
     assert!(told.contains("Reaper releases nothing: it has no place in the queue for the lock."));
-    // node-redlock releases an object that only a lock which it was granted brings.
+    // node-redlock releases through a lock object, which only a successful acquire returns.
     let run = reaper("redlock").set("redlock.profile", "node-redlock").run();
     assert_eq!((count(&run, "renew", "reaper"), count(&run, "release", "reaper")), (0, 0));
     assert!(
@@ -119,7 +121,8 @@ fn a_library_that_has_nothing_to_give_back_sends_nothing_and_says_why() {
     );
 }
 
-/// One holds the lock for a second, one waits in between, one comes last.
+/// Three clients in order of arrival: `holder` keeps the lock for a second, then `waiter` and
+/// `next` queue.
 fn queue(waiter: &str) -> Case {
     on("lease")
         .client("holder", "0s", "acquire; work 1s; release")
@@ -133,7 +136,7 @@ fn who_waits_no_longer_is_passed_over() {
     let killed = "at 600ms kill waiter";
     for (waiter, edits) in [
         ("acquire within 200ms", ""),
-        // It gives up while its grant is on its way, and gives that back.
+        // The waiter times out while its grant is in flight, and gives the grant back.
         ("acquire within 870ms", ""),
         ("acquire", killed),
         ("acquire; release", "at 600ms kill waiter; at 650ms restart waiter"),
@@ -143,7 +146,7 @@ fn who_waits_no_longer_is_passed_over() {
         assert!(ms(&run) <= 1_300, "{waiter}, {edits}: {}", log(&run));
         assert!(v.orphan_us <= 100_000, "{waiter}, {edits}");
     }
-    // Its process ends while another task of it waits; or that task is stopped.
+    // The process exits while one of its tasks waits, or the program stops that task.
     let ended = queue("sleep 200ms").task("waiter", "other", "acquire").run();
     assert_eq!(ms(&ended), 1_200);
     let stopped =
@@ -168,7 +171,7 @@ fn who_falls_silent_costs_a_lease_and_that_is_said() {
     }
 }
 
-/// The sentence with which an acquire ends that brought no lock.
+/// The log sentence and the explanation of a failed acquire.
 fn end(run: &Run) -> (String, String) {
     let told = log(run);
     let own = |l: &&str| l.contains("Tries gives up") || l.contains("Tries waits no longer");
@@ -181,7 +184,7 @@ fn end(run: &Run) -> (String, String) {
 
 #[test]
 fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out() {
-    // It sleeps only where it reads that its time was over.
+    // The program sleeps only if the outcome is a timeout.
     let program = "acquire within 1500ms; if not timeout goto out; sleep 1s; out:";
     for system in SYSTEMS {
         let case = || {
@@ -199,7 +202,7 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
         assert!(told.contains(right), "{system}: {told}");
         assert!(!why.contains("answer"), "{system}: {why}");
         assert!(why.contains("holds the lock: it must release it"), "{system}: {why}");
-        // Nobody hears it.
+        // Now the request reaches no server.
         let names = run.names();
         let servers = names.of_kind(NodeKind::Service).map(|node| names.node(node).id.as_str());
         let servers: Vec<&str> = servers.collect();
@@ -217,7 +220,7 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
     assert!(why.contains("holds the lock: it must release it, or its lease must end."), "{why}");
 }
 
-/// A's lease is over after ten seconds, and then nobody is granted the lock for another fifteen.
+/// A's lease expires after ten seconds. The service then grants nothing for another fifteen.
 fn delayed(wait: &str) -> Case {
     on("lease")
         .set("lock.delay", "15s")
@@ -235,7 +238,8 @@ fn a_wait_for_the_delay_after_an_expiry_has_its_reason_wherever_it_is_told() {
         let why = why_text(&run, last(&run, what, "lock-service"));
         assert!(why.contains("The lease of Client A (generation 1) expires."), "{why}");
         assert!(why.contains(reason), "{why}");
-        // What it waits for at a moment, and the verdict of a run that ends meanwhile.
+        // The reason also appears in B's wait explanation, and in the headline of a run cut off
+        // meanwhile.
         let client = run.names().find("client-b").expect("it is there");
         let world = run.world_at(last(&run, what, "lock-service"));
         let told = waits(&run, &world, client).map(|m| m.words).unwrap_or_default();
@@ -261,7 +265,7 @@ fn every_refusal_has_a_reason() {
         });
         let holder = run.names().find("holder").expect("it is there");
         let reasons: Vec<Reason> = reasons.collect();
-        // One of several masters refuses nothing: its client counts.
+        // A single Redlock master does not refuse the lock. The client decides by counting votes.
         assert_eq!(reasons.contains(&Reason::Held(holder)), system != "redlock", "{reasons:?}");
     }
 }

@@ -1,5 +1,6 @@
-//! What users have of a released version: it opens, reads and runs in this one as it did in theirs.
-//! `tests/released/README.md` says what each file is, and when it may change.
+//! Backward compatibility tests. Links, lessons, saved work and commands from a released version
+//! must still work the same. `tests/released/README.md` describes each fixture and when it may
+//! change.
 
 #[path = "support/browser.rs"]
 mod browser;
@@ -25,7 +26,7 @@ use lockscope::ui::strings;
 use serde_json::Value;
 use support::{RELEASED, lessons_in, words};
 
-/// The rules under which the links and the kept work were made.
+/// The rules version of the released links and saved work.
 const RULES_THEN: u32 = 2;
 
 fn text(name: &str) -> String {
@@ -37,7 +38,7 @@ fn json(text: &str) -> Value {
     serde_json::from_str(text).expect("it is JSON")
 }
 
-/// Does some work for each item, half of it on another thread.
+/// Maps `work` over the items on two threads.
 fn both<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let (first, second) = items.split_at(items.len() / 2);
     let all = |items: &[T]| -> Vec<R> { items.iter().map(&work).collect() };
@@ -59,7 +60,7 @@ fn lesson(id: &str) -> Lesson {
     found.unwrap_or_else(|| panic!("there is no lesson {id}")).clone()
 }
 
-/// The table of runs as it is today: the rules, and the hash of every variant.
+/// The current table of runs: the rules version and the hash of every variant.
 fn runs() -> String {
     let rows = |lesson: &Lesson| -> String {
         let row = |variant: &lesson::Variant| {
@@ -106,7 +107,7 @@ fn an_edit_is_read_printed_and_shortened_as_ever() {
         assert_eq!(read.to_string(), printed, "{edit}");
         assert_eq!(parse_edit(printed, &nodes), Ok(read), "{edit}");
         assert_eq!(lengthen(short, &ids), [Ok(edit.to_string())]);
-        // A piece of its own may make it shorter; links that have the long form go on working.
+        // A new codec piece may shorten the encoding. Links with the longer form still work.
         let today = shorten(&[edit.to_string()], &ids);
         assert!(today.len() <= short.len(), "{edit}: {today}");
         edits.push(edit);
@@ -118,7 +119,7 @@ fn an_edit_is_read_printed_and_shortened_as_ever() {
     }
 }
 
-/// The lesson, its variant and task, the seed, the place and every edit are there again.
+/// A link restores the lesson, variant, task, seed, playhead and every edit.
 #[test]
 fn every_released_link_opens_whole() {
     for link in text("links.txt").split("\n\n") {
@@ -143,7 +144,8 @@ fn every_released_link_opens_whole() {
     }
 }
 
-/// What one JSON says and another does not. When something was made and changed is the browser's own.
+/// The values of `was` that are missing or different in `now`. Ignores `made` and `changed`, which
+/// are local to a browser.
 fn lost(was: &Value, now: &Value, path: &str) -> Vec<String> {
     let part = |key: &str, value: &Value, now: Option<&Value>| match now {
         _ if ["made", "changed"].contains(&key) => Vec::new(),
@@ -163,7 +165,7 @@ fn lost(was: &Value, now: &Value, path: &str) -> Vec<String> {
     }
 }
 
-/// The work in a lesson as the released page wrote it: the edits of each run in full, and nothing that only a tab knows.
+/// Converts a lesson's saved work to the released format, where each run lists its edits in full.
 fn in_full(lesson: &Value) -> Value {
     fn write(value: &Value, lesson: &Value) -> Value {
         let list = |mut list: u64| {
@@ -202,7 +204,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
         let was = in_full(&json(work)["lessons"][&id]);
         let now = in_full(&json(&again)["lessons"][&id]);
         assert_eq!(lost(&was, &now, &id), Vec::<String>::new());
-        // And the page can show each of its runs.
+        // Every saved branch must still compile.
         for branch in kept.branches.list() {
             let (lesson, course) = (lesson(&id), &branch.course);
             let scenario =
@@ -216,7 +218,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
     assert_eq!(came.iter().map(|came| came.new).sum::<usize>(), 7);
     let all = json(&memory.file(&browser));
     for (id, was) in json(&file)["lessons"].as_object_mut().expect("lessons by their ids") {
-        // What a tab can undo stays in that tab.
+        // Undo history belongs to its tab and is not imported.
         was.as_object_mut().expect("its fields").remove("undo");
         assert_eq!(lost(&in_full(was), &in_full(&all["lessons"][id]), id), Vec::<String>::new());
     }
@@ -224,7 +226,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
     assert_eq!(Settings::parse(settings).line(), settings);
 }
 
-/// A lesson that somebody packed and put beside the page.
+/// Users may host their own packed lessons next to the page.
 #[test]
 fn a_packed_lesson_opens_as_its_file_does() {
     let packed = lesson::unpack(&text("packed.json")).expect("it can be read");
@@ -234,7 +236,8 @@ fn a_packed_lesson_opens_as_its_file_does() {
     assert_eq!(hash(&packed), hash(&file));
 }
 
-/// Every key of some JSON by its path. Of the grammar also every name and word that files and edits may have.
+/// Collects the path of every JSON key. For the schema, `names` adds the names and choices allowed
+/// in files and edits.
 fn keys(json: &Value, path: &str, found: &mut BTreeSet<String>) {
     match json {
         Value::Object(fields) => {
@@ -251,7 +254,7 @@ fn keys(json: &Value, path: &str, found: &mut BTreeSet<String>) {
 fn names(json: &Value, path: &str, found: &mut BTreeSet<String>) {
     match json {
         Value::Object(fields) => {
-            // On what a rule rests and what a preset sets may be corrected.
+            // Skip rule evidence and preset values, which later versions may correct.
             let fields = fields
                 .iter()
                 .filter(|f| !["resource_rules", "rules", "presets"].contains(&f.0.as_str()));
@@ -272,7 +275,7 @@ fn names(json: &Value, path: &str, found: &mut BTreeSet<String>) {
     }
 }
 
-/// Scripts rely on commands, flags, exit codes and what JSON they print.
+/// Users' scripts rely on commands, flags, exit codes and JSON output.
 #[test]
 fn every_call_ends_as_it_did_and_its_json_has_all_that_it_had() {
     let calls = text("calls.tsv");

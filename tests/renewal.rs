@@ -1,5 +1,5 @@
-//! Renewal and release, correct and careless; what a client does when its lock is gone; and each of the
-//! judges of the public reports, shown by a run.
+//! Tests of correct and careless renewal and release, and of a client's reaction to a lost lock.
+//! Each kind of failure from the public reports also has a run here.
 
 mod support;
 
@@ -37,7 +37,7 @@ fn a_heartbeat_keeps_the_lease_for_as_long_as_the_work_takes() {
 
 #[test]
 fn corruption_comes_after_a_renewal_that_was_accepted_a_second_ago() {
-    // The renewal of 12 s is accepted; A stops at 12.2 s with its write still to send.
+    // The renewal at about 12 s is accepted. A pauses at 14.5 s, before it sends its write.
     let case = train().edits("at 14500ms pause client-a for 14s");
     let run = case.run();
     let v = &run.judgement.verdict;
@@ -47,7 +47,7 @@ fn corruption_comes_after_a_renewal_that_was_accepted_a_second_ago() {
     assert_eq!((counts(&v), v.harmed()), ((0, 1, 0), false));
 }
 
-/// The link to the service is cut for so long that the lease ends; the one to the resource is whole.
+/// A's link to the service is cut until after the lease expires. Its link to the resource works.
 fn cut_off() -> Case {
     train().edits("at 4s cut client-a lock-service for 20s")
 }
@@ -55,7 +55,8 @@ fn cut_off() -> Case {
 #[test]
 fn what_a_client_does_about_a_lost_lease_decides_between_lost_work_and_lost_safety() {
     let on_lost = |case: Case, policy: &str| {
-        // A renewal that times out tells nobody anything; a look at one's own clock does.
+        // A renewal timeout proves nothing. Only checking its own clock tells the client that the
+        // lease expired.
         case.task("client-a", "heartbeat", "loop; sleep 3s; renew; check; end")
             .set("renew.failure", policy)
     };
@@ -67,7 +68,7 @@ fn what_a_client_does_about_a_lost_lease_decides_between_lost_work_and_lost_safe
     let client = stopped.names().find("client-a").expect("it exists");
     let mut writes = stopped.record.events.iter().filter(|e| kind::kind(e) == "write");
     assert!(writes.all(|e| e.node != client), "its work is lost");
-    // A stop comes too late where nothing is noticed: a process that stands still looks at no clock.
+    // A paused process checks no clock, so it cannot stop until it resumes.
     let paused = on_lost(train(), "stop").edits("at 14500ms pause client-a for 14s").run();
     assert_eq!(paused.judgement.verdict.corruption, 0, "its heartbeat comes first");
 }
@@ -92,8 +93,8 @@ fn a_client_that_stops_leaves_half_and_one_that_undoes_leaves_nothing() {
     let v = &run.judgement.verdict;
     assert_eq!((v.torn_sections, v.invariant_broken, v.harmed()), (0, Some(0), false));
     assert_eq!((count(&run, "handle"), count(&run, "accept")), (1, 2));
-    // Carrying on, A writes the other half late, and nobody was there. For a while nobody was at work
-    // and half of it was written: that the judge saw.
+    // With `carry-on`, A writes the second half late, and no other client interferes. Meanwhile the
+    // judge saw the half-written state with no client at work.
     let v = transfer("carry-on").verdict();
     assert_eq!((v.torn_sections, v.outlived, v.invariant_broken), (0, 1, Some(1)));
 }
@@ -136,7 +137,7 @@ fn two_grants_at_once_by_a_service_that_forgets() {
 
 #[test]
 fn two_believers_and_for_how_long() {
-    // B hears of its grant 0.4 s after the end of A's, and works for 2.2 s; A sleeps on.
+    // B learns of its grant 0.4 s after A's lease expires, and works for 2.2 s. A is still paused.
     let run = race().run();
     let v = &run.judgement.verdict;
     let [began, ended] = ["believe", "doubt"].map(|what| when(&run, what, "client-b", 1));
@@ -158,7 +159,7 @@ fn an_update_is_lost() {
     assert_eq!(race().edits("set resource.check version").verdict().lost_updates, 0);
 }
 
-/// A overruns its lease; B holds the lock when A ends it; C gets in while B works.
+/// A overruns its lease and releases while B holds the lock. C then acquires it while B works.
 fn unconditional(rule: &str) -> Case {
     let work = "acquire; read x; work 6s; write x = x + 1; release";
     Case::new(&[("x", 0)])
@@ -172,19 +173,19 @@ fn unconditional(rule: &str) -> Case {
 fn a_careless_release_ends_anothers_lock() {
     let run = unconditional("careless").run();
     let v = &run.judgement.verdict;
-    // B’s own release, careless too, then ends C’s.
+    // B's release is careless too, and removes C's lock.
     assert_eq!((v.foreign_release, v.double_grant, v.broken_promises), (2, 1, 2));
     assert!(v.overlap_us > 0 && v.corruption > 0, "{}", lockscope::narrate::log(&run));
     assert_eq!(count(&run, "remove"), 2);
     let v = unconditional("correct").verdict();
     assert_eq!((v.foreign_release, v.double_grant, v.corruption), (0, 0, 0));
-    // A question first is enough where the lease is long over ...
+    // Checking the holder first is enough if the lease expired long ago.
     assert_eq!(unconditional("get-then-del").verdict().foreign_release, 0);
 }
 
 #[test]
 fn get_then_del_has_room_for_an_expiry_in_between() {
-    // ... and not where it ends between the question and the release.
+    // Checking the holder first fails if the lease expires between the check and the release.
     let case = |rule: &str| {
         unconditional(rule)
             .client("client-a", "0s", "acquire; work 9700ms; release")
@@ -203,7 +204,7 @@ fn a_lock_that_nobody_holds() {
         .client("client-a", "0s", "acquire; work 1s; release")
         .edits("drop client-a>lock-service#2")
         .verdict();
-    // It waits for an answer to its release from 1.1 s to 3.1 s; its lease ends at 10.05 s.
+    // A awaits the reply to its release from 1.1 s to 3.1 s. Its lease expires at 10.05 s.
     assert_eq!(v.orphan_us, 10_050_000 - 3_100_000);
 }
 
@@ -232,7 +233,7 @@ fn a_queue_wakes_one_for_each_release() {
     }
     let metrics = case.run().judgement.metrics;
     assert_eq!((metrics.releases, metrics.wakeups), (4, 3));
-    // Readers who wait for one writer are woken together, and all of them are needed.
+    // All readers behind one writer wake together. None of these wake-ups is wasted.
     let mut case = Case::new(&[]).client("client-a", "0s", "acquire; work 1s; release");
     for id in ["client-b", "client-c", "client-d"] {
         case = case.client(id, "100ms", "acquire shared; work 1s; release");
@@ -253,7 +254,7 @@ fn a_loss_that_its_holder_never_hears_of() {
     assert_eq!(told.verdict().loss_unreported, 0);
 }
 
-/// A's heartbeat stands still while B comes and goes; then it finds no lease.
+/// A is paused while B acquires and releases. A's next renewal then finds no lease.
 fn resurrection(rule: &str) -> Case {
     train().set("renew.rule", rule).edits("at 4s pause client-a for 12s")
 }
@@ -266,11 +267,11 @@ fn a_careless_renewal_hides_that_another_was_there() {
     assert_eq!((counts(v), v.lost_updates, v.loss_unreported), ((1, 0, 1), 1, 1));
     let told = lockscope::narrate::log(&run);
     assert!(told.contains("without being asked"), "{told}");
-    // The lease that was set again is ended by the release, which knows it by its old name.
+    // A's release names the old grant, but still ends the recreated lease.
     assert_eq!(count(&run, "free"), 2);
     let v = resurrection("correct").set("renew.failure", "stop").verdict();
     assert_eq!((v.silent_reacquire, v.stale_attempts, v.harmed()), (0, 0, false));
-    // While another holds it, even a careless renewal is refused.
+    // While another client holds the lock, even a careless renewal is refused.
     let held = train()
         .client("client-b", "1s", "acquire; work 9s; release")
         .set("renew.rule", "careless")
@@ -295,20 +296,21 @@ fn a_belief_ends_by_the_rule_that_the_client_keeps() {
         when(&run, "doubt", "client-a", 1)
     };
     let case = || Case::new(&[]).client("client-a", "0s", a);
-    // Its own deadline, when it looks at it.
+    // With a deadline, the belief ends when the program checks it.
     assert_eq!(ended(case()).0, 12_100_000);
-    // A flag: it believes until its program ends, whatever the clock says.
+    // Without a deadline, the belief is just a flag and lasts until the program ends.
     assert_eq!(ended(case().set("lease.deadline", "none")).0, 17_100_000);
-    // A call-back: its renewal is refused, and its handler ends the program.
+    // With a callback, a refused renewal runs the handler, which ends the program.
     let mut told =
         case().set("lease.deadline", "none").task("client-a", "beat", "sleep 11s; renew");
     let client = told.scenario.clients.get_mut("client-a").expect("it exists");
     client.on.insert("lost".into(), lines("stop main"));
     assert_eq!(ended(told).0, 11_100_000);
-    // A timer of its own ends it at the deadline, whatever the program does; a margin makes it earlier.
+    // A timer ends the belief at the deadline, independently of the program. A margin makes it
+    // earlier.
     let timer = case().set("deadline.rule", "timer");
     assert_eq!(ended(timer.set("client.margin", "2s")).0, 8_000_000);
-    // Nothing: it never looks and never asks.
+    // A client that never checks or renews believes until its program ends.
     let blind = Case::new(&[]).client("client-a", "0s", "acquire; work 17s");
     assert_eq!(ended(blind).0, 17_100_000);
 }
@@ -333,7 +335,7 @@ fn the_inspector_says_which_rule_a_belief_rests_on() {
     let blind = Case::new(&[]).client("client-a", "0s", "acquire; work 5s; release");
     let text = said(blind);
     assert!(text.contains("only a refusal or a notice ends the belief"), "{text}");
-    // And from when its own deadline is counted.
+    // The inspector also names the starting point of the client's deadline.
     let text = said(case());
     assert!(text.contains("Its own deadline is 10.00 s, 10 s after it asked."), "{text}");
     let text = said(case().set("lease.deadline", "receipt"));
@@ -342,7 +344,7 @@ fn the_inspector_says_which_rule_a_belief_rests_on() {
 
 #[test]
 fn a_margin_leaves_time_to_take_back_what_was_done() {
-    // Without it the undo arrives when B was granted the lock; with it B finds nothing.
+    // Without a margin, the undo arrives after B's grant. With a margin, B sees no partial change.
     let case = |margin: &str| {
         let mut case = transfer("stop-and-undo")
             .set("deadline.rule", "timer")

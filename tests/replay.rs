@@ -1,4 +1,5 @@
-//! Transcripts of real servers, played again; and that the replay sees what is wrong.
+//! Conformance tests: simulated servers must match the transcripts of real ones. The runner must
+//! also detect wrong transcripts.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -34,7 +35,7 @@ fn play(lines: &[Value]) -> lockscope::replay::Replayed {
     replay(&read(&text.join("\n")).expect("it has the form of a transcript"))
 }
 
-/// A transcript of one server without files.
+/// A transcript of one server without persistence.
 fn transcript(version: &str, steps: &[Value]) -> Vec<Value> {
     let server = "single node, --save '' --appendonly no";
     let meta = json!({ "meta": {
@@ -145,12 +146,13 @@ fn what_comes_after_a_step_that_is_not_modelled_is_not_judged_unless_that_only_l
         let made = transcript("redis 7.0.15", &[set.clone(), step(2, argv, ok()), get]);
         assert_eq!(counted(&made), (2, 0, 1), "{argv:?}");
     }
-    // In a transaction the answer of EXEC would lack what only looks.
+    // Inside a transaction, even an unmodelled read-only command would be missing from EXEC's
+    // reply.
     let queued = json!({ "type": "simple", "value": "QUEUED" });
     let exec = json!({ "type": "array", "value": ["x"] });
     let steps = [step(1, &["MULTI"], ok()), step(2, &["INFO"], queued), step(3, &["EXEC"], exec)];
     assert_eq!(counted(&transcript("redis 7.0.15", &steps)), (1, 0, 2));
-    // A change of the world that is not modelled may have changed anything.
+    // An unmodelled environment step may have changed any state.
     let steps = [env(1, "solar_flare", json!({})), step(2, &["SET", "a", "1"], ok())];
     assert_eq!(counted(&transcript("redis 7.0.15", &steps)), (0, 0, 2));
 }
@@ -246,7 +248,7 @@ fn a_name_in_no_list_is_an_error_of_redis_7_0_only_whose_list_is_whole() {
     }
 }
 
-/// Another answer than the recorded one.
+/// A reply that differs from the recorded one.
 fn another(reply: &Value) -> Option<Value> {
     let mut other = reply.clone();
     if let Some(ms) = reply["negotiated_timeout_ms"].as_u64() {
@@ -254,7 +256,7 @@ fn another(reply: &Value) -> Option<Value> {
         return Some(other);
     }
     if reply["header_zxid"].is_string() {
-        // The names of transactions keep their values, so that only this answer is another one.
+        // Leave the zxid symbols alone, so that only this reply differs.
         let before = reply["events_before_reply"].as_u64();
         other["events_before_reply"] = json!(before.unwrap_or(0) + 1);
         return Some(other);
@@ -337,7 +339,7 @@ fn what_is_not_modelled_is_named() {
         let after = step(3, &["SET", "a", "2"], ok());
         let made = transcript("redis 7.0.15", &[before, step(2, argv, ok()), after]);
         let replayed = play(&made);
-        // Each of them may have changed the server, so what came after it is not judged either.
+        // Each command may have changed the server, so later steps are not compared either.
         assert_eq!((replayed.passed, replayed.failed, replayed.not_modelled), (1, 0, 2));
         let said = &replayed.differences[0];
         assert_eq!(said.0, 3);
@@ -400,7 +402,7 @@ fn relations_of_the_last_line_are_looked_at() {
     made[last]["order"] = json!(["abs2 < abs1", "epoch(abs1) < epoch(abs2)"]);
     let replayed = play(&made);
     assert_eq!((replayed.passed, replayed.failed, replayed.not_modelled), (4, 1, 1));
-    // The same name for two values is a difference.
+    // One symbol bound to two values counts as a difference.
     made[4]["reply"] = ends("abs1");
     made[last]["order"] = json!([]);
     assert_eq!(play(&made).failed, 1);

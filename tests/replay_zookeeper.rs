@@ -1,11 +1,12 @@
-//! The replay of ZooKeeper's transcripts: that it names what it cannot play and sees what is wrong.
+//! Tests of the ZooKeeper conformance runner. It must report unmodelled steps and detect
+//! mismatches.
 
 use lockscope::replay::{Replayed, answered, asked, came, read, replay};
 use serde_json::{Value, json};
 
 const ALONE: &str = "standalone, tickTime=500 minSessionTimeout=1000 maxSessionTimeout=10000";
 
-/// A transcript of these steps and events, which are numbered here.
+/// Builds a transcript from these steps and events, and numbers them.
 fn transcript(server: &str, lines: &[Value], order: &[&str]) -> Vec<Value> {
     let meta = json!({ "meta": {
         "format": 1, "system": "zookeeper", "scenario": "made here",
@@ -59,7 +60,7 @@ fn no_node(zxid: &str) -> Value {
     json!({ "type": "error", "code": -101, "error": "NoNode", "header_zxid": zxid })
 }
 
-/// The stat of a znode that was made by the first transaction and that `mzxid` changed last.
+/// The stat of a znode created by the first transaction and last modified by `mzxid`.
 fn stat(mzxid: &str, version: u64, owner: Value) -> Value {
     json!({ "czxid": "zxid1", "mzxid": mzxid, "version": version, "cversion": 0, "aversion": 0,
         "ephemeralOwner": owner, "dataLength": version, "numChildren": 0, "pzxid": "zxid1" })
@@ -207,7 +208,8 @@ fn an_event_that_comes_before_an_answer_is_counted_there() {
     assert_eq!(alone(&lines(json!(1))).differences, []);
     assert_eq!(alone(&lines(json!(2))).failed, 1);
     assert_eq!(alone(&lines(json!(null))).failed, 1);
-    // Between two quick clients nobody looked: what came meanwhile precedes the next answer.
+    // The recorder did not poll between two quick steps. Events from that gap precede the next
+    // reply.
     let quick = |before: u64| {
         let mut lines = lines(json!(0));
         lines[2] = create("B", "/a", "zxid2");
@@ -225,7 +227,7 @@ fn an_event_that_comes_before_an_answer_is_counted_there() {
     assert_eq!(alone(&quick(2)).failed, 1);
 }
 
-/// Steps of three servers, with a client at each of these.
+/// Replays steps on three servers. `at` lists each client and the server it first connects to.
 fn three(at: &[(&str, &str)], rest: &[Value], order: &[&str]) -> Replayed {
     let connected = |(number, (client, server)): (usize, &(&str, &str))| {
         let reply = json!({
@@ -255,7 +257,7 @@ fn names(client: &str, zxid: &str) -> Value {
 fn whoever_goes_to_a_survivor_goes_home_or_wherever_all_is_as_recorded() {
     let kill = env("kill", json!({ "role": "leader", "signal": "SIGKILL" }));
     let elected = env("new_leader_elected", json!({}));
-    // A follower is at the last transaction, a new leader at the beginning of its epoch.
+    // A follower reports the last transaction's zxid. A new leader reports the start of its epoch.
     for (zxid, order) in [("zxid1", None), ("zxid2", Some("zxid1 < zxid2"))] {
         let rest = [
             create("A", "/a", "zxid1"),
@@ -267,7 +269,7 @@ fn whoever_goes_to_a_survivor_goes_home_or_wherever_all_is_as_recorded() {
         let order: Vec<&str> = order.into_iter().collect();
         assert_eq!(three(&[("A", "role:leader")], &rest, &order).differences, [], "{zxid}");
     }
-    // The follower that lived under its connection is the only choice.
+    // If the client's previous server survived, that follower is the only choice.
     let rest = |server: &str| {
         [
             create("A", "/a", "zxid1"),
@@ -399,7 +401,8 @@ fn steps_are_told_in_the_words_of_zk_cli() {
     assert_eq!(came(&event), "NodeDeleted /a");
 }
 
-/// A step that changes something is named and not played, and what comes behind it is not judged.
+/// Asserts that a state-changing step is reported as not modelled, and that later steps are not
+/// compared.
 fn named(change: Value, said: &str) {
     let lines = [connect("A", "session1"), change.clone(), create("A", "/b", "zxid1")];
     let replayed = alone(&lines);
@@ -538,7 +541,7 @@ fn a_field_of_an_answer_or_an_event_that_is_not_known_is_named() {
     told[2]["reply"]["events_before_reply"] = json!(1);
     assert_eq!(alone(&told).differences, []);
     strange(told.clone(), 1, "reply");
-    // What came after it is accounted for all the same.
+    // The event after this reply is still accounted for.
     strange(told.clone(), 2, "reply");
     strange(told.clone(), 3, "event");
     strange(told.clone(), 4, "reply");
@@ -594,7 +597,7 @@ fn an_answer_that_lacks_a_field_is_not_taken_for_compared() {
             let at = format!("/{part}{at}");
             let fields = lines[place].pointer(&at).and_then(Value::as_object);
             for name in fields.into_iter().flat_map(|fields| fields.keys()) {
-                // The type says what an answer or an event is at all.
+                // Keep `type`, which identifies the kind of reply or event.
                 let whole = at == "/reply" || at == "/event";
                 if whole && ["type", "events_before_reply"].contains(&name.as_str()) {
                     continue;
@@ -603,7 +606,7 @@ fn an_answer_that_lacks_a_field_is_not_taken_for_compared() {
                 less[place].pointer_mut(&at).and_then(Value::as_object_mut).map(|f| f.remove(name));
                 let replayed = alone(&less);
                 let (line, said) = &replayed.differences[0];
-                // The first line is the `meta`; what is wrong with an event is told of its step.
+                // Line 1 is the `meta`. An error in an event is reported at the line of its step.
                 let of_step = place + 2 - usize::from(part == "event");
                 assert_eq!(*line, of_step, "{at} {name} {said}");
                 assert!(said.contains(&format!("without `{name}`")), "{at} {name} {said}");
@@ -613,7 +616,7 @@ fn an_answer_that_lacks_a_field_is_not_taken_for_compared() {
         }
     }
     assert!(removed > 40, "{removed} fields");
-    // A word that contradicts its number is a difference.
+    // An error name that contradicts its code counts as a difference.
     let mut other = lines.clone();
     other[5]["reply"]["error"] = json!("NodeExists");
     assert_eq!(alone(&other).failed, 1);

@@ -1,4 +1,4 @@
-//! Every way in which a resource can check, and what each of them lets through.
+//! Tests of every resource check, and of the stale writes that each check lets through.
 
 mod support;
 
@@ -7,7 +7,7 @@ use lockscope::run::{Run, compile, kind};
 use lockscope::systems::Registry;
 use support::{Case, lines, when};
 
-/// Two clients take 10 each; A stops before its write for so long that it writes after B did.
+/// Two clients each subtract 10. A pauses before its write and resumes after B's write.
 fn late(check: &str) -> Case {
     let take = "acquire; read x; work 1s; write x = x - 10; release";
     Case::new(&[("x", 100)])
@@ -18,8 +18,7 @@ fn late(check: &str) -> Case {
         .edits("pause client-a before write#1 for 12s")
 }
 
-/// The same, but A wakes up when B was granted the lock and has read, and has not written: the
-/// first-touch gap.
+/// Like `late`, but A resumes between B's read and B's write: the first-touch gap.
 fn first_touch(check: &str) -> Case {
     let mut case = late(check);
     case.edits = lines("pause client-a before write#1 for 10s");
@@ -62,7 +61,7 @@ fn a_write_that_comes_last_is_stopped_by_every_check_and_by_none_without_one() {
     assert_eq!((stale(&v), v.harmed()), ((0, 1, 0), false));
     let v = late("none").verdict();
     assert_eq!((stale(&v), v.corruption, v.lost_updates), ((1, 0, 0), 1, 1));
-    // A gateway that does not check only passes on.
+    // A gateway without a check only forwards.
     let v = gateway(late("none")).verdict();
     assert_eq!((stale(&v), v.corruption), ((1, 0, 0), 1));
 }
@@ -74,7 +73,7 @@ fn b100_a_late_write_that_comes_before_the_first_write_of_the_newer_holder_loses
         assert_eq!((stale(&v), v.lost_updates, v.corruption), ((1, 0, 0), 1, 1), "{check}");
         assert_eq!(v.invariant_broken, Some(1));
     }
-    // Any of these closes the gap: reads with the token, a claim, versions, asking who holds.
+    // Each of these closes the gap: reads with a token, a claim, a version check, a session check.
     let v = first_touch("token").set("resource.reads", "token").verdict();
     assert_eq!((stale(&v), v.harmed()), ((0, 1, 0), false));
     for check in ["token", "token-volatile", "claim"] {
@@ -83,7 +82,7 @@ fn b100_a_late_write_that_comes_before_the_first_write_of_the_newer_holder_loses
     }
     let v = first_touch("session").verdict();
     assert_eq!((stale(&v), v.harmed()), ((0, 1, 0), false));
-    // With versions A comes first and wins; B, the rightful holder, is refused and must try again.
+    // With versions, A writes first and wins. B, the rightful holder, is refused and must retry.
     let v = first_touch("version").verdict();
     assert_eq!((stale(&v), v.legit_rejected, v.lost_updates, v.corruption), ((1, 0, 0), 1, 0, 0));
 }
@@ -102,8 +101,8 @@ fn b101_a_mark_is_kept_for_each_lock_and_tokens_of_another_lock_are_not_compared
     case.scenario.resources.insert("ledger".into(), ledger);
     let v = case.verdict();
     assert_eq!((v.legit_rejected, stale(&v)), (0, (0, 0, 0)));
-    // With one mark for both locks, B's 41 would stand against A's 45, and B would never get in. A
-    // gateway in front of both resources keeps one mark for each lock too.
+    // With one highest token for both locks, A's 45 would block B's 41 forever. A gateway in front
+    // of both resources also tracks each lock separately.
     case.scenario.gateway = true;
     let v = case.set("resource.check", "gateway").verdict();
     assert_eq!((v.legit_rejected, v.grants), (0, 6));
@@ -121,7 +120,8 @@ fn b103_a_mark_that_is_not_durable_lets_the_stale_write_in_after_a_restart() {
 
 #[test]
 fn a_racy_resource_lets_a_write_pass_that_it_would_refuse_by_the_time_that_it_is_written() {
-    // A's write comes at 10 s, before B's grant at 10.05 s; it is written at 10.5 s, after B's read.
+    // A's write arrives at 10 s, before B's grant at 10.05 s. The resource applies it at 10.5 s,
+    // after B's read.
     let mut case = late("token-racy").set("resource.reads", "token").set("resource.gap", "500ms");
     case.edits = lines("pause client-a before write#1 for 8750ms");
     let run = case.run();
@@ -130,7 +130,7 @@ fn a_racy_resource_lets_a_write_pass_that_it_would_refuse_by_the_time_that_it_is
     assert!(when(&run, "serve", "resource", 2).0 < 10_500_000, "B's read came between");
     let v = &run.judgement.verdict;
     assert_eq!((stale(v), v.lost_updates, v.corruption), ((1, 0, 0), 1, 1));
-    // The same moments with an atomic check: A's write stands before B's read.
+    // With the same timing and an atomic check, A's write is applied before B's read.
     let mut atomic = case.set("resource.check", "token");
     atomic.edits = lines("pause client-a before write#1 for 8750ms");
     let v = atomic.verdict();
@@ -152,13 +152,13 @@ fn what_is_checked_and_not_written_counts_as_pending_and_a_crash_forgets_it() {
 
 #[test]
 fn a_claim_is_needed_where_claims_are_checked_and_a_newer_one_shuts_the_older_out() {
-    // Without any claim nobody is let in.
+    // Without a claim, the resource rejects every operation.
     let run = late("claim").run();
     assert_eq!((count(&run, "serve"), count(&run, "accept"), count(&run, "claim")), (0, 0, 0));
     assert!(count(&run, "reject") > 0);
     let run = claiming(late("claim")).run();
     assert_eq!((count(&run, "mark"), count(&run, "accept")), (2, 1));
-    // A claim touches no cell: no version is made, and nothing of it can be lost.
+    // A claim touches no cell, so it creates no version and cannot be a lost update.
     assert_eq!(run.judgement.verdict.corruption + run.judgement.verdict.torn_sections, 0);
     let told = lockscope::narrate::log(&run);
     assert!(told.contains("Client A claims the resource for itself, with token 41."), "{told}");
@@ -167,7 +167,8 @@ fn a_claim_is_needed_where_claims_are_checked_and_a_newer_one_shuts_the_older_ou
     );
 }
 
-/// Random values have no order: where any claim counts, a lower one does too, and the late write is refused.
+/// Random tokens have no order. Under `last-claim` a lower claim also counts, so the resource
+/// rejects the stale write.
 #[test]
 fn where_the_last_claim_counts_a_value_need_not_be_higher_than_the_one_before() {
     let random =
@@ -198,8 +199,8 @@ fn a_claim_goes_to_every_resource_that_the_lock_guards() {
 
 #[test]
 fn a_session_check_speaks_of_the_past_where_lock_and_data_are_two_stores() {
-    // The service says yes at 10.0 s; the lease ends at 10.05 s, B is granted the lock and reads;
-    // the answer is held up on its way, and A's write is applied after that.
+    // The service confirms A's lease at 10.0 s, but its reply is delayed. The lease expires at
+    // 10.05 s, and B gets the lock and reads. Only then is A's write applied.
     let mut case = late("session").set("request.timeout", "10s");
     case.edits =
         lines("pause client-a before write#1 for 8550ms; delay lock-service>resource#2 by 400ms");
@@ -207,7 +208,7 @@ fn a_session_check_speaks_of_the_past_where_lock_and_data_are_two_stores() {
     assert_eq!(count(&run, "inquire"), 4);
     let v = &run.judgement.verdict;
     assert_eq!((stale(v), v.corruption), ((1, 0, 0), 1), "{}", lockscope::narrate::log(&run));
-    // Random values will do here: the service knows whose they are.
+    // Random tokens suffice here, because the service knows their owners.
     let v = late("session").set("lease.token", "random").seed(6).verdict();
     assert_eq!((stale(&v), v.harmed()), ((0, 1, 0), false));
 }
@@ -235,7 +236,7 @@ fn a_gateway_stops_what_goes_through_it_and_nothing_that_goes_around() {
     let v = &run.judgement.verdict;
     assert_eq!((stale(v), v.corruption), ((1, 0, 0), 1));
     assert_eq!(count(&run, "forward"), 2, "B's read and write alone go through");
-    // The one that is checked is at the gateway, not at the resource.
+    // The gateway performs the check, not the resource.
     let run = through("concurrent").run();
     let names = run.names();
     let rejects = run.record.events.iter().filter(|e| kind::kind(e) == "reject");
@@ -244,8 +245,8 @@ fn a_gateway_stops_what_goes_through_it_and_nothing_that_goes_around() {
 
 #[test]
 fn a_gateway_has_a_gap_of_its_own_unless_it_lets_one_through_at_a_time() {
-    // A's write is checked while 42 is unknown, and held up on its way to the resource. B's read and
-    // write go through meanwhile, each checked: 41 is written over 42.
+    // The gateway checks A's write before it has seen 42. The write is then delayed on its way to
+    // the resource. B's read and write pass the check meanwhile, so 41 overwrites 42.
     let held = "pause client-a before write#1 for 8650ms; delay gateway>resource#2 by 4s";
     let case = |order: &str| {
         let mut case = through(order).set("resource.reads", "token").set("request.timeout", "20s");
@@ -257,7 +258,7 @@ fn a_gateway_has_a_gap_of_its_own_unless_it_lets_one_through_at_a_time() {
     let run = case("serial").run();
     let v = &run.judgement.verdict;
     assert!(!v.harmed(), "{}", lockscope::narrate::log(&run));
-    // One that gives up waiting is overtaken too: a time-out is an unknown.
+    // A serial gateway that times out has the same gap, because the write's outcome is unknown.
     let impatient = case("serial").set("request.timeout", "2s").verdict();
     assert_eq!((impatient.stale_accepted, impatient.corruption), (1, 1));
 }
@@ -312,7 +313,7 @@ fn ten_workers_insert_one_key_and_one_row_is_there() {
 
 #[test]
 fn a_conditional_write_is_decided_where_it_is_written() {
-    // UPDATE job SET state = 1 WHERE state = 0: one of the two wins, whoever was slow.
+    // Like UPDATE job SET state = 1 WHERE state = 0. Exactly one client wins, regardless of timing.
     let take = "read state; work 1s; write state = 1 where state == 0; if rejected goto out; \
                 write owner = 7; out:";
     let case = Case::new(&[("state", 0), ("owner", 0)])
@@ -321,7 +322,7 @@ fn a_conditional_write_is_decided_where_it_is_written() {
     let run = case.run();
     assert_eq!((count(&run, "accept"), count(&run, "reject")), (2, 1));
     assert!(!run.judgement.verdict.harmed());
-    // The client's own numbers may stand in the condition too.
+    // The condition may also use the client's locals.
     let take = "read state as seen; write state = seen + 1 where state == seen and owner < 5";
     let run = Case::new(&[("state", 3), ("owner", 4)]).client("client-a", "0s", take).run();
     assert_eq!((count(&run, "accept"), count(&run, "reject")), (1, 0));
@@ -378,7 +379,7 @@ fn a_timestamp_goes_back_with_the_clock_and_locks_the_rightful_holder_out() {
         .client("client-b", "25s", "acquire; write x = 2; release");
     let v = case.verdict();
     assert_eq!((v.token_regress, v.legit_rejected), (Some(0), 0));
-    // Two regimes of the clock: what comes later has the lower number.
+    // After the clock jumps back, the later grant has the lower token.
     let v = case.edits("at 23s clock lock-service -8s").verdict();
     assert_eq!((v.token_regress, v.legit_rejected), (Some(1), 1));
 }
@@ -472,7 +473,8 @@ fn a_resource_turns_to_the_next_server_when_one_does_not_answer_or_is_out_of_the
         "at 3s kill zk-a",
         "at 3s pause zk-a for 50s",
         "at 3s cut resource zk-a for 50s",
-        // Without its leader and the other follower it leaves the quorum, and says so.
+        // Cut off from the leader and the other follower, the server leaves the quorum and reports
+        // that.
         "at 3s cut {zk-a}|{zk-b zk-c} for 50s",
     ] {
         let run = case().edits(edits).run();
@@ -481,7 +483,7 @@ fn a_resource_turns_to_the_next_server_when_one_does_not_answer_or_is_out_of_the
         assert_eq!((v.grants, v.legit_rejected), (1, 0), "{edits}: {v:?}\n{log}");
         assert!(log.contains("ZooKeeper B"), "{edits}");
     }
-    // A minority is no service: nobody can say who holds.
+    // Without a majority, no server can confirm the holder.
     let run = case().edits("at 20s kill zk-b; at 20s kill zk-c").run();
     assert!(run.judgement.verdict.legit_rejected > 0);
 }

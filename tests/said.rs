@@ -1,4 +1,5 @@
-//! That the headline and the log say whose fault it was, how often it happened, and what a client knew.
+//! Tests of the headline and the log. They must name the culprit, the number of occurrences, and
+//! the client's knowledge.
 
 mod support;
 
@@ -7,7 +8,7 @@ use lockscope::narrate;
 use lockscope::run::Run;
 use support::Case;
 
-/// A holder whose renewal is answered in vain, and who gives up although its lease lasts.
+/// A holder whose renewal reply is lost. It gives up although its lease is still valid.
 fn gives_up() -> Case {
     let heartbeat = "loop; sleep 3s; renew; if timeout goto lost; end; lost:; give-up; stop main";
     Case::new(&[("n", 0)])
@@ -47,7 +48,7 @@ fn said(run: &Run) -> String {
     format!("{} {}", headline.word, headline.rest)
 }
 
-/// Holds each run's headline against a part of it.
+/// Asserts that each run's headline contains the given text.
 fn assert_said(cases: impl IntoIterator<Item = (Case, &'static str)>) {
     for (case, part) in cases {
         let said = said(&case.run());

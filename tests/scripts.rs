@@ -1,9 +1,8 @@
-//! Random scripts of edits of all kinds, on scenarios that are random too: whatever anybody does to a
-//! run, the same things hold.
+//! Property tests of run invariants on every system, with random scenarios and random edits.
 //!
-//! Settings are drawn from what the systems declare, so that a new one is among them by itself.
-//! `LOCKSCOPE_SCRIPTS=100000 cargo test --release --test scripts` runs more; a failure prints the command
-//! that replays it.
+//! Settings are drawn from the systems' declarations, so new settings are covered automatically.
+//! `LOCKSCOPE_SCRIPTS=100000 cargo test --release --test scripts` runs more. A failure prints the
+//! command that replays it.
 
 mod support;
 
@@ -18,7 +17,7 @@ use support::{Case, Draws, busy, random_edit};
 
 const SCRIPTS: u64 = 3_000;
 
-/// What may stand in a program, one after the other; labels only ahead, so that nothing runs for ever.
+/// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[
     "acquire",
     "acquire within 3s",
@@ -65,7 +64,7 @@ fn program(draws: &mut Draws) -> String {
 
 fn value(draws: &mut Draws, spec: &Spec) -> String {
     match spec.kind {
-        // Without any delay, who asks again at once asks for ever.
+        // With zero delay, immediate retries would loop forever.
         Kind::Span if spec.key == "link.delay" => draws.pick(&["1ms", "50ms", "200ms"]).into(),
         Kind::Span if spec.key == "acquire.retry" => draws.pick(&["100ms", "300ms", "3s"]).into(),
         Kind::Span => draws.pick(&["0s", "1ms", "40ms", "350ms", "2s", "10s"]).into(),
@@ -88,7 +87,7 @@ fn system(seed: u64) -> &'static str {
     ["lease", "redis", "zookeeper", "redlock"][(seed % 4) as usize]
 }
 
-/// What `acquire` does on ZooKeeper, step by step.
+/// The steps of `acquire` on ZooKeeper.
 const STEPS: [&str; 10] = [
     "enter",
     "queue:",
@@ -102,7 +101,7 @@ const STEPS: [&str; 10] = [
     "mine:",
 ];
 
-/// Puts a scenario on another system: its servers take the place of the lease service.
+/// Ports a scenario from the lease service to another system.
 fn put_on(case: &mut Case, system: &str) {
     let known = specs(system);
     case.scenario.system = system.into();
@@ -131,7 +130,7 @@ fn put_on(case: &mut Case, system: &str) {
     }
 }
 
-/// A scenario with its edits: what does not compile is left out.
+/// A random scenario with random edits. Programs and edits that do not compile are left out.
 fn script(seed: u64) -> Case {
     let mut draws = Draws::new(seed);
     let mut case = busy(&mut draws);
@@ -160,7 +159,7 @@ fn script(seed: u64) -> Case {
     case
 }
 
-/// What can be ordered of servers: replicas of `redis-a`, and keys of all.
+/// A random admin command: an eviction or a failover.
 fn order(draws: &mut Draws, servers: &[String]) -> String {
     let server =
         |draws: &mut Draws| servers[draws.up_to(servers.len() as u64 - 1) as usize].clone();
@@ -188,7 +187,7 @@ fn random_line(draws: &mut Draws, case: &Case, all: &[Spec]) -> String {
     format!("at {at}ms set {} {}", spec.key, value(draws, &spec))
 }
 
-/// Adds an edit, unless it means nothing here.
+/// Adds an edit if it compiles in this scenario.
 fn add(case: &mut Case, edit: String) -> bool {
     case.edits.push(edit);
     let good = compile(&case.scenario, &case.edits, &Registry::standard()).is_ok();
@@ -220,7 +219,8 @@ fn is_determined(case: &Case, run: &Run) -> Checked {
     demand(run.judgement == again.judgement, || "the judgements differ".into())
 }
 
-/// Time goes on, causes come first, the run ends in time, and not because it grew too long.
+/// Time is monotonic, and causes precede effects. The run ends by its deadline and hits no size
+/// limit.
 fn goes_on(run: &Run) -> Checked {
     let mut last = Default::default();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -234,7 +234,7 @@ fn goes_on(run: &Run) -> Checked {
     demand(run.end >= last && run.end <= run.compiled.plan.until, || "a wrong end".into())
 }
 
-/// What a stream delivers is a prefix of what was sent on it, in order, never faster than its link.
+/// Each stream delivers a prefix of its sent messages, in order and never faster than its link.
 fn streams_deliver_prefixes(run: &Run) -> Checked {
     let mut streams: BTreeMap<(ConnId, ProcId), (bool, Option<EventId>)> = BTreeMap::new();
     for message in &run.record.messages {
@@ -253,7 +253,7 @@ fn streams_deliver_prefixes(run: &Run) -> Checked {
     Ok(())
 }
 
-/// A process that stands still says nothing until it goes on.
+/// A stopped process sends and testifies nothing until it resumes.
 fn the_stopped_are_silent(run: &Run) -> Checked {
     let mut still = vec![false; run.names().nodes.len()];
     for (index, event) in run.record.events.iter().enumerate() {
@@ -261,7 +261,8 @@ fn the_stopped_are_silent(run: &Run) -> Checked {
         match event.what {
             What::Halt(..) => still[node] = true,
             What::Resume | What::Crash(_) => still[node] = false,
-            // What its clocks will show is no word of its own.
+            // These notes only predict deadlines from the clocks. They are not actions of the
+            // process.
             What::Note(Testimony::Expires(..) | Testimony::Moves(..)) => {}
             What::Note(_) | What::Send(..) => {
                 demand(!still[node], || format!("event {index} of one that stands still"))?;
@@ -272,7 +273,7 @@ fn the_stopped_are_silent(run: &Run) -> Checked {
     Ok(())
 }
 
-/// The counts add up, and each is shown by its findings.
+/// The verdict's counts add up and match the findings.
 fn the_judge_is_sane(run: &Run) -> Checked {
     let v = &run.judgement.verdict;
     let sum = v.stale_accepted + v.stale_rejected + v.stale_pending;
@@ -327,7 +328,7 @@ fn state(world: &World<Locks>, nodes: usize) -> String {
     (0..nodes as u16).map(of).collect::<Vec<_>>().join("\n")
 }
 
-/// Seeking shows what a replay shows.
+/// Seeking gives the same state as a replay from the start.
 fn seeking_is_replaying(run: &Run, draws: &mut Draws) -> Checked {
     let nodes = run.names().nodes.len();
     let (mut world, mut record) = (World::new(run.compiled.plan.clone()), Record::default());
@@ -345,7 +346,7 @@ fn seeking_is_replaying(run: &Run, draws: &mut Draws) -> Checked {
     demand(record.events.len() == run.record.events.len(), || "a replay is shorter".into())
 }
 
-/// An edit at a moment changes nothing before it. One that comes when all is over makes the run longer.
+/// A timed edit changes no earlier event. An edit after the end only lengthens the run.
 fn the_past_stays(case: &Case, run: &Run, draws: &mut Draws) -> Checked {
     let mut other = Case { scenario: case.scenario.clone(), edits: case.edits.clone() };
     let all = specs(&case.scenario.system);
@@ -368,7 +369,7 @@ fn the_past_stays(case: &Case, run: &Run, draws: &mut Draws) -> Checked {
     demand(differs.is_none(), || format!("`{edit}` changes event {differs:?} of the past"))
 }
 
-/// Edits read back as they print, and every event, mark and export can be put in words.
+/// Printed edits parse back unchanged. Every event, mark and export can be rendered.
 fn words_hold(run: &Run) -> Checked {
     let ids: Vec<&str> = run.names().nodes.iter().map(|n| n.id.as_str()).collect();
     for edit in &run.compiled.edits {
@@ -429,7 +430,7 @@ fn whatever_is_done_to_a_run_the_same_things_hold() {
 
 #[test]
 fn scripts_are_of_all_kinds() {
-    // This arises where a run is cut off.
+    // A `limit` event occurs only in a run that is cut off.
     let never = ["limit"];
     let mut missing: Vec<&str> = kind::KINDS.iter().map(|k| k.0).collect();
     missing.retain(|word| !never.contains(word));

@@ -1,4 +1,5 @@
-//! The shortest pause that harms equals the closed form, and the two runs show the one swap.
+//! Tests of the threshold search. The shortest harmful pause must match a formula. The safe and
+//! harmful runs show which two events swapped.
 
 mod support;
 
@@ -20,7 +21,8 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
         let compiled = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
         let find = |goal| knife_edge(&compiled, &case.edits, 0, goal).expect("there is an edge");
         let edge = find(Goal::Harm);
-        // A pauses after its grant, its read and its work; B's read is the newer holder's touch.
+        // A pauses after its grant, its read and its work. B's read is the newer holder's first
+        // access.
         let pause_start = 4 * delay + 1_000_000;
         let newer_touch = delay + ttl + 2 * delay;
         let expected = (newer_touch - pause_start - delay).div_ceil(1_000);
@@ -50,13 +52,14 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
 
 #[test]
 fn there_is_no_edge_behind_a_check_and_none_without_a_pause() {
-    // Reads show the newer token, so that no write slips in between.
+    // Reads carry the newer token, so no stale write fits between B's read and write.
     let case = race().edits("set resource.check token").edits("set resource.reads token");
     let compiled = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
     let find = |index, goal| knife_edge(&compiled, &case.edits, index, goal);
     assert!(matches!(find(0, Goal::Harm), Err(NoEdge::Never(_))));
     assert_eq!(find(1, Goal::Harm).unwrap_err(), NoEdge::NoLength);
-    // The late write comes behind the check as well, and from the newer write on it is rejected.
+    // A stale write still occurs with the check. The resource rejects it once it has seen the newer
+    // token.
     let stale = find(0, Goal::Stale).expect("there is an edge");
     assert_eq!(stale.harmful_run.judgement.verdict.stale_accepted, 1);
     let rejected = find(0, Goal::Rejected).expect("there is an edge");

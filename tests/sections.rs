@@ -1,5 +1,5 @@
-//! Which operations are one piece of work: what a task has read stays read, wherever its lock begins
-//! and ends, and two tasks of one client are two workers.
+//! Tests of how the judge groups operations into sections. A task's reads count regardless of where
+//! its lock begins and ends. Two tasks of one client are separate workers.
 
 mod support;
 
@@ -22,7 +22,7 @@ fn two(program: &str) -> Case {
 #[test]
 fn an_update_is_lost_wherever_the_lock_begins_and_ends() {
     for program in [
-        // Read before the lock; written after it; given up on the way; without any lock.
+        // In order: a read before the lock, writes after the release, a lock given up, no lock.
         "read x; acquire; work 1s; write x = x + 1; release",
         "acquire; read x; release; work 1s; write x = x + 1",
         "acquire; read x; release; work 1s; acquire; write x = x + 1; release",
@@ -71,11 +71,11 @@ fn what_is_read_again_or_not_used_does_no_harm() {
         // Two locks for two cells, in turn, with one local for both.
         "repeat 3; acquire; read x as v; write x = v + 1; release; acquire; read y as v; \
          write y = v + 1; release; end",
-        // A value that nobody changes is used in each round.
+        // Each round uses a value that never changes.
         "read limit; repeat 3; acquire; read x; write x = x + limit; release; end",
         // Polling for a change.
         "again:; read x; if x == 0 goto go; if x > 1 goto out; sleep 100ms; goto again; go:; out:",
-        // An optimistic try that is refused reads again.
+        // A rejected optimistic attempt reads again.
         "again:; read x; read y; work 200ms; write x = x + y + 1 where version; if rejected goto again",
         // Blind writers.
         "acquire; write x = 7; release; sleep 1s; acquire; write x = 8; release",
@@ -98,7 +98,7 @@ fn two_tasks_of_one_client_are_two_workers() {
             .verdict();
         assert_eq!((harm(&v), v.invariant_broken), ((1, 1), Some(1)), "{lock:?}");
     }
-    // A mutex of their own, here a lock for each task in turn, keeps them apart.
+    // Tasks that take turns, as under a local mutex, do not conflict.
     let v = Case::new(&[("x", 0)])
         .client("client-a", "0s", "read x as a; write x = a + 1; sleep 3s")
         .task("client-a", "second", "sleep 1s; read x as b; write x = b + 1")
@@ -112,7 +112,7 @@ fn a_job_is_done_by_its_write_or_by_its_name() {
     assert_eq!(twice("acquire; job mail; work 20ms; release"), Some(1));
     assert_eq!(twice("acquire; job mail; write x = 1; release"), Some(1));
     assert_eq!(twice("acquire; write x = 1; job mail; release"), Some(1));
-    // The second one finds the first one's row, and does nothing.
+    // The second client finds the first client's row and does nothing.
     assert_eq!(twice("acquire; job mail; insert x = 1; release"), Some(0));
     assert_eq!(
         twice("acquire; read x; if x == 1 goto out; job mail; write x = 1; out:; release"),
@@ -137,7 +137,7 @@ fn a_refusal_teaches_what_it_refused_on() {
     assert_eq!(case(by_refusal).corruption, 1);
     let by_reading = "read stored; read valid; if valid == stored goto end; write dead = 1; end:";
     assert_eq!(case(by_reading).corruption, 1);
-    // Both are looked at again before anything is decided.
+    // The client reads both cells again before it decides.
     let again = "read stored; write valid = 2 where valid == stored; if ok goto end; sleep 3s; \
                  read stored; read valid; if valid == stored goto end; write dead = 1; end:";
     assert_eq!(case(again).corruption, 0);
@@ -160,8 +160,8 @@ fn a_look_at_one_cell_is_no_harm() {
     assert_eq!(case("read status; write rows = status").corruption, 1);
 }
 
-/// A random program without jumps: reads, then a write of all that was read; a lock that begins and
-/// ends anywhere, or nowhere. All of it is one piece of work.
+/// A random program without jumps. It reads cells, then writes values that depend on all its reads.
+/// An optional lock covers a random part. The whole program is one section.
 fn random_program(draws: &mut Draws, task: usize) -> String {
     let mut cells = vec!["x", "y", "z"];
     let (mut lines, mut sum) = (Vec::new(), "1".to_string());
@@ -175,7 +175,7 @@ fn random_program(draws: &mut Draws, task: usize) -> String {
         lines.push(format!("write {} = {sum}", draws.pick(&["x", "y", "z"])));
     }
     if draws.up_to(3) > 0 {
-        // What is read after a release belongs to other work, so that the lock ends behind the reads.
+        // A read after a release would start another section, so the release follows the reads.
         let end = reads + draws.up_to((lines.len() - reads) as u64) as usize;
         lines.insert(end, "release".into());
         lines.insert(draws.up_to(reads as u64) as usize, "acquire".into());
@@ -185,10 +185,11 @@ fn random_program(draws: &mut Draws, task: usize) -> String {
     lines.join("; ")
 }
 
-/// An operation: whose, on which cell, at which place in the order of that cell, and whether it writes.
+/// An operation: its worker, its cell, its position in the cell's history, and whether it writes.
 type Done = ((ProcId, u16), CellId, u32, bool);
 
-/// What was read and written, by worker: a write makes version v at 2v, a read of v is at 2v + 1.
+/// All reads and writes of a run. Writing version v has position 2v; reading it has position 2v +
+/// 1.
 fn operations(run: &Run) -> Vec<Done> {
     let events = run.record.events.iter();
     let done = events.filter_map(|event| match event.note()? {
@@ -203,7 +204,7 @@ fn operations(run: &Run) -> Vec<Done> {
         .collect()
 }
 
-/// Whether the workers could have worked one after the other with the same result, by trying all orders.
+/// Whether the history is serialisable. Tries every order of the workers.
 fn one_after_the_other(done: &[Done]) -> bool {
     let mut workers: Vec<(ProcId, u16)> = done.iter().map(|d| d.0).collect();
     workers.sort_unstable();
@@ -226,7 +227,8 @@ fn one_after_the_other(done: &[Done]) -> bool {
     })
 }
 
-/// How many writes replaced what their worker had not read, although it had touched the cell before.
+/// Counts lost updates: writes over another worker's unread value, by a worker that had accessed
+/// the cell before.
 fn lost(done: &[Done]) -> u64 {
     let unread = done.iter().enumerate().filter(|(n, (worker, cell, at, writes))| {
         let before = || done[..*n].iter().filter(|d| d.1 == *cell);
@@ -245,7 +247,7 @@ fn the_judge_agrees_with_brute_force_on_random_programs() {
         let mut case = Case::new(&[("x", 0), ("y", 0), ("z", 0)]);
         for id in ["client-a", "client-b"] {
             let start = format!("{}ms", draws.up_to(1_500));
-            // The process ends with its first task, which waits for the second.
+            // The process exits with its main task, so that task sleeps until the second is done.
             case = case.client(id, &start, &(random_program(&mut draws, 0) + "; sleep 30s"));
             if draws.up_to(1) == 0 {
                 case = case.task(id, "second", &random_program(&mut draws, 1));
@@ -255,7 +257,8 @@ fn the_judge_agrees_with_brute_force_on_random_programs() {
         let (done, v) = (operations(&run), &run.judgement.verdict);
         assert_eq!(v.corruption == 0, one_after_the_other(&done), "{:?}", case.scenario.clients);
         if v.stale_accepted == 0 {
-            // A write that comes late by its grant also counts where its worker had not touched the cell.
+            // The judge also counts stale writes by workers that had not accessed the cell. `lost`
+            // does not.
             assert_eq!(v.lost_updates, lost(&done), "{:?}", case.scenario.clients);
         }
         harmful += u64::from(v.corruption > 0);

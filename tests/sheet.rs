@@ -1,4 +1,5 @@
-//! A lesson on paper says what its run says, tells no answer too early, and holds no foreign markup.
+//! Tests of hand-outs, teacher's sheets and static pages. They must match the run, keep answers
+//! apart from questions, and escape lesson text.
 
 mod support;
 
@@ -95,7 +96,8 @@ fn base_beats(lesson: &Lesson) -> Vec<(usize, EventId)> {
     beats.map(|(i, b)| (i, anchor(&run, &b.at.text).expect("it happens"))).collect()
 }
 
-/// The document as an outline: one line an element that says something, pictures by their names.
+/// Writes the document as an outline, with one line per element that has text. Pictures appear as
+/// their labels.
 fn outline(element: &Element, depth: usize, out: &mut String) {
     let attribute = |name| element.attributes.iter().find(|a| a.0 == name).map(|a| a.1.as_str());
     let inline = ["strong", "em", "code", "span", "sup", ""].contains(&element.tag);
@@ -176,7 +178,7 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
                 beat.id
             );
         }
-        // One picture a beat, and the empty lifelines.
+        // Expect one picture per beat, plus one with empty lifelines.
         assert_eq!(
             page.matches("class=\"still\"").count(),
             lesson.beats.len() + 1,
@@ -253,7 +255,7 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
     }
 }
 
-/// A step of a path that names no lesson would silently be missing.
+/// A learning path would silently omit a step that names an unknown lesson.
 #[test]
 fn the_ways_through_the_lessons_lead_to_lessons_that_are_there() {
     let home = sheet::home(&lessons());

@@ -1,4 +1,4 @@
-//! A still picture shows what was so at its moment, and nothing else.
+//! Tests of cropped still diagrams. A still shows the run up to its moment and nothing later.
 
 mod support;
 

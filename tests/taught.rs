@@ -1,4 +1,5 @@
-//! What a lesson claims across several of its runs, which an assertion about one run cannot say.
+//! Tests of lesson claims that span several runs. An assertion in a lesson file covers only one
+//! run.
 
 mod support;
 
@@ -17,7 +18,8 @@ fn run(lesson: &Lesson, variant: &str) -> Run {
     Run::of(lesson.compile(variant, &[]).expect("it compiled when it was read"))
 }
 
-/// All that a node can know: what happens in it, when, each message with its token, what it read.
+/// Everything a node can observe: its events with their times, messages with their tokens, and
+/// values read.
 fn seen_by(run: &Run, id: &str) -> Vec<String> {
     let node = run.names().find(id).expect("the node is there");
     let own = run.record.events.iter().filter(|e| e.node == node);
@@ -47,7 +49,8 @@ fn whether_a_is_slow_or_dead_b_sees_one_history_and_the_file_holds_two() {
     assert!(slow.judgement.verdict.corruption > 0 && dead.judgement.verdict.corruption == 0);
 }
 
-/// No step reaches across machines: the grant at the service and the write at the resource are never one.
+/// No step is atomic across machines. The grant at the service and the write at the resource are
+/// always separate.
 #[test]
 fn between_a_grant_and_the_write_that_it_is_for_there_is_time_in_every_run() {
     let lesson = mutex();
@@ -69,7 +72,7 @@ fn between_a_grant_and_the_write_that_it_is_for_there_is_time_in_every_run() {
     assert!(gaps.len() > 10 && gaps.iter().all(|gap| *gap > Micros::ZERO), "{gaps:?}");
 }
 
-/// Nothing in a run tells waste from harm: only what has to hold does.
+/// The events alone do not distinguish waste from harm. Only the invariant does.
 #[test]
 fn the_run_of_two_mails_is_the_run_of_two_payments() {
     let lesson = released("03-efficiency-or-correctness");
@@ -93,7 +96,7 @@ fn each_of_the_twelve_cards_has_a_run_of_its_own_that_decides_its_tray() {
     }
 }
 
-/// What a unique key gives: of any number who ask for it, one is taken and all others are told.
+/// A unique key accepts one insert and rejects all others.
 #[test]
 fn of_ten_workers_who_insert_one_key_nine_are_refused() {
     let lesson = released("18-ask-the-resource");
@@ -120,7 +123,7 @@ fn of_ten_workers_who_insert_one_key_nine_are_refused() {
     assert_eq!(count("accept", "account_a") + count("accept", "account_b"), 1);
 }
 
-/// The command that the words quote is the one that is sent.
+/// The lesson text quotes the command that the client really sends.
 #[test]
 fn the_command_in_the_words_of_the_lesson_on_redis_is_the_one_in_the_log() {
     let lesson = released("04-one-redis");
@@ -138,7 +141,7 @@ fn redlock() -> Lesson {
     released("15-redlock")
 }
 
-/// What was delivered to a node from another: the names of the messages, and when.
+/// The name and arrival time of each message delivered from one node to another.
 fn said(run: &Run, from: &str, to: &str) -> Vec<(&'static str, Micros)> {
     let node = |id| run.names().find(id).expect("the node is there");
     let (from, to) = (node(from), node(to));
@@ -153,7 +156,7 @@ fn in_the_lesson_on_redlock_three_clients_split_five_masters_two_two_one_and_all
     let run = run(&redlock(), "split");
     let believed = Micros(2_901_009);
     let votes = |client: &str| {
-        // The first answer of each master is that to the first try.
+        // Each master's first reply belongs to the first attempt.
         let yes = |master: &&&str| said(&run, master, client).first().is_some_and(|m| m.0 == "OK");
         MASTERS.iter().filter(yes).count()
     };
@@ -167,7 +170,7 @@ fn in_the_lesson_on_redlock_three_clients_split_five_masters_two_two_one_and_all
     }
 }
 
-/// The master whose yes came too late has the key, and the release reaches it too.
+/// The master whose OK arrived too late has the key, and the release reaches it too.
 #[test]
 fn in_the_lesson_on_redlock_the_slow_master_sets_the_key_and_is_told_of_the_release() {
     let run = run(&redlock(), "fixed");
@@ -176,18 +179,19 @@ fn in_the_lesson_on_redlock_the_slow_master_sets_the_key_and_is_told_of_the_rele
     let asked = said(&run, "client-a", "redis-d");
     assert_eq!(asked[0], ("SET NX PX", Micros::from_millis(50)));
     assert_eq!(asked.last().map(|m| m.0), Some("compare and delete"));
-    // It deleted something: the key was there although A never counted it.
+    // The master deleted a key, although A never counted its vote.
     assert_eq!(heard.last().map(|m| m.0), Some("1"), "{heard:?}");
 }
 
-/// A majority that is given back key by key ends sooner, and nobody asks for more time.
+/// Releasing key by key moves the majority's end earlier. That must not be recorded as an
+/// extension.
 #[test]
 fn a_release_is_no_extension_whichever_master_it_reaches_first() {
     let run = run(&redlock(), "split");
     assert!(run.record.events.iter().all(|e| kind::kind(e) != "extend"));
 }
 
-/// Each of the hundred pairs of majorities: one client reaches the one, the other the other.
+/// Tries all hundred pairs of majorities. Each client reaches one majority of the pair.
 #[test]
 fn whichever_three_masters_two_clients_reach_only_one_of_them_holds_the_lock() {
     let lesson = redlock();

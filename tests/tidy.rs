@@ -1,4 +1,4 @@
-//! The invariants of ARCHITECTURE.md, as ordinary tests over the source text.
+//! Architecture tests. They check the invariants of ARCHITECTURE.md against the source text.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -165,7 +165,7 @@ fn functions_fit_a_screen() {
 
 #[test]
 fn the_repository_speaks_of_itself_alone() {
-    // Written in pieces, so that this file does not contain what it forbids.
+    // The strings are split so that this file passes its own check.
     let banned = [
         concat!("../sha", "red"),
         concat!("/wo", "rk/"),

@@ -1,6 +1,7 @@
-//! A moment of a run on a plane: what stands where, what is on its way, what is cut.
+//! Tests of the topology view, which shows nodes, messages in flight and cuts at one moment.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test topology` rewrites the snapshots. Read them before committing.
+//! `UPDATE_EXPECT=1 cargo test --test topology` rewrites the snapshots. Read them before
+//! committing.
 
 mod support;
 
@@ -19,7 +20,7 @@ fn at(run: &Run, moment: &str, width: i32) -> Topology {
     topology(run, &layout(run, &Layout::default()).lanes, &world, Some(last), width)
 }
 
-/// What is drawn, without what every moment has: boxes, ways, names.
+/// Compares the marks at a moment with a snapshot. Omits boxes and links, which every moment has.
 fn told(run: &Run, moment: &str, expected: Expect) {
     let plane = at(run, moment, 640);
     let mut text = String::new();
@@ -230,7 +231,7 @@ fn every_mark_lies_on_the_plane_and_its_event_has_happened() {
     }
 }
 
-/// A word that an edge of a box runs through cannot be read; what stands in a box stands wholly in it.
+/// Text crossed by a box's edge is unreadable. A label that touches a box must lie fully inside it.
 #[test]
 fn no_word_is_crossed_by_the_edge_of_a_box() {
     let run = race().run();

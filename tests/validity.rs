@@ -1,5 +1,5 @@
-//! For how long each library of Redlock believes that it may act, against an account of the same answers
-//! that is kept here and knows nothing of the simulated client.
+//! Tests of the validity time that each Redlock library computes. A reference model here uses the
+//! same replies, independently of the simulated client.
 
 mod support;
 
@@ -13,22 +13,22 @@ use support::{Case, Draws, counters, seeds};
 const CASES: u64 = 150;
 const REDISSON: &str = "redisson";
 
-/// A library as its source has it.
+/// A library's behaviour according to its source code.
 struct Row {
     word: &'static str,
-    /// It asks one master after another.
+    /// Whether the library contacts the masters sequentially.
     in_turn: bool,
-    /// It counts as soon as a majority has said yes.
+    /// Whether the library decides as soon as a majority has agreed.
     at_majority: bool,
-    /// What it allows for clocks, of a time to live in whole milliseconds; in microseconds.
+    /// The clock drift allowance in microseconds, for a TTL in milliseconds.
     drift: fn(u64) -> u64,
-    /// What has to be left of the time to live.
+    /// How much of the TTL must remain.
     left: Left,
-    /// How long it waits for one master, in milliseconds.
+    /// The timeout per master, in milliseconds.
     patience: u64,
-    /// An answer that does not come is an error, where a majority said yes in time.
+    /// Whether a missing reply raises an error, even if a majority agreed in time.
     raises: bool,
-    /// It counts from its first try, and not from the one that brought the lock.
+    /// Whether elapsed time counts from the first attempt instead of the successful one.
     from_first: bool,
 }
 
@@ -49,7 +49,7 @@ fn nearest(ttl: u64) -> u64 {
     ((ttl + 50) / 100 + 2) * 1_000
 }
 
-/// A hundredth and 2 ms, of a clock that is finer than milliseconds.
+/// 1 % of the TTL plus 2 ms, without rounding to milliseconds.
 fn exact(ttl: u64) -> u64 {
     ttl * 10 + 2_000
 }
@@ -59,7 +59,7 @@ const fn row(word: &'static str, drift: fn(u64) -> u64) -> Row {
     Row { word, in_turn, at_majority, drift, left: Left::Some, patience: 500, raises, from_first }
 }
 
-/// All but Redisson, whose keys get their time when the last master has answered.
+/// All libraries except Redisson, which sets the TTLs after the last master has replied.
 fn table() -> [Row; 8] {
     [
         row("by-the-book", down),
@@ -84,7 +84,7 @@ fn table() -> [Row; 8] {
     ]
 }
 
-/// One try as it was seen on the wire: what was sent to each master, and what came back.
+/// One attempt as seen on the network: the request to each master and its reply.
 struct Try<'r> {
     token: Option<Token>,
     sent: Vec<(Micros, Option<(Micros, bool)>)>,
@@ -103,7 +103,7 @@ fn tries(run: &Run) -> Vec<Try<'_>> {
             .iter()
             .find(|m| (m.from, m.to, m.body.request) == (set.to, set.from, set.body.request));
         let answer = answer.and_then(|m| Some((of(m.delivered?), m.body.name == "OK")));
-        // The first master is asked first in each try.
+        // Each attempt starts with the first master.
         if set.to == ProcId(1) {
             tries.push(Try { token: set.body.token, sent: Vec::new(), run });
         }
@@ -114,7 +114,7 @@ fn tries(run: &Run) -> Vec<Try<'_>> {
 }
 
 impl Try<'_> {
-    /// When the client has counted, how many said yes by then, and whether one did not answer.
+    /// Returns the client's decision time, the yes votes by then, and whether any master timed out.
     fn counted(&self, row: &Row, masters: usize) -> Option<(Micros, usize, bool)> {
         let patience = Micros::from_millis(row.patience);
         let heard = |(sent, answer): &(Micros, Option<(Micros, bool)>)| {
@@ -145,7 +145,7 @@ impl Try<'_> {
     }
 }
 
-/// Until when the client counts, as it shows itself in the moment in which it began to believe.
+/// The deadline that the client reports at the start of its belief.
 fn deadline(run: &Run, belief: &Interval) -> Option<Micros> {
     run.world_at(belief.began).facts(ProcId(0)).into_iter().find_map(|fact| match fact {
         Fact::Ring { until, .. } => until,
@@ -156,7 +156,7 @@ fn deadline(run: &Run, belief: &Interval) -> Option<Micros> {
 fn case(row: &Row, seed: u64) -> (Case, u64, usize) {
     let mut draws = Draws::new(seed);
     let masters = draws.pick(&[3, 4, 5, 7]);
-    // Short ones, of which much is gone before anybody has counted, and long ones.
+    // Mix long TTLs with short ones that mostly elapse before the votes are counted.
     let ttl = draws.pick(&[150, 700, 3_000, 30_000]) + draws.up_to(700);
     let program = "acquire within 20s; sleep 1us";
     let mut case = counters("redlock", program, "0s")
@@ -208,7 +208,7 @@ fn each_library_believes_for_as_long_as_its_own_source_says_and_not_at_all_where
                 assert_eq!(belief.is_some(), good, "{place}");
                 if let Some(belief) = belief {
                     held += 1;
-                    // What is over already is shown as over, however long.
+                    // A deadline in the past is clamped to the current time.
                     let until = deadline(&run, belief).expect("it counts its own deadline");
                     assert_eq!(until.0 as i64, at.0 as i64 + left.max(0), "{place}");
                 } else {
@@ -253,7 +253,7 @@ fn redisson_asks_for_a_limited_time_and_its_keys_live_from_the_last_answer_on() 
 
 #[test]
 fn node_redlock_counts_from_its_first_try() {
-    // Another has the lock for a while; 2 s less 22 ms are counted from 500 ms on.
+    // A holds the lock at first. B's validity of 2 s minus 22 ms still counts from 500 ms.
     let run = counters("redlock", "acquire; work 1400ms; release", "500ms")
         .set("redlock.profile", "node-redlock")
         .set("lock.ttl", "2s")
@@ -296,7 +296,8 @@ fn ten_seconds_of_which_three_tenths_are_gone_leave_9_598_ms() {
 
 #[test]
 fn where_nothing_at_all_is_left_one_library_takes_the_lock_and_the_others_do_not() {
-    // Three masters in turn take 240 ms; 244 ms less 2 ms of drift and 2 ms more are 240 ms.
+    // Three sequential round trips take 240 ms. The TTL of 244 ms minus the drift allowance (2 ms +
+    // 2 ms) is also 240 ms.
     let takes = |profile: &str| {
         let mut case = counters("redlock", "acquire within 230ms; sleep 1us", "0s")
             .set("redlock.profile", profile)
@@ -310,6 +311,7 @@ fn where_nothing_at_all_is_left_one_library_takes_the_lock_and_the_others_do_not
         run.judgement.intervals.iter().any(|i| i.kind == IntervalKind::Belief)
     };
     let all: Vec<&str> = PROFILES.iter().map(|p| p.word).filter(|word| takes(word)).collect();
-    // One allows 2 ms less for clocks, one does not look, and one counts from the last answer.
+    // redsync allows 2 ms less drift. node-redlock does not check the remainder. Redisson counts
+    // from the last reply.
     assert_eq!(all, ["redlock-rb-2023", "redsync", "node-redlock", REDISSON]);
 }

@@ -1,4 +1,4 @@
-//! Why something happened, and why something does not.
+//! Tests of causal explanations: why an event happened, and why a node is waiting.
 //!
 //! `UPDATE_EXPECT=1 cargo test --test why` rewrites the snapshots. Read them before committing.
 
@@ -28,7 +28,8 @@ fn because(run: &Run, what: &str, node: &str, n: usize, expected: Expect) {
     expected.assert_eq(&narrate::why_text(run, event(run, what, node, n)));
 }
 
-/// What a node waits for at a moment, and the kinds of the events that it rests on and is decided by.
+/// Compares a node's wait explanation with a snapshot. Includes the events that cause and decide
+/// the wait.
 fn waits(run: &Run, node: &str, at: &str, expected: Expect) {
     let at = Micros::parse(at).expect("a moment");
     let last = run.record.events.partition_point(|e| e.at <= at) as u32 - 1;
@@ -50,7 +51,7 @@ fn waits(run: &Run, node: &str, at: &str, expected: Expect) {
     expected.assert_eq(&text);
 }
 
-/// What a client's belief rests on at a moment.
+/// Compares the explanation of a client's belief at a moment with a snapshot.
 fn rule(run: &Run, node: &str, at: &str, expected: Expect) {
     let at = Micros::parse(at).expect("a moment");
     let last = run.record.events.partition_point(|e| e.at <= at) as u32 - 1;
@@ -375,7 +376,7 @@ fn an_expiry_that_a_changed_clock_brought_about_names_the_change() {
         15.05 s  The lease of Client A (generation 41) expires. Client A does not know.
     "#]],
     );
-    // A clock that no lease is counted by explains nothing.
+    // The explanation omits a jump of a clock that the lease does not use.
     let other = wall().set("lease.clock", "mono").edits("at 4s clock lock-service +60s").run();
     let expiry = narrate::why_text(&other, event(&other, "expire", "lock-service", 1));
     assert!(!expiry.contains("jumps"), "{expiry}");
@@ -407,12 +408,12 @@ fn a_late_write_that_a_restarted_resource_lets_in_names_the_restart_and_the_forg
         13.25 s  Resource accepts Client A's late write balance = 90 (token 41). It replaces Client B's 90, which Client A never read. From here on no order of whole sections explains the resource: it is corrupted.
     "#]],
     );
-    // Where nothing was forgotten, nothing is said of it.
+    // If the resource forgot nothing, the sentence does not mention forgetting.
     let kept = race().set("resource.check", "token").edits("at 12.7s kill resource");
     let kept = kept.edits("at 12.9s restart resource").run();
     let words = narrate::sentence(&kept, event(&kept, "restart", "resource", 1));
     assert_eq!(words, "Resource starts again.");
-    // The mark that the first of two restarts forgot is no longer there in the second.
+    // The first restart loses the highest token, so the second has nothing to forget.
     let twice =
         volatile("at 12.8s restart resource; at 12.9s kill resource; at 13s restart resource");
     let twice = twice.run();
@@ -469,8 +470,7 @@ fn a_write_after_a_belief_names_how_the_belief_ended() {
     );
 }
 
-/// All that could have reached an event: what happened before at its node, and what those messages
-/// carried.
+/// The causal past of an event: earlier events at its node and, transitively, their causes.
 fn past(run: &Run, id: EventId) -> BTreeSet<EventId> {
     let mut last = vec![None; run.names().nodes.len()];
     let before: Vec<Option<EventId>> = run
@@ -492,7 +492,8 @@ fn past(run: &Run, id: EventId) -> BTreeSet<EventId> {
     found
 }
 
-/// Three servers, of which the third leads, and a client of the first that holds the lock for long.
+/// Three servers with the third as leader. A client of the first server holds the lock for a long
+/// time.
 fn session(timeout: &str, edits: &str) -> Run {
     let mut case = Case::new(&[("x", 0)]);
     case.scenario.system = "zookeeper".into();
@@ -507,7 +508,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
     let ends = |timeout: &str, edits: &str, expected: Expect| {
         because(&session(timeout, edits), "expire", "zk-c", 1, expected);
     };
-    // A short pause before it kept nobody silent.
+    // The earlier short pause did not cause the silence, so the explanation omits it.
     ends(
         "10s",
         "at 1s pause client-a for 100ms; at 1500ms suspend client-a for 20s",
@@ -538,7 +539,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         12.10 s  The session of Client A (czxid 1:4) expires.
     "#]],
     );
-    // Its server hears it, and cannot pass it on.
+    // The client's server receives its pings but cannot forward them to the leader.
     ends(
         "4s",
         "at 1500ms cut {client-a zk-a}|{zk-b zk-c} for 20s",
@@ -573,7 +574,7 @@ fn two_sessions_that_end_have_each_their_own_reason() {
     );
 }
 
-/// Up to four faults, long ones among them, where a client of the first of three servers has its session.
+/// Up to four random faults, some of them long, for the scenario of `session`.
 fn faults(draws: &mut Draws) -> String {
     let edit = |draws: &mut Draws| {
         let (at, lasts) = (500 * draws.up_to(30), 2 + draws.up_to(24));
@@ -605,7 +606,7 @@ fn no_session_that_a_client_had_ends_without_what_kept_it_silent() {
         let events = || run.record.events.iter().enumerate();
         for (index, event) in events() {
             let Some(Testimony::Lapse { which, heard, .. }) = event.note() else { continue };
-            // A server may know of a session that its client never learned of, and never spoke for.
+            // A server may have a session that its client never learned of and never pinged.
             let begun = Testimony::Session(SessionState::Begun);
             let had = events().filter(|(_, e)| e.note() == Some(&begun) && e.at < *heard).count();
             if had >= usize::from(*which) {
@@ -672,7 +673,7 @@ fn whoever_stands_still_or_waits_for_an_answer_always_gets_a_sentence() {
                     asked += 1;
                     let words = &missing.words;
                     assert!(words.ends_with('.') && !words.contains("  "), "{words}");
-                    // A step of the world may hold several events.
+                    // One simulation step may record several events.
                     let last = EventId(world.events() - 1);
                     assert!(missing.decides.is_none_or(|d| d > last), "seed {seed}: {words}");
                     assert!(missing.because.is_none_or(|b| b <= last), "seed {seed}: {words}");
@@ -711,7 +712,7 @@ fn ensemble() -> Case {
 
 #[test]
 fn a_refusal_by_a_server_that_lags_says_so_and_what_keeps_it_back() {
-    // The lanes decide which server a client asks first.
+    // Lane order decides which server a client contacts first.
     let run = ensemble()
         .set("resource.check", "session")
         .client("client-a", "0s", "sleep 1s")
@@ -795,7 +796,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
 
 #[test]
 fn an_old_look_at_the_queue_leads_back_to_the_end_of_its_session() {
-    // The answer lies unread for longer than its session lasts.
+    // The reply stays unread until after the session has expired.
     let old_look = ensemble()
         .set("lock.token", "sequence")
         .set("session.timeout", "4s")
@@ -835,7 +836,7 @@ fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
         because: crash at 0.00 s; decides: nothing
     "#]],
     );
-    // Each got two of four in its first try, and leaves its keys there.
+    // Each client got two of the four live masters in its first attempt, and leaves its keys there.
     let mut split = Case::new(&[("x", 0)]).seed(2).until("9s");
     split.scenario.system = "redlock".into();
     split.scenario.settings = Default::default();

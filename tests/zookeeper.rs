@@ -1,4 +1,4 @@
-//! ZooKeeper servers, asked by raw connections.
+//! Tests of the simulated ZooKeeper servers, driven through raw connections.
 
 mod support;
 mod zoo;
@@ -13,7 +13,7 @@ use zoo::{Heard, Zoo, children, create, delete, draws, exists, number, path, set
 
 const TICK: u64 = 500;
 
-/// One server, on which each of so many clients has a session.
+/// A standalone server with a session for each client.
 fn alone(clients: usize) -> Zoo {
     let mut zoo = Zoo::new(1, clients, TICK);
     for client in 0..clients {
@@ -134,7 +134,7 @@ fn an_event_comes_before_the_answer_to_ones_own_change_and_before_the_new_state_
     zoo.call(0, 0, exists("/n", true));
     zoo.call(1, 0, exists("/n", true));
     zoo.forget();
-    // Client 1 asks so that its read stands behind the change.
+    // Client 1's read is queued after the change.
     zoo.say(0, 0, set("/n", "1", None));
     zoo.say(1, 0, exists("/n", false));
     zoo.settle();
@@ -155,7 +155,7 @@ fn two_watches_on_a_path_are_one_event_and_watches_that_stay_fire_again() {
     zoo.forget();
     zoo.call(0, 0, delete("/n"));
     assert_eq!(events(&zoo.heard(1)), [(Change::Deleted, "/n")]);
-    // A watch is left on what is not there by `exists`, and by nothing else.
+    // Only `exists` sets a watch on a missing znode.
     zoo.call(1, 0, Request::GetData { path: path("/n"), watch: true });
     zoo.call(1, 0, zoo::list("/n", true));
     zoo.call(0, 0, create("/n", CreateMode::Persistent));
@@ -306,7 +306,7 @@ fn a_container_that_emptied_goes_within_a_minute_and_one_that_was_never_used_sta
     assert!(matches!(zoo.call(0, 0, exists("/new", false)), Reply::Stat(_)));
 }
 
-/// Three servers that agree on everything, of which the last leads, and a lock's parent.
+/// Three synchronised servers with the last as leader. The lock's parent znode exists.
 fn three(clients: usize) -> Zoo {
     let mut zoo =
         Zoo::with(3, clients, TICK, |start| start.installed = [(path("/locks"), 0)].into());
@@ -428,13 +428,13 @@ fn a_follower_that_is_cut_off_answers_pings_until_it_has_not_heard_its_leader_fo
         }
     }
     let answered = last.0 - cut.0;
-    // It had heard its leader half a tick ago at the most.
+    // The follower last heard from its leader at most half a tick before the cut.
     let most = 6 * TICK * 1_000;
     assert!(answered <= most && answered >= most - TICK * 500 - 20_000, "{answered}");
 }
 
-/// Whatever happens to the servers, the end of a session lies between its time-out and a tick more,
-/// counted from when the leader of then heard of it last, or began to lead.
+/// A session expires after its timeout and at most one tick later, even if servers fail. The
+/// timeout counts from the current leader's last contact with the session, or from its election.
 #[test]
 fn a_session_of_an_ensemble_ends_in_its_tick_whoever_leads() {
     for seed in 0..24 {
@@ -457,7 +457,8 @@ fn a_session_of_an_ensemble_ends_in_its_tick_whoever_leads() {
         zoo.pass(Micros::from_secs(30));
         let heard = zoo.lapsed().expect("a leader said so");
         let silent = zoo.expired().expect("it ended").0 - heard.0;
-        // A leader hears of it with the next answer to its pings, and a new one counts from its election.
+        // A leader learns of client activity from the next reply to its pings. A new leader counts
+        // from its election.
         let soon = asked.0 + TICK * 500 + 4 * zoo.latency();
         assert!(heard >= asked && (killed || heard.0 <= soon), "seed {seed}");
         let commit = 2 * zoo.latency();
@@ -469,16 +470,16 @@ fn a_session_of_an_ensemble_ends_in_its_tick_whoever_leads() {
     }
 }
 
-/// Random things happen to servers and links while clients take and leave places in a queue.
+/// Random server and link faults, while clients create and delete queue entries.
 struct Storm {
     zoo: Zoo,
     draw: Box<dyn FnMut(u64) -> u64>,
     servers: usize,
     down: Vec<usize>,
     cuts: Vec<(usize, usize)>,
-    /// Where each client is connected to, if it is.
+    /// The server that each client is connected to, if any.
     at: Vec<Option<usize>>,
-    /// What each was told to stand for it, and what it has asked and not heard of yet.
+    /// Each client's request numbers whose replies have not been checked yet.
     asked: Vec<Vec<u64>>,
     kept: Vec<String>,
     names: u32,
@@ -567,7 +568,7 @@ impl Storm {
         self.asked[client].push(number);
     }
 
-    /// What was acknowledged is kept.
+    /// Records the acknowledged creates, which must survive.
     fn note(&mut self) {
         for number in self.asked.iter_mut().flat_map(std::mem::take) {
             if let Some((_, Reply::Created(path, _))) = self.zoo.answer(number)
@@ -578,7 +579,7 @@ impl Storm {
         }
     }
 
-    /// Everything is whole again, and all servers agree.
+    /// Repairs all faults and waits until the servers agree.
     fn calm(&mut self) {
         for (a, b) in std::mem::take(&mut self.cuts) {
             self.zoo.cut(a, b, false);
@@ -586,7 +587,7 @@ impl Storm {
         for server in std::mem::take(&mut self.down) {
             self.zoo.restart(server);
         }
-        // The last pause is over then, too.
+        // Seven seconds outlast the longest pause.
         self.zoo.pass(Micros::from_secs(7));
         let servers = self.servers;
         self.zoo.until(60_000, |zoo| {
@@ -599,8 +600,7 @@ impl Storm {
     }
 }
 
-/// By the word of the servers nobody holds a lock beside another, each grant has a larger number than
-/// the ones before, and each ends once.
+/// Checks the servers' testimony: grants never overlap, tokens increase, and each grant ends once.
 fn one_at_a_time(zoo: &Zoo, seed: u64) -> usize {
     let (mut open, mut last, mut grants) = (None, 0, 0);
     for (_, _, said) in zoo.said() {
@@ -660,7 +660,7 @@ fn a_connection_between_servers_that_breaks_is_mended_wherever_it_does() {
             };
             let mut zoo = Zoo::losing(3, 1, TICK, start, Some((from, to, number)));
             zoo.connect(0, 1, 5_000);
-            // An election, too, has connections that can break.
+            // Force an election, because its connections can break too.
             zoo.pass(Micros::from_millis(300));
             zoo.pause(2, Micros::from_secs(4));
             zoo.pass(Micros::from_secs(25));
@@ -672,8 +672,8 @@ fn a_connection_between_servers_that_breaks_is_mended_wherever_it_does() {
     }
 }
 
-/// A holds a lock, B waits for it, and the server that A is connected to is cut off from the others:
-/// for how long do both believe that they hold it?
+/// How long both clients believe that they hold the lock. A holds it and B waits when A's server is
+/// cut off from the other servers.
 fn overlap(timeout: u64, sync_limit: u64, policy: &str, cut_ms: u64) -> u64 {
     let mut case = Case::new(&[("x", 0)])
         .client("client-a", "0s", "acquire; work 50s; release")
@@ -688,9 +688,10 @@ fn overlap(timeout: u64, sync_limit: u64, policy: &str, cut_ms: u64) -> u64 {
     case.verdict().overlap_us
 }
 
-/// A server that is cut off answers pings until it gives its leader up, and the last ping that it passed
-/// on may be a third of the session and half a tick older than the cut. So a holder that stops as soon as
-/// it is disconnected is safe only where two thirds of its session are longer than both together.
+/// A cut-off server answers pings until it abandons its leader. Its last forwarded ping may precede
+/// the cut by a third of the session timeout plus half a tick. Consider a holder that stops as soon
+/// as it is disconnected. It is safe only if two thirds of its timeout exceed the sync limit plus
+/// half a tick.
 #[test]
 fn to_stop_when_disconnected_is_safe_only_where_a_session_outlasts_the_limit_of_silence() {
     const TICK: u64 = 2;
@@ -716,7 +717,8 @@ fn to_stop_when_disconnected_is_safe_only_where_a_session_outlasts_the_limit_of_
         }
     }
     assert!(safe > 20 && unsafe_ > 4, "{safe} {unsafe_}");
-    // Longer than the limit and a tick is not enough: this cut comes just before a ping is passed on.
+    // A timeout of the sync limit plus one tick is not enough. This cut comes just before a ping is
+    // forwarded.
     assert_eq!(overlap(12, 5, "stop", 5_100), 800_000);
     assert!((0..140).all(|step| overlap(17, 5, "stop", 2_000 + step * 50) == 0));
 }

@@ -1,4 +1,4 @@
-//! A browser's storage with so much room, and what tabs do with it.
+//! An in-memory fake of browser storage with a quota.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
 use std::cell::{Cell, RefCell};
@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 
 use lockscope::ui::memory::Shelf;
 
-/// What a browser keeps; it outlives its tabs.
+/// The storage of one browser. It outlives the tabs.
 pub struct Browser {
     pub texts: RefCell<BTreeMap<String, String>>,
-    /// How many letters it has room for, names too.
+    /// The quota in bytes, including keys.
     pub room: Cell<usize>,
 }
 
@@ -20,7 +20,7 @@ impl Default for Browser {
 }
 
 impl Browser {
-    /// A browser in which a page left this.
+    /// A storage that already holds one entry.
     pub fn with(name: &str, text: &str) -> Browser {
         let browser = Browser::default();
         browser.texts.borrow_mut().insert(name.into(), text.into());

@@ -1,5 +1,5 @@
-//! An ensemble without a network: what is on the way stands in queues, and an observer who sees all
-//! servers at once says what must not be.
+//! A test harness for the replicated log, with message queues instead of a network. An omniscient
+//! observer checks the safety invariants.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
 use std::collections::VecDeque;
@@ -10,7 +10,7 @@ use lockscope::systems::quorum::{
     Effect, Entry, Link, Member, Message, Peer, QuorumPacket, Role, Stamp, Timing,
 };
 
-/// What is on the way from one server to another.
+/// A message or connection close in flight between two servers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Way {
     Said(Message<u16>),
@@ -18,38 +18,38 @@ pub enum Way {
     Closed,
 }
 
-/// Servers, and what is on the way between them. Cheap to clone.
+/// The servers and the messages in flight between them. Cheap to clone.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Ensemble {
     pub members: Vec<Rc<Member<u16>>>,
     pub running: Vec<bool>,
-    /// By place of the sender times the number of servers, plus place of the receiver.
+    /// The message queues, indexed by sender * number of servers + receiver.
     pub ways: Vec<Rc<VecDeque<Way>>>,
-    /// Pairs between which all that is said waits, in the same order; both ways are marked.
+    /// Whether each queue is cut, indexed like `ways`. A cut holds messages in both directions.
     pub cut: Vec<bool>,
-    /// What each server's clock shows.
+    /// Each server's local time.
     pub clocks: Vec<Local>,
     pub observer: Observer,
 }
 
-/// Who sees all.
+/// The omniscient observer's record, used to check safety.
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct Observer {
-    /// What was decided, in the order in which the first server learned it.
+    /// The committed entries, in the order of their first commit on any server.
     pub decided: Vec<Entry<u16>>,
-    /// How much of that each process has carried out.
+    /// The number of committed entries that each server has applied.
     pub carried: Vec<usize>,
-    /// Who was established as leader, by term.
+    /// Each established leader, with its term.
     pub leaders: Vec<(u32, Peer)>,
 }
 
-/// How servers of these tests wait.
+/// The timeout settings for test servers.
 pub fn timing(tick_ms: u64, init_limit: u32, sync_limit: u32) -> Timing {
     Timing { tick: Micros::from_millis(tick_ms), init_limit, sync_limit }
 }
 
 impl Ensemble {
-    /// So many servers of which none has started.
+    /// An ensemble of these members, all still stopped.
     pub fn new(members: Vec<Member<u16>>) -> Ensemble {
         let of = members.len();
         Ensemble {
@@ -67,7 +67,7 @@ impl Ensemble {
         Ensemble::new((0..of).map(|p| Member::new(Peer(p), of, timing)).collect())
     }
 
-    /// Servers of which the last one led before, all of them running.
+    /// Running servers, with the last one already established as leader.
     pub fn established(of: u8, log: &[Entry<u16>], timing: Timing) -> Ensemble {
         let leader = Peer(of - 1);
         let member = |p| Member::established(Peer(p), of, leader, log.to_vec(), timing);
@@ -87,7 +87,8 @@ impl Ensemble {
         from * self.of() + to
     }
 
-    /// A server is told something; what it does is done, and observed.
+    /// Calls `what` on a server, then applies and checks the effects. Returns the number of
+    /// effects.
     pub fn tell(
         &mut self,
         server: usize,
@@ -144,8 +145,8 @@ impl Ensemble {
             Role::Leading if leaders.iter().any(|(known, _)| *known == term) => {
                 Err(format!("{server} leads term {term} after {leaders:?}"))
             }
-            // The last word that a leader needs may come when a later one leads already: then it leads
-            // nobody, and knows what it knows.
+            // A leader's final acknowledgement may arrive after a newer leader is established. That
+            // stale leader has no followers and may lack committed entries.
             Role::Leading
                 if leaders.iter().all(|(known, _)| *known < term)
                     && self.observer.carried[server] < self.observer.decided.len() =>
@@ -159,15 +160,15 @@ impl Ensemble {
         }
     }
 
-    /// A process starts, for the first time or again.
+    /// Starts or restarts a server.
     pub fn start(&mut self, server: usize) -> Result<(), String> {
         self.running[server] = true;
         self.observer.carried[server] = 0;
         self.tell(server, |m, now| m.start(now)).map(|_| ())
     }
 
-    /// A process dies. What is on the way to it is lost. Its operating system closes its connections,
-    /// unless the machine itself is off.
+    /// Crashes a server and drops the messages in flight to it. Its operating system closes its
+    /// connections, unless the machine is `off`.
     pub fn crash(&mut self, server: usize, off: bool) {
         Rc::make_mut(&mut self.members[server]).crash();
         self.running[server] = false;
@@ -180,13 +181,14 @@ impl Ensemble {
         }
     }
 
-    /// Whether something can arrive on this way.
+    /// Whether this queue has a deliverable message.
     pub fn arrives(&self, from: usize, to: usize) -> bool {
         let way = self.way(from, to);
         !self.cut[way] && !self.ways[way].is_empty()
     }
 
-    /// The first thing on this way arrives. A machine whose process is dead refuses it, if it is on.
+    /// Delivers the first message of this queue. A dead process's machine refuses it, unless the
+    /// machine is `off`.
     pub fn deliver(&mut self, from: usize, to: usize, off: bool) -> Result<(), String> {
         let (way, back) = (self.way(from, to), self.way(to, from));
         let Some(first) = Rc::make_mut(&mut self.ways[way]).pop_front() else { return Ok(()) };
@@ -203,7 +205,8 @@ impl Ensemble {
         .map(|_| ())
     }
 
-    /// The connections between two servers break: what was on them is gone, and each is told, some time.
+    /// Breaks the connections between two servers. Messages in flight are lost, and each server
+    /// learns of the close later.
     pub fn reset(&mut self, one: usize, other: usize) {
         for (from, to) in [(one, other), (other, one)] {
             let way = self.way(from, to);
@@ -211,13 +214,13 @@ impl Ensemble {
         }
     }
 
-    /// Separates two servers, or no longer.
+    /// Cuts or heals the link between two servers.
     pub fn set_cut(&mut self, one: usize, other: usize, cut: bool) {
         let (there, back) = (self.way(one, other), self.way(other, one));
         (self.cut[there], self.cut[back]) = (cut, cut);
     }
 
-    /// Calls a server's alarm, at the earliest when it is due.
+    /// Fires a server's alarm, first advancing its clock to the due time if necessary.
     pub fn alarm(&mut self, server: usize) -> Result<(), String> {
         let Some(due) = self.members[server].next_alarm() else { return Ok(()) };
         self.clocks[server] = self.clocks[server].max(due);
@@ -228,7 +231,7 @@ impl Ensemble {
         self.members[server].role() == Role::Leading
     }
 
-    /// Where a leader's ping is the next thing to arrive.
+    /// The sender and receiver of a queue whose next message is a leader's ping.
     pub fn pinged(&self) -> Option<(usize, usize)> {
         let pairs = (0..self.of()).flat_map(|f| (0..self.of()).map(move |t| (f, t)));
         pairs.into_iter().find(|(from, to)| {
@@ -244,7 +247,7 @@ impl Ensemble {
         self.members[server].role() == Role::Looking
     }
 
-    /// What is on the way arrives, on each way one thing. False if nothing is.
+    /// Delivers one message from each queue. Returns false if none was deliverable.
     fn round(&mut self) -> Result<bool, String> {
         let pairs = (0..self.of()).flat_map(|f| (0..self.of()).map(move |t| (f, t)));
         let arriving: Vec<_> = pairs.filter(|(f, t)| self.arrives(*f, *t)).collect();
@@ -254,7 +257,7 @@ impl Ensemble {
         Ok(!arriving.is_empty())
     }
 
-    /// Everything that is on the way arrives, and then what follows from it, in no time.
+    /// Delivers messages until none is deliverable. No time passes.
     pub fn settle(&mut self) -> Result<(), String> {
         for _ in 0..1_000 {
             if !self.round()? {
@@ -264,8 +267,8 @@ impl Ensemble {
         Err(format!("they never stop talking: {:?}", self.ways))
     }
 
-    /// Who leads, if all take part that can. A server cannot that has promised a later epoch than the
-    /// leader's, which it was to have itself: it has to wait until that leader goes.
+    /// The leader, if every server that can follow it does. A server that promised a later epoch,
+    /// as a would-be leader, cannot follow. It must wait until this leader steps down.
     pub fn is_whole(&self) -> Option<usize> {
         let leader = (0..self.of()).rev().find(|s| {
             self.is_leading(*s) && (self.members[*s].followers().count() + 1) > self.of() / 2
@@ -281,8 +284,8 @@ impl Ensemble {
         (0..self.of()).all(takes_part).then_some(leader)
     }
 
-    /// Everything goes right for so long: clocks run alike, alarms ring in time, and each message takes
-    /// a millisecond. It may end earlier.
+    /// Runs without faults for `long`, or until `until` holds. Clocks run at the same rate, alarms
+    /// fire on time, and each message takes a millisecond.
     pub fn run(&mut self, long: Micros, until: impl Fn(&Ensemble) -> bool) -> Result<(), String> {
         let mut passed = 0;
         while passed < long.0 && !until(self) {
@@ -298,8 +301,8 @@ impl Ensemble {
         Ok(())
     }
 
-    /// Runs until all take part, and still do when what was on the way has arrived; or says after how
-    /// long they did not.
+    /// Runs until the ensemble is whole and stays whole after pending messages arrive. Returns the
+    /// leader, or an error that names the time limit.
     pub fn recover(&mut self, longest: Micros) -> Result<usize, String> {
         const CALM: Micros = Micros::from_millis(500);
         for _ in 0..longest.0 / CALM.0 {
@@ -314,7 +317,7 @@ impl Ensemble {
     }
 }
 
-/// The name of an entry.
+/// The id of a log entry.
 pub fn stamp(term: u32, index: u32) -> Stamp {
     Stamp { term, index }
 }

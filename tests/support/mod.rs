@@ -1,4 +1,4 @@
-//! Scenarios and runs for tests, built as briefly as they are thought of.
+//! Shared test helpers: a scenario builder, lesson loaders and random generators.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
 use std::path::{Path, PathBuf};
@@ -9,26 +9,27 @@ use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, kind};
 use lockscope::sim::{EventId, Micros, Purpose, Table, keyed, up_to};
 use lockscope::systems::{COMMON, Kind, Registry};
 
-/// What users have of a released version. Its lessons never change, whatever becomes of today's.
+/// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
+/// change.
 pub const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released");
 
-/// A released lesson, by its file without the ending, for a test that needs its run.
+/// Loads a released lesson by its file name without the extension.
 pub fn released(name: &str) -> Lesson {
     read(format!("{RELEASED}/lessons/{name}.md").as_ref())
 }
 
-/// The text of its file, for a test that spoils it.
+/// The source text of a released lesson, for tests that insert mistakes.
 pub fn released_text(name: &str) -> String {
     let path = format!("{RELEASED}/lessons/{name}.md");
     std::fs::read_to_string(&path).unwrap_or_else(|e| panic!("{path}: {e}"))
 }
 
-/// Every lesson of today's course, whichever those are.
+/// Every lesson of the current course.
 pub fn lessons() -> Vec<Lesson> {
     lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons"))
 }
 
-/// Every case of today.
+/// Every case study of the current course.
 pub fn cases() -> Vec<Lesson> {
     lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/cases"))
 }
@@ -48,7 +49,7 @@ fn read(path: &Path) -> Lesson {
     lesson::read(path).unwrap_or_else(|e| panic!("{}: {e:?}", path.display()))
 }
 
-/// A command line as a shell reads it, where nothing is quoted but with apostrophes.
+/// Splits a command line as a shell does. Supports single quotes only.
 pub fn words(command: &str) -> Vec<String> {
     let quoted = command.split('\'').enumerate();
     let parts = quoted.flat_map(|(i, part)| match i % 2 {
@@ -63,7 +64,8 @@ pub fn lines(text: &str) -> Vec<String> {
     text.split(';').map(|l| l.trim().to_string()).filter(|l| !l.is_empty()).collect()
 }
 
-/// A scenario on the lease service, first generation 41, built step by step.
+/// A builder for a scenario and its edits. The default is the lease service with first generation
+/// 41.
 pub struct Case {
     pub scenario: Scenario,
     pub edits: Vec<String>,
@@ -124,7 +126,7 @@ impl Case {
         self
     }
 
-    /// The run; with `SHOW=1` its log is printed, for whoever looks into a test.
+    /// Compiles and runs the case. `SHOW=1` prints the log for debugging.
     pub fn run(&self) -> Run {
         let run = match compile(&self.scenario, &self.edits, &Registry::standard()) {
             Ok(compiled) => Run::of(compiled),
@@ -141,7 +143,7 @@ impl Case {
     }
 }
 
-/// Two clients that count in one cell, on another system than the lease service.
+/// Two clients that increment one cell, using the given system.
 pub fn counters(system: &str, program: &str, second: &str) -> Case {
     let mut case = Case::new(&[("x", 0)])
         .client("client-a", "0s", program)
@@ -171,7 +173,7 @@ pub fn race() -> Case {
         .edits("pause client-a before write#1 for 12s")
 }
 
-/// A transfer in two writes, torn apart by a pause; another client takes 10 in between.
+/// A transfer in two writes with a pause between them. Another client takes 10 during the pause.
 pub fn transfer() -> Case {
     let two_writes = "acquire; read X; read Y; write X = X - 40; write Y = Y + 40; release";
     let take = "acquire; read X; read taken; write X = X - 10; write taken = taken + 10; release";
@@ -182,7 +184,7 @@ pub fn transfer() -> Case {
         .edits("pause client-a before write#2 for 12s")
 }
 
-/// The spans of overlap.
+/// The time spans in which beliefs overlap, in microseconds.
 pub fn overlaps(run: &Run) -> Vec<(u64, u64)> {
     let spans = run.judgement.findings.iter().filter_map(|f| match f {
         Finding::Overlap { from, to, .. } => Some((from.0, to.0)),
@@ -199,7 +201,7 @@ pub fn when(run: &Run, what: &str, node: &str, n: usize) -> Micros {
     found.nth(n - 1).map(|e| e.at).unwrap_or_else(|| panic!("no {what} number {n}"))
 }
 
-/// Draws for one random case; the n-th draw is a function of seed and n.
+/// Random numbers for one case. The n-th draw depends only on the seed and n.
 pub struct Draws {
     pub seed: u64,
     n: u64,
@@ -221,8 +223,8 @@ impl Draws {
     }
 }
 
-/// The seeds of a property test: `SEED=n` replays one, `CASES=n` runs more. A test that fails in the
-/// loop over them says with which command it fails again.
+/// The seeds of a property test: `SEED=n` replays one, `CASES=n` runs more. A panic inside the loop
+/// prints the command that replays it.
 pub fn seeds(cases: u64) -> Seeds {
     let number = |key: &str| std::env::var(key).ok().and_then(|s| s.parse::<u64>().ok());
     let left = match number("SEED") {
@@ -250,7 +252,7 @@ impl Drop for Seeds {
         let Some(seed) = self.now.filter(|_| std::thread::panicking()) else { return };
         let program = std::env::current_exe().unwrap_or_default();
         let stem = program.file_stem().unwrap_or_default().to_string_lossy();
-        // Cargo puts a hash behind the name of the file.
+        // Cargo appends a hash to the name of the test binary.
         let file = stem.rsplit_once('-').map_or(&*stem, |(file, _)| file);
         let test = std::thread::current();
         let name = test.name().unwrap_or_default();
@@ -315,7 +317,7 @@ pub fn busy(draws: &mut Draws) -> Case {
     case.seed(draws.up_to(1_000))
 }
 
-/// Every way in which a resource can check.
+/// Every value of the setting `resource.check`.
 pub fn checks() -> &'static [&'static str] {
     let spec = COMMON.iter().find(|spec| spec.key == "resource.check");
     match spec.map(|spec| spec.kind) {
@@ -391,7 +393,7 @@ pub fn random_case(seed: u64) -> Case {
     case
 }
 
-/// What a node waits for at a moment.
+/// The narrator's explanation of why a node is waiting at `at_ms`.
 pub fn waits(run: &Run, node: &str, at_ms: u64) -> String {
     let at = Micros::from_millis(at_ms);
     let last = EventId(run.record.events.partition_point(|e| e.at <= at) as u32 - 1);

@@ -1,4 +1,4 @@
-//! A world of ZooKeeper servers, and of clients that say what they are told to.
+//! A test harness with simulated ZooKeeper servers and scripted clients that send raw requests.
 #![allow(dead_code, reason = "each test file uses its own part")]
 
 use std::rc::Rc;
@@ -53,7 +53,7 @@ pub fn children(reply: Reply) -> Vec<String> {
     }
 }
 
-/// Draws from 0 to a most, which are the same in every run.
+/// A deterministic random generator. Each call returns a number from 0 to its argument.
 pub fn draws(owner: u64) -> impl FnMut(u64) -> u64 {
     let mut count = 0;
     move |most| {
@@ -62,7 +62,7 @@ pub fn draws(owner: u64) -> impl FnMut(u64) -> u64 {
     }
 }
 
-/// What reached a client.
+/// A reply, watch event or connection close that a client received.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Heard {
     Answer(u64, Reply, Zxid),
@@ -117,14 +117,15 @@ impl Actor<Locks> for Caller {
     }
 }
 
-/// Hears what reaches the clients, and what servers testify.
+/// An event sink that collects deliveries to clients and the servers' testimony.
 #[derive(Default)]
 struct Ears {
     bodies: Vec<(Body, ConnId)>,
-    /// The connection on which each client has spoken last: what comes on another one, it has given up.
+    /// Each client's most recently used connection. Messages on its abandoned connections are
+    /// ignored.
     spoken: Vec<(ProcId, ConnId)>,
     servers: u16,
-    /// All that happens is printed.
+    /// Whether to print every event and message.
     shown: bool,
     heard: Vec<(Micros, ProcId, Heard)>,
     said: Vec<(Micros, ProcId, Testimony)>,
@@ -173,7 +174,7 @@ impl Sink<Locks> for Ears {
     }
 }
 
-/// A client's session, as far as it knows.
+/// A client's view of its session.
 #[derive(Clone, Copy, Default)]
 struct Known {
     session: Option<(SessionId, Password)>,
@@ -193,7 +194,7 @@ pub struct Zoo {
 }
 
 impl Zoo {
-    /// So many servers, and clients behind them in the lanes; the tick in milliseconds.
+    /// Creates the servers, then the clients, in lane order. `tick` is in milliseconds.
     pub fn new(servers: usize, clients: usize, tick: u64) -> Zoo {
         Zoo::with(servers, clients, tick, |_| {})
     }
@@ -202,7 +203,7 @@ impl Zoo {
         Zoo::losing(servers, clients, tick, more, None)
     }
 
-    /// The same; the n-th message from one server to another is lost, and all behind it on its
+    /// Like `with`, but drops the n-th message between two servers and all later ones on its
     /// connection.
     pub fn losing(
         servers: usize,
@@ -279,12 +280,12 @@ impl Zoo {
         self.learn();
     }
 
-    /// Lets what is on its way arrive, and what that brings about.
+    /// Runs long enough to deliver the messages in flight and the messages they trigger.
     pub fn settle(&mut self) {
         self.pass(Micros(LATENCY.0 * 12));
     }
 
-    /// The clients learn of what has reached them.
+    /// Updates each client's session state from its new messages.
     fn learn(&mut self) {
         for (_, lane, heard) in &self.ears.heard[self.read..] {
             let known = &mut self.known[usize::from(lane.0) - self.servers];
@@ -320,7 +321,7 @@ impl Zoo {
         self.settle();
     }
 
-    /// The answer to that number, if it has come.
+    /// The reply to this request number, if it has arrived.
     pub fn answer(&self, number: u64) -> Option<(Micros, Reply)> {
         self.ears.heard.iter().find_map(|(at, _, heard)| match heard {
             Heard::Answer(n, reply, _) if *n == number => Some((*at, reply.clone())),
@@ -328,7 +329,7 @@ impl Zoo {
         })
     }
 
-    /// Says something, and waits for the answer.
+    /// Sends a request and waits for the reply.
     pub fn call(&mut self, client: usize, server: usize, request: Request) -> Reply {
         let number = self.say(client, server, request.clone());
         self.settle();
@@ -336,13 +337,13 @@ impl Zoo {
         answer.unwrap_or_else(|| panic!("no answer to {request:?}")).1
     }
 
-    /// A new session, with a time-out in milliseconds.
+    /// Opens a new session with a timeout in milliseconds.
     pub fn connect(&mut self, client: usize, server: usize, timeout: u64) {
         self.known[client] = Known { timeout, ..Known::default() };
         assert!(self.reconnect(client, server));
     }
 
-    /// The same session on a new connection; whether it goes on.
+    /// Resumes the session on a new connection. Returns whether the server accepted it.
     pub fn reconnect(&mut self, client: usize, server: usize) -> bool {
         let known = self.known[client];
         let timeout = Micros::from_millis(known.timeout);
@@ -352,7 +353,7 @@ impl Zoo {
         matches!(self.answer(number), Some((_, Reply::Connected { .. })))
     }
 
-    /// The same; or a new one, where it has none or that one is over.
+    /// Like `reconnect`, but opens a new session if the client's session is missing or expired.
     pub fn reconnect_or_begin(&mut self, client: usize, server: usize, timeout: u64) -> bool {
         if self.known[client].session.is_some() {
             let number = self.asked + 1;
@@ -383,19 +384,19 @@ impl Zoo {
         self.known[client].closed
     }
 
-    /// What a client has heard since the last [`Zoo::forget`].
+    /// Everything a client has received since the last [`Zoo::forget`].
     pub fn heard(&self, client: usize) -> Vec<Heard> {
         let own = self.ears.heard.iter().filter(|h| h.1 == self.lane(client));
         own.map(|h| h.2.clone()).collect()
     }
 
-    /// What was heard so far is not asked for any more.
+    /// Clears the record of received messages.
     pub fn forget(&mut self) {
         self.ears.heard.clear();
         self.read = 0;
     }
 
-    /// When that client is told of a watch next.
+    /// Runs until the client has received a watch event. Returns its arrival time.
     pub fn until_event(&mut self, client: usize, within_ms: u64) -> Micros {
         let until = self.now().plus(Micros::from_millis(within_ms));
         while self.now() < until {
@@ -410,7 +411,7 @@ impl Zoo {
         panic!("no event")
     }
 
-    /// When the last holder of a lock lost it because its session was over.
+    /// The last time a holder lost a lock through session expiry.
     pub fn expired(&self) -> Option<Micros> {
         let mut ends = self.ears.said.iter().rev().filter_map(|(at, _, said)| match said {
             Testimony::Free(_, TruthEnd::Expired(end)) => Some((*at, *end)),
@@ -421,7 +422,7 @@ impl Zoo {
         Some(at)
     }
 
-    /// What servers have said to the judge so far.
+    /// The servers' testimony so far.
     pub fn said(&self) -> &[(Micros, ProcId, Testimony)] {
         &self.ears.said
     }
@@ -443,20 +444,20 @@ impl Zoo {
         assert!(self.strike(&Fault::Halt(ProcId(server as u16), Halt::Pause, span)));
     }
 
-    /// Cuts the ways between two servers, both ways, or heals them.
+    /// Cuts or heals the link between two servers, in both directions.
     pub fn cut(&mut self, a: usize, b: usize, cut: bool) {
         let (a, b) = (ProcId(a as u16), ProcId(b as u16));
         let ways = vec![(a, b), (b, a)];
         self.strike(&if cut { Fault::Cut(ways, None) } else { Fault::Heal(ways) });
     }
 
-    /// The server that leads, if there is one that says so; of several, the one with the newest zxid.
+    /// The server that reports itself as leader. If several do, the one with the newest zxid.
     pub fn leader(&self) -> Option<usize> {
         let leads = |server: &usize| self.role(*server).is_some_and(|role| role.0 == "leads");
         (0..self.servers).filter(leads).max_by_key(|server| self.role(*server).map(|role| role.1))
     }
 
-    /// What a server says it is, and the last transaction that it has carried out.
+    /// A server's reported role and its last applied zxid.
     pub fn role(&self, server: usize) -> Option<(&'static str, u64)> {
         if self.world.is_down(ProcId(server as u16)) {
             return None;
@@ -470,7 +471,7 @@ impl Zoo {
         }
     }
 
-    /// When the leader that let the last session end had heard of it.
+    /// When the leader last heard from the most recently expired session.
     pub fn lapsed(&self) -> Option<Micros> {
         self.ears.said.iter().rev().find_map(|(_, _, said)| match said {
             Testimony::Lapse { heard, .. } => Some(*heard),
@@ -478,7 +479,7 @@ impl Zoo {
         })
     }
 
-    /// Lets time pass until that is so, and says when it was.
+    /// Runs until the condition holds, and returns that time.
     pub fn until(&mut self, within_ms: u64, is: impl Fn(&Zoo) -> bool) -> Micros {
         let until = self.now().plus(Micros::from_millis(within_ms));
         while !is(self) {
