@@ -1,8 +1,7 @@
-// Shows the start page or a lesson, loads the program for the latter, and is what remains when the program cannot: it
-// explains a failed start, and a panic later on. It does not depend on the program in any way, so it can still speak when
-// that has stopped.
+// The boot script. It shows the start page or a lesson, and loads the WebAssembly program for a lesson. It also reports
+// failed starts and panics. It does not depend on the program, so it still works after a crash.
 
-/** How long the loading may stand still before the reader is told. */
+/** How long the download may stall before the page warns the reader. */
 const STALL_MS = 15_000;
 
 const WORDS = {
@@ -45,7 +44,7 @@ function element(name, properties = {}, ...children) {
 
 // ---- Loading -------------------------------------------------------------------------------------------------------
 
-/** Reports how many bytes of a response have come by. */
+/** Reports how many bytes of a response have arrived. */
 async function count(response, onBytes) {
   const reader = response.body.getReader();
   let bytes = 0;
@@ -65,10 +64,10 @@ async function fetchProgram(address, onBytes) {
   if (!response.ok) {
     throw new Explained(WORDS.notFetched(`${response.status} ${response.statusText}`.trim()));
   }
-  // If it breaks off, whoever compiles the response itself says so.
+  // Ignore errors here: compiling the original response reports an aborted download.
   count(response.clone(), onBytes).catch(() => {});
-  // Browsers compile while they load only what has this type, and some servers do not know it. What they have compiled
-  // they keep only for the response itself.
+  // Streaming compilation needs this MIME type, and some servers do not send it. Browsers cache compiled code only for
+  // the original response.
   const type = "application/wasm";
   if (response.headers.get("Content-Type") === type) return response;
   return new Response(response.body, { headers: { "Content-Type": type } });
@@ -82,7 +81,7 @@ async function importBindings(address) {
   }
 }
 
-/** Shows how much of the program has arrived; returns the function to call at each step. */
+/** Shows the download progress. Returns callbacks for new bytes and for the end of loading. */
 function progressDisplay(total) {
   byId("loading").hidden = false;
   byId("loading-ways").hidden = true;
@@ -96,7 +95,7 @@ function progressDisplay(total) {
   waitForMore();
   return {
     arrived(bytes) {
-      // Bytes may still come when the start has failed. Once the program runs, the shell is gone.
+      // Bytes may still arrive after a failed start. Once the program runs, the loading screen is gone.
       const progress = byId("loading-progress");
       if (over || !progress) return;
       const share = Math.min(bytes / total, 1);
@@ -113,7 +112,7 @@ function progressDisplay(total) {
   };
 }
 
-/** Says in the shell why there is no page yet, and offers to try again. */
+/** Shows a problem on the loading screen and offers a retry. */
 function showProblem(words) {
   const problem = byId("loading-problem");
   if (!problem) {
@@ -125,7 +124,7 @@ function showProblem(words) {
   byId("loading-ways").hidden = false;
 }
 
-/** An address in the page, as seen from this file. */
+/** Resolves a URL against the page instead of this script. */
 const seenFromHere = (address) => new URL(address, document.baseURI).href;
 
 async function boot() {
@@ -142,7 +141,7 @@ async function boot() {
     // A panic during the start has already been shown, with its own message.
     if (panicked) return;
     console.error(error);
-    // Firefox gives this name to whatever ends a program that it compiles while it loads.
+    // Firefox reports any interruption of streaming compilation under this name.
     const cutOff = error.name === "AbortError";
     const lostOnTheWay = cutOff || (error instanceof TypeError && /fetch|network|load/i.test(error.message));
     if (error instanceof Explained) showProblem(error.message);
@@ -169,7 +168,7 @@ async function copy(text, area, status) {
     await navigator.clipboard.writeText(text);
     status.textContent = WORDS.copied;
   } catch {
-    // Refused, or not a secure context, where there is no clipboard at all.
+    // The browser denied access, or the context is insecure and has no clipboard.
     area.focus();
     area.select();
     status.textContent = WORDS.notCopied;
@@ -182,7 +181,7 @@ function startOver() {
   location.reload();
 }
 
-/** Covers the page after a panic. The program calls this with the panic's message and place; only the first counts. */
+/** Shows the panic dialog. The program passes the panic's message and location. Later calls are ignored. */
 globalThis.lockscopePanic = (message) => {
   if (panicked) return;
   panicked = true;
@@ -206,7 +205,7 @@ globalThis.lockscopePanic = (message) => {
   dialog.setAttribute("role", "alertdialog");
   dialog.setAttribute("aria-labelledby", "panic-title");
   dialog.setAttribute("aria-describedby", "panic-words");
-  // What lies behind is dead, so Escape must not uncover it; browsers that do not know the attribute ask by `cancel`.
+  // The page behind is dead, so Escape must not close the dialog. Browsers without `closedby` fire `cancel` instead.
   dialog.setAttribute("closedby", "none");
   dialog.addEventListener("cancel", (event) => event.preventDefault());
   document.body.append(dialog);
@@ -214,10 +213,10 @@ globalThis.lockscopePanic = (message) => {
   reload.focus();
 };
 
-/** A trap without a panic before it: the stack ran out, or memory did. */
+/** Reports a trap that no panic preceded: a stack overflow or exhausted memory. */
 function onUncaught(error) {
   const trapped = typeof WebAssembly === "object" && error instanceof WebAssembly.RuntimeError;
-  // Each browser has a class of its own for it.
+  // Browsers use different error classes for a stack overflow, so match the message.
   const stackRanOut = /call stack|recursion/i.test(error?.message);
   if (trapped || stackRanOut) globalThis.lockscopePanic(String(error));
 }
@@ -234,55 +233,55 @@ function load() {
   booted ??= boot();
 }
 
-/** Colours that the reader chose, before the program runs and on the start page, where it never does. */
+/** Applies the reader's theme without the program, which loads late and never runs the start page. */
 function colours() {
   let kept = null;
   try {
     kept = localStorage.getItem("lockscope.settings");
   } catch {
-    // Storage may be forbidden; then the system's colours are the reader's.
+    // Storage may be blocked. The system theme is then the default.
   }
   const asked = /[?&]theme=(auto|light|dark)\b/.exec(location.search + location.hash);
   const theme = asked ?? /\btheme=(auto|light|dark)\b/.exec(kept ?? "");
   document.documentElement.dataset.theme = theme?.[1] ?? "auto";
 }
 
-/** Words that somebody else wrote, as long as a line. */
+/** Truncates untrusted text to one line. */
 const shortened = (text) => (text.length > 80 ? `${text.slice(0, 79)}…` : text);
 
-/** The lesson that an address leads to. */
+/** The lesson id in a URL fragment. */
 const lessonOf = (hash) => /^#\/lesson\/([a-z0-9-]+)(?:\?|$)/.exec(hash)?.[1];
 
-/** The second half of the start page. */
+/** The fragment of the case list, the second half of the start page. */
 const CASES = "#/cases";
 
-/** The address before this one. */
+/** The previous URL fragment. */
 let last = "";
 
 /** Lessons that the server does not have. */
 const missing = new Set();
 
-/** Asks the server for a lesson that the start page does not name, so that nobody waits for a program in vain. */
+/** Checks that an unlisted lesson exists, so the reader does not wait for the program in vain. */
 async function ask(id) {
   try {
     const { status } = await fetch(`lessons/${id}.json`, { method: "HEAD", credentials: "same-origin" });
     if (status === 404) missing.add(id);
   } catch {
-    // Without an answer the program says why.
+    // If this request fails, the program reports the problem.
   }
   if (missing.has(id) && lessonOf(location.hash) === id) show();
 }
 
-// Beside a lesson the start page would only be weight: it is kept here until it is wanted again.
+// The start page is detached during a lesson to keep the DOM small. This reference keeps it for later.
 const home = byId("home");
 
-/** How far down the start page was when a lesson took its place, and which. */
+/** The start page's scroll position when a lesson replaced it, and that lesson's id. */
 let left = { top: 0, id: "" };
 
-/** A link was followed to where the page is now; otherwise the reader went back, or wrote the address. */
+/** Whether a link click caused this navigation, rather than the back button or a typed URL. */
 let followed = false;
 
-/** Shows what the address asks for. */
+/** Shows the start page or the lesson that the URL names. */
 function show() {
   const { hash } = location;
   const id = lessonOf(hash);
@@ -315,7 +314,7 @@ function show() {
       scrollTo(0, 0);
       byId("start").focus();
     } else if (cameBack) {
-      // Whoever goes back goes on where they were.
+      // When the reader goes back, restore focus and scroll position.
       const link = left.top > 0 ? home.querySelector(`[href="#/lesson/${left.id}"]`) : null;
       (link ?? byId("start")).focus({ preventScroll: true });
       scrollTo(0, left.top);
@@ -328,7 +327,7 @@ colours();
 show();
 addEventListener("hashchange", show);
 addEventListener("click", (event) => { followed = Boolean(event.target.closest?.("a[href]")); }, true);
-// Whoever is about to open a lesson need not wait for all of it afterwards.
+// Preload the program when the reader is about to open a lesson.
 for (const sign of ["pointerover", "focusin", "touchstart"]) {
   home.addEventListener(sign, (event) => event.target.closest('[href^="#/lesson/"]') && load(), { passive: true });
 }
