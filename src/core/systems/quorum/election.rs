@@ -1,55 +1,55 @@
-//! How ZooKeeper's servers find a leader: FastLeaderElection.
+//! ZooKeeper's leader election, FastLeaderElection.
 //!
-//! Each proposes itself, tells all others, and takes over what is better than its own proposal, until
-//! a majority proposes the same. Who follows or leads already answers, so that a late one joins.
+//! Each server proposes itself and broadcasts its vote. It adopts any better vote, until a majority
+//! agrees. Leaders and followers reply too, so that a late server can join.
 //!
 //! Source: `FastLeaderElection.lookForLeader` and its `WorkerReceiver`.
 
 use super::{Peer, Stamp, majority};
 use crate::sim::{Local, Micros, Table};
 
-/// How long a majority waits for a better proposal, and after how long of silence a server repeats its
-/// own at first. Source: `FastLeaderElection.finalizeWait`, `minNotificationInterval`.
+/// How long a majority waits for a better vote. Also the first interval for resending a vote.
+/// Source: `FastLeaderElection.finalizeWait`, `minNotificationInterval`.
 const FINALIZE: Micros = Micros::from_millis(200);
-/// The longest silence before it repeats itself. Source: `maxNotificationInterval`.
+/// The longest interval for resending a vote. Source: `maxNotificationInterval`.
 const LONGEST: Micros = Micros::from_secs(60);
 
-/// Who should lead, and why. Of two votes the larger is the better one (`totalOrderPredicate`).
+/// A proposed leader and the state of its log. The larger vote wins (`totalOrderPredicate`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Vote {
     /// The epoch of the last leader with which the proposed server was in sync.
     pub epoch: u32,
-    /// The last entry that it has logged.
+    /// The proposed server's last log entry.
     pub last: Stamp,
     /// The proposed server.
     pub leader: Peer,
 }
 
-/// What a server says of itself when it speaks of an election.
+/// The sender's state in an election message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum State {
-    /// It looks for a leader.
+    /// The sender looks for a leader.
     Looking,
-    /// It follows the one for whom it voted.
+    /// The sender follows the server it voted for.
     Following,
-    /// It leads.
+    /// The sender leads.
     Leading,
 }
 
-/// A server's vote, as it tells the others.
+/// The election message that carries a server's vote.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Notification {
-    /// Whom it proposes, or has as its leader.
+    /// The sender's proposed or current leader.
     pub vote: Vote,
-    /// The election that this belongs to: each server counts those that it takes part in.
+    /// The election round. Each server counts the elections it takes part in.
     pub round: u32,
-    /// Whether it is still looking.
+    /// Whether the sender is looking, following or leading.
     pub state: State,
 }
 
 impl Notification {
-    /// Whether both are for the same leader. Among those who have one, what it had logged when they
-    /// chose it is no matter (`Vote.equals`).
+    /// Whether both votes name the same leader. If both senders have a leader, its last entry is
+    /// ignored (`Vote.equals`).
     fn agrees(&self, other: &Notification) -> bool {
         if self.state == State::Looking || other.state == State::Looking {
             (self.vote, self.round) == (other.vote, other.round)
@@ -59,7 +59,7 @@ impl Notification {
     }
 }
 
-/// Whom a server is to tell its vote.
+/// The recipients of a server's vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Tell {
     Nobody,
@@ -67,7 +67,7 @@ pub(super) enum Tell {
     All,
 }
 
-/// How an election has ended.
+/// The result of an election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Elected {
     pub vote: Vote,
@@ -79,23 +79,23 @@ pub(super) struct Elected {
 pub(super) struct Election {
     me: Peer,
     of: u8,
-    /// What this server has to offer.
+    /// This server's vote for itself.
     own: Vote,
     proposed: Vote,
     round: u32,
     /// The votes of this round (`recvset`).
     votes: Table<Peer, Notification>,
-    /// What those say who have a leader (`outofelection`).
+    /// The votes of servers that already have a leader (`outofelection`).
     settled: Table<Peer, Notification>,
-    /// How long a silence lasts until this server repeats itself, and until when.
+    /// The interval and the deadline for resending the vote.
     patience: Micros,
     repeat: Local,
-    /// Until when a majority waits for something better.
+    /// The deadline for a better vote, once a majority agrees.
     finalize: Option<Local>,
 }
 
 impl Election {
-    /// A server begins to look, in its next round.
+    /// Starts the server's next election round.
     pub fn new(of: u8, own: Vote, round: u32, now: Local) -> Election {
         let mut election = Election {
             me: own.leader,
@@ -113,16 +113,16 @@ impl Election {
         election
     }
 
-    /// What this server tells the others.
+    /// The notification that this server sends.
     pub fn says(&self) -> Notification {
         Notification { vote: self.proposed, round: self.round, state: State::Looking }
     }
 
-    /// What this server says to one that looks for a leader in an earlier round, whatever it waits for.
+    /// Whether to reply directly. A server that is looking in an earlier round always gets a reply.
     ///
-    /// And to one that repeats a vote that is not the better one: what this server said has not
-    /// reached it. (ZooKeeper repeats its last word on every new connection, `SendWorker.run`; here
-    /// nobody is told of new ones.)
+    /// So does a server that repeats a worse vote, because it missed this server's vote. ZooKeeper
+    /// resends its last vote on every new connection (`SendWorker.run`). This model does not report
+    /// new connections.
     fn answers(&self, from: Peer, heard: &Notification) -> bool {
         let missed = heard.round == self.round
             && heard.vote < self.proposed
@@ -130,7 +130,7 @@ impl Election {
         heard.state == State::Looking && (heard.round < self.round || missed)
     }
 
-    /// Another server has told its vote.
+    /// Handles another server's vote.
     pub fn hear(&mut self, now: Local, from: Peer, heard: Notification) -> (Tell, Option<Elected>) {
         let answer = if self.answers(from, &heard) { Tell::Only(from) } else { Tell::Nobody };
         if self.finalize.is_some() {
@@ -167,8 +167,8 @@ impl Election {
         votes.values().filter(|v| v.agrees(vote)).count() >= majority(self.of)
     }
 
-    /// One that has a leader has said who. It is joined if a majority has it and it says so itself;
-    /// else all would elect for ever one that is dead (`checkLeader`).
+    /// Joins an existing leader if a majority backs it and the leader itself confirms. Otherwise
+    /// the servers would keep electing a dead leader (`checkLeader`).
     fn join(&mut self, from: Peer, heard: Notification) -> Option<Elected> {
         let leads = |election: &Election, votes: &Table<Peer, Notification>| {
             let leader = heard.vote.leader;
@@ -193,7 +193,7 @@ impl Election {
         self.finalize.unwrap_or(self.repeat)
     }
 
-    /// It is that late, or later: nothing better came, or nothing at all.
+    /// Handles the timer: finalizes the election, or resends the vote after silence.
     pub fn alarm(&mut self, now: Local) -> (Tell, Option<Elected>) {
         if now < self.next_alarm() {
             return (Tell::Nobody, None);

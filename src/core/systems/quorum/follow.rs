@@ -1,4 +1,4 @@
-//! A follower's end of the connection to its leader.
+//! The follower's side of Zab: connects to the leader, synchronises, then logs proposals.
 //!
 //! Source: ZooKeeper's `Learner` and `Follower`.
 
@@ -8,21 +8,21 @@ use super::member::{Then, Turn};
 use super::{Entry, Link, Peer, QuorumPacket, Role, Stamp};
 use crate::sim::{Local, Micros};
 
-/// How often a server tries to reach the one that was elected, which may not know yet that it leads,
-/// and how long it waits in between. Source: `Learner.connectToLeader`, `leaderConnectDelayDuringRetryMs`.
+/// The number of connection attempts, and the delay between them. The elected server may not know
+/// yet that it leads. Source: `Learner.connectToLeader`, `leaderConnectDelayDuringRetryMs`.
 const TRIES: u32 = 5;
 const BETWEEN_TRIES: Micros = Micros::from_millis(100);
 
-/// How far a follower has come with its leader.
+/// The follower's synchronisation phase.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 enum Stage {
-    /// It has asked, and does not know whether the other leads.
+    /// The follower has asked to join and does not know yet whether the peer leads.
     Connecting,
-    /// It has accepted the leader's epoch and receives what it lacks.
+    /// The follower has accepted the epoch and receives the missing entries.
     Syncing,
-    /// It has logged all of that, and waits for a majority to have done so.
+    /// The follower has logged those entries and waits for a majority to do so.
     Synced,
-    /// It takes part.
+    /// The follower is active.
     UpToDate,
 }
 
@@ -32,28 +32,28 @@ pub(super) struct Following<C> {
     pub leader: Peer,
     pub link: Link,
     stage: Stage,
-    /// How often it has tried to connect, and when it does so again after it was refused.
+    /// The connection attempts so far, and the retry time after a refusal.
     tries: u32,
     again: Option<Local>,
-    /// From when on the leader has been silent for too long.
+    /// When a silent leader times out.
     silent: Local,
-    /// The epoch that the leader has.
+    /// The leader's epoch.
     epoch: u32,
-    /// What it has to log as soon as it knows that this was all: what it keeps, and what follows.
+    /// The last entry to keep and the entries to append once synchronisation completes.
     sync: Option<(Stamp, Rc<[Entry<C>]>)>,
-    /// What was proposed and decided while it was not up to date.
+    /// Proposals and commits that arrived before the follower was up to date.
     queued: Vec<Entry<C>>,
     decided: Stamp,
 }
 
 impl<C: Clone> Following<C> {
-    /// An election has shown whom to follow.
+    /// Starts following the elected leader.
     pub fn begin(turn: &mut Turn<C>, leader: Peer) -> Following<C> {
         let link = turn.open(leader);
         Following::new(leader, link, Stage::Connecting, turn.now.plus(turn.own.timing.init()))
     }
 
-    /// It follows, and is up to date, since before the run began.
+    /// A follower that was up to date before the run began.
     pub fn established(turn: &mut Turn<C>, leader: Peer) -> Following<C> {
         let link = Link { by: turn.own.me, number: turn.own.opened };
         let silent = turn.now.plus(turn.own.timing.sync());
@@ -82,7 +82,7 @@ impl<C: Clone> Following<C> {
         turn.say(self.leader, self.link, packet);
     }
 
-    /// The leader has said something on this connection.
+    /// Handles a packet from the leader.
     pub fn hear(&mut self, turn: &mut Turn<C>, packet: QuorumPacket<C>) -> Then {
         let then = match (self.stage, packet) {
             (_, QuorumPacket::Close) => return self.refused(turn),
@@ -118,7 +118,8 @@ impl<C: Clone> Following<C> {
         then
     }
 
-    /// The leader has an epoch. It is promised to no two servers (`Learner.registerWithLeader`).
+    /// Accepts the leader's epoch. A follower never promises one epoch to two servers
+    /// (`Learner.registerWithLeader`).
     fn accept(&mut self, turn: &mut Turn<C>, epoch: u32) -> Then {
         if epoch < turn.own.accepted {
             return self.leave(turn);
@@ -130,7 +131,7 @@ impl<C: Clone> Following<C> {
         Then::Stay
     }
 
-    /// Nothing is missing: the log becomes what the leader has, and of its epoch, in one step.
+    /// Adopts the leader's log and epoch in one step, once all entries have arrived.
     fn log_all(&mut self, turn: &mut Turn<C>) -> Then {
         let Some((keep, entries)) = self.sync.take() else { return self.leave(turn) };
         let kept = turn.own.log.up_to(keep);
@@ -144,7 +145,7 @@ impl<C: Clone> Following<C> {
         Then::Stay
     }
 
-    /// A majority is in sync: all that came before is decided, and what came since is taken up.
+    /// Becomes active once a majority is in sync. Applies the log, then handles the queued packets.
     fn take_part(&mut self, turn: &mut Turn<C>) -> Then {
         self.stage = Stage::UpToDate;
         turn.carry_out(turn.own.log.len());
@@ -159,8 +160,8 @@ impl<C: Clone> Following<C> {
         Then::Stay
     }
 
-    /// An entry was proposed. One that does not come next would leave a gap, which an acknowledgement of
-    /// it would deny.
+    /// Logs a proposal. On a gap the follower leaves, because its acknowledgement would cover the
+    /// missing entries.
     fn log(&mut self, turn: &mut Turn<C>, entry: Entry<C>) -> Then {
         let stamp = entry.stamp;
         if stamp != turn.own.log.last().max(Stamp::beginning(self.epoch)).next() {
@@ -171,13 +172,13 @@ impl<C: Clone> Following<C> {
         Then::Stay
     }
 
-    /// It gives its leader up.
+    /// Disconnects from the leader.
     fn leave(&mut self, turn: &mut Turn<C>) -> Then {
         self.say(turn, QuorumPacket::Close);
         Then::Look
     }
 
-    /// The connection is gone. One that was never answered is tried again.
+    /// Handles a closed connection. The follower retries if the leader never replied.
     pub fn refused(&mut self, turn: &mut Turn<C>) -> Then {
         if self.stage > Stage::Connecting || self.tries >= TRIES {
             return Then::Look;
@@ -191,7 +192,7 @@ impl<C: Clone> Following<C> {
         self.again.unwrap_or(self.silent).min(self.silent)
     }
 
-    /// It is that late, or later.
+    /// Handles the timer: leaves a silent leader, or retries the connection.
     pub fn alarm(&mut self, turn: &mut Turn<C>) -> Then {
         if turn.now >= self.silent {
             return self.leave(turn);

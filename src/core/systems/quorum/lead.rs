@@ -1,4 +1,5 @@
-//! The leader's end of the connections to its followers.
+//! The leader's side of Zab: agrees on an epoch, synchronises followers, proposes and commits
+//! entries.
 //!
 //! Source: ZooKeeper's `Leader` and `LearnerHandler`.
 
@@ -9,44 +10,44 @@ use super::progress::{Peers, Progress};
 use super::{Entry, Link, Peer, QuorumPacket, Role, Stamp, majority};
 use crate::sim::{Local, Table};
 
-/// How far a server has come with leading.
+/// The leader's start-up phase.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 enum Stage {
-    /// It waits for a majority to say which epochs they have accepted.
+    /// The leader waits for a majority to report their accepted epochs.
     Discovering,
-    /// It has its epoch, and waits for a majority to accept it.
+    /// The leader waits for a majority to accept its new epoch.
     Agreeing,
-    /// It waits for a majority to have logged what it has.
+    /// The leader waits for a majority to copy its log.
     Syncing,
-    /// It leads.
+    /// The leader is active.
     Established,
 }
 
-/// How far it has come with one of the others.
+/// One follower's synchronisation phase, as the leader sees it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 enum Learning {
-    /// It has said which epoch it accepted.
+    /// The follower has reported its accepted epoch.
     Informed,
-    /// It was told the new one.
+    /// The leader has sent the new epoch.
     Told,
-    /// It has accepted that.
+    /// The follower has accepted the new epoch.
     Agreed,
-    /// It was sent what it lacks, and gets everything that comes after.
+    /// The leader has sent the missing entries and forwards all later ones.
     Sent,
-    /// It has logged that.
+    /// The follower has logged the missing entries.
     Logged,
-    /// It takes part.
+    /// The follower is active.
     UpToDate,
 }
 
-/// One of those that are connected to the leader.
+/// A server connected to the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Learner {
     link: Link,
     learning: Learning,
-    /// The last entry of its log when it came.
+    /// The follower's last log entry when it connected.
     last: Stamp,
-    /// When it was last heard.
+    /// When the leader last heard from the follower.
     heard: Local,
 }
 
@@ -55,23 +56,23 @@ struct Learner {
 pub(super) struct Leading {
     stage: Stage,
     epoch: u32,
-    /// The epoch and the last entry that it had when it was elected: nobody whom it needs has more.
+    /// The leader's epoch and last entry at election. No server in its majority is ahead of these.
     began: (u32, Stamp),
-    /// Who has told its accepted epoch, accepted the new one, and logged what the leader has.
+    /// The servers that have reported their epoch, accepted the new one, and copied the log.
     informed: Peers,
     agreed: Peers,
     synced: Peers,
     learners: Table<Peer, Learner>,
     progress: Progress,
-    /// Until when it waits for a majority, in each stage before it is established.
+    /// The deadline for a majority in the current start-up phase.
     patience: Local,
-    /// When it next speaks to its followers, and whether it then counts them.
+    /// The time of the next ping, and whether the leader then counts its followers.
     ping: Local,
     counts: bool,
 }
 
 impl Leading {
-    /// An election was won.
+    /// Starts leading after winning an election.
     pub fn begin<C: Clone>(turn: &mut Turn<C>) -> Leading {
         let own = &turn.own;
         let mut leading = Leading {
@@ -91,7 +92,7 @@ impl Leading {
         leading
     }
 
-    /// It leads, and all others follow, since before the run began.
+    /// A leader that all other servers followed before the run began.
     pub fn established<C: Clone>(turn: &mut Turn<C>) -> Leading {
         let mut leading = Leading::begin(turn);
         leading.epoch = turn.own.current;
@@ -105,29 +106,29 @@ impl Leading {
         leading
     }
 
-    /// Whether it leads, and does not only try to.
+    /// Whether the leader has finished its start-up.
     pub fn is_established(&self) -> bool {
         self.stage == Stage::Established
     }
 
-    /// Who takes part.
+    /// The active followers.
     pub fn followers(&self) -> impl Iterator<Item = Peer> {
         let takes_part = |l: &Learner| l.learning == Learning::UpToDate;
         self.learners.iter().filter(move |(_, l)| takes_part(l)).map(|(peer, _)| *peer)
     }
 
-    /// Who has said that it logged so many entries, by their places.
+    /// For each server by index, whether it has acknowledged this many entries.
     pub fn have(&self, entries: usize) -> impl Iterator<Item = bool> {
         self.progress.have(entries)
     }
 
-    /// Whether one that takes part has that connection.
+    /// Whether the connection belongs to an active follower.
     pub fn is_linked(&self, link: Link) -> bool {
         let learner = self.learners.get(&link.by);
         learner.is_some_and(|l| l.link == link && l.learning == Learning::UpToDate)
     }
 
-    /// Another server has said something on a connection that it opened.
+    /// Handles a packet on a connection that another server opened.
     pub fn hear<C: Clone>(
         &mut self,
         turn: &mut Turn<C>,
@@ -191,7 +192,7 @@ impl Leading {
         self.patience = turn.now.plus(turn.own.timing.init());
     }
 
-    /// Takes all who have come so far a step further, with a packet that names the epoch.
+    /// Advances all followers in phase `from` and sends each a packet with the epoch.
     fn each<C: Clone>(
         &mut self,
         turn: &mut Turn<C>,
@@ -208,8 +209,8 @@ impl Leading {
         }
     }
 
-    /// A follower has accepted the epoch. Before a majority has, none of them may know more than the
-    /// leader (`Leader.waitForEpochAck`).
+    /// Handles an epoch acknowledgement. Until a majority agrees, the leader rejects followers that
+    /// are ahead of it (`Leader.waitForEpochAck`).
     fn agree<C: Clone>(
         &mut self,
         turn: &mut Turn<C>,
@@ -241,7 +242,8 @@ impl Leading {
         }
     }
 
-    /// A majority has all that the leader has: that is decided, and it leads (`Leader.startZkServer`).
+    /// Commits the whole log and starts leading, once a majority has copied it
+    /// (`Leader.startZkServer`).
     fn lead<C: Clone>(&mut self, turn: &mut Turn<C>) {
         self.stage = Stage::Established;
         let all = turn.own.log.len();
@@ -253,7 +255,7 @@ impl Leading {
         turn.become_role(Role::Leading);
     }
 
-    /// Lets those take part who have logged what the leader had.
+    /// Activates the followers that have copied the log.
     fn finish<C: Clone>(&mut self, turn: &mut Turn<C>) {
         if self.is_established() {
             let packet = |_| QuorumPacket::UpToDate;
@@ -261,13 +263,13 @@ impl Leading {
         }
     }
 
-    /// The name of the next entry.
+    /// The stamp of the next entry.
     pub fn next<C: Clone>(&self, own: &Own<C>) -> Stamp {
         own.log.last().max(Stamp::beginning(self.epoch)).next()
     }
 
-    /// An entry is proposed. One whose index would be the last of all is not: the leader resigns, so
-    /// that the next one begins a new epoch (ZOOKEEPER-1277, `Leader.propose`).
+    /// Proposes an entry. At the last index the leader resigns instead, which forces a new epoch
+    /// (ZOOKEEPER-1277, `Leader.propose`).
     pub fn propose<C: Clone>(&mut self, turn: &mut Turn<C>, command: C) -> Then {
         let stamp = self.next(turn.own);
         if stamp.index == u32::MAX {
@@ -281,14 +283,14 @@ impl Leading {
         Then::Stay
     }
 
-    /// Says it to all who have got all that came before.
+    /// Sends a packet to every follower that was sent all earlier entries.
     fn forward<C: Clone>(&self, turn: &mut Turn<C>, packet: impl Fn() -> QuorumPacket<C>) {
         for learner in self.learners.values().filter(|l| l.learning >= Learning::Sent) {
             turn.say(learner.link.by, learner.link, packet());
         }
     }
 
-    /// What a majority has logged is decided, one entry after the other (`Leader.tryToCommit`).
+    /// Commits, in order, the entries that a majority has logged (`Leader.tryToCommit`).
     fn decide<C: Clone>(&mut self, turn: &mut Turn<C>) {
         for place in turn.own.applied..self.progress.decided() {
             let Some(stamp) = turn.own.log.get(place).map(|e| e.stamp) else { return };
@@ -304,7 +306,7 @@ impl Leading {
         }
     }
 
-    /// It closes the connection of a follower.
+    /// Closes a follower's connection.
     fn give_up<C: Clone>(&mut self, turn: &mut Turn<C>, peer: Peer) {
         if let Some(learner) = self.learners.get(&peer) {
             turn.say(peer, learner.link, QuorumPacket::Close);
@@ -312,7 +314,7 @@ impl Leading {
         self.lose(turn, peer);
     }
 
-    /// It leads no longer, and lets everybody know.
+    /// Steps down and closes all follower connections.
     fn resign<C: Clone>(&mut self, turn: &mut Turn<C>) -> Then {
         for learner in std::mem::take(&mut self.learners).into_values() {
             turn.say(learner.link.by, learner.link, QuorumPacket::Close);
@@ -321,7 +323,7 @@ impl Leading {
         Then::Look
     }
 
-    /// From when on a follower has been silent for too long; one that waits for others never is.
+    /// When a silent follower times out. A follower that waits for others has no timeout.
     fn silent<C>(own: &Own<C>, learner: &Learner) -> Option<Local> {
         match learner.learning {
             Learning::Informed | Learning::Agreed | Learning::Logged => None,
@@ -337,7 +339,7 @@ impl Leading {
         silent.fold(first, Local::min)
     }
 
-    /// It is that late, or later (`Leader.lead`).
+    /// Handles the timer: drops silent followers, checks the majority and pings (`Leader.lead`).
     pub fn alarm<C: Clone>(&mut self, turn: &mut Turn<C>) -> Then {
         let is_silent = |l: &Learner| Leading::silent(turn.own, l).is_some_and(|s| turn.now >= s);
         let silent: Vec<Peer> =
@@ -361,8 +363,8 @@ impl Leading {
     }
 }
 
-/// A follower gets what is decided after the last entry that both have, then what is only proposed,
-/// and then the word that this was all (`LearnerHandler.syncFollower`, `Leader.startForwarding`).
+/// Sends the commits after the last common entry, then pending proposals, then the end marker.
+/// Source: `LearnerHandler.syncFollower`, `Leader.startForwarding`.
 fn send_what_it_lacks<C: Clone>(turn: &mut Turn<C>, learner: &Learner, stage: Stage, epoch: u32) {
     let log = &turn.own.log;
     let decided = if stage == Stage::Established { turn.own.applied } else { log.len() };

@@ -1,14 +1,14 @@
-//! The entries that a server has written down, in order of their names.
+//! One server's durable log: entries ordered by stamp.
 
 use std::rc::Rc;
 
 use super::{Entry, Stamp};
 
-/// How many entries are kept, and copied, together.
+/// The number of entries in a chunk, the unit of copying.
 const CHUNK: usize = 64;
 
-/// A log that is cheap to clone: chunks of entries are shared between clones, and only the last one is
-/// copied when the log goes on. All chunks but the last are full, and none is empty.
+/// A log that is cheap to clone. Clones share chunks, and an append copies only the last one. All
+/// chunks but the last are full, and none is empty.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Log<C> {
     chunks: Vec<Rc<Vec<Entry<C>>>>,
@@ -25,22 +25,22 @@ impl<C: Clone> Log<C> {
         self.chunks.len().saturating_sub(1) * CHUNK + last
     }
 
-    /// The name of the last entry; the beginning of time where there is none.
+    /// The stamp of the last entry, or the zero stamp for an empty log.
     pub fn last(&self) -> Stamp {
         self.chunks.last().and_then(|c| c.last()).map_or(Stamp::default(), |e| e.stamp)
     }
 
-    /// The entry before which there are so many.
+    /// The entry at this index.
     pub fn get(&self, place: usize) -> Option<&Entry<C>> {
         self.chunks.get(place / CHUNK)?.get(place % CHUNK)
     }
 
-    /// The entries from that place on, up to before another.
+    /// The entries in `from..to`.
     pub fn range(&self, from: usize, to: usize) -> impl Iterator<Item = &Entry<C>> {
         (from..to).map_while(|place| self.get(place))
     }
 
-    /// How many entries have this name or a smaller one.
+    /// How many entries have this stamp or a smaller one.
     pub fn up_to(&self, stamp: Stamp) -> usize {
         let begun = |c: &Rc<Vec<Entry<C>>>| c.first().is_some_and(|e| e.stamp <= stamp);
         let chunks = self.chunks.partition_point(begun);
@@ -49,7 +49,7 @@ impl<C: Clone> Log<C> {
         before * CHUNK + within
     }
 
-    /// Writes down what comes next.
+    /// Appends an entry.
     pub fn push(&mut self, entry: Entry<C>) {
         match self.chunks.last_mut().filter(|c| c.len() < CHUNK) {
             Some(chunk) => Rc::make_mut(chunk).push(entry),
@@ -57,7 +57,7 @@ impl<C: Clone> Log<C> {
         }
     }
 
-    /// Forgets all but so many entries.
+    /// Keeps only the first `len` entries.
     pub fn truncate(&mut self, len: usize) {
         self.chunks.truncate(len.div_ceil(CHUNK));
         let before = self.chunks.len().saturating_sub(1) * CHUNK;

@@ -1,4 +1,4 @@
-//! One server's part in the log.
+//! One server's Zab state machine: takes messages and timers, returns effects.
 
 use super::election::{Elected, Election, Notification, State, Tell, Vote};
 use super::follow::Following;
@@ -10,11 +10,11 @@ use crate::sim::{Local, Micros, Table};
 /// How long servers wait for one another.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Timing {
-    /// The unit of all waits: a leader speaks to its followers twice in it.
+    /// The unit of all timeouts. A leader pings its followers twice per tick.
     pub tick: Micros,
-    /// How many of them a follower may take until it knows what the leader knows.
+    /// How many ticks a follower may take to synchronise.
     pub init_limit: u32,
-    /// After how many of silence a leader and a follower give each other up.
+    /// After how many silent ticks a leader and a follower disconnect.
     pub sync_limit: u32,
 }
 
@@ -32,80 +32,78 @@ impl Timing {
     }
 }
 
-/// What a server is to the others.
+/// A server's role in the ensemble.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// It knows no leader, or does not take part yet.
+    /// The server has no leader, or is not active yet.
     Looking,
-    /// It follows that one.
+    /// The server follows this peer.
     Following(Peer),
-    /// It leads.
+    /// The server leads.
     Leading,
 }
 
-/// What is to be done about what a member was told.
+/// An action that the member's caller must perform.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect<C> {
-    /// This is to be sent.
+    /// Send this message.
     Send(Peer, Message<C>),
-    /// An entry is decided: it is to be carried out. They come in order, each once in the life of a
-    /// process; a process that starts again carries all of them out again, as soon as it knows which
-    /// of those that it logged were decided.
+    /// Apply this committed entry. Entries come in order, once per process lifetime. A restarted
+    /// process applies them again once it knows which logged entries are committed.
     Commit(Entry<C>),
-    /// The server is something else from now on. A leader leads, and a follower follows, only when it
-    /// knows all that was decided.
+    /// The role has changed. A server leads or follows only once it knows all committed entries.
     Became(Role),
 }
 
-/// What a server has in each of its roles.
+/// The state that all roles share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Own<C> {
     pub me: Peer,
     pub of: u8,
     pub timing: Timing,
 
-    // What outlasts a crash.
+    // Durable state: survives a crash.
     pub log: Log<C>,
-    /// The largest epoch that it has promised to a leader (`acceptedEpoch`).
+    /// The largest epoch promised to a leader (`acceptedEpoch`).
     pub accepted: u32,
     /// The epoch of the last leader with which it was in sync (`currentEpoch`).
     pub current: u32,
-    /// How many connections it has opened. Only their identity hangs on it, so that no two are alike.
+    /// The number of connections opened. The count only keeps connection ids unique.
     pub opened: u32,
 
-    // What a process has.
+    // Volatile state: lost in a crash.
     pub role: Role,
-    /// How many connections had been opened before it started.
+    /// The number of connections opened before this process started.
     before: u32,
-    /// How many entries of the log it has carried out.
+    /// The number of applied log entries.
     pub applied: usize,
-    /// The state that it is in: after which entry, or at the beginning of which term that it led.
+    /// The stamp of the last applied entry, or the start of a term that this server led.
     pub processed: Stamp,
-    /// The elections that it took part in, and for whom it voted at last.
+    /// The election round and the last vote.
     pub round: u32,
     pub vote: Vote,
-    /// The last connection of each other server that it has shut.
+    /// For each peer, the last connection that this server closed.
     shut: Table<Peer, u32>,
 }
 
-/// A server at the moment at which it is told something, and what it does about that.
+/// The context of one step: the server's state, the time and the effects so far.
 pub(super) struct Turn<'a, C> {
     pub own: &'a mut Own<C>,
     pub now: Local,
     pub effects: Vec<Effect<C>>,
 }
 
-/// What comes of it.
+/// The state transition after a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Then {
-    /// It goes on as it is.
+    /// Keep the current role.
     Stay,
-    /// It looks for a leader.
+    /// Look for a leader.
     Look,
 }
 
 impl<C: Clone> Turn<'_, C> {
-    /// Says something on a connection.
+    /// Sends a packet on a connection.
     pub fn say(&mut self, to: Peer, link: Link, packet: QuorumPacket<C>) {
         self.effects.push(Effect::Send(to, Message::Linked(link, packet)));
     }
@@ -118,13 +116,12 @@ impl<C: Clone> Turn<'_, C> {
         link
     }
 
-    /// A connection that another server opened is shut: what still comes on it is known to be late.
+    /// Marks a peer's connection as closed, so that later packets on it count as stale.
     pub fn shut(&mut self, link: Link) {
         self.own.shut.insert(link.by, link.number);
     }
 
-    /// Something has come on a connection that nobody here knows: whoever speaks on it is told, as the
-    /// machine does (RST).
+    /// Answers a packet on an unknown connection with a close, like a TCP reset (RST).
     pub fn reset(&mut self, from: Peer, link: Link, packet: &QuorumPacket<C>) {
         let known = if link.by == self.own.me {
             link.number > self.own.before
@@ -136,7 +133,7 @@ impl<C: Clone> Turn<'_, C> {
         }
     }
 
-    /// So many entries are decided: those that were not carried out yet are.
+    /// Applies the first `decided` entries, skipping those already applied.
     pub fn carry_out(&mut self, decided: usize) {
         for entry in self.own.log.range(self.own.applied, decided) {
             self.own.applied += 1;
@@ -160,24 +157,24 @@ impl<C: Clone> Turn<'_, C> {
     }
 }
 
-/// One server's part in the log.
+/// One server's state machine for the replicated log.
 ///
-/// What it logs is durable before it says so: a crash, of whichever kind, loses nothing of it, nor of
-/// what it promised.
+/// Entries are durable before the server acknowledges them. No kind of crash loses an entry or a
+/// promise.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Member<C> {
     own: Own<C>,
     part: Part<C>,
 }
 
-/// What a server does at present.
+/// The server's current mode and its state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum Part<C> {
-    /// It does not run.
+    /// The server is not running.
     Down,
-    /// It will start as a server that has long been running, under this leader.
+    /// The server will start already established under this leader.
     Before(Peer),
-    /// It is the only one.
+    /// The server is standalone.
     Alone,
     Looking(Election),
     Following(Following<C>),
@@ -185,7 +182,7 @@ enum Part<C> {
 }
 
 impl<C: Clone> Member<C> {
-    /// A server that was never started, one of so many.
+    /// A server that has never started, in an ensemble of size `of`.
     pub fn new(me: Peer, of: u8, timing: Timing) -> Member<C> {
         let vote = Vote { epoch: 0, last: Stamp::default(), leader: me };
         let own = Own {
@@ -207,11 +204,11 @@ impl<C: Clone> Member<C> {
         Member { own, part: Part::Down }
     }
 
-    /// A server of an ensemble that was elected before the run begins: all know `log`, and all that is
-    /// in it is decided. The leader's term is that of the last entry, at least the first one. All of its
-    /// servers have to start at the same time; one that starts again is like any other.
+    /// A server whose ensemble elected its leader before the run. All servers have `log`, fully
+    /// committed. The leader's term is the last entry's, and at least 1. All servers must start at
+    /// the same time. A later restart is an ordinary one.
     ///
-    /// A server alone has no terms: its entries' is 0.
+    /// A standalone server has no terms: its entries have term 0.
     pub fn established(
         me: Peer,
         of: u8,
@@ -233,47 +230,48 @@ impl<C: Clone> Member<C> {
         member
     }
 
-    /// What it is to the others.
+    /// The server's role.
     pub fn role(&self) -> Role {
         self.own.role
     }
 
-    /// The term of the leader that it is, or follows, or followed at last.
+    /// The term of the server's current or last leader, which may be itself.
     pub fn term(&self) -> u32 {
         self.own.current
     }
 
-    /// The largest term that it has promised to a leader: it follows none with a smaller one. A server
-    /// that was about to lead and came no further may have promised more than the leader of the others
-    /// has; it cannot join them then, and tries again and again until that leader goes.
+    /// The largest term promised to a leader. The server follows no leader with a smaller term.
+    ///
+    /// A server that failed to become leader may have promised more than the current leader's term.
+    /// It then cannot join, and retries until that leader is gone.
     pub fn promised(&self) -> u32 {
         self.own.accepted
     }
 
-    /// The last entry that it has logged: at a leader, the last that was proposed.
+    /// The last logged entry. On a leader, this is the last proposal.
     pub fn last(&self) -> Stamp {
         self.own.log.last()
     }
 
-    /// The last entry that it knows to be decided, and has carried out.
+    /// The last committed entry that the server has applied.
     pub fn committed(&self) -> Stamp {
         let last = self.own.applied.checked_sub(1).and_then(|place| self.own.log.get(place));
         last.map_or(Stamp::default(), |entry| entry.stamp)
     }
 
-    /// The state that it is in, as it tells its clients: after the last entry that it has carried out,
-    /// or, at a new leader, at the beginning of its term. It never goes back in the life of a process.
+    /// The position reported to clients: the last applied entry, or the start of a new leader's
+    /// term. The position never decreases during a process lifetime.
     pub fn processed(&self) -> Stamp {
         self.own.processed
     }
 
-    /// Whether it has logged an entry.
+    /// Whether the server has logged this entry.
     pub fn has(&self, stamp: Stamp) -> bool {
         let place = self.own.log.up_to(stamp).checked_sub(1);
         place.and_then(|place| self.own.log.get(place)).is_some_and(|e| e.stamp == stamp)
     }
 
-    /// Who takes part under this leader, itself not counted; nobody at any other server.
+    /// This leader's active followers, excluding itself. Empty on other servers.
     pub fn followers(&self) -> impl Iterator<Item = Peer> {
         let leading = match &self.part {
             Part::Leading(leading) => Some(leading),
@@ -282,12 +280,12 @@ impl<C: Clone> Member<C> {
         leading.into_iter().flat_map(Leading::followers)
     }
 
-    /// Whether it takes part in an election, which is not over for it.
+    /// Whether the server is still in an election.
     pub fn elects(&self) -> bool {
         matches!(self.part, Part::Looking(_))
     }
 
-    /// Who has said to this leader that it logged an entry, by their places; nobody at any other server.
+    /// For each server by index, whether it has acknowledged this entry. Empty except on a leader.
     pub fn have(&self, stamp: Stamp) -> impl Iterator<Item = bool> {
         let leading = match &self.part {
             Part::Leading(leading) => Some(leading),
@@ -297,7 +295,7 @@ impl<C: Clone> Member<C> {
         leading.into_iter().flat_map(move |leading| leading.have(entries))
     }
 
-    /// The connection to the leader that it follows; none at any other server.
+    /// A follower's connection to its leader. `None` on other servers.
     pub fn link(&self) -> Option<Link> {
         match &self.part {
             Part::Following(following) if self.own.role != Role::Looking => Some(following.link),
@@ -305,8 +303,8 @@ impl<C: Clone> Member<C> {
         }
     }
 
-    /// Whether that is the connection of a server that takes part under this leader. What comes on
-    /// another one is late: its sender has given it up.
+    /// Whether the connection belongs to an active follower of this leader. Packets on other
+    /// connections are stale: their sender has abandoned the connection.
     pub fn is_linked(&self, link: Link) -> bool {
         matches!(&self.part, Part::Leading(leading) if leading.is_linked(link))
     }
@@ -350,7 +348,7 @@ impl<C: Clone> Member<C> {
         })
     }
 
-    /// The name that the next proposal will have; only a leader has one.
+    /// The stamp of the next proposal. Only a leader has one.
     pub fn next(&self) -> Option<Stamp> {
         match &self.part {
             Part::Alone => Some(self.own.log.last().next()),
@@ -359,8 +357,8 @@ impl<C: Clone> Member<C> {
         }
     }
 
-    /// The leader proposes an entry, which gets the name of [`Member::next`]. If no index is left after
-    /// that, the entry is lost and the leader resigns, so that another term begins.
+    /// Proposes an entry with the stamp from [`Member::next`]. If the indexes run out, the entry is
+    /// lost. The leader then resigns, so that a new term begins.
     pub fn propose(&mut self, now: Local, command: C) -> Vec<Effect<C>> {
         self.turn(now, |part, turn| match part {
             Part::Alone => {
@@ -374,7 +372,7 @@ impl<C: Clone> Member<C> {
         })
     }
 
-    /// Another server has said something.
+    /// Handles a message from another server.
     pub fn receive(&mut self, now: Local, from: Peer, message: Message<C>) -> Vec<Effect<C>> {
         self.turn(now, |part, turn| match message {
             Message::Notification(heard) => vote(part, turn, from, heard),
@@ -404,7 +402,7 @@ impl<C: Clone> Member<C> {
         }
     }
 
-    /// It is that late, or later; if it is earlier, nothing happens.
+    /// Handles the timer. An early call does nothing.
     pub fn alarm(&mut self, now: Local) -> Vec<Effect<C>> {
         self.turn(now, |part, turn| match part {
             Part::Looking(election) => {
@@ -418,7 +416,7 @@ impl<C: Clone> Member<C> {
         })
     }
 
-    /// The process dies: what is not in the log is gone.
+    /// Crashes the process. Only the durable state survives.
     pub fn crash(&mut self) {
         let own = &mut self.own;
         self.part = Part::Down;
@@ -428,8 +426,8 @@ impl<C: Clone> Member<C> {
     }
 }
 
-/// A server begins to look for a leader. What it has to offer is what it has logged, or the beginning of
-/// a term that it led since (`QuorumPeer.getLastLoggedZxid`).
+/// Starts an election. The vote carries the last logged entry, or the start of a later term this
+/// server led (`QuorumPeer.getLastLoggedZxid`).
 fn look<C: Clone>(turn: &mut Turn<C>) -> Part<C> {
     turn.become_role(Role::Looking);
     let own = &mut turn.own;
@@ -441,7 +439,7 @@ fn look<C: Clone>(turn: &mut Turn<C>) -> Part<C> {
     Part::Looking(election)
 }
 
-/// Another server has told its vote. One that has a leader tells those that look for one.
+/// Handles a vote. A server that has a leader names it to servers that are still looking.
 fn vote<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, from: Peer, heard: Notification) -> Then {
     let state = match part {
         Part::Looking(election) => {
@@ -473,7 +471,7 @@ fn settle<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, elected: Option<Elec
     Then::Stay
 }
 
-/// Another server has said something on a connection between leader and follower.
+/// Handles a packet on a connection between leader and follower.
 fn linked<C: Clone>(
     part: &mut Part<C>,
     turn: &mut Turn<C>,

@@ -1,33 +1,33 @@
-//! What servers say to one another.
+//! Zab's messages: election notifications and the packets between leader and follower.
 
 use std::rc::Rc;
 
 use super::election::Notification;
 use super::{Entry, Peer, Stamp};
 
-/// A connection that a follower has opened to its leader. A server opens each of its connections under
-/// a number of its own, so that what comes late on an older one is known for what it is.
+/// A connection from a follower to its leader. Each has its own number, so that servers recognise
+/// stale packets from older connections.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Link {
-    /// Who opened it: the follower.
+    /// The follower that opened the connection.
     pub by: Peer,
-    /// Its number among those that this server opened, from 1.
+    /// The connection's number at that follower, from 1.
     pub number: u32,
 }
 
-/// What servers say to one another. What one says to another arrives in order, or not at all.
+/// A message between servers. Messages from one server to another arrive in order, or not at all.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message<C> {
-    /// Whom a server holds to be the leader, or wants to be.
+    /// A vote for the sender's current or proposed leader.
     Notification(Notification),
-    /// Said on the connection between a leader and its follower.
+    /// A packet between a leader and its follower.
     Linked(Link, QuorumPacket<C>),
 }
 
-/// What a leader and its follower say to each other, in the words of the wire.
+/// A packet between leader and follower, named as in the wire protocol.
 ///
-/// Source: the packets of ZooKeeper's `Leader`; one that brings a follower into sync stands here for
-/// all the proposals and commits that do.
+/// Source: the packets of ZooKeeper's `Leader`. Here one packet replaces all the proposals and
+/// commits that synchronise a follower.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum QuorumPacket<C> {
     /// A follower opens the connection, with the largest epoch that it has accepted.
@@ -36,40 +36,41 @@ pub enum QuorumPacket<C> {
     LeaderInfo(u32),
     /// The follower accepts no smaller epoch any more.
     AckEpoch {
-        /// The epoch of the last leader with which it was in sync. `None` if it has promised this new
-        /// epoch before, perhaps to another server: that is no vote for this one.
+        /// The epoch of the follower's last synchronised leader. `None` if the follower promised
+        /// the new epoch before, perhaps to another server. The packet then counts as no vote.
         current: Option<u32>,
-        /// The last entry of its log.
+        /// The follower's last log entry.
         last: Stamp,
     },
-    /// What brings the follower into sync: entries that are decided, and those that will be as soon as
-    /// the leader is established.
+    /// The entries that the follower lacks. They are committed, or will be once the leader is
+    /// established.
     Sync {
-        /// Whether it has logged more than that after which these come; then it forgets the rest.
+        /// Whether the follower has entries after `keep`, which it must discard.
         truncate: bool,
-        /// The last entry that it keeps.
+        /// The last entry that the follower keeps.
         keep: Stamp,
-        /// What comes after it.
+        /// The entries after `keep`.
         entries: Rc<[Entry<C>]>,
     },
-    /// That was all up to now; it is to be written down, and counts as this epoch's.
+    /// Ends the synchronisation. The follower must log the entries and adopt this epoch.
     NewLeader(u32),
     /// A majority is in sync, and the follower may serve.
     UpToDate,
     /// The leader proposes an entry.
     Propose(Entry<C>),
-    /// The follower has logged it. The beginning of an epoch acknowledges [`QuorumPacket::NewLeader`].
+    /// The follower has logged the entry. The beginning of an epoch acknowledges
+    /// [`QuorumPacket::NewLeader`].
     Ack(Stamp),
-    /// It is decided.
+    /// The entry is committed.
     Commit(Stamp),
-    /// The leader lives, asks whether the follower does; and the answer.
+    /// The leader's heartbeat, or the follower's reply.
     Ping,
-    /// Whoever says it has closed the connection, or knows nothing of it.
+    /// The sender has closed the connection, or does not know it.
     Close,
 }
 
 impl<C> Message<C> {
-    /// Its name on the wire.
+    /// The message's name in the wire protocol.
     pub fn name(&self) -> &'static str {
         let Message::Linked(_, packet) = self else { return "notification" };
         match packet {

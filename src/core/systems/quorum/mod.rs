@@ -1,21 +1,17 @@
-//! A log that several servers keep alike: one of them leads, a majority decides.
+//! Consensus on a replicated log: one server leads, and a majority commits each entry.
 //!
-//! It stands under every system whose servers agree on one order of all changes. Nothing here sends,
-//! sets a timer or knows a process: a [`Member`] is told what came and what time it is, and says what
-//! is to be done ([`Effect`]), so that every order of events can be tried without a network.
+//! Systems use this log when their servers agree on one order of all changes. This code sends
+//! nothing, sets no timer and knows no process. A [`Member`] takes an input and the time, and
+//! returns each action as an [`Effect`]. Tests can therefore try every event order without a
+//! network.
 //!
-//! What every such system has is apart from what is ZooKeeper's own:
-//!
-//! - `log`: entries, in order of their names; what a server has of them is durable.
-//! - `progress`: who logged how much, and what a majority has.
-//! - `member`: events in, effects out; what outlasts a crash and what a role.
-//! - `election`: how ZooKeeper finds a leader (FastLeaderElection).
-//! - `lead`, `follow`: the two ends of the connection between a leader and its follower (Zab): a new
-//!   epoch is agreed on, the follower is brought into sync, and then entries are proposed.
+//! The durable log, the majority count and the member's interface are generic. The election
+//! (FastLeaderElection) and the replication protocol (Zab) are ZooKeeper's own. Zab agrees on a new
+//! epoch, synchronises the followers, then proposes entries.
 //!
 //! Sources: Junqueira, Reed, Serafini, *Zab: High-performance broadcast for primary-backup systems*
-//! (DSN 2011), and Apache ZooKeeper's `FastLeaderElection`, `Leader`, `LearnerHandler`, `Learner` and
-//! `Follower`; where the two differ, the program is followed.
+//! (DSN 2011), and Apache ZooKeeper's `FastLeaderElection`, `Leader`, `LearnerHandler`, `Learner`
+//! and `Follower`. Where paper and code differ, the model follows the code.
 
 mod election;
 mod follow;
@@ -29,27 +25,26 @@ pub use election::{Notification, State, Vote};
 pub use member::{Effect, Member, Role, Timing};
 pub use message::{Link, Message, QuorumPacket};
 
-/// A server of an ensemble: its place among them, from 0.
+/// A server's index in its ensemble, from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Peer(pub u8);
 
-/// The name of an entry: who led when it was proposed, and the how-manieth of that leader it was.
+/// An entry's id: the leader's term and the entry's index in that term.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Stamp {
-    /// The term of the leader that proposed it: an epoch, in ZooKeeper's words.
+    /// The proposing leader's term. ZooKeeper calls it an epoch.
     pub term: u32,
-    /// Its place among what that leader proposed, from 1. With 0 it is the name of the leader's
-    /// beginning, which no entry has.
+    /// The index within the term, from 1. Index 0 marks the term's start and belongs to no entry.
     pub index: u32,
 }
 
 impl Stamp {
-    /// The name of the beginning of a term.
+    /// The stamp that marks the start of a term.
     pub const fn beginning(term: u32) -> Stamp {
         Stamp { term, index: 0 }
     }
 
-    /// The name after this one. After the last one of a term comes the beginning of the next.
+    /// The next stamp. The start of the next term follows a term's last index.
     pub const fn next(self) -> Stamp {
         match self.index.checked_add(1) {
             Some(index) => Stamp { index, ..self },
@@ -61,13 +56,13 @@ impl Stamp {
 /// An entry of the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Entry<C> {
-    /// Its name. Of two entries the later has the larger one.
+    /// The entry's id. Later entries have larger stamps.
     pub stamp: Stamp,
-    /// What it says.
+    /// The payload.
     pub command: C,
 }
 
-/// How many of so many servers are a majority.
+/// The majority size for `of` servers.
 const fn majority(of: u8) -> usize {
     of as usize / 2 + 1
 }

@@ -1,8 +1,8 @@
-//! Who has logged how much, and what a majority has.
+//! Replication progress: tracks acknowledgements and finds the entries that a majority has logged.
 
 use super::{Peer, majority};
 
-/// Some of the servers.
+/// A set of servers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub(super) struct Peers(u32);
 
@@ -11,16 +11,16 @@ impl Peers {
         self.0 |= 1_u32.checked_shl(peer.0.into()).unwrap_or(0);
     }
 
-    /// Whether they are enough to decide for so many.
+    /// Whether the set is a majority in an ensemble of size `of`.
     pub fn are_majority(self, of: u8) -> bool {
         self.0.count_ones() as usize >= majority(of)
     }
 }
 
-/// How many entries of the leader's log each server has acknowledged, in order of their places.
+/// How many entries of the leader's log each server has acknowledged, by server index.
 ///
-/// A server's word stands when its connection ends: as long as this leader can have a majority, it
-/// keeps what it logged, unless it comes again and is told to forget it.
+/// Acknowledgements outlive their connection. A server keeps its entries while this leader can have
+/// a majority. The exception is a server that reconnects and is told to truncate.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Progress(Vec<usize>);
 
@@ -29,21 +29,22 @@ impl Progress {
         Progress(vec![0; of.into()])
     }
 
-    /// A server has logged so many entries.
+    /// Records that a server has logged this many entries.
     pub fn logged(&mut self, peer: Peer, entries: usize) {
         if let Some(known) = self.0.get_mut(usize::from(peer.0)) {
             *known = entries.max(*known);
         }
     }
 
-    /// A server comes again: what it is sent takes the place of what it had, if not at once.
+    /// Resets a reconnecting server's count. Synchronisation will replace its entries, though not
+    /// at once.
     pub fn forget(&mut self, peer: Peer) {
         if let Some(known) = self.0.get_mut(usize::from(peer.0)) {
             *known = 0;
         }
     }
 
-    /// Who has logged so many entries, by their places.
+    /// For each server by index, whether it has logged this many entries.
     pub fn have(&self, entries: usize) -> impl Iterator<Item = bool> {
         self.0.iter().map(move |known| *known >= entries)
     }

@@ -1,8 +1,7 @@
-//! A client's handle on the ensemble: one session, on one connection at a time.
+//! The ZooKeeper client's session: one connection at a time, with pings, reconnects and watches.
 //!
-//! Modelled on the client library in Java (`ClientCnxn`), whose figures the libraries for other
-//! languages share or come near. The handle is code of the client's process: while the process stands
-//! still it sends no ping, and learns nothing.
+//! The model is the Java library (`ClientCnxn`). Other libraries use the same or similar timings.
+//! This code runs in the client's process. A paused process sends no ping and learns nothing.
 
 use std::rc::Rc;
 
@@ -16,24 +15,24 @@ use crate::sim::{
 };
 use crate::systems::{Body, Desk, Fact, Locks, Piece};
 
-/// A client that has sent nothing for so long pings at the next occasion, whatever its time-out is.
+/// After this idle time a client pings at the next opportunity, regardless of its timeout.
 const MOST_SILENCE: Micros = Micros::from_secs(10);
-/// A handle that wakes when it has been silent for longer than this pings that much earlier.
+/// A handle that wakes after a longer idle time pings this much earlier.
 const HURRY: Micros = Micros::from_secs(1);
 
-/// What a handle tells the program that has it, in the order in which it does.
+/// An event that the handle delivers to its program, in order.
 #[derive(Clone, Debug)]
 pub(super) enum Heard {
     /// The answer to a request.
     Answer(u64, Rc<Reply>),
-    /// The connection broke before a request was answered: `ConnectionLoss`. It may have been carried
-    /// out.
+    /// `ConnectionLoss`: the connection broke before the reply. The server may have executed the
+    /// request.
     Broken(u64),
-    /// A watch has fired: something has changed there.
+    /// A watch on this path has fired.
     Event(Path),
-    /// `SyncConnected`: a session that has just begun (true) or goes on.
+    /// `SyncConnected`: the session is new (true) or resumed.
     Connected(bool),
-    /// `Disconnected`: there is no connection, and no knowing whether the session goes on.
+    /// `Disconnected`: the connection is lost, and the session's state is unknown.
     Disconnected,
     /// `Expired`: the session is over. The handle has begun another one.
     Expired,
@@ -41,16 +40,16 @@ pub(super) enum Heard {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum State {
-    /// It was not opened, or was closed for good.
+    /// The handle was never opened, or is closed for good.
     Closed,
-    /// It waits until then before it turns to the next server.
+    /// The handle backs off until this time, then tries the next server.
     Resting(Local),
-    /// It has asked a server to let it in, at that time.
+    /// The handle sent a connect request at this time.
     Connecting(Local),
     Connected,
 }
 
-/// Of what a watch tells.
+/// The kind of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Watch {
     Data,
@@ -58,7 +57,7 @@ enum Watch {
     Child,
 }
 
-/// What is asked, and what is said of it as it is sent.
+/// A request, with the testimony to record when it is sent.
 #[derive(Clone, Debug)]
 struct Asked {
     number: u64,
@@ -69,30 +68,30 @@ struct Asked {
 #[derive(Clone, Debug)]
 pub(super) struct Handle {
     servers: Vec<ProcId>,
-    /// Which of them it is connected to, or asks next.
+    /// The index of the current or next server.
     at: usize,
     state: State,
     conn: Option<ConnId>,
     session: Option<(SessionId, Password)>,
-    /// The session before the one that it asks for has expired.
+    /// The previous session has expired.
     expired: bool,
-    /// What the servers granted; before that, what is asked for.
+    /// The negotiated timeout, or the requested one before negotiation.
     timeout: Micros,
-    /// The latest transaction that it has heard of.
+    /// The latest transaction that the client has seen.
     seen: Zxid,
-    /// What was asked on this connection, in order, or is to be asked when there is one.
+    /// Pending requests in order: in flight, or waiting for a connection.
     asked: Vec<Asked>,
     watches: Set<(Path, Watch)>,
-    /// Which of them it was connected to last.
+    /// The index of the last connected server.
     last: usize,
-    /// When it last sent, and when it last heard anything on a connection of its session.
+    /// When the client last sent and last received in this session.
     sent: Local,
     heard: Local,
-    /// When a server last took a connection and closed it without letting the client in.
+    /// When a server last accepted a connection and closed it without granting the session.
     reached: Local,
-    /// When it pings, as it last reckoned.
+    /// When the next ping is due, as last computed.
     ping: Local,
-    /// Since when it has no connection.
+    /// When the connection was lost.
     lost: Option<Local>,
     alarm: Option<(u64, Local, TimerId)>,
     rests: u64,
@@ -133,7 +132,7 @@ impl Handle {
         self.session.map(|session| session.0)
     }
 
-    /// The server that it is connected to, or tries.
+    /// The server that the handle is connected or connecting to.
     pub(super) fn server(&self) -> Option<ProcId> {
         self.servers.get(self.at).copied()
     }
@@ -142,30 +141,30 @@ impl Handle {
         self.state == State::Connected
     }
 
-    /// The program opens its handle. Each client begins at another server, in the order of their lanes;
-    /// real lists of servers are shuffled.
+    /// Opens the handle. Each client starts at a different server, in lane order. Real clients
+    /// shuffle their server list.
     pub(super) fn open(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         self.at = usize::from(cx.me().0) % self.servers.len().max(1);
         self.last = self.at;
         self.begin(cx, desk);
     }
 
-    /// The process has died, and all that its handle knew.
+    /// Clears the handle's state after a crash.
     pub(super) fn forget(&mut self) {
         let rests = self.rests;
         *self = Handle { rests, ..Handle::new(&self.servers, self.options) };
     }
 
-    /// The program closes its handle, and with it the session, where there is a way to say so.
+    /// Closes the handle. If connected, also closes the session.
     pub(super) fn close(&mut self, cx: &mut Cx<'_, Locks>) {
         if self.is_connected() {
-            // Whoever ends hears no answer any more: number 0 says that none is waited for.
+            // An exiting client reads no reply. Request number 0 says that it expects none.
             self.send(cx, 0, Rc::new(Request::CloseSession), None);
         }
         self.state = State::Closed;
     }
 
-    /// A new session is asked for.
+    /// Requests a new session.
     fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         (self.session, self.seen, self.watches) = (None, Zxid(0), Set::new());
         (self.timeout, self.lost) = (self.options.timeout, None);
@@ -196,9 +195,9 @@ impl Handle {
         self.ping = self.sent.plus(Micros(self.timeout.0 * 2 / 3 / 2));
     }
 
-    /// Asks something; the answer will have the number that is returned. Where there is no connection it
-    /// is asked on the next one, if that is the next thing to come about. That the program wants the lock
-    /// is noted in any case.
+    /// Sends a request and returns the number that its reply will carry. Without a connection, the
+    /// request is sent if the next connection attempt succeeds. An attempt to acquire the lock is
+    /// recorded either way.
     pub(super) fn ask(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -223,7 +222,7 @@ impl Handle {
         number
     }
 
-    /// A message from a server; on a connection that was given up it means nothing any more.
+    /// Handles a server's message. Ignores messages on abandoned connections.
     pub(super) fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -262,7 +261,7 @@ impl Handle {
         heard
     }
 
-    /// A server has answered the first words on a connection.
+    /// Handles the reply to a connect request.
     fn let_in(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -283,12 +282,12 @@ impl Handle {
                 }
             }
             Reply::Expired => self.expire(cx, desk, heard),
-            // A server that has not seen as much as this client, say, closes the connection.
+            // For example, a server that lags behind this client closes the connection.
             _ => self.drop_it(cx, true, heard),
         }
     }
 
-    /// Sets the watches that the last connection had, before anything else is asked on this one.
+    /// Restores the previous connection's watches before any other request.
     fn watch_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         if self.options.forgets_watches {
             self.watches = Set::new();
@@ -315,7 +314,7 @@ impl Handle {
         heard: &mut Vec<Heard>,
     ) {
         if let Reply::Error(Code::SessionMoved | Code::SessionExpired) = **reply {
-            // The session is elsewhere, or over: at another server the client learns which.
+            // The session has moved or expired. Another server will tell the client which.
             return self.drop_it(cx, true, heard);
         }
         let Some(place) = self.asked.iter().position(|asked| asked.number == number) else {
@@ -326,7 +325,7 @@ impl Handle {
         heard.push(Heard::Answer(number, reply.clone()));
     }
 
-    /// A watch stands from the answer on: on a znode that is not there, only `exists` leaves one.
+    /// Registers a watch when its reply arrives. Only `exists` sets a watch on a missing znode.
     fn watched(&mut self, request: &Request, reply: &Reply) {
         let kind = match (request, reply) {
             (Request::Exists { watch: true, .. }, Reply::Error(Code::NoNode)) => Watch::Exist,
@@ -345,7 +344,7 @@ impl Handle {
         }
     }
 
-    /// A watch tells once.
+    /// Removes the fired watches: a watch fires only once.
     fn fired(&mut self, change: Change, path: &Path) {
         let ends = |kind| match change {
             Change::Created | Change::DataChanged => kind != Watch::Child,
@@ -355,8 +354,8 @@ impl Handle {
         self.watches.retain(|watch| watch.0 != *path || !ends(watch.1));
     }
 
-    /// The connection is gone, or given up: all that was asked is unknown, and the next server's turn
-    /// comes after a random while.
+    /// Drops the connection, which leaves the outcome of pending requests unknown. The handle tries
+    /// the next server after a random backoff.
     fn drop_it(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool, heard: &mut Vec<Heard>) {
         let (was, now) = (self.state, cx.clock(ClockKind::Mono));
         self.hang_up(cx, by_me);
@@ -381,7 +380,7 @@ impl Handle {
         cx.hang_up(server, Some(conn));
     }
 
-    /// The session is over; the program begins another one, at this server.
+    /// Handles session expiry and starts a new session at the same server.
     fn expire(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
         self.hang_up(cx, false);
         heard.extend(self.asked.drain(..).map(|asked| Heard::Broken(asked.number)));
@@ -390,7 +389,7 @@ impl Handle {
         self.expired = true;
     }
 
-    /// That connection is gone.
+    /// Handles a closed connection.
     pub(super) fn on_closed(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -405,7 +404,7 @@ impl Handle {
         heard
     }
 
-    /// A timer, if it is the handle's own.
+    /// Handles a timer. Returns `None` if the timer is not the handle's.
     pub(super) fn on_timer(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -418,7 +417,7 @@ impl Handle {
         Some(heard)
     }
 
-    /// What is due is done: a ping, the next server, an end of patience.
+    /// Runs the work that is due: a ping, a reconnect or a timeout.
     fn tend(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
         let now = cx.clock(ClockKind::Mono);
         if self.own_end().is_some_and(|end| end <= now) {
@@ -440,15 +439,15 @@ impl Handle {
         self.arm(cx, desk);
     }
 
-    /// When a client of version 3.9.3 or later takes its session for over (ZOOKEEPER-4508). It counts from
-    /// when a server last took a connection of it, one without a majority too.
+    /// When a client of version 3.9.3 or later expires its own session (ZOOKEEPER-4508). The count
+    /// restarts whenever a server accepts a connection, even a server without a majority.
     fn own_end(&self) -> Option<Local> {
         let counts = self.options.expires_itself && self.session.is_some();
         counts.then(|| self.heard.max(self.reached).plus(Micros(self.timeout.0 * 4 / 3)))
     }
 
-    /// When it gives the connection up: after two thirds of the time-out in which it heard nothing, and
-    /// before it is let in after the time-out's share of one server.
+    /// The connection's deadline: two thirds of the timeout without a message. While connecting,
+    /// the limit is the timeout divided by the number of servers.
     fn patience(&self) -> Local {
         match self.state {
             State::Connecting(since) => {
@@ -458,8 +457,8 @@ impl Handle {
         }
     }
 
-    /// It pings a third of the time-out after it last sent anything, and somewhat earlier where a message
-    /// wakes it before that.
+    /// Schedules a ping a third of the timeout after the last send. A message that wakes the handle
+    /// moves the ping somewhat earlier.
     fn hurry(&mut self, cx: &Cx<'_, Locks>) {
         let now = cx.clock(ClockKind::Mono);
         let idle = self.sent.until(now);
@@ -469,7 +468,7 @@ impl Handle {
         self.ping = now.plus(left);
     }
 
-    /// Sets the timer for whatever is due next. One that fires too early finds nothing to do.
+    /// Sets the timer for the next deadline. An early timer does no harm.
     fn arm(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         let next = match self.state {
             State::Closed => None,
@@ -490,14 +489,14 @@ impl Handle {
         self.alarm = Some((number, next, timer));
     }
 
-    /// How the session is, as far as its client knows.
+    /// The session's state, as far as the client knows.
     pub(super) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
         let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
         let server = self.server().map(Piece::Client);
         let mut state = match (self.state, self.session) {
             (State::Closed, None) if self.expired => vec![word("expired")],
             (State::Closed, None) => vec![word("not opened yet")],
-            // Where it had no connection it could not say that the session shall end.
+            // Without a connection the client could not ask to close the session.
             (State::Closed, _) if self.lost.is_some() => {
                 vec![word("given up without a connection: it ends when its time is over")]
             }

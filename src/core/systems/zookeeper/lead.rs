@@ -1,4 +1,4 @@
-//! What a server does as a leader: it makes transactions of what is wanted, and lets sessions expire.
+//! The ZooKeeper leader's duties: turns requests into transactions and expires sessions.
 
 use std::rc::Rc;
 
@@ -13,18 +13,18 @@ use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
 use crate::systems::Locks;
 use crate::systems::quorum::{Link, Peer, Role, Stamp};
 
-/// What only a leader has.
+/// The state that only a leader has.
 #[derive(Clone, Debug)]
 pub(super) struct Lead {
     pub sessions: Tracker,
     ahead: Ahead,
-    /// The last transaction that it has proposed.
+    /// The last proposed transaction.
     proposed: Zxid,
-    /// The last one of which it has said that a majority has logged it.
+    /// The last transaction reported as logged by a majority.
     decided: Zxid,
-    /// Who is told when everything up to there is decided.
+    /// Pending syncs. Each gets its reply once its transaction is committed.
     syncs: Vec<(Zxid, Link, u64)>,
-    /// When it looks for empty containers next.
+    /// The time of the next check for empty containers.
     pub next_look: Local,
 }
 
@@ -33,36 +33,36 @@ pub(super) struct Lead {
 /// Source: `ContainerManager`, `znode.container.checkIntervalMs`.
 const LOOK: Micros = Micros::from_secs(60);
 
-/// What a server asks its leader for, on behalf of a client.
+/// A client's request, as a server forwards it to the leader.
 #[derive(Clone, Debug)]
 pub(super) struct Wish {
     /// The client's session.
     pub session: SessionId,
     /// The client.
     pub by: ProcId,
-    /// The time-out of its session.
+    /// The session timeout.
     pub timeout: Micros,
-    /// The server's number for this.
+    /// The forwarding server's number for the request.
     pub ticket: u64,
-    /// What.
+    /// The requested operation.
     pub wanted: Wanted,
 }
 
-/// What is wanted.
+/// An operation that needs the leader.
 #[derive(Clone, Debug)]
 pub(super) enum Wanted {
     /// A new session.
     Open,
-    /// That a session goes on.
+    /// Revalidation of an existing session.
     Validate,
-    /// A word as soon as all is told that is decided now.
+    /// A reply once all current commits have been sent.
     Sync,
     /// A change.
     Write(Rc<Request>),
 }
 
 impl Wish {
-    /// What an arrow between the servers calls it.
+    /// The message's label in the diagram.
     pub fn name(&self) -> &'static str {
         match &self.wanted {
             Wanted::Open => "request connect",
@@ -80,7 +80,7 @@ impl Wish {
 }
 
 impl Server {
-    /// The server is something else to the others from now on.
+    /// Handles a change of role.
     pub(super) fn became(&mut self, cx: &mut Cx<'_, Locks>, role: Role) {
         self.lead = None;
         if role == Role::Looking {
@@ -91,7 +91,7 @@ impl Server {
         if role == Role::Leading {
             let now = Server::now(cx);
             if let Some(next) = self.member.next() {
-                // A leader counts from its epoch on, before it has done anything in it.
+                // A leader's zxid starts at its epoch, even before the first transaction.
                 self.last = self.last.max(Zxid(u64::from(next.term) << 32));
             }
             self.lead = Some(Lead {
@@ -105,7 +105,7 @@ impl Server {
         }
     }
 
-    /// An ensemble says who leads it.
+    /// Testifies to the server's role, unless the server is standalone.
     fn say_standing(&self, cx: &mut Cx<'_, Locks>, role: Role) {
         let lane = |peer: Peer| self.start.servers.get(usize::from(peer.0)).copied();
         let standing = match role {
@@ -118,7 +118,8 @@ impl Server {
         }
     }
 
-    /// A majority has logged an entry: who has, is said once, before anybody is told.
+    /// Testifies which majority logged an entry. This happens once, before the first commit
+    /// message.
     pub(super) fn say_decided(&mut self, cx: &mut Cx<'_, Locks>, stamp: Stamp) {
         let Some(lead) = self.lead.as_mut().filter(|lead| lead.decided < zxid(stamp)) else {
             return;
@@ -135,7 +136,7 @@ impl Server {
         self.carry_out(cx, effects);
     }
 
-    /// A server wants something for its client: a follower on its connection, or the leader itself.
+    /// Handles a client's request from a follower's connection, or from the leader itself.
     pub(super) fn wish(&mut self, cx: &mut Cx<'_, Locks>, link: Option<Link>, wish: Wish) {
         let from = link.map_or(self.me(), |link| link.by);
         let now = Server::now(cx);
@@ -161,7 +162,7 @@ impl Server {
             },
             Wanted::Write(request) => {
                 let checked = match *request {
-                    // The end of a session comes from whoever has it, and from nobody else.
+                    // Only a session's owner closes it.
                     Request::CloseSession => {
                         lead.sessions.closing(session);
                         Ok(())
@@ -185,7 +186,7 @@ impl Server {
         }
     }
 
-    /// An entry is decided and carried out here.
+    /// Updates the leader's state after it applies a committed entry.
     pub(super) fn settled(&mut self, cx: &mut Cx<'_, Locks>, decided: Zxid, txn: &Txn) {
         let Some(lead) = &mut self.lead else { return };
         lead.ahead.settle(decided);
@@ -202,8 +203,8 @@ impl Server {
         }
     }
 
-    /// Sessions of which nothing was heard for too long end. That is a transaction as any other:
-    /// without a majority nobody expires.
+    /// Expires the sessions that timed out. Expiry is an ordinary transaction, so no session
+    /// expires without a majority.
     pub(super) fn expire(&mut self, cx: &mut Cx<'_, Locks>) {
         let now = Server::now(cx);
         let over = self.lead.as_mut().map(|lead| lead.sessions.expired(now));
@@ -216,20 +217,20 @@ impl Server {
         }
     }
 
-    /// Nothing was heard of a session for too long.
+    /// Testifies that a session timed out.
     fn say_silent(&self, cx: &mut Cx<'_, Locks>, session: SessionId) {
         let mut known = self.lead.iter().flat_map(|lead| lead.sessions.iter());
         let known = known.find(|known| known.0 == session);
         let of = self.tree.session(session).copied();
         if let (Some((_, _, span, heard)), Some(Session { client, which, .. })) = (known, of) {
-            // What counts is the time that its own clock shows: it may stand still, or run too fast.
+            // The leader's own clock decides, even if it stands still or runs fast.
             let silent = heard.until(cx.clock(ClockKind::Mono));
             let heard = cx.passed(ClockKind::Mono, heard);
             cx.note(Testimony::Lapse { client, which, heard, silent, span });
         }
     }
 
-    /// Containers that have emptied go.
+    /// Deletes containers that have become empty.
     pub(super) fn look_for_containers(&mut self, cx: &mut Cx<'_, Locks>) {
         for path in self.tree.empty_containers() {
             let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
@@ -242,7 +243,7 @@ impl Server {
     }
 }
 
-/// What becomes of a request from a connection that its session has left, or of a session that is over.
+/// The error transaction for a request whose session has moved or expired.
 fn refused(code: Code, request: &Request) -> Deed {
     match request {
         Request::Multi(parts) => {

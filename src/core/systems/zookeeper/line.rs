@@ -1,4 +1,4 @@
-//! The queue as a client reads it from the names of a lock's znodes.
+//! The client's view of a lock queue, derived from znode names.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use super::path::{digits_of, number_of};
 use crate::judge::Mode;
 use crate::sim::sort_by_key;
 
-/// What stands before the number in the name of a znode that wants the lock in this mode.
+/// The name part before the sequence number, for this lock mode.
 pub(super) const fn stem(mode: Mode) -> &'static str {
     match mode {
         Mode::Exclusive => "lock-",
@@ -15,17 +15,16 @@ pub(super) const fn stem(mode: Mode) -> &'static str {
     }
 }
 
-/// Whether the znode with this name shares the lock with others of its kind.
+/// Whether this znode name requests a shared lock.
 fn shares(name: &str) -> bool {
     let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
     // A number below 0 has a sign.
     stem.strip_suffix('-').unwrap_or(stem).trim_end_matches('-').ends_with("read")
 }
 
-/// The znodes that have to go before the one called `mine` holds the lock, in the order of the queue;
-/// none where its own is not among them.
+/// The znodes that block `mine`, in queue order. `None` if `mine` is not in the list.
 ///
-/// A reader waits for writers alone, a writer for everybody (the recipe for shared locks).
+/// A reader waits only for writers, and a writer waits for all (the recipe for shared locks).
 pub(super) fn before<'n>(
     names: &'n [Rc<str>],
     mine: &str,
@@ -37,7 +36,7 @@ pub(super) fn before<'n>(
         Sorting::Number => sort_by_key(&mut line, |entry| *entry),
         Sorting::Name => sort_by_key(&mut line, |entry| entry.1),
         Sorting::Digits => {
-            // Whoever has the same digits is not before it.
+            // A znode with equal digits is not a predecessor.
             line.retain(|entry| entry.1 == mine || digits_of(entry.1) < digits_of(mine));
             sort_by_key(&mut line, |entry| (entry.1 == mine, digits_of(entry.1)));
         }
@@ -62,7 +61,8 @@ mod tests {
         let names = ["f0-lock-0000000007", "0f-lock-0000000008"];
         assert_eq!(waits_for(&names, names[0], Sorting::Number), Some(vec![]));
         assert_eq!(waits_for(&names, names[1], Sorting::Number), Some(vec![names[0].into()]));
-        // By the whole name both are the first: the one sees itself alone, the other comes before it.
+        // Sorted by whole name, both come first: one sees only itself, and the other sorts before
+        // it.
         assert_eq!(waits_for(&names[..1], names[0], Sorting::Name), Some(vec![]));
         assert_eq!(waits_for(&names, names[1], Sorting::Name), Some(vec![]));
         assert_eq!(waits_for(&names, "00-lock-0000000001", Sorting::Number), None);
@@ -73,7 +73,7 @@ mod tests {
         let names = ["a-lock-2147483647", "b-lock--2147483648", "c-lock--2147483647"];
         assert_eq!(waits_for(&names, names[1], Sorting::Number), Some(vec![]));
         assert_eq!(waits_for(&names, names[2], Sorting::Number), Some(vec![names[1].into()]));
-        // As text the smaller of two numbers below 0 is the larger: nobody waits for anybody.
+        // As text, negative numbers sort in reverse, so no client waits.
         assert_eq!(waits_for(&names, names[2], Sorting::Digits), Some(vec![]));
         let names = ["a-lock-0000000009", "b-lock-0000000010"];
         assert_eq!(waits_for(&names, names[1], Sorting::Digits), Some(vec![names[0].into()]));

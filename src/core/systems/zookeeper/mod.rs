@@ -1,7 +1,7 @@
-//! ZooKeeper: an ensemble that answers as recorded servers did, and the lock recipe on it.
+//! Simulated ZooKeeper: an ensemble that matches recorded servers, and the client's lock recipe.
 //!
-//! Changes go through one leader and a majority; reads are answered by the server that was asked,
-//! from what it knows. Sessions end where the leader says so, and with them their znodes.
+//! Writes go through the leader and a majority. Each server answers reads from its local state. The
+//! leader ends sessions, which deletes their ephemeral znodes.
 
 mod handle;
 mod lead;
@@ -40,7 +40,7 @@ pub use system::ZooKeeper;
 use super::{LockClient, Settings};
 use crate::sim::ProcId;
 
-/// The client library, for a process that is to know these servers.
+/// Creates a client library that uses these servers.
 pub fn client(settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
     Box::new(recipe::Library::new(settings, servers))
 }

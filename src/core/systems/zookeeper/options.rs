@@ -1,23 +1,23 @@
-//! What can be set of a client: its session, its way of taking a lock.
+//! The ZooKeeper client's options for its session and its lock recipe.
 
 use crate::judge::Ask;
 use crate::sim::Micros;
 use crate::systems::{Kind, Settings, Spec};
 
-/// Which znode a waiter asks to be told of.
+/// The znode that a waiter watches.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Watching {
-    /// The one before its own.
+    /// The znode before the waiter's own.
     #[default]
     Predecessor,
-    /// The parent of all: every coming and going.
+    /// The parent, which reports every created or deleted child.
     Parent,
-    /// The first of all.
+    /// The first znode in the queue.
     Lowest,
 }
 
 impl Watching {
-    /// What a waiter asks for then.
+    /// The request kind for this watch.
     pub fn asked(self) -> Ask {
         match self {
             Watching::Predecessor | Watching::Lowest => Ask::Watch,
@@ -26,22 +26,22 @@ impl Watching {
     }
 }
 
-/// What stands in a znode's name before its number.
+/// The prefix of a znode's name.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Naming {
-    /// Letters that no other try has, so that a client finds its znode again.
+    /// A prefix unique to the attempt, so that the client can find its znode again.
     #[default]
     Guid,
-    /// Nothing that tells it from another's.
+    /// No identifying prefix.
     Plain,
-    /// The number of the session.
+    /// The session id.
     Session,
 }
 
-/// In which order a client reads the queue.
+/// How a client sorts the queue.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Sorting {
-    /// By the number behind the name.
+    /// By sequence number.
     #[default]
     Number,
     /// By the whole name.
@@ -50,51 +50,51 @@ pub(super) enum Sorting {
     Digits,
 }
 
-/// What a client does with a znode that it finds with its own letters.
+/// How a client treats an existing znode with its own prefix.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Adopting {
-    /// It is its own if it is of its present session.
+    /// Adopt the znode only if it belongs to the current session.
     #[default]
     OwnSession,
-    /// It is its own, whosesoever session it is.
+    /// Adopt the znode regardless of its session.
     Any,
-    /// It is its own, and it waits for it as if it was another's.
+    /// Adopt the znode, but wait for it as if another client owned it.
     AsAnothers,
 }
 
-/// When a client stops believing, while nobody has told it that its znode is gone.
+/// When a client drops its belief without notice that its znode is gone.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum Doubting {
     /// As soon as its connection is lost.
     #[default]
     Disconnected,
-    /// When it hears that its session is over.
+    /// When the client learns that its session has expired.
     Expired,
-    /// Never: it asks nobody.
+    /// Never: the client does not check.
     Never,
 }
 
-/// What a client shows the resource.
+/// The value that a client sends to the resource as its token.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum TokenOf {
-    /// The transaction that made its znode.
+    /// The transaction that created the znode.
     #[default]
     Czxid,
-    /// The number behind its name.
+    /// The znode's sequence number.
     Sequence,
-    /// How often its data was set.
+    /// The znode's data version.
     Version,
-    /// The transaction that last set its data.
+    /// The transaction that last set the znode's data.
     Mzxid,
-    /// How often a child of the parent came or went.
+    /// The number of changes to the parent's children.
     Cversion,
-    /// The transaction in which one last came or went.
+    /// The transaction that last changed the parent's children.
     Pzxid,
     /// The session.
     Session,
 }
 
-/// All of it.
+/// All client options.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Options {
     pub(super) watching: Watching,
@@ -102,18 +102,18 @@ pub(super) struct Options {
     pub(super) sorting: Sorting,
     pub(super) doubting: Doubting,
     pub(super) token: TokenOf,
-    /// A releaser deletes the parent too, where it is empty.
+    /// A release also deletes the parent if it is empty.
     pub(super) deletes_parent: bool,
     pub(super) adopting: Adopting,
-    /// A release that met a broken connection is forgotten.
+    /// The client does not retry a release after a connection loss.
     pub(super) releases_once: bool,
     /// Watches are not set again on another connection.
     pub(super) forgets_watches: bool,
-    /// The session's time-out, as the client asks for it.
+    /// The requested session timeout.
     pub(super) timeout: Micros,
-    /// The most that it waits before it turns to the next server.
+    /// The longest backoff before trying the next server.
     pub(super) backoff: Micros,
-    /// It takes its session for over by itself, after four thirds of the time-out.
+    /// The client expires its own session after four thirds of the timeout.
     pub(super) expires_itself: bool,
 }
 

@@ -1,28 +1,28 @@
-//! Where a znode is.
+//! Znode paths and their sequence numbers.
 
 use std::rc::Rc;
 
-/// A path, such as `/locks/stock`; it need not be one that the server takes.
+/// A path, such as `/locks/stock`. The path is not validated.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Path(Rc<str>);
 
 impl Path {
-    /// This path.
+    /// Creates a path from text.
     pub fn new(text: &str) -> Path {
         Path(text.into())
     }
 
-    /// The parent of the znodes that stand in the queue of the lock with this name.
+    /// The parent znode of this lock's queue.
     pub fn of_lock(name: &str) -> Path {
         Path(["/locks/", name].concat().into())
     }
 
-    /// As it is written.
+    /// The path as text.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// The path of what it is a child of; none for the root and for what has no slash.
+    /// The parent path. `None` for the root and for a path without a slash.
     pub fn parent(&self) -> Option<Path> {
         let (parent, name) = self.0.rsplit_once('/')?;
         match (parent, name) {
@@ -32,19 +32,19 @@ impl Path {
         }
     }
 
-    /// What comes behind the last slash.
+    /// The part after the last slash.
     pub fn name(&self) -> &str {
         self.0.rsplit_once('/').map_or(&*self.0, |(_, name)| name)
     }
 
-    /// A child of it.
+    /// The path of the child with this name.
     #[must_use]
     pub fn child(&self, name: &str) -> Path {
         let slash = if &*self.0 == "/" { "" } else { "/" };
         Path([&*self.0, slash, name].concat().into())
     }
 
-    /// The same with the number that a sequential znode gets: ten digits at least, or a sign and nine.
+    /// Appends a sequence number, padded to ten digits, or to a sign and nine.
     #[must_use]
     pub fn numbered(&self, number: i32) -> Path {
         let mut digits = [b'0'; 11];
@@ -62,14 +62,15 @@ impl Path {
     }
 }
 
-/// The number behind the last `-` of a name, as the recipe reads it; none where there is no number.
+/// Parses the sequence number after a name's last `-`, as the recipe does. `None` if there is no
+/// number.
 ///
-/// A number below 0 has a `-` of its own.
+/// A negative number has its own `-`.
 pub fn number_of(name: &str) -> Option<i32> {
     digits_of(name).parse().ok()
 }
 
-/// The same as it is written, with its sign.
+/// The sequence number as text, with its sign.
 pub fn digits_of(name: &str) -> &str {
     let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
     let signed = stem.strip_suffix('-').filter(|stem| stem.ends_with('-'));

@@ -1,7 +1,7 @@
-//! What the servers of an ensemble say to one another, and on which connections.
+//! Messages and connections between the servers of an ensemble.
 //!
-//! A follower opens a connection to its leader, and both speak on it until one of them closes it.
-//! Elections go over connections of their own.
+//! A follower opens a connection to its leader. Both use it until one closes it. Elections use
+//! separate connections.
 
 use super::lead::Wish;
 use super::request::{Reply, SessionId};
@@ -12,19 +12,19 @@ use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
 use crate::systems::quorum::{Link, Message, Peer, QuorumPacket, Role};
 use crate::systems::{Body, Locks};
 
-/// A word between servers.
+/// A message between servers.
 #[derive(Clone, Debug)]
 pub(super) enum Peered {
-    /// What keeps their logs alike.
+    /// A message of the replicated log.
     Log(Message<Txn>),
-    /// A follower lives, and these are the sessions that it has heard of since it said so last, each
-    /// with its time-out: its answer to the leader's ping.
+    /// A follower's reply to the leader's ping. The reply lists the sessions active since the last
+    /// reply, with their timeouts.
     ///
     /// Source: `Follower.ping`, `LearnerHandler`.
     Touched(Message<Txn>, Vec<(SessionId, Micros)>),
-    /// A follower's client wants something that the leader has to decide.
+    /// A client's request that a follower forwards to the leader.
     Wish(Link, Wish),
-    /// The leader's word on that, where no entry of the log carries it.
+    /// The leader's reply, if no log entry carries it.
     Word(Link, u64, Reply),
 }
 
@@ -46,7 +46,7 @@ impl Peered {
         }
     }
 
-    /// The number of the transaction that it is about, for the eye.
+    /// The message's zxid, for display.
     fn token(&self) -> Option<Token> {
         let stamp = match self.packet()? {
             QuorumPacket::Propose(entry) => entry.stamp,
@@ -66,13 +66,13 @@ impl Peered {
 }
 
 impl Server {
-    /// Says something to another server.
+    /// Sends a message to another server.
     fn tell_peer(&mut self, cx: &mut Cx<'_, Locks>, to: Peer, name: &'static str, said: Peered) {
         let Some(proc) = self.start.servers.get(usize::from(to.0)).copied() else { return };
         if said.opens() {
             cx.abandon(proc);
         }
-        // What goes back to a follower goes on the connection that it has opened.
+        // Messages to a follower use the connection that the follower opened.
         let back = said.link().filter(|link| link.by == to);
         let conn = back.and_then(|_| self.opened.get(&to).copied());
         let closes = said.closes();
@@ -87,7 +87,7 @@ impl Server {
         }
     }
 
-    /// A server that looks for a leader, and was not answered, connects anew: what it has may be broken.
+    /// Reconnects when an election gets no reply, because the connections may be broken.
     ///
     /// Source: `FastLeaderElection`, which calls `connectAll` then.
     pub(super) fn connect_anew(&mut self, cx: &mut Cx<'_, Locks>) {
@@ -98,8 +98,7 @@ impl Server {
         self.opened = Table::new();
     }
 
-    /// A server that looks for a leader is answered on a new connection, unless there is one between
-    /// leader and follower.
+    /// Uses a new connection to reply to a looking server, unless the two are leader and follower.
     fn answers_anew(&self, cx: &mut Cx<'_, Locks>, peer: Peer, proc: ProcId) {
         let linked = match self.member.role() {
             Role::Looking => true,
@@ -111,14 +110,13 @@ impl Server {
         }
     }
 
-    /// A connection to another server is closed: whatever is said next goes on another one.
+    /// Abandons the connection to a peer. The next message opens a new one.
     fn part(&mut self, cx: &mut Cx<'_, Locks>, peer: Peer, proc: ProcId) {
         self.opened.remove(&peer);
         cx.abandon(proc);
     }
 
-    /// Sends what the log says is to be sent. A follower that answers its leader adds whom it has
-    /// heard of.
+    /// Sends a message of the log. A follower adds its active sessions to a ping reply.
     pub(super) fn tell_log(&mut self, cx: &mut Cx<'_, Locks>, to: Peer, message: Message<Txn>) {
         let name = message.name();
         if let Message::Linked(_, QuorumPacket::Commit(stamp)) = &message {
@@ -136,7 +134,7 @@ impl Server {
         self.tell_peer(cx, to, name, said);
     }
 
-    /// A follower asks its leader for something.
+    /// Forwards a request to the leader.
     pub(super) fn tell_wish(&mut self, cx: &mut Cx<'_, Locks>, leader: Peer, wish: Wish) {
         if let Some(link) = self.member.link() {
             let name = wish.name();
@@ -160,7 +158,7 @@ impl Server {
         u8::try_from(place).ok().map(Peer)
     }
 
-    /// Another server has said something.
+    /// Handles a message from another server.
     pub(super) fn heard_peer(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -197,7 +195,7 @@ impl Server {
                     }
                 }
             }
-            // What comes late, on a connection that was given up, is not looked at.
+            // Ignore stale messages from abandoned connections.
             Peered::Wish(link, wish) if self.member.is_linked(link) => {
                 self.wish(cx, Some(link), wish);
             }

@@ -1,5 +1,6 @@
-//! How a leader makes transactions of requests: it looks at each against what it has proposed so far,
-//! decided or not, so that a request which comes behind another needs not wait for it.
+//! Request preparation: the leader validates requests and turns them into transactions.
+//!
+//! Validation includes uncommitted proposals, so a request need not wait for the previous one.
 //!
 //! Source: `PrepRequestProcessor`, with its outstanding changes.
 
@@ -11,7 +12,7 @@ use super::tree::Tree;
 use super::txn::{Deed, Owner};
 use crate::sim::{Set, Table};
 
-/// What will be known of a znode, as far as later requests depend on it.
+/// A znode's future metadata, as far as later requests depend on it.
 #[derive(Clone, Copy, Debug)]
 struct Books {
     version: i32,
@@ -20,14 +21,14 @@ struct Books {
     owner: Owner,
 }
 
-/// What is proposed for a path, and in which transaction; no books for what will be gone.
+/// A proposed change to a path, with its transaction. A deletion has no metadata.
 #[derive(Clone, Copy, Debug)]
 struct Change {
     zxid: Zxid,
     books: Option<Books>,
 }
 
-/// All that is proposed and not decided yet.
+/// All proposed changes that are not committed yet.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Ahead {
     changes: Table<Path, Change>,
@@ -39,7 +40,7 @@ pub(super) struct Ahead {
 const KEPT: [&str; 4] = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
 
 impl Ahead {
-    /// Makes a transaction of a request; of one that cannot be done, one that says why.
+    /// Turns a request into a transaction. An invalid request becomes an error transaction.
     pub fn prepare(
         &mut self,
         tree: &Tree,
@@ -72,7 +73,7 @@ impl Ahead {
         Deed::Multi(deeds.into())
     }
 
-    /// The end of a session: all its znodes go in one transaction, those that are only proposed too.
+    /// Closes a session. One transaction deletes all its znodes, including uncommitted ones.
     pub fn close(&mut self, tree: &Tree, zxid: Zxid, session: SessionId, expired: bool) -> Deed {
         let mut gone: Set<Path> = tree.ephemerals(session).cloned().collect();
         for (path, change) in &self.changes {
@@ -91,7 +92,7 @@ impl Ahead {
         Deed::Close { gone, expired }
     }
 
-    /// A container that was found empty; none where it has a child again.
+    /// Deletes a container that was found empty. Fails if the container has a child again.
     pub fn empty(&mut self, tree: &Tree, zxid: Zxid, path: &Path) -> Deed {
         match self.look(tree, path) {
             None => Deed::Error(Code::NoNode),
@@ -103,7 +104,7 @@ impl Ahead {
         }
     }
 
-    /// Everything up to there is decided, and in the tree.
+    /// Drops the changes up to `decided`, which are now in the tree.
     pub fn settle(&mut self, decided: Zxid) {
         if self.changes.values().any(|change| change.zxid <= decided) {
             let changes = std::mem::take(&mut self.changes).into_iter();
@@ -172,7 +173,7 @@ impl Ahead {
         }
     }
 
-    /// A znode that is there, under a path that can be, at the version that it should have.
+    /// Looks up a znode, and checks that its path is valid and its version matches.
     fn known(&self, tree: &Tree, path: &Path, version: Option<i32>) -> Result<Books, Code> {
         if !can_be(path.as_str()) {
             return Err(Code::BadArguments);
@@ -182,7 +183,7 @@ impl Ahead {
         Ok(books)
     }
 
-    /// The order of these checks decides which error is told; it is that of `pRequest2TxnCreate`.
+    /// The order of these checks decides the error code. The order matches `pRequest2TxnCreate`.
     fn create(
         &mut self,
         tree: &Tree,
@@ -191,7 +192,7 @@ impl Ahead {
         (path, data, mode): (&Path, &Rc<str>, CreateMode),
     ) -> Result<Deed, Code> {
         let parent = match path.as_str() {
-            // The root's parent is the root by another name.
+            // The root is its own parent.
             "/" => Path::new("/"),
             _ => path.parent().ok_or(Code::BadArguments)?,
         };

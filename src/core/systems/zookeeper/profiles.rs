@@ -1,7 +1,7 @@
-//! Client libraries as they are, each as the settings in which it differs.
+//! Presets that model real ZooKeeper client libraries.
 //!
-//! What a library does with a lost connection, an answer that never came and a session that is over is
-//! read in its source; what is not modelled is said in its words.
+//! Each library's source shows how it handles connection loss, lost replies and session expiry. A
+//! preset's description names the behaviour that is not modelled.
 
 use crate::systems::Preset;
 
@@ -14,11 +14,11 @@ const fn profile(
     Preset { key: "zookeeper.profile", word, about, place, settings }
 }
 
-/// The words of all profiles, in the order in which they are shown.
+/// The names of all presets, in display order.
 pub(super) const WORDS: &[&str] = &["by-the-book", "curator", "kazoo", "write-lock"];
 
-/// The profiles. The first is the recipe in ZooKeeper's documentation, in a program that stops when it
-/// is disconnected.
+/// The presets. The first is ZooKeeper's documented recipe, in a program that stops when
+/// disconnected.
 pub const PROFILES: &[Preset] = &[
     profile(
         "by-the-book",

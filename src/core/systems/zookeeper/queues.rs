@@ -1,7 +1,7 @@
-//! Who stands in the queue of each lock, by the true number of creation.
+//! An omniscient observer of the lock queues, in true creation order.
 //!
-//! No process reads this: an observer who saw all servers at once would. The first server that learns
-//! an entry of the log to be decided says to the judge what it changes, each entry once.
+//! No simulated process decides by this state. The first server that commits a log entry reports
+//! its effects to the judge, once.
 
 use super::path::{Path, number_of};
 use super::request::{SessionId, Zxid};
@@ -16,28 +16,28 @@ use crate::systems::Locks;
 /// Which number of a znode is its token.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum TokenRule {
-    /// The transaction that made it.
+    /// The transaction that created the znode.
     #[default]
     Czxid,
-    /// The number behind its name.
+    /// The znode's sequence number.
     Sequence,
-    /// Its version.
+    /// The znode's data version.
     Version,
-    /// The session that it ends with.
+    /// The owning session.
     Session,
-    /// What its client reads later, of the parent.
+    /// A value that the client later reads from the parent.
     Later,
 }
 
 impl TokenRule {
-    /// What `lock.token` says.
+    /// Parses the `lock.token` setting.
     pub fn of(word: &str) -> TokenRule {
         match word {
             "sequence" => TokenRule::Sequence,
             "version" => TokenRule::Version,
             "session" => TokenRule::Session,
             "cversion" | "pzxid" => TokenRule::Later,
-            // Nobody sets the data of a znode that stands for a lock: both are the same.
+            // No client sets a lock znode's data, so mzxid equals czxid.
             _ => TokenRule::Czxid,
         }
     }
@@ -63,7 +63,7 @@ struct Seat {
     client: ProcId,
     mode: Mode,
     token: Option<Token>,
-    /// The grant that it stood for, and from which transaction on.
+    /// The znode's grant, and the transaction that started it.
     grant: Option<(Grant, Zxid)>,
     gone: bool,
 }
@@ -71,33 +71,34 @@ struct Seat {
 /// The queues of all locks.
 #[derive(Clone, Default, Debug)]
 pub struct Queues {
-    /// Up to which transaction was told.
+    /// The last reported transaction.
     told: Zxid,
     clients: Table<SessionId, ProcId>,
     of: Table<LockId, Vec<Seat>>,
 }
 
-/// What an entry changes.
+/// A queue change caused by a log entry.
 enum Said {
     Free(Grant, TruthEnd),
-    /// Somebody waits; who holds the lock.
+    /// A client waits: the lock, the waiter and the holder.
     Queued(LockId, ProcId, ProcId),
     Granted(LockId, usize),
-    /// Somebody has come or gone.
+    /// A znode has joined or left the queue.
     Changed(LockId),
 }
 
-/// In which way a znode stands in a queue, by its name; none where it does not.
+/// The lock mode that a znode's name requests. `None` if the znode is no queue entry.
 ///
 /// Sources: the recipes of ZooKeeper's documentation (`lock-`, `read-`, `write-`), Curator
-/// (`__READ__`, `__WRIT__`) and kazoo (`__lock__`, `__rlock__`); all of them end in the number.
+/// (`__READ__`, `__WRIT__`) and kazoo (`__lock__`, `__rlock__`). All these names end in the
+/// sequence number.
 pub(super) fn mode_of(name: &str) -> Option<Mode> {
     number_of(name)?;
     let shares = ["read-", "__READ__", "__rlock__"].iter().any(|word| name.contains(word));
     Some(if shares { Mode::Shared } else { Mode::Exclusive })
 }
 
-/// The queue under a lock's parent as one server knows it, and how many of its first hold the lock.
+/// A lock's queue as one server knows it, and the number of holders at its head.
 pub(super) fn queue<'t>(tree: &'t Tree, parent: &Path) -> (Vec<(Path, &'t Znode)>, usize) {
     let mut queue = Vec::new();
     if let Some(node) = tree.get(parent) {
@@ -112,7 +113,7 @@ pub(super) fn queue<'t>(tree: &'t Tree, parent: &Path) -> (Vec<(Path, &'t Znode)
     (queue, holding)
 }
 
-/// How many of the first in a queue hold the lock: one, or all that share it.
+/// The number of holders at the head of a queue: one writer, or all leading readers.
 fn holding(modes: impl Iterator<Item = Mode>) -> usize {
     let mut shared = 0;
     for mode in modes {
@@ -139,7 +140,7 @@ impl Queues {
         own.any(|seat| !seat.gone && seat.grant.is_none_or(|grant| grant.1 >= until))
     }
 
-    /// Whose session that is.
+    /// The client that owns a session.
     pub fn client(&self, session: SessionId) -> Option<ProcId> {
         self.clients.get(&session).copied()
     }
@@ -176,13 +177,13 @@ impl Queues {
         said
     }
 
-    /// How many have come into the queue of each lock, and how many have gone.
+    /// For each lock, how many znodes have joined and left its queue.
     fn sizes(&self) -> Vec<(LockId, usize, usize)> {
         let gone = |seats: &[Seat]| seats.iter().filter(|seat| seat.gone).count();
         self.of.iter().map(|(lock, seats)| (*lock, seats.len(), gone(seats))).collect()
     }
 
-    /// The queue of a lock, for a picture.
+    /// A lock's queue, for the diagram.
     fn line(&self, lock: LockId) -> Rc<[judge::Seat]> {
         let live = self.of.get(&lock).into_iter().flatten().filter(|seat| !seat.gone);
         live.map(|seat| judge::Seat {
@@ -218,7 +219,7 @@ impl Queues {
                 self.of.entry(LockId(lock as u16)).or_default().push(seat);
             }
             Deed::Delete(path) => said.extend(self.leave(path, |seat| {
-                // Who takes back a place of its own, of whichever of its sessions, is deprived of nothing.
+                // Deleting one's own znode is a release, even from another session.
                 let own = seat.session.is_some()
                     && (seat.session == txn.session || seat.client == txn.by);
                 match txn.session {
@@ -249,7 +250,7 @@ impl Queues {
     }
 }
 
-/// A server has learnt that an entry is decided. The first one that does says what it changes.
+/// Testifies to a committed entry's effects, if this server is the first to commit it.
 pub(super) fn tell(
     cx: &mut Cx<'_, Locks>,
     (parents, rule): (&[Path], TokenRule),
@@ -285,7 +286,7 @@ fn grant(cx: &mut Cx<'_, Locks>, lock: LockId, place: usize, zxid: Zxid) {
         term: None,
         expires: None,
         asked: true,
-        // Whom a change wakes is said where it is told.
+        // Wake-ups are recorded when the watch event is sent.
         woken: false,
     };
     let grant = Grant(cx.note(grant));

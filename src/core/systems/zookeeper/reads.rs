@@ -1,4 +1,4 @@
-//! What a server answers by itself, and whom it tells of what.
+//! A server's local reads and watch notifications.
 
 use super::path::Path;
 use super::request::{Change, Code, Packet, Reply, Request, Zxid};
@@ -10,13 +10,13 @@ use crate::sim::{ConnId, Cx};
 use crate::systems::{Body, Locks};
 
 impl Server {
-    /// What a read finds there. The root stands under the empty name as well, which no write takes
+    /// Looks up a znode for a read. The empty path also names the root, but writes reject it
     /// (`DataTree`; recorded in `bad_paths`).
     fn node(&self, path: &Path) -> Option<&Znode> {
         if path.as_str().is_empty() { self.tree.get(&Path::new("/")) } else { self.tree.get(path) }
     }
 
-    /// What this server answers by itself, from what it knows.
+    /// Answers a request from local state.
     pub(super) fn read(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -26,7 +26,7 @@ impl Server {
         let missing = Reply::Error(Code::NoNode);
         match request {
             Request::Exists { path, watch } => {
-                // Also on what is not there: its creation is then told.
+                // A watch on a missing znode reports its creation.
                 if *watch {
                     self.watch(cx, On::Node, path, conn);
                 }
@@ -65,7 +65,7 @@ impl Server {
         }
     }
 
-    /// A watch is set. Where it is of a queue, or of a place in one, it is said.
+    /// Sets a watch. Testifies if the watch is on a lock queue or one of its entries.
     fn watch(&mut self, cx: &mut Cx<'_, Locks>, on: On, path: &Path, conn: ConnId) {
         self.watches.set(on, path, conn);
         let watcher = self.links.iter().find(|link| link.conn == conn).map(|link| link.peer);
@@ -77,8 +77,8 @@ impl Server {
         }
     }
 
-    /// Watches of an earlier connection are set again; what has changed since is told at once. What
-    /// came and went in between, nobody can know any more.
+    /// Restores an earlier connection's watches and reports missed changes at once. A znode created
+    /// and deleted in between goes unnoticed.
     ///
     /// Source: `DataTree.setWatches`; recorded in `connection_loss_and_resume`.
     fn set_watches(
@@ -112,7 +112,7 @@ impl Server {
         }
     }
 
-    /// A watch fires. Where that wakes one who waits for a lock, it is said.
+    /// Sends a watch event. Testifies if the event wakes a lock waiter.
     pub(super) fn tell_watcher(
         &self,
         cx: &mut Cx<'_, Locks>,
@@ -130,7 +130,7 @@ impl Server {
         cx.send(conn, Body::new(change.name(), 0, packet), note);
     }
 
-    /// The lock whose parent that is, or in whose queue it stands.
+    /// The lock that has this path as its parent or as a queue entry.
     fn lock_of(&self, path: &Path) -> Option<LockId> {
         let parent = path.parent();
         let is = |lock: &Path| lock == path || Some(lock) == parent.as_ref();

@@ -1,9 +1,8 @@
-//! The client library of a lock: the recipe, as one word or step by step, on a handle.
+//! The ZooKeeper lock client: runs the lock recipe on a session, whole or step by step.
 //!
-//! `acquire` does all of it: create a znode at the end of the queue, list the queue, hold the lock where
-//! its own is the first, watch the one before it where it is not, and list again when that one is gone.
-//! `enter`, `list`, `watch` and `await` are the same steps as words of programs. What each step asks and
-//! does with its answer is in `steps`.
+//! `acquire` creates a znode at the end of the queue and lists the queue. If its znode is first,
+//! the client holds the lock. Otherwise it watches the predecessor and lists again when that znode
+//! is gone. Programs can run the same steps as `enter`, `list`, `watch` and `await`.
 
 use super::handle::{Handle, Heard};
 use super::options::{Doubting, Naming, Options};
@@ -14,7 +13,7 @@ use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, W
 use crate::systems::client::{LockClient, Requests, asks};
 use crate::systems::{Body, Desk, Fact, Locks, Piece, Settings, Step};
 
-/// A word of a program that is being carried out.
+/// A program's lock instruction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Word {
     Acquire,
@@ -34,50 +33,50 @@ impl Word {
     }
 }
 
-/// Who carries it out, and for which lock.
+/// A running instruction, with its task and lock.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Turn {
     pub(super) id: u64,
     pub(super) word: Word,
     pub(super) task: usize,
     pub(super) lock: LockId,
-    /// The request whose time-out ends it.
+    /// The request whose timeout ends the instruction.
     limit: Option<u64>,
-    /// It waits until a watch fires.
+    /// The instruction waits for a watch event.
     awaits: bool,
 }
 
-/// What a request is for.
+/// The purpose of a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Aim {
-    /// A znode of its own.
+    /// Create the client's znode.
     Create,
-    /// The parent, which is not there.
+    /// Create the missing parent.
     Parent,
-    /// The znode that a create may have made whose answer was lost.
+    /// Find the znode after a create's reply was lost.
     Find,
-    /// Whose the znode is that was found.
+    /// Check which session owns the found znode.
     Owner(Path),
-    /// The books of its own znode, for the token.
+    /// Read the stat of the client's znode, for the token.
     Books,
     List,
     Watch,
-    /// The watch on the parent.
+    /// Watch the parent.
     WatchAll,
     Renew,
     Delete,
-    /// It deletes what nobody wants any more; nobody waits for it.
+    /// Delete an abandoned znode in the background.
     Clean(Path),
-    /// It looks for what a create may have made that was given up meanwhile.
+    /// Find the znode that an abandoned create may have left.
     FindToClean,
-    /// It deletes the parent, if that is empty.
+    /// Delete the parent if it is empty.
     Tidy,
 }
 
 /// A request that waits for its answer, or for a connection.
 #[derive(Clone, Debug)]
 pub(super) struct Open {
-    /// The turn that it belongs to; 0 where nobody waits for it.
+    /// The id of the waiting instruction, or 0 for a background request.
     pub(super) turn: u64,
     pub(super) lock: LockId,
     pub(super) aim: Aim,
@@ -87,20 +86,20 @@ pub(super) struct Open {
 #[derive(Clone, Debug)]
 pub(super) struct Znode {
     pub(super) path: Path,
-    /// The session that it ends with.
+    /// The owning session.
     pub(super) session: SessionId,
     pub(super) books: Option<Stat>,
-    /// It does not know it for its own when it reads the queue.
+    /// The client does not recognise this znode as its own in the queue.
     pub(super) strange: bool,
 }
 
-/// A place that a client keeps while it asks for the same lock in the other mode. In libraries these are
-/// two lock objects of one pair: whoever has taken the one keeps its znode while it waits for the other.
+/// A queue entry that a client retains while it requests the same lock in the other mode. Libraries
+/// use a pair of lock objects. The holder of one keeps its znode while waiting for the other.
 #[derive(Clone, Debug)]
 pub(super) struct Kept {
     pub(super) mode: Mode,
     pub(super) znode: Znode,
-    /// It believed that it held the lock by it.
+    /// The client believed that it held the lock through this entry.
     pub(super) held: bool,
 }
 
@@ -109,24 +108,24 @@ pub(super) struct Kept {
 pub(super) struct Place {
     pub(super) lock: LockId,
     pub(super) mode: Mode,
-    /// The path of its znode without the number.
+    /// The znode's path without the sequence number.
     pub(super) stem: Path,
     pub(super) znode: Option<Znode>,
-    /// What it has beside that, the newest last.
+    /// The retained entries, newest last.
     pub(super) kept: Vec<Kept>,
-    /// The letters in front of its znode's name, as long as it tries to create one.
+    /// The znode's name prefix, while the client tries to create it.
     pub(super) letters: Option<String>,
-    /// A create was not answered: there may be a znode of which it does not know.
+    /// A create got no reply, so an unknown znode may exist.
     pub(super) unsure: bool,
-    /// What it has to wait for, as it last read the queue.
+    /// The znode to wait for, from the last listing.
     pub(super) before: Option<Path>,
-    /// What it watches, and whose that is, for the eye.
+    /// The watched path, and its owner for display.
     pub(super) watching: Option<(Path, Option<ProcId>)>,
-    /// The watch has fired, and nobody has waited for it yet.
+    /// The watch has fired, and no instruction has consumed the event yet.
     pub(super) fired: bool,
-    /// The parent's books, as they came with the list.
+    /// The parent's stat, from the listing.
     pub(super) parent: Option<Stat>,
-    /// It asks for the lock and has not been told the end of it.
+    /// An acquire is pending.
     pub(super) wants: bool,
 }
 
@@ -141,11 +140,11 @@ pub(super) struct Library {
     turns: Vec<Turn>,
     counted: u64,
     pub(super) open: Vec<(u64, Open)>,
-    /// What waits until there is a connection.
+    /// Requests that wait for a connection.
     parked: Vec<Open>,
     limits: Requests<u64>,
     pub(super) names: u64,
-    /// How the latest word ended.
+    /// The outcome of the latest instruction.
     ended: Option<(u64, Outcome)>,
     me: Option<ProcId>,
 }
@@ -219,7 +218,7 @@ impl Library {
         id
     }
 
-    /// A word is done: its program goes on.
+    /// Completes an instruction and resumes its program.
     pub(super) fn finish(&mut self, cx: &mut Cx<'_, Locks>, id: u64, outcome: Outcome) {
         let Some(place) = self.turns.iter().position(|turn| turn.id == id) else { return };
         let turn = self.turns.remove(place);
@@ -235,7 +234,7 @@ impl Library {
         Flow::Wait(Waiting { verb, on: self.handle.server().unwrap_or(cx.me()), until })
     }
 
-    /// Asks for a turn, or for nobody.
+    /// Sends a request, for an instruction or in the background.
     pub(super) fn ask(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -248,7 +247,7 @@ impl Library {
         self.open.push((number, open));
     }
 
-    /// A turn waits for its watch; where that has fired already it goes on at once.
+    /// Makes an instruction wait for its watch, unless the watch has already fired.
     pub(super) fn await_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let place = self.place(turn.lock);
@@ -270,7 +269,7 @@ impl Library {
         }
     }
 
-    /// What the handle has to tell.
+    /// Handles the session's events.
     fn hear(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: Vec<Heard>) {
         for heard in heard {
             match heard {
@@ -318,8 +317,8 @@ impl Library {
         }
     }
 
-    /// A watch tells of a change there, or all of them that the connection is lost: whoever waits looks
-    /// again.
+    /// Wakes the waiters on `path`, so that they check again. `None` means a lost connection and
+    /// wakes all waiters.
     fn fired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, path: Option<&Path>) {
         for place in 0..self.places.len() {
             let place = &mut self.places[place];
@@ -336,7 +335,7 @@ impl Library {
         }
     }
 
-    /// The session is over, and every znode of it is gone or will be.
+    /// Handles session expiry. All the session's znodes are gone or will be.
     fn expired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
         cx.note(Testimony::Session(SessionState::Over));
         for place in &mut self.places {
@@ -361,25 +360,25 @@ impl Library {
         }
     }
 
-    /// A step finds that its own znode is gone: the program has to begin anew.
+    /// Fails a step whose znode is gone. The program must start over.
     pub(super) fn lose(&mut self, cx: &mut Cx<'_, Locks>, turn: Turn) {
         self.told(cx, turn.lock, Outcome::Lost);
         self.finish(cx, turn.id, Outcome::Lost);
     }
 
-    /// Its request for the lock has come to an end.
+    /// Records the outcome of a pending acquire.
     pub(super) fn told(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, outcome: Outcome) {
         if std::mem::take(&mut self.place(lock).wants) {
             cx.note(Testimony::Answer(lock, Ask::Acquire, outcome));
         }
     }
 
-    /// This is done again as soon as there is a connection.
+    /// Queues a request for retry on the next connection.
     pub(super) fn park(&mut self, open: Open) {
         self.parked.push(open);
     }
 
-    /// The program waits no longer: it leaves the queue.
+    /// Leaves the queue when the program's wait times out.
     fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         self.told(cx, turn.lock, Outcome::Timeout);
@@ -388,7 +387,7 @@ impl Library {
         (place.before, place.watching, place.fired) = (None, None, false);
         let (znode, unsure) = (place.znode.take(), std::mem::take(&mut place.unsure));
         if let Some(kept) = place.kept.pop() {
-            // It has what it had before it asked.
+            // Restore the entry that the client had before this request.
             (place.mode, place.znode) = (kept.mode, Some(kept.znode));
         }
         if let Some(znode) = znode {
@@ -398,7 +397,7 @@ impl Library {
         }
     }
 
-    /// One word of a program; the note says that it asks for the lock, where it does.
+    /// Starts an instruction. If it requests the lock, records that as testimony.
     fn say(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -414,7 +413,7 @@ impl Library {
                 let place = self.place(lock);
                 place.wants = true;
                 if !place.unsure {
-                    // Another lock is asked for; a try that was not answered keeps its letters.
+                    // A new attempt gets a new prefix. An unanswered attempt keeps its prefix.
                     place.letters = None;
                 }
                 let note = asks(lock, Ask::Acquire, true, within);
@@ -428,7 +427,7 @@ impl Library {
         }
         match self.ended.filter(|ended| ended.0 == id) {
             None => self.waiting(cx, word.verb(), within),
-            // It was over before anything had to be asked.
+            // The instruction finished without a request.
             Some((_, outcome)) => Flow::Done(outcome),
         }
     }
@@ -512,7 +511,8 @@ impl LockClient for Library {
         desk.doubt(cx, lock, BeliefEnd::Released);
         self.told(cx, lock, Outcome::Timeout);
         if self.place(lock).znode.is_none() {
-            // There is no znode that it could delete (Curator throws an exception, kazoo says `False`).
+            // The client has no znode to delete (Curator throws an exception, kazoo returns
+            // `False`).
             cx.note(Testimony::Refuse(lock, cx.me(), Ask::Release, Reason::Nothing));
             return Flow::Done(Outcome::Refused);
         }

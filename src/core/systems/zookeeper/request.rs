@@ -1,4 +1,4 @@
-//! What clients say to a ZooKeeper server, and what it says to them.
+//! ZooKeeper's client protocol: requests, replies, error codes and watch events.
 
 use std::rc::Rc;
 
@@ -6,179 +6,179 @@ use super::path::Path;
 use crate::judge::Token;
 use crate::sim::Micros;
 
-/// The number of a transaction: the epoch of its leader above, its counter below.
+/// A transaction id: the leader's epoch in the high half, a counter in the low half.
 ///
-/// All 64 bits count: a number with 53 of them lies from epoch 2²¹ on.
+/// All 64 bits matter. A number with 53 bits of precision is inexact from epoch 2²¹ on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Zxid(pub u64);
 
-/// A session; none has the number 0.
+/// A session id, never 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SessionId(pub u64);
 
 impl Zxid {
-    /// The number as a client shows it to a resource.
+    /// The id as a token for a resource.
     pub const fn token(self) -> Token {
         Token(self.0.cast_signed())
     }
 }
 
 impl SessionId {
-    /// The number as a client shows it to a resource.
+    /// The id as a token for a resource.
     pub const fn token(self) -> Token {
         Token(self.0.cast_signed())
     }
 }
 
-/// What proves that a session is one's own.
+/// The secret that proves ownership of a session.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Password(pub u64);
 
-/// What becomes of a znode, and whether its name gets a number.
+/// A znode's lifetime, and whether its name gets a sequence number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum CreateMode {
-    /// It stays until somebody deletes it.
+    /// The znode stays until it is deleted.
     Persistent,
-    /// The same, with a number behind its name.
+    /// Persistent, with a sequence number.
     PersistentSequential,
-    /// It ends with the session that made it.
+    /// The znode ends with the session that created it.
     Ephemeral,
-    /// The same, with a number behind its name.
+    /// Ephemeral, with a sequence number.
     EphemeralSequential,
-    /// The server deletes it some time after its last child is gone.
+    /// The server deletes the znode some time after its last child is gone.
     Container,
 }
 
-/// How a watch that stays is set.
+/// The scope of a persistent watch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum AddWatch {
-    /// It hears of the znode and of its children's coming and going.
+    /// Covers the znode and its list of children.
     Persistent,
-    /// It hears of the znode and of all below it.
+    /// Covers the znode and all its descendants.
     PersistentRecursive,
 }
 
-/// Which watches of a client on a znode are taken back.
+/// Which of a client's watches to remove from a znode.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum WatchKind {
-    /// Those of its children.
+    /// Child watches.
     Children,
-    /// Those of what it holds and whether it is there.
+    /// Data and existence watches.
     Data,
-    /// Every one.
+    /// All watches.
     Any,
 }
 
 /// A client's request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Request {
-    /// The first words on a connection: a new session, or an earlier one that goes on here.
+    /// The first request on a connection. Opens or resumes a session.
     Connect {
-        /// The session that goes on, with what proves it.
+        /// The session to resume, with its password.
         session: Option<(SessionId, Password)>,
-        /// For how long the server shall wait without hearing of it; the server bounds this.
+        /// The requested session timeout. The server clamps it.
         timeout: Micros,
-        /// The latest transaction that the client has heard of.
+        /// The latest transaction that the client has seen.
         seen: Zxid,
     },
-    /// I am here.
+    /// A heartbeat.
     Ping,
-    /// A new znode; a sequential one gets its number from the parent.
+    /// Creates a znode. A sequential znode gets its number from the parent.
     Create {
-        /// The whole path, for a sequential one without the number.
+        /// The full path, without the sequence number.
         path: Path,
-        /// What it holds.
+        /// The znode's data.
         data: Rc<str>,
-        /// How it ends, and whether it is numbered.
+        /// The znode's lifetime, and whether it is sequential.
         mode: CreateMode,
-        /// The answer carries its [`Stat`] (`create2`).
+        /// The reply includes the znode's [`Stat`] (`create2`).
         stat: bool,
     },
-    /// Deletes a znode, whichever version it has or only at this one.
+    /// Deletes a znode, optionally only at a given version.
     Delete {
-        /// Which.
+        /// The znode to delete.
         path: Path,
         /// Only at this version.
         version: Option<i32>,
     },
-    /// Sets what a znode holds.
+    /// Sets a znode's data.
     SetData {
-        /// Which.
+        /// The znode to change.
         path: Path,
-        /// What it holds from then on.
+        /// The new data.
         data: Rc<str>,
         /// Only at this version.
         version: Option<i32>,
     },
-    /// Nothing, but only at this version; part of a [`Request::Multi`].
+    /// Checks a znode's version, as part of a [`Request::Multi`].
     Check {
-        /// Which.
+        /// The znode to check.
         path: Path,
-        /// At which version.
+        /// The expected version.
         version: Option<i32>,
     },
-    /// All of these or none, as one transaction.
+    /// Runs all these requests or none, as one transaction.
     Multi(Rc<[Request]>),
-    /// Whether a znode is there.
+    /// Checks whether a znode exists.
     Exists {
-        /// Which.
+        /// The znode to check.
         path: Path,
-        /// Tell me when that changes.
+        /// Whether to set a watch.
         watch: bool,
     },
-    /// What a znode holds.
+    /// Reads a znode's data.
     GetData {
-        /// Which.
+        /// The znode to read.
         path: Path,
-        /// Tell me when that changes.
+        /// Whether to set a watch.
         watch: bool,
     },
-    /// The names of a znode's children.
+    /// Lists a znode's children.
     GetChildren {
-        /// Whose.
+        /// The parent znode.
         path: Path,
-        /// Tell me when they change.
+        /// Whether to watch the children.
         watch: bool,
         /// The answer carries the parent's [`Stat`] (`getChildren2`).
         stat: bool,
     },
-    /// An answer as soon as this server knows all that the leader had decided when it was asked.
+    /// Waits until this server has everything that the leader had committed at the time of the
+    /// request.
     Sync {
         /// Any path: all of them are brought up to date.
         path: Path,
     },
-    /// The watches that a client had before its connection broke, and what it had seen then: what
-    /// changed since is told at once.
+    /// Restores a client's watches after a reconnect. The server reports missed changes at once.
     SetWatches {
-        /// The latest transaction that it had heard of.
+        /// The latest transaction that the client had seen.
         seen: Zxid,
-        /// Watches of what a znode holds.
+        /// Data watches.
         data: Rc<[Path]>,
         /// Watches of znodes that were not there.
         exist: Rc<[Path]>,
         /// Watches of children.
         child: Rc<[Path]>,
     },
-    /// A watch that stays after it has fired.
+    /// Sets a persistent watch, which stays after it fires.
     AddWatch {
-        /// Of which znode.
+        /// The znode to watch.
         path: Path,
-        /// How much it hears.
+        /// The watch's scope.
         mode: AddWatch,
     },
-    /// Takes back watches of this client on a znode.
+    /// Removes this client's watches from a znode.
     RemoveWatches {
-        /// Of which znode.
+        /// The watched znode.
         path: Path,
-        /// Which of them.
+        /// The kind of watches to remove.
         kind: WatchKind,
     },
-    /// The session is over, and with it all its ephemeral znodes.
+    /// Closes the session and deletes its ephemeral znodes.
     CloseSession,
 }
 
 impl Request {
-    /// Its name on the wire.
+    /// The request's name in the wire protocol.
     pub const fn name(&self) -> &'static str {
         match self {
             Request::Connect { .. } => "connect",
@@ -202,7 +202,7 @@ impl Request {
         }
     }
 
-    /// Whether it goes through the leader and a majority, and takes a number of a transaction.
+    /// Whether the request goes through the leader and a majority, and consumes a zxid.
     pub const fn writes(&self) -> bool {
         matches!(
             self,
@@ -216,10 +216,10 @@ impl Request {
     }
 }
 
-/// What a client sees of a znode's books.
+/// A znode's metadata, as clients see it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Stat {
-    /// The transaction that made it.
+    /// The transaction that created the znode.
     pub czxid: Zxid,
     /// The transaction that last set its data.
     pub mzxid: Zxid,
@@ -227,38 +227,38 @@ pub struct Stat {
     pub pzxid: Zxid,
     /// How often its data was set.
     pub version: i32,
-    /// How often a child came or went. The server's own counter counts only those that came.
+    /// How often a child was created or deleted. The server's own counter counts only creations.
     pub cversion: i32,
-    /// The session that it ends with.
+    /// The session that owns an ephemeral znode.
     pub owner: Option<SessionId>,
-    /// How many bytes it holds.
+    /// The data length in bytes.
     pub length: i32,
-    /// How many children it has.
+    /// The number of children.
     pub children: i32,
 }
 
 /// Why a server refused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Code {
-    /// 0: this part of a transaction that failed was in order.
+    /// 0: this part of a failed transaction was valid.
     Ok,
-    /// −2: this part of a transaction that failed comes after what was not in order.
+    /// −2: this part of a failed transaction follows the invalid part.
     RuntimeInconsistency,
-    /// −8: no such path can be.
+    /// −8: the path is invalid.
     BadArguments,
     /// −101: there is no such znode.
     NoNode,
-    /// −103: it has another version.
+    /// −103: the version does not match.
     BadVersion,
-    /// −108: an ephemeral znode has no children.
+    /// −108: an ephemeral znode cannot have children.
     NoChildrenForEphemerals,
-    /// −110: it is there already.
+    /// −110: the znode already exists.
     NodeExists,
-    /// −111: it has children.
+    /// −111: the znode has children.
     NotEmpty,
     /// −112: the session is over.
     SessionExpired,
-    /// −118: the session goes on at another server.
+    /// −118: the session has moved to another server.
     SessionMoved,
     /// −121: there is no such watch.
     NoWatcher,
@@ -282,7 +282,7 @@ impl Code {
         }
     }
 
-    /// Its name in every client library.
+    /// The error's name in client libraries.
     pub const fn name(self) -> &'static str {
         match self {
             Code::Ok => "Ok",
@@ -300,38 +300,38 @@ impl Code {
     }
 }
 
-/// What a server answers.
+/// A server's reply.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
-    /// The session goes on here, for as long as it is heard of this often.
+    /// The server accepts the session. The client must make contact within each timeout.
     Connected {
         /// The session.
         session: SessionId,
-        /// What proves it elsewhere.
+        /// The password for resuming the session.
         password: Password,
         /// The time-out that the server grants.
         timeout: Micros,
     },
-    /// There is no such session: it is over, or that is not its password. The connection is closed.
+    /// The session has expired, or the password is wrong. The server closes the connection.
     Expired,
-    /// No.
+    /// The request failed.
     Error(Code),
-    /// Done.
+    /// The request succeeded.
     Done,
-    /// A znode was made, under this path and, where that was asked, with these books.
+    /// The new znode's path, and its stat if requested.
     Created(Path, Option<Stat>),
-    /// The books of a znode.
+    /// A znode's stat.
     Stat(Stat),
-    /// What a znode holds, and its books.
+    /// A znode's data and stat.
     Data(Rc<str>, Stat),
-    /// The names of the children, sorted, and where that was asked the parent's books.
+    /// The sorted names of the children, and the parent's stat if requested.
     Children(Rc<[Rc<str>]>, Option<Stat>),
     /// One answer for each part.
     Multi(Rc<[Reply]>),
 }
 
 impl Reply {
-    /// What an arrow calls it.
+    /// The reply's label in the diagram.
     pub const fn name(&self) -> &'static str {
         match self {
             Reply::Connected { .. } => "connected",
@@ -347,7 +347,7 @@ impl Reply {
     }
 }
 
-/// What a watch tells.
+/// The type of a watch event.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Change {
     /// `NodeCreated`.
@@ -361,7 +361,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// Its name in every client library.
+    /// The event's name in client libraries.
     pub const fn name(self) -> &'static str {
         match self {
             Change::Created => "NodeCreated",
@@ -372,12 +372,12 @@ impl Change {
     }
 }
 
-/// What travels between a client and a server. Requests on one connection are answered in order.
+/// A packet between client and server. The server answers each connection's requests in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Packet {
     /// A request.
     Ask(Rc<Request>),
-    /// Its answer, and the latest transaction that the server had carried out.
+    /// A reply, with the server's last applied transaction.
     Answer(Rc<Reply>, Zxid),
     /// A watch has fired: what changed, and where.
     Event(Change, Path),

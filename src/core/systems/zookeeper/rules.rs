@@ -1,4 +1,4 @@
-//! The rules that the simulated ZooKeeper keeps, each with where it comes from.
+//! The rules that the simulated ZooKeeper follows, each with its evidence.
 
 use crate::systems::rules::steps;
 use crate::systems::{Rule, Rules};
@@ -7,7 +7,7 @@ use crate::systems::{Rule, Rules};
 pub const RULES: Rules =
     Rules { name: "zookeeper", title: "A ZooKeeper ensemble and its clients", list: LIST };
 
-/// The server that was asked.
+/// The release of the recorded server.
 const ASKED: &str = "ZooKeeper 3.8.0";
 
 const fn recorded(says: &'static str, steps: &'static [crate::systems::Steps]) -> Rule {

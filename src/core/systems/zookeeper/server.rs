@@ -1,5 +1,5 @@
-//! A ZooKeeper server: the connections of its clients, what it answers by itself, and what it takes to
-//! the leader.
+//! The ZooKeeper server: manages client connections, answers reads and forwards writes to the
+//! leader.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -19,31 +19,31 @@ use crate::sim::{
 use crate::systems::quorum::{Effect, Entry, Member, Peer, Role, Stamp, Timing};
 use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
-/// What a server is started with.
+/// A server's start-up configuration.
 #[derive(Clone, Debug)]
 pub struct Start {
-    /// The lanes of all servers of its ensemble.
+    /// All servers of the ensemble.
     pub servers: Rc<[ProcId]>,
-    /// Its own place among them.
+    /// This server's index among them.
     pub place: u8,
     /// How long servers wait for one another; a session lasts from 2 to 20 ticks.
     pub timing: Timing,
-    /// A parent's counter goes on at the smallest number after the largest, as before 3.6.
+    /// Whether a parent's sequence counter wraps around, as before 3.6.
     pub runs_over: bool,
     /// The parents of the locks.
     pub locks: Rc<[Path]>,
-    /// What an administrator has made before the run, each with its stored counter.
+    /// The znodes that an administrator created before the run, each with its stored counter.
     pub installed: Rc<[(Path, i32)]>,
 }
 
-/// What a request waits for before it can be answered.
+/// The condition for answering a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Needs {
-    /// Nothing but the requests before it.
+    /// The request waits only for earlier requests.
     Nothing,
-    /// The leader's word on what this server has asked it.
+    /// The request waits for the leader's reply to this ticket.
     Ticket(u64),
-    /// It will be refused when its turn comes.
+    /// The server will refuse the request in its turn.
     Refused(Code),
 }
 
@@ -53,7 +53,7 @@ struct Work {
     number: u64,
     request: Rc<Request>,
     needs: Needs,
-    /// The connection on which it came is gone: nobody is answered.
+    /// The request's connection is gone, so the server sends no reply.
     left: bool,
 }
 
@@ -64,17 +64,17 @@ pub(super) struct Guest {
     pub peer: ProcId,
     pub session: SessionId,
     timeout: Micros,
-    /// In the order in which they came, and will be answered.
+    /// Pending requests in arrival order, which is also reply order.
     works: VecDeque<Work>,
 }
 
-/// Timers, and what they are set to.
+/// The active timers and their deadlines.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Alarms {
     set: [Option<(Local, TimerId)>; 3],
 }
 
-/// Keys of timers: the log's own, the end of a session's silence, the look for empty containers.
+/// Timer keys: the replicated log, session expiry, and the check for empty containers.
 const MEMBER: u64 = 0;
 const SILENCE: u64 = 1;
 const CONTAINERS: u64 = 2;
@@ -82,7 +82,7 @@ const CONTAINERS: u64 = 2;
 /// Whether a server runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Life {
-    /// Its run has not begun, but it has served before.
+    /// The run has not begun, but the server counts as already established.
     Before,
     Up,
     Down,
@@ -95,24 +95,24 @@ pub struct Server {
     pub(super) start: Start,
     pub(super) member: Member<Txn>,
     pub(super) tree: Tree,
-    /// The last transaction that it has carried out.
+    /// The last applied transaction.
     pub(super) last: Zxid,
-    /// What it does as a leader.
+    /// The leader state, if this server leads.
     pub(super) lead: Option<Lead>,
-    /// It answers clients: it leads or follows.
+    /// The server answers clients, because it leads or follows.
     pub(super) serves: bool,
     pub(super) links: Vec<Guest>,
-    /// What sessions asked on connections that are gone, and the leader has not decided yet: their next
-    /// connection here waits behind it. Nobody is answered.
+    /// Uncommitted requests from closed connections. They get no reply. The session's next
+    /// connection to this server waits for them.
     left: Vec<(SessionId, Work)>,
     pub(super) watches: Watches,
-    /// Sessions that a follower has heard of, for its next word to the leader.
+    /// Active sessions that a follower will report in its next ping reply.
     pub(super) touched: Table<SessionId, Micros>,
     /// The connection that each of its followers has opened.
     pub(super) opened: Table<Peer, ConnId>,
-    /// How many things it has asked leaders, in all its lives.
+    /// The number of requests passed to leaders, across restarts.
     tickets: u64,
-    /// How many sessions it has numbered.
+    /// The number of session ids issued.
     numbered: u64,
     token: TokenRule,
     alarms: Alarms,
@@ -150,7 +150,7 @@ impl Server {
         self
     }
 
-    /// What it is to the others.
+    /// The server's role in the ensemble.
     pub fn role(&self) -> Role {
         self.member.role()
     }
@@ -172,15 +172,15 @@ impl Server {
         cx.send(conn, Body::new(name, number, Packet::Answer(reply.into(), self.last)), None);
     }
 
-    /// Closes a client's connection; what comes on it later is not looked at.
+    /// Closes a client's connection. The server ignores later requests on it.
     pub(super) fn hang_up(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         self.drop_link(conn);
         cx.send(conn, Body::new("close", 0, Packet::Close), None);
     }
 
-    /// A connection is gone. Its session’s writes are still on their way.
+    /// Forgets a connection. The session's writes stay in flight.
     ///
-    /// Source: `CommitProcessor` keeps what waits by session (`pendingRequests`), whatever becomes of the
+    /// Source: `CommitProcessor` queues requests by session (`pendingRequests`), regardless of the
     /// connection.
     fn drop_link(&mut self, conn: ConnId) {
         if let Some(link) = self.link(conn) {
@@ -194,10 +194,10 @@ impl Server {
         self.watches.forget(conn);
     }
 
-    /// It leads and follows no longer, or in another way than before.
+    /// Starts or stops serving after a role change, and closes all client connections.
     ///
-    /// Source: a server outside of a quorum shuts its `ZooKeeperServer` down, and with it all
-    /// connections of clients.
+    /// Source: a server outside a quorum shuts down its `ZooKeeperServer`, which closes all client
+    /// connections.
     pub(super) fn serve(&mut self, cx: &mut Cx<'_, Locks>, serves: bool) {
         self.serves = serves;
         self.touched = Table::new();
@@ -208,7 +208,7 @@ impl Server {
         }
     }
 
-    /// A request comes.
+    /// Handles an incoming request.
     fn came(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -222,7 +222,7 @@ impl Server {
             Request::Connect { .. } if !self.serves => self.hang_up(cx, conn),
             Request::Connect { session, timeout, seen } => {
                 if *seen > self.last {
-                    // Nobody goes back in time: it has to look for another server.
+                    // The client must not see older state, so it has to try another server.
                     return self.hang_up(cx, conn);
                 }
                 let (session, timeout) = (*session, self.bounded(*timeout));
@@ -251,7 +251,7 @@ impl Server {
         let (session, wanted) = match known {
             None => (self.new_session(cx), Wanted::Open),
             Some((session, shown)) => {
-                // The one that this session had here goes, before anything is looked at.
+                // Close the session's old connection before any check.
                 let links = self.links.iter().filter(|link| link.session == session);
                 let old: Vec<ConnId> = links.map(|link| link.conn).collect();
                 old.into_iter().for_each(|conn| self.hang_up(cx, conn));
@@ -273,7 +273,8 @@ impl Server {
         self.want(cx, conn, (number, request), wanted);
     }
 
-    /// The number of a new session: the server's own above, so that two never give the same one.
+    /// Creates a session id. The high bits hold the server's number, so ids never collide between
+    /// servers.
     ///
     /// Source: `SessionTrackerImpl.initializeNextSessionId`.
     fn new_session(&mut self, cx: &Cx<'_, Locks>) -> SessionId {
@@ -289,7 +290,7 @@ impl Server {
         let refused = match &mut self.lead {
             Some(lead) => {
                 if !lead.sessions.touch(session, timeout, now) {
-                    // Of a session that is over nothing is looked at.
+                    // Ignore requests from an ended session.
                     return;
                 }
                 lead.sessions.check(session, me).err()
@@ -316,7 +317,7 @@ impl Server {
         }
     }
 
-    /// A request needs the leader's word.
+    /// Passes a request to the leader.
     fn want(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -338,7 +339,7 @@ impl Server {
         }
     }
 
-    /// The leader's word on a ticket has come; whether a session is valid, it says.
+    /// Handles the leader's reply to a ticket. The leader decides whether a session is valid.
     pub(super) fn word(&mut self, cx: &mut Cx<'_, Locks>, ticket: u64, reply: Reply) {
         let has = |work: &Work| work.needs == Needs::Ticket(ticket);
         self.left.retain(|left| !has(&left.1));
@@ -352,14 +353,14 @@ impl Server {
             return self.go_on(cx, conn);
         }
         let moved = matches!(reply, Reply::Error(Code::SessionMoved));
-        // A multi too, at whichever server: `FinalRequestProcessor` looks at each of its parts;
-        // recorded in `moved_twice`.
+        // This covers a multi too, on any server: `FinalRequestProcessor` checks each part.
+        // Recorded in `moved_twice`.
         let moved_part = match &reply {
             Reply::Multi(parts) => parts.contains(&Reply::Error(Code::SessionMoved)),
             _ => false,
         };
         if moved || moved_part {
-            // The session goes on elsewhere: its old connection ends with its first write.
+            // The session has moved. The first write on the old connection closes that connection.
             return self.hang_up(cx, conn);
         }
         match &*work.request {
@@ -371,7 +372,7 @@ impl Server {
                 self.send(cx, conn, work.number, Reply::Expired);
                 return self.hang_up(cx, conn);
             }
-            // Whoever asked has ended, and its connection with it.
+            // The client has exited, and its connection is gone.
             Request::CloseSession if work.number == 0 || work.left => return self.drop_link(conn),
             Request::CloseSession => {
                 self.send(cx, conn, work.number, reply);
@@ -382,7 +383,7 @@ impl Server {
         self.go_on(cx, conn);
     }
 
-    /// Answers what waits for nothing any more, in order.
+    /// Answers the requests that are ready, in order.
     fn go_on(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         while let Some(link) = self.link(conn) {
             if matches!(link.works.front(), None | Some(Work { needs: Needs::Ticket(_), .. })) {
@@ -400,7 +401,7 @@ impl Server {
         }
     }
 
-    /// An entry of the log is decided.
+    /// Applies a committed log entry.
     pub(super) fn commit(&mut self, cx: &mut Cx<'_, Locks>, entry: &Entry<Txn>) {
         let (zxid, txn) = (zxid(entry.stamp), &entry.command);
         self.last = zxid;
@@ -425,7 +426,7 @@ impl Server {
         }
     }
 
-    /// Does what the log says is to be done.
+    /// Performs the replicated log's effects.
     pub(super) fn carry_out(&mut self, cx: &mut Cx<'_, Locks>, effects: Vec<Effect<Txn>>) {
         for effect in effects {
             match effect {
@@ -436,7 +437,7 @@ impl Server {
         }
     }
 
-    /// Sets the timers anew, where they are to come at another moment than before.
+    /// Resets the timers whose deadlines have changed.
     fn plan(&mut self, cx: &mut Cx<'_, Locks>) {
         let lead = self.lead.as_ref();
         let containers = lead.filter(|_| self.tree.has_containers());
@@ -458,8 +459,8 @@ impl Server {
     }
 }
 
-/// The log of a server whose ensemble was elected before the run: what an administrator has made is in
-/// it, and the server with the highest number leads.
+/// Creates the log of an ensemble that elected its leader before the run. The log holds the
+/// preinstalled znodes. The server with the highest number leads.
 fn member(start: &Start) -> Member<Txn> {
     let of = u8::try_from(start.servers.len()).unwrap_or(u8::MAX);
     let term = u32::from(of > 1);
@@ -474,13 +475,13 @@ fn member(start: &Start) -> Member<Txn> {
     Member::established(Peer(start.place), of, leader, log, start.timing)
 }
 
-/// An answer carries the books of a new znode only where that was asked.
+/// Removes a new znode's stat from the reply, unless the client requested it.
 fn trimmed(reply: Reply, request: &Request) -> Reply {
     match (reply, request) {
         (Reply::Created(path, _), Request::Create { stat: false, .. }) => {
             Reply::Created(path, None)
         }
-        // In a multi only containers carry them, whichever kind of create was asked: recorded in
+        // In a multi only containers return a stat, regardless of the create variant. Recorded in
         // `multi_more` and `containers`.
         (Reply::Multi(replies), Request::Multi(parts)) => {
             let each = replies.iter().zip(parts.iter()).map(|(reply, part)| match (reply, part) {

@@ -1,29 +1,30 @@
-//! How long sessions last: what a leader knows of them, and what its followers tell it.
+//! The leader's session tracker: computes expiry from activity, including the activity that
+//! followers report.
 //!
-//! Source: `SessionTrackerImpl` and `ExpiryQueue`. Only the leader lets a session expire. It counts in
-//! whole ticks of its monotonic clock: one that was heard of at p ends with the first multiple of the
-//! tick that is greater than p + T.
+//! Source: `SessionTrackerImpl` and `ExpiryQueue`. Only the leader expires sessions. It counts
+//! whole ticks of its monotonic clock. A session last active at p, with timeout T, expires at the
+//! first tick after p + T.
 
 use super::request::{Code, Password, SessionId};
 use super::tree::Tree;
 use crate::sim::{Local, Micros, Table};
 use crate::systems::quorum::Peer;
 
-/// Until when a session may be silent, and where its client is.
+/// A session's deadline and its current server.
 #[derive(Clone, Copy, Debug)]
 struct Tracked {
     timeout: Micros,
-    /// The end of its silence, in milliseconds of the monotonic clock.
+    /// The expiry time, in milliseconds of the monotonic clock.
     end: i64,
-    /// Its end is decided by this leader, and perhaps not yet by the others.
+    /// This leader is closing the session. The close may not be committed yet.
     closing: bool,
-    /// The server that its client has connected to last.
+    /// The server that the client last connected to.
     owner: Option<Peer>,
-    /// When it was heard of last.
+    /// The time of the last activity.
     heard: Local,
 }
 
-/// A leader's books of all sessions.
+/// The leader's table of all sessions.
 #[derive(Clone, Debug)]
 pub(super) struct Tracker {
     tick: i64,
@@ -36,8 +37,7 @@ fn millis(now: Local) -> i64 {
 }
 
 impl Tracker {
-    /// What a server begins with that leads from now on: every session that it knows has all its time
-    /// again.
+    /// Creates a new leader's tracker. Every known session gets its full timeout again.
     pub fn new(tick: Micros, tree: &Tree, now: Local) -> Tracker {
         let tick = i64::try_from(tick.0 / 1_000).unwrap_or(i64::MAX).max(1);
         let mut tracker = Tracker { tick, of: Table::new() };
@@ -52,7 +52,7 @@ impl Tracker {
         silent.div_euclid(self.tick).saturating_add(1).saturating_mul(self.tick)
     }
 
-    /// A session begins, or is known from before.
+    /// Tracks a new or already known session.
     pub fn track(&mut self, id: SessionId, timeout: Micros, now: Local) {
         let end = self.end(timeout, now);
         let fresh = Tracked { timeout, end, closing: false, owner: None, heard: now };
@@ -60,7 +60,7 @@ impl Tracker {
         (tracked.end, tracked.heard) = (end, now);
     }
 
-    /// A session was heard of; false for one that is over.
+    /// Records activity. Returns false if the session has ended.
     pub fn touch(&mut self, id: SessionId, timeout: Micros, now: Local) -> bool {
         let end = self.end(timeout, now);
         let Some(tracked) = self.of.get_mut(&id).filter(|tracked| !tracked.closing) else {
@@ -86,25 +86,25 @@ impl Tracker {
         }
     }
 
-    /// The session's end is proposed.
+    /// Marks a session whose close is proposed.
     pub fn closing(&mut self, id: SessionId) {
         if let Some(tracked) = self.of.get_mut(&id) {
             tracked.closing = true;
         }
     }
 
-    /// The session's end is decided.
+    /// Removes a session whose close is committed.
     pub fn remove(&mut self, id: SessionId) {
         self.of.remove(&id);
     }
 
-    /// When the next one has been silent for too long.
+    /// The next expiry time.
     pub fn next(&self) -> Option<Local> {
         let open = self.of.values().filter(|tracked| !tracked.closing);
         open.map(|tracked| moment(tracked.end)).min()
     }
 
-    /// Those that have been silent for too long, the earliest first: they are closing from now on.
+    /// Marks the timed-out sessions as closing and returns them, earliest first.
     pub fn expired(&mut self, now: Local) -> Vec<SessionId> {
         let now = millis(now);
         let over = self.of.iter().filter(|(_, t)| !t.closing && t.end <= now);
@@ -116,7 +116,7 @@ impl Tracker {
         over.into_iter().map(|(_, id)| id).collect()
     }
 
-    /// Each session, with the end of its silence and the whole of its time; and when it was heard of.
+    /// Each session with its expiry time, timeout and last activity.
     pub fn iter(&self) -> impl Iterator<Item = (SessionId, Local, Micros, Local)> {
         self.of.iter().map(|(id, t)| (*id, moment(t.end), t.timeout, t.heard))
     }
@@ -126,9 +126,9 @@ fn moment(millis: i64) -> Local {
     Local(millis.saturating_mul(1_000))
 }
 
-/// What proves a session: every server can reckon it from the number alone.
+/// A session's password. Every server can compute it from the id alone.
 ///
-/// Source: `ZooKeeperServer.generatePasswd`, which draws from a generator that the number seeds.
+/// Source: `ZooKeeperServer.generatePasswd`, which seeds a random generator with the id.
 pub(super) fn password(id: SessionId) -> Password {
     Password((id.0 ^ 0xB341_5C00).wrapping_mul(0x9E37_79B9_7F4A_7C15))
 }

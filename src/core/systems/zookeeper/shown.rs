@@ -1,4 +1,4 @@
-//! What a server shows of itself.
+//! A ZooKeeper server's facts for display: role, lock queues, watches and sessions.
 
 use super::path::number_of;
 use super::queues::{self, TokenRule};
@@ -11,7 +11,7 @@ use crate::systems::quorum::Role;
 use crate::systems::{Fact, ON_DISK, Piece};
 
 impl Server {
-    /// Whose znode that is: the client of its session.
+    /// The client whose session owns a znode.
     pub(super) fn client(&self, owner: Owner) -> Option<ProcId> {
         match owner {
             Owner::Session(session) => self.tree.session(session).map(|s| s.client),
@@ -38,7 +38,7 @@ impl Server {
             value: vec![Piece::Word(what), Piece::Change(number.0)],
         };
         let logged = zxid(self.member.last());
-        // Whoever leads at the start was elected before.
+        // The initial leader was elected before the run.
         let first = usize::from(self.start.place) + 1 == self.start.servers.len();
         let (role, last) = match (self.life, self.member.role()) {
             (Life::Down, _) => return vec![line(ON_DISK, "its log up to zxid", logged)],

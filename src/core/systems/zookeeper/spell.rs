@@ -1,9 +1,9 @@
-//! Requests, written out as somebody would type them.
+//! Formats ZooKeeper requests as readable text.
 
 use super::request::{CreateMode, Packet, Request};
 use crate::systems::Body;
 
-/// What a client asks, in full; none for what its name says already.
+/// The full text of a request. `None` if its name is enough.
 pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
     let Some(Packet::Ask(request)) = body.get::<Packet>() else { return None };
     let watching = |watch: bool| if watch { ", watching it" } else { "" };

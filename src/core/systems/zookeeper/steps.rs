@@ -1,4 +1,4 @@
-//! The steps of the recipe: what each asks, and what it does with the answer.
+//! The steps of the lock recipe: each step's request and reply handling.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::systems::client::{asks, refused};
 use crate::systems::{Desk, Locks, Step};
 
 impl Library {
-    /// A place in the queue: the one that it has in this session, or a new one.
+    /// Joins the queue. Reuses this session's znode if there is one.
     pub(super) fn enter(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -35,8 +35,8 @@ impl Library {
         self.create(cx, desk, id, note);
     }
 
-    /// Who asks for a lock in the other mode than it has it in keeps what it has: it asks with another
-    /// znode, or goes back to one that it has already.
+    /// Switches the lock mode and retains the current znode. The client then creates another znode,
+    /// or reuses a retained one.
     fn change_mode(&mut self, desk: &Desk, lock: LockId, mode: Mode) {
         let held = desk.believes(lock);
         let session = self.handle.session();
@@ -54,8 +54,8 @@ impl Library {
         }
     }
 
-    /// A znode at the end of the queue; where the answer to an earlier create was lost, a client that
-    /// can tell its own znode looks for it first (ZOOKEEPER-1262).
+    /// Creates a znode at the end of the queue. After a lost reply, a client that can recognise its
+    /// znode searches first (ZOOKEEPER-1262).
     fn create(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -74,7 +74,7 @@ impl Library {
             return self.find(cx, desk, id, Aim::Find);
         }
         if naming == Naming::Session && self.handle.session().is_none() {
-            // There is no name before there is a session.
+            // The name needs a session id.
             if let Some(note) = note {
                 cx.note(note);
             }
@@ -88,7 +88,7 @@ impl Library {
         place.stem = parent.child(&name);
         (place.before, place.watching, place.fired) = (None, None, false);
         let path = place.stem.clone();
-        // Its books come with the answer where they are what the client shows the resource.
+        // Request the stat if the token comes from it.
         let stat = matches!(self.options.token, TokenOf::Czxid | TokenOf::Version | TokenOf::Mzxid);
         let mode = CreateMode::EphemeralSequential;
         let request = Request::Create { path, data: "".into(), mode, stat };
@@ -96,9 +96,9 @@ impl Library {
         self.ask(cx, desk, open, request, note);
     }
 
-    /// What stands in front of a znode's name; every try of one create has the same (Curator's
-    /// `ProtectedMode`). Real letters are 128 bits; four hexadecimal digits of
-    /// which no two creates share all keep a picture readable.
+    /// The znode's name prefix. All retries of one create share it (Curator's `ProtectedMode`).
+    /// Real prefixes have 128 bits. Four hexadecimal digits, unique per create, keep the diagram
+    /// readable.
     fn first_part(&mut self, cx: &Cx<'_, Locks>) -> String {
         let digits = |number: u64, count: u32| -> String {
             let places = (0..count).rev();
@@ -112,7 +112,7 @@ impl Library {
                 ["x-", &session.to_string(), "-"].concat()
             }
             Naming::Guid => {
-                // The lower half tells clients apart, the upper half the tries of each.
+                // The low byte identifies the client, and the high byte identifies the attempt.
                 let drawn = cx.random(Purpose::LockValue, 0).wrapping_add(self.names * 157);
                 self.names += 1;
                 let guid = (drawn & 0xff) << 8 | u64::from(cx.me().0) & 0xff;
@@ -129,7 +129,7 @@ impl Library {
         self.ask(cx, desk, Open { turn: id, lock, aim }, request, note);
     }
 
-    /// Its znode stands in the queue.
+    /// Continues once the client's znode is in the queue.
     fn entered(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
         match turn.word {
             Word::Acquire => self.list(cx, desk, turn.id),
@@ -140,7 +140,7 @@ impl Library {
         }
     }
 
-    /// Who stands in the queue? Without a watch: whoever watched here would be woken by everybody.
+    /// Lists the queue without a watch. A watch here would wake the client on every change.
     pub(super) fn list(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let (lock, session) = (turn.lock, self.handle.session());
@@ -155,11 +155,12 @@ impl Library {
         self.ask(cx, desk, Open { turn: id, lock, aim: Aim::List }, request, note);
     }
 
-    /// Its own znode is not there: `acquire` makes another, a program is told.
+    /// Handles the loss of the client's znode. `acquire` creates another, and a single step reports
+    /// the loss.
     fn gone(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
         match turn.word {
             Word::Acquire => {
-                // It begins anew, with letters of its own (Curator's `LockInternals` likewise).
+                // Start over with a new prefix, as Curator's `LockInternals` does.
                 self.place(turn.lock).letters = None;
                 let note = asks(turn.lock, Ask::Acquire, false, None);
                 self.create(cx, desk, turn.id, note);
@@ -168,7 +169,7 @@ impl Library {
         }
     }
 
-    /// Asks to be told when what stands before it is gone.
+    /// Sets a watch to learn when the blocking znode is gone.
     pub(super) fn watch(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let (lock, parent) = (turn.lock, self.parent(turn.lock));
@@ -184,7 +185,7 @@ impl Library {
         self.ask(cx, desk, Open { turn: id, lock, aim }, request, note);
     }
 
-    /// Is its own znode still there?
+    /// Checks that the client's znode still exists.
     pub(super) fn renew_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let Some(path) = self.place(turn.lock).znode.as_ref().map(|z| z.path.clone()) else {
@@ -195,7 +196,7 @@ impl Library {
         self.ask(cx, desk, open, Request::Exists { path, watch: false }, note);
     }
 
-    /// Gives its place up.
+    /// Deletes the client's znode to leave the queue.
     pub(super) fn delete(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         self.delete_again(cx, desk, turn, true);
@@ -214,7 +215,7 @@ impl Library {
         let place = self.place(turn.lock);
         (place.znode, place.before, place.watching) = (None, None, None);
         place.fired = false;
-        // A program has one word for all that its client has of a lock: the newest goes first.
+        // One release covers all the client's znodes for this lock, newest first.
         if let Some(kept) = place.kept.pop() {
             (place.mode, place.znode) = (kept.mode, Some(kept.znode));
             return self.delete_again(cx, desk, turn, false);
@@ -224,7 +225,7 @@ impl Library {
         self.finish(cx, turn.id, outcome);
     }
 
-    /// Deletes a znode that nobody wants any more.
+    /// Deletes an abandoned znode.
     pub(super) fn clean(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -243,7 +244,7 @@ impl Library {
         }
     }
 
-    /// What was asked is answered.
+    /// Handles a reply.
     pub(super) fn answered(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -269,7 +270,7 @@ impl Library {
         }
     }
 
-    /// The same for a turn that still wants to know.
+    /// Handles a reply for an instruction that is still waiting.
     fn answer(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -340,7 +341,7 @@ impl Library {
         books: Option<Stat>,
     ) {
         let Some(turn) = self.turn(id) else {
-            // It was given up meanwhile.
+            // The program has abandoned the attempt.
             return self.clean(cx, desk, lock, path.clone());
         };
         let Some(session) = self.handle.session() else { return };
@@ -354,7 +355,7 @@ impl Library {
         place.znode = Some(znode);
     }
 
-    /// The znode with this client's letters, if there is one.
+    /// The znode with this client's prefix, if any.
     fn found(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<Path> {
         let stem = self.place(lock).stem.clone();
         let name = names.iter().find(|name| name.starts_with(stem.name()))?;
@@ -383,14 +384,14 @@ impl Library {
         }
     }
 
-    /// Nothing is there of the create that was not answered: it creates again.
+    /// Retries the create, because the unanswered one left no znode.
     fn anew(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
         self.place(turn.lock).unsure = false;
         self.create(cx, desk, turn.id, asks(turn.lock, Ask::Acquire, false, None));
     }
 
-    /// A znode with its own letters counts where it is of the present session; one of a session that is
-    /// over is about to go, and is deleted (CURATOR-498).
+    /// Adopts a found znode if the current session owns it. A znode of an ended session is about to
+    /// vanish, so the client deletes it (CURATOR-498).
     fn adopt(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -429,7 +430,7 @@ impl Library {
         }
     }
 
-    /// Who has to go before this client holds the lock; keeps which of them it is to watch.
+    /// Returns the znodes that block this client, and stores the one to watch.
     fn line(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<Vec<Path>> {
         let (parent, options) = (self.parent(lock), self.options);
         let place = self.place(lock);
@@ -438,8 +439,8 @@ impl Library {
         line.extend(strange.then_some(mine.name()));
         let owns = |kept: &Kept| kept.held && kept.mode == Mode::Exclusive;
         if place.mode == Mode::Shared && place.kept.iter().any(owns) {
-            // Whoever holds the lock alone may read as well (Curator's `InterProcessReadWriteLock`); the
-            // other way round a writer waits for every reader, itself included.
+            // An exclusive holder may also read (Curator's `InterProcessReadWriteLock`). But a
+            // writer waits for every reader, including itself.
             line.clear();
         }
         let path = |name: &&str| parent.child(name);
@@ -451,10 +452,10 @@ impl Library {
         Some(line.iter().map(path).collect())
     }
 
-    /// A watch is set, or what it was to watch has gone in the meantime.
+    /// Handles a watch reply: either the watch is set, or its target is already gone.
     fn set(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, reply: &Reply) {
         let lock = turn.lock;
-        // A watch on the parent comes with the names as they are by now.
+        // The reply to a parent watch lists the current children.
         let first = match reply {
             Reply::Children(names, _) => self.line(lock, names).is_none_or(|line| line.is_empty()),
             _ => false,
@@ -476,7 +477,7 @@ impl Library {
         }
     }
 
-    /// Nobody stands before it: from here on it believes that it holds the lock.
+    /// Starts the client's belief that it holds the lock, once no znode blocks it.
     fn hold(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
         let (lock, session) = (turn.lock, self.handle.session());
         let rule = self.options.token;
@@ -497,12 +498,12 @@ impl Library {
         }
         let owns = |kept: &Kept| kept.held && kept.mode == Mode::Exclusive;
         if self.place(lock).kept.iter().any(owns) && desk.believes(lock) {
-            // It has the lock alone, and goes on having it so.
+            // The client already holds the lock exclusively and keeps it that way.
             self.told(cx, lock, Outcome::Ok);
             return self.finish(cx, turn.id, Outcome::Ok);
         }
         let token = shown(rule, &znode, parent, session);
-        // For the books: which grant it is that the client consumes.
+        // Look up the grant that the client consumes, for testimony only.
         let grant = match cx.commons().queues.grant_of(lock, &znode.path) {
             Some((grant, shown)) => {
                 if let (None, Some(token)) = (shown, token) {
@@ -518,7 +519,7 @@ impl Library {
         self.finish(cx, turn.id, Outcome::Ok);
     }
 
-    /// The connection broke before this was answered.
+    /// Handles a request whose connection broke before the reply.
     pub(super) fn broken(&mut self, cx: &mut Cx<'_, Locks>, open: Open) {
         let lock = open.lock;
         if open.aim == Aim::Create {
@@ -555,7 +556,7 @@ impl Library {
                 place.znode = None;
                 place.kept.clear();
             }
-            // Whether it has a place it does not know: its request has come to an end.
+            // The client does not know whether it joined the queue. The acquire ends here.
             Ask::Enter if self.place(lock).wants => {
                 self.told(cx, lock, Outcome::Closed);
                 return self.finish(cx, turn.id, Outcome::Closed);
@@ -566,7 +567,7 @@ impl Library {
         self.finish(cx, turn.id, Outcome::Closed);
     }
 
-    /// There is a connection again: what was left undone is done.
+    /// Retries a pending request after a reconnect.
     pub(super) fn resume(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
         let (lock, id) = (open.lock, open.turn);
         match (open.aim, self.turn(id)) {
@@ -587,7 +588,7 @@ impl Library {
     }
 }
 
-/// What a client shows the resource.
+/// The token that the client sends to the resource.
 fn shown(
     rule: TokenOf,
     znode: &Znode,
@@ -606,8 +607,8 @@ fn shown(
     })
 }
 
-/// What a client takes for a grant that the service has made to somebody else, or to nobody. Nothing is
-/// promised with it, and nobody has granted twice: it is the client's own rule that erred.
+/// Records a grant that the client assumes but the service never gave it. The grant promises
+/// nothing and is no double grant: the client's own rule was wrong.
 fn worthless(cx: &mut Cx<'_, Locks>, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
     let (term, expires) = (Some(Micros::ZERO), Some(cx.now()));
     let (client, asked, woken) = (cx.me(), true, false);

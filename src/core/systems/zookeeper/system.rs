@@ -1,4 +1,4 @@
-//! ZooKeeper as a lock service: an ensemble, and the lock recipe on it.
+//! ZooKeeper's `System` implementation: its settings, servers and lock client.
 
 use std::rc::Rc;
 
@@ -77,7 +77,7 @@ const fn joined<const N: usize>(first: &[Spec], then: &[Spec]) -> [Spec; N] {
     all
 }
 
-/// With a shorter tick the servers would say more to one another than to any client.
+/// With a shorter tick, traffic between servers would outweigh client traffic.
 const SHORTEST_TICK: Micros = Micros::from_millis(100);
 
 impl System for ZooKeeper {
@@ -160,7 +160,7 @@ impl System for ZooKeeper {
         };
         let locks: Rc<[Path]> = settings.locks().iter().map(|name| Path::of_lock(name)).collect();
         let counter = |lock| {
-            // The setting takes no more than that.
+            // The setting is limited to `i32::MAX`.
             let created = settings.number_for("zookeeper.created", lock);
             i32::try_from(created).unwrap_or(i32::MAX)
         };
@@ -184,7 +184,7 @@ impl System for ZooKeeper {
         (0..count as u8).map(server).collect()
     }
 
-    /// Any of them, as any client does; what it hears may be stale.
+    /// The resource may ask any server, as clients do. The reply may be stale.
     fn witnesses(&self, servers: &[ProcId]) -> Vec<ProcId> {
         servers.to_vec()
     }

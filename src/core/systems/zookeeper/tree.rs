@@ -1,4 +1,4 @@
-//! The znodes as one server knows them: what has been decided, and nothing else.
+//! One server's znode tree, which holds committed state only.
 
 use std::rc::Rc;
 
@@ -10,9 +10,9 @@ use crate::sim::{Micros, ProcId, Set, Table};
 /// A znode.
 #[derive(Clone, Debug)]
 pub struct Znode {
-    /// What it holds.
+    /// The znode's data.
     pub data: Rc<str>,
-    /// The transaction that made it.
+    /// The transaction that created the znode.
     pub czxid: Zxid,
     /// The transaction that last set its data.
     pub mzxid: Zxid,
@@ -20,9 +20,9 @@ pub struct Znode {
     pub pzxid: Zxid,
     /// How often its data was set.
     pub version: i32,
-    /// How many children it ever had: those that came, not those that went.
+    /// The number of children ever created. Deletions do not count.
     pub counter: i32,
-    /// Whose it is.
+    /// The znode's owner.
     pub owner: Owner,
     /// The names of its children.
     pub children: Set<Rc<str>>,
@@ -35,10 +35,10 @@ impl Znode {
         Znode { data, czxid, mzxid, pzxid, version, counter, owner, children }
     }
 
-    /// What a client sees of its books.
+    /// The metadata that clients see.
     ///
-    /// Source: `DataNode.copyStat`: the counter that is shown is twice the stored one less the number
-    /// of children, which counts those that went as well.
+    /// Source: `DataNode.copyStat`. The visible counter is twice the stored one minus the number of
+    /// children. It therefore counts deletions too.
     pub fn stat(&self) -> Stat {
         let children = self.children.len() as i32;
         Stat {
@@ -49,7 +49,7 @@ impl Znode {
             cversion: self.counter.wrapping_mul(2).wrapping_sub(children),
             owner: match self.owner {
                 Owner::Session(session) => Some(session),
-                // The server has a mark for a container there, and shows none: recorded in
+                // The real server stores a container marker here but hides it. Recorded in
                 // `containers`.
                 Owner::Nobody | Owner::Container => None,
             },
@@ -62,39 +62,39 @@ impl Znode {
 /// A session as every server knows it.
 #[derive(Clone, Copy, Debug)]
 pub struct Session {
-    /// How long it lasts without a sign of its client.
+    /// The session timeout.
     pub timeout: Micros,
-    /// Whose it is.
+    /// The owning client.
     pub client: ProcId,
-    /// How many that client has opened with it; for whoever looks on.
+    /// The session's ordinal among this client's sessions, for display.
     pub which: u16,
 }
 
-/// What has happened to a znode, for those who watch.
+/// A znode change that can trigger watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Happening {
-    /// It is there.
+    /// The znode was created.
     Made(Path),
-    /// It is gone.
+    /// The znode was deleted.
     Gone(Path),
-    /// It holds something else.
+    /// The znode's data was set.
     Set(Path),
 }
 
-/// The tree, and the sessions that are decided.
+/// The committed znodes and sessions.
 #[derive(Clone, Debug)]
 pub struct Tree {
     nodes: Table<Path, Znode>,
     sessions: Table<SessionId, Session>,
     /// How many sessions each client has opened.
     opened: Table<ProcId, u16>,
-    /// A parent's counter goes from the largest number of 31 bits to the smallest. Later servers take
-    /// a smaller number for an old one and leave the counter where it is.
+    /// Whether a parent's counter wraps from `i32::MAX` to `i32::MIN`. Later releases treat the
+    /// smaller number as stale and keep the counter.
     runs_over: bool,
 }
 
 impl Tree {
-    /// A tree with what every server has from its beginning.
+    /// A tree with only the built-in znodes.
     pub fn new(runs_over: bool) -> Tree {
         let mut nodes = Table::new();
         for path in ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"] {
@@ -115,7 +115,7 @@ impl Tree {
         }
     }
 
-    /// The znode there.
+    /// The znode at this path.
     pub fn get(&self, path: &Path) -> Option<&Znode> {
         self.nodes.get(path)
     }
@@ -151,7 +151,7 @@ impl Tree {
         self.sessions.iter().map(|(id, session)| (*id, session))
     }
 
-    /// Carries a transaction out: what is to be answered, and what has happened.
+    /// Applies a transaction. Returns the reply and the znode changes.
     pub fn apply(&mut self, zxid: Zxid, txn: &Txn) -> (Reply, Vec<Happening>) {
         let mut happened = Vec::new();
         let reply = match &txn.deed {
@@ -212,7 +212,8 @@ impl Tree {
         }
     }
 
-    /// All parts, or none of them where one cannot be done: each part's answer then says where that is.
+    /// Applies all parts of a multi, or none if one fails. The replies then identify the failed
+    /// part.
     ///
     /// Source: `DataTree.processTxn`; recorded in `multi_fencing`.
     fn act_all(&mut self, zxid: Zxid, deeds: &[Deed], happened: &mut Vec<Happening>) -> Reply {

@@ -1,4 +1,4 @@
-//! What the entries of the log say: requests as the leader has made transactions of them.
+//! Transactions: the log entries that the leader makes from requests.
 
 use std::rc::Rc;
 
@@ -7,92 +7,92 @@ use super::request::{Code, SessionId, Zxid};
 use crate::sim::{Micros, ProcId};
 use crate::systems::quorum::{Peer, Stamp};
 
-/// Whose a znode is.
+/// The owner of a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Owner {
-    /// Nobody's: it stays until it is deleted.
+    /// The znode has no owner and stays until it is deleted.
     Nobody,
-    /// It ends with this session.
+    /// The znode ends with this session.
     Session(SessionId),
-    /// The server deletes it some time after its last child is gone.
+    /// The server deletes the znode some time after its last child is gone.
     Container,
 }
 
 /// A transaction: what one entry of the log does to every server's tree.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Txn {
-    /// In which session it was asked for, or whose end it is; none for what the leader does by itself.
+    /// The requesting or closing session. `None` for the leader's own housekeeping.
     pub session: Option<SessionId>,
-    /// Who asked: a client, or the leader.
+    /// The requester: a client, or the leader.
     pub by: ProcId,
-    /// Who waits for it; nobody where the leader decided it alone.
+    /// The waiting request. `None` if the leader started the transaction.
     pub asker: Option<Asker>,
-    /// What it does.
+    /// The operation.
     pub deed: Deed,
 }
 
-/// Which server's client waits for a transaction.
+/// Identifies the client request that waits for a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Asker {
-    /// The server that it is connected to.
+    /// The server that the client is connected to.
     pub server: Peer,
-    /// That server's number for what it has asked the leader.
+    /// That server's number for the request.
     pub ticket: u64,
 }
 
-/// What a transaction does. The leader has looked at everything: carrying it out cannot fail.
+/// A transaction's operation. The leader has validated it, so applying it cannot fail.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Deed {
-    /// A session begins.
+    /// Opens a session.
     Open {
-        /// How long it lasts without a sign of its client.
+        /// The session timeout.
         timeout: Micros,
     },
-    /// A session ends, and with it its znodes.
+    /// Closes a session and deletes its znodes.
     Close {
-        /// They were these.
+        /// The deleted znodes.
         gone: Rc<[Path]>,
-        /// Nobody had heard of its client for too long.
+        /// Whether the session timed out.
         expired: bool,
     },
-    /// A znode, with its whole name.
+    /// Creates a znode.
     Create {
-        /// Where.
+        /// The full path, including any sequence number.
         path: Path,
-        /// What it holds.
+        /// The znode's data.
         data: Rc<str>,
-        /// Whose it is.
+        /// The znode's owner.
         owner: Owner,
-        /// What the parent's stored counter is from then on.
+        /// The parent's new stored counter.
         counter: i32,
     },
-    /// A znode is no more.
+    /// Deletes a znode.
     Delete(Path),
-    /// It holds something else.
+    /// Sets a znode's data.
     SetData {
-        /// Which.
+        /// The znode to change.
         path: Path,
-        /// What.
+        /// The new data.
         data: Rc<str>,
-        /// Its version from then on.
+        /// The new version.
         version: i32,
     },
-    /// It has the version that it should have.
+    /// A version check that passed.
     Check,
-    /// Several, as one.
+    /// Several operations, applied atomically.
     Multi(Rc<[Deed]>),
-    /// What was asked for cannot be done. This too takes a number.
+    /// A failed request. A failure also consumes a zxid.
     Error(Code),
-    /// An administrator has made a znode, under which so many children have come and gone.
+    /// A znode that an administrator created, with a given count of past children.
     Install {
-        /// Where.
+        /// The znode's path.
         path: Path,
-        /// What its stored counter is.
+        /// The znode's stored counter.
         counter: i32,
     },
 }
 
-/// The number of a transaction is the name of its entry: the epoch above, the counter below.
+/// Converts a stamp to a zxid: the epoch in the high half, the counter in the low half.
 pub fn zxid(stamp: Stamp) -> Zxid {
     Zxid(u64::from(stamp.term) << 32 | u64::from(stamp.index))
 }

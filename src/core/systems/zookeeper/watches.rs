@@ -1,33 +1,33 @@
-//! Who is told of which change: the watches that the clients of one server have set there.
+//! One server's watch table: decides which connections get which events.
 //!
-//! Source: `WatchManager` and `DataTree`, which keep watches of znodes and watches of children apart.
+//! Source: `WatchManager` and `DataTree`, which keep data watches and child watches apart.
 
 use super::path::Path;
 use super::request::{AddWatch, Change, WatchKind};
 use super::tree::Happening;
 use crate::sim::{ConnId, Set, Table};
 
-/// What a watch is on.
+/// The target of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum On {
-    /// Whether the znode is there, and what it holds.
+    /// The znode's existence and data.
     Node,
-    /// Which children it has.
+    /// The znode's children.
     Children,
 }
 
 /// How long a watch stays, and what it covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Stay {
-    /// Until it has fired.
+    /// The watch fires once.
     Once,
-    /// Until it is taken back.
+    /// The watch stays until it is removed.
     Long,
-    /// The same, with all znodes below.
+    /// The watch stays and also covers all descendants.
     Below,
 }
 
-/// The watches of one kind. A connection has one on a path; the way in which it was set last counts.
+/// The watches of one kind. A connection has one watch per path, and the last mode set wins.
 type Kind = Table<(Path, ConnId), Stay>;
 
 /// All watches.
@@ -38,7 +38,7 @@ pub(super) struct Watches {
 }
 
 impl Watches {
-    /// A watch that fires once.
+    /// Sets a watch that fires once.
     pub fn set(&mut self, on: On, path: &Path, conn: ConnId) {
         let kind = match on {
             On::Node => &mut self.node,
@@ -47,7 +47,7 @@ impl Watches {
         kind.insert((path.clone(), conn), Stay::Once);
     }
 
-    /// A watch that stays.
+    /// Sets a persistent watch.
     pub fn add(&mut self, path: &Path, conn: ConnId, mode: AddWatch) {
         let stay = match mode {
             AddWatch::Persistent => Stay::Long,
@@ -57,7 +57,7 @@ impl Watches {
         self.children.insert((path.clone(), conn), stay);
     }
 
-    /// Takes back watches of a connection on a path; false where there is none.
+    /// Removes a connection's watches on a path. Returns false if there were none.
     pub fn remove(&mut self, path: &Path, conn: ConnId, which: WatchKind) -> bool {
         let key = (path.clone(), conn);
         let mut removed = false;
@@ -70,7 +70,7 @@ impl Watches {
         removed
     }
 
-    /// A connection is gone, and its watches with it.
+    /// Removes all watches of a closed connection.
     pub fn forget(&mut self, conn: ConnId) {
         for kind in [&mut self.node, &mut self.children] {
             if kind.keys().any(|key| key.1 == conn) {
@@ -80,17 +80,17 @@ impl Watches {
         }
     }
 
-    /// Nobody is connected any more.
+    /// Removes all watches, after all connections have closed.
     pub fn clear(&mut self) {
         *self = Watches::default();
     }
 
-    /// The watches that are set: who watches what.
+    /// All watches, as path and connection.
     pub fn iter(&self) -> impl Iterator<Item = (&Path, ConnId)> {
         self.node.keys().chain(self.children.keys()).map(|(path, conn)| (path, *conn))
     }
 
-    /// Something has happened: who is told what of it, in this order.
+    /// Fires the watches for a change. Returns the events in delivery order.
     pub fn fire(&mut self, happened: &Happening) -> Vec<(ConnId, Change, Path)> {
         let mut told = Vec::new();
         let (path, changed) = match happened {
@@ -110,7 +110,7 @@ impl Watches {
         let first = trigger(&mut self.node, path, change);
         tell(&first, &nobody, change, path);
         if change == Change::Deleted {
-            // Whoever watches the znode and its children is told once.
+            // A client that watches both the znode and its children gets one event.
             let conns = trigger(&mut self.children, path, change);
             tell(&conns, &first, change, path);
         }
@@ -122,8 +122,8 @@ impl Watches {
     }
 }
 
-/// Whose watches of one kind hear of this, those on znodes above that cover all below included. What
-/// fires once is gone with it.
+/// Returns the connections whose watches of one kind match, including recursive watches on
+/// ancestors. Removes the matching one-time watches.
 fn trigger(kind: &mut Kind, path: &Path, change: Change) -> Set<ConnId> {
     let covers = |above: &Path| {
         let rest = path.as_str().strip_prefix(above.as_str());
