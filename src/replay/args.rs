@@ -1,5 +1,7 @@
-//! What a step says of itself, field by field. A field that nobody asks for would change what the step
-//! means, and one of another type would have to be guessed: both are named, and the step is not played.
+//! A strict reader for the fields of a transcript step.
+//!
+//! An unread field could change the step's meaning, and a wrong type would need a guess. The reader
+//! reports both, and the step does not run.
 
 use std::cell::RefCell;
 
@@ -16,29 +18,29 @@ pub struct Args<'a> {
 }
 
 impl<'a> Args<'a> {
-    /// The arguments of what is called so.
+    /// Wraps the arguments of the operation named `of`.
     pub fn new(of: &'a str, all: &'a Map<String, Value>) -> Args<'a> {
         Args { of, all, taken: RefCell::new(Vec::new()) }
     }
 
-    /// What they are arguments of.
+    /// The operation's name.
     pub fn of(&self) -> &'a str {
         self.of
     }
 
-    /// The same fields under another name: what a part of a step is called stands in the part itself.
+    /// The same fields under another name. A nested operation stores its name in its own fields.
     pub fn called(self, of: &'a str) -> Args<'a> {
         Args { of, ..self }
     }
 
-    /// An argument, of whatever type.
+    /// An optional argument of any type.
     pub fn take(&self, name: &str) -> Option<&'a Value> {
         let (name, value) = self.all.get_key_value(name)?;
         self.taken.borrow_mut().push(name);
         Some(value)
     }
 
-    /// What is said of an argument that is missing, or is not as it is expected.
+    /// The error for a missing or unexpected argument.
     pub fn wrong(&self, name: &str) -> NotModelled {
         match self.all.get(name) {
             Some(value) => format!("{} with `{name}` {value}", self.of),
@@ -46,10 +48,10 @@ impl<'a> Args<'a> {
         }
     }
 
-    /// An argument that has to be there.
+    /// A required argument.
     ///
     /// # Errors
-    /// It is not.
+    /// The argument is missing.
     pub fn need(&self, name: &str) -> Result<&'a Value, NotModelled> {
         self.take(name).ok_or_else(|| self.wrong(name))
     }
@@ -63,55 +65,55 @@ impl<'a> Args<'a> {
         read(value).map(Some).ok_or_else(|| self.wrong(name))
     }
 
-    /// A text that may be missing.
+    /// An optional string.
     ///
     /// # Errors
-    /// It is something else.
+    /// The argument has another type.
     pub fn text(&self, name: &str) -> Result<Option<&'a str>, NotModelled> {
         self.read(name, Value::as_str)
     }
 
-    /// A text that has to be there.
+    /// A required string.
     ///
     /// # Errors
-    /// It is missing, or something else.
+    /// The argument is missing or has another type.
     pub fn word(&self, name: &str) -> Result<&'a str, NotModelled> {
         self.text(name)?.ok_or_else(|| self.wrong(name))
     }
 
-    /// A whole number that may be missing.
+    /// An optional integer.
     ///
     /// # Errors
-    /// It is something else.
+    /// The argument has another type.
     pub fn whole(&self, name: &str) -> Result<Option<i64>, NotModelled> {
         self.read(name, Value::as_i64)
     }
 
-    /// A whole number that has to be there.
+    /// A required integer.
     ///
     /// # Errors
-    /// It is missing, or something else.
+    /// The argument is missing or has another type.
     pub fn number(&self, name: &str) -> Result<i64, NotModelled> {
         self.whole(name)?.ok_or_else(|| self.wrong(name))
     }
 
-    /// Yes or no; no where it is missing.
+    /// A boolean, false if missing.
     ///
     /// # Errors
-    /// It is something else.
+    /// The argument has another type.
     pub fn flag(&self, name: &str) -> Result<bool, NotModelled> {
         Ok(self.read(name, Value::as_bool)?.unwrap_or(false))
     }
 
-    /// A list of texts that may be missing.
+    /// An optional list of strings.
     ///
     /// # Errors
-    /// It is something else, or one of its members is.
+    /// The argument or one of its items has another type.
     pub fn texts(&self, name: &str) -> Result<Option<Vec<&'a str>>, NotModelled> {
         self.read(name, |value| value.as_array()?.iter().map(Value::as_str).collect())
     }
 
-    /// Fields for which nobody has asked so far; they are asked for now.
+    /// Returns the unread fields and marks them as read.
     pub fn rest(&self) -> Vec<(&'a str, &'a Value)> {
         let fields = self.all.iter().map(|(name, value)| (name.as_str(), value));
         let left = |field: &(&str, &Value)| !self.taken.borrow().contains(&field.0);
@@ -120,10 +122,10 @@ impl<'a> Args<'a> {
         rest
     }
 
-    /// All of them are understood.
+    /// Checks that every field was read.
     ///
     /// # Errors
-    /// The first for which nobody asked.
+    /// Names the first unread field.
     pub fn done(&self) -> Result<(), NotModelled> {
         self.rest().first().map_or(Ok(()), |(name, _)| Err(self.wrong(name)))
     }

@@ -1,4 +1,4 @@
-//! Whether what was done is what was recorded: what holds for the servers of every system.
+//! Compares simulated outcomes with recorded ones, by the rules that all systems share.
 
 use serde_json::Value;
 
@@ -6,31 +6,31 @@ use super::deed::all_known;
 use super::protocol::Protocol;
 use crate::sim::Table;
 
-/// What the simulated world did, to be compared with what was recorded.
+/// The simulated outcome of a step.
 #[derive(Clone, Debug)]
 pub enum Did<S> {
-    /// It answered, or a client concluded something from answers.
+    /// A server replied, or a client drew a conclusion from replies.
     Answered(S),
-    /// Nobody answered in time.
+    /// No reply came in time.
     Blocked,
-    /// The client gave up, after so many milliseconds.
+    /// The client timed out after this many milliseconds.
     TimedOut(u64),
-    /// Nobody listens there.
+    /// No server is listening.
     ConnectionRefused,
     /// The connection was closed instead of an answer.
     ConnectionClosed,
-    /// The world was changed, or seen to be so.
+    /// An environment change or check succeeded.
     Done,
-    /// It was not.
+    /// An environment change or check failed.
     Failed(String),
 }
 
 /// Why a comparison fails.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Difference {
-    /// Something else was recorded.
+    /// The recorded value differs.
     Other,
-    /// What was recorded has a form that is not known here.
+    /// The recorded value has an unknown form.
     NotModelled(String),
 }
 
@@ -39,7 +39,7 @@ pub enum Difference {
 pub struct Symbols(Table<String, i128>);
 
 impl Symbols {
-    /// The first value of a name stands; another one is a difference.
+    /// Binds a name on first use. Returns whether `value` equals the bound value.
     pub fn is(&mut self, name: &str, value: i128) -> bool {
         *self.0.entry(name.to_string()).or_insert(value) == value
     }
@@ -49,11 +49,11 @@ impl Symbols {
         self.0.get(name).copied()
     }
 
-    /// Whether a relation such as `abs1 < abs2` or `epoch(zxid4) < epoch(zxid6)` holds; `function`
-    /// knows what such a function gives.
+    /// Evaluates a relation such as `abs1 < abs2` or `epoch(zxid4) < epoch(zxid6)`. `function`
+    /// evaluates the calls.
     ///
     /// # Errors
-    /// A relation that is not known here, or a name that has no value.
+    /// The relation is unknown, or a name has no value.
     pub fn relation(
         &self,
         text: &str,
@@ -87,17 +87,17 @@ impl Symbols {
     }
 }
 
-/// The step after which messages that came unasked have no order, where a line says so:
-/// `events after_step 10: any order`, with a reason behind it or without.
+/// Parses `events after_step 10: any order`, with an optional reason. Returns the step whose push
+/// messages are unordered.
 pub fn any_order_after(text: &str) -> Option<u64> {
     let (step, rest) = text.strip_prefix("events after_step ")?.split_once(": any order")?;
     if rest.is_empty() || rest.starts_with(" (") { step.parse().ok() } else { None }
 }
 
-/// Compares what was done with what was recorded.
+/// Compares a simulated outcome with the recording.
 ///
 /// # Errors
-/// That it is another, or that the record has an unknown form.
+/// The values differ, or the recording has an unknown form.
 pub fn compare<P: Protocol>(
     recorded: &Value,
     did: &Did<P::Said>,
@@ -123,15 +123,14 @@ pub fn compare<P: Protocol>(
     if same { Ok(()) } else { Err(Difference::Other) }
 }
 
-/// Types of answers that servers of every system have.
+/// The reply types that all systems share.
 const FORMS: [&str; 5] =
     ["blocked", "done", "connection_refused", "connection_closed", "client_timeout"];
 
-/// An answer was recorded that has another type than what was done: a difference where the type is
-/// known.
+/// Reports a recorded reply of another type than the simulated one.
 ///
 /// # Errors
-/// In any case.
+/// Always fails: a difference if the type is known, otherwise not modelled.
 pub fn another_type<P: Protocol>(kind: &str) -> Result<(), Difference> {
     let known = FORMS.contains(&kind) || P::knows(kind);
     Err(if known { Difference::Other } else { unknown_form(kind) })
@@ -141,7 +140,7 @@ fn unknown_form(kind: &str) -> Difference {
     Difference::NotModelled(format!("the answer of type `{kind}`"))
 }
 
-/// Thousandths of a number that may be written with a fraction.
+/// Converts a possibly fractional number to thousandths.
 pub fn thousandths(value: &Value) -> Option<i64> {
     match value.as_i64() {
         Some(whole) => whole.checked_mul(1_000),
@@ -149,10 +148,10 @@ pub fn thousandths(value: &Value) -> Option<i64> {
     }
 }
 
-/// Whether a number, of which these are the thousandths, lies between bounds.
+/// Whether a number, given in thousandths, lies within the bounds.
 ///
 /// # Errors
-/// Bounds of a form that is not known.
+/// The bounds have an unknown form.
 pub fn is_within(bounds: &Value, thousand_fold: i64) -> Result<bool, Difference> {
     let Some(bounds) = bounds.as_object() else {
         return Err(Difference::NotModelled("bounds that are no object".into()));
@@ -178,7 +177,7 @@ pub fn is_within(bounds: &Value, thousand_fold: i64) -> Result<bool, Difference>
     Ok(within)
 }
 
-/// What was done, as a person writes it.
+/// Formats an outcome as readable text.
 pub fn told<P: Protocol>(did: &Did<P::Said>) -> String {
     match did {
         Did::Answered(said) => P::told(said),

@@ -1,5 +1,6 @@
-//! Changes of the world that servers of every system know. All of a step is read before any of it is
-//! done, so that a step of which something is not modelled changes nothing.
+//! Environment steps that all systems share, such as crashes, pauses and partitions.
+//!
+//! A step is fully parsed before it runs, so a partly unmodelled step changes nothing.
 
 use serde_json::Value;
 
@@ -10,14 +11,14 @@ use super::protocol::{NotModelled, Protocol};
 use super::stage::span;
 use crate::sim::{CrashKind, Fault, Micros, ProcId};
 
-/// A change of the world, or a look at it.
+/// A change or a check of the environment.
 #[derive(Clone, Debug)]
 pub enum Deed {
-    /// Nothing but words.
+    /// A comment with no effect.
     Note,
     /// Time passes.
     Pass(Micros),
-    /// Time passes, in which nothing comes to a client.
+    /// Time passes, and the client must receive nothing.
     Silence(ProcId, Micros),
     /// A server dies.
     Crash(ProcId, CrashKind),
@@ -27,22 +28,22 @@ pub enum Deed {
     Exited(ProcId),
     /// A process stops.
     Stop(ProcId),
-    /// A process that was stopped goes on.
+    /// A stopped process resumes.
     GoOn(ProcId),
-    /// A server's wall clock is set, by so many milliseconds.
+    /// A server's wall clock jumps by this many milliseconds.
     ClockStep(ProcId, i64),
-    /// Ways are cut.
+    /// Network links are cut.
     Cut(Vec<(ProcId, ProcId)>),
-    /// Ways are open again.
+    /// Network links heal.
     Heal(Vec<(ProcId, ProcId)>),
-    /// A client closes its connections with these.
+    /// A client closes its connections to these servers.
     HangUp(ProcId, Vec<ProcId>),
 }
 
-/// What a step of the world says is to be done.
+/// Parses an environment step.
 ///
 /// # Errors
-/// What of it is not modelled.
+/// Names the part that is not modelled.
 pub fn read<P: Protocol>(drive: &Drive<'_, P>, args: &Args<'_>) -> Result<Deed, NotModelled> {
     let reader = Reader { drive, args };
     let deed = match args.of() {
@@ -69,14 +70,14 @@ pub fn read<P: Protocol>(drive: &Drive<'_, P>, args: &Args<'_>) -> Result<Deed, 
     Ok(deed)
 }
 
-/// A step on the way to a deed.
+/// The parser for one environment step.
 struct Reader<'r, 't, 'a, P: Protocol> {
     drive: &'r Drive<'t, P>,
     args: &'r Args<'a>,
 }
 
 impl<P: Protocol> Reader<'_, '_, '_, P> {
-    /// The server that is meant.
+    /// The server that the step names.
     fn server(&self) -> Result<ProcId, NotModelled> {
         self.drive.node(P::server_named(self.args)?)
     }
@@ -97,7 +98,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
         Err(format!("a {} of {}, which {otherwise}", self.args.of(), stage.name(server)))
     }
 
-    /// The client that is meant.
+    /// The client that the step names.
     fn client(&self) -> Result<ProcId, NotModelled> {
         let name = self.args.word("client")?;
         self.drive.stage.client(name).ok_or_else(|| self.args.wrong("client"))
@@ -111,7 +112,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
         }
     }
 
-    /// Who is stopped or goes on: a server, or a client that is a process of its own.
+    /// The process to stop or resume: a server, or a client with its own process.
     fn stopped(&self, now: bool, signal: &str) -> Result<ProcId, NotModelled> {
         if self.args.text("signal")?.is_some_and(|sent| sent != signal) {
             return Err(self.args.wrong("signal"));
@@ -122,7 +123,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
             Some(_) => self.client()?,
         };
         let name = drive.stage.name(who);
-        // Behind a raw connection is the recorder itself: to stop it stops the recording.
+        // A raw connection belongs to the recorder itself. Stopping it would stop the recording.
         if !drive.is_server(who) && !drive.protocol.has_a_mind(who) {
             return Err(format!("a {what} of {name}, which is a connection and no process"));
         }
@@ -133,8 +134,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
         }
     }
 
-    /// The ways that are cut or healed. Where all of them are so before, whoever names them is mistaken about
-    /// the world.
+    /// The links to cut or heal. The step is invalid if all are already in that state.
     fn turned(&self, cut: bool) -> Result<Vec<(ProcId, ProcId)>, NotModelled> {
         let ways = self.ways()?;
         let wrong = ways.iter().all(|way| self.drive.stage.is_cut(*way) == cut);
@@ -182,7 +182,7 @@ fn pairs(named: &[ProcId]) -> Vec<(ProcId, ProcId)> {
     all.filter(|(a, b)| a != b).collect()
 }
 
-/// Does it.
+/// Runs an environment step.
 pub fn does<P: Protocol>(drive: &mut Drive<'_, P>, deed: &Deed) -> Did<P::Said> {
     match deed {
         Deed::Note => {}
@@ -225,10 +225,10 @@ pub fn does<P: Protocol>(drive: &mut Drive<'_, P>, deed: &Deed) -> Did<P::Said> 
     Did::Done
 }
 
-/// A field of a record that nobody asks for, by name: `where` says in what.
+/// Checks a recorded object for unknown fields. `place` describes the object in the error.
 ///
 /// # Errors
-/// The first such field.
+/// Names the first unknown field.
 pub fn all_known(fields: &Value, known: &[&str], place: &str) -> Result<(), NotModelled> {
     let mut names = fields.as_object().into_iter().flatten();
     let strange = names.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");

@@ -1,4 +1,5 @@
-//! Drives the world of a transcript step by step, and compares what it does with what was recorded.
+//! The conformance runner: plays a transcript step by step and compares each outcome with the
+//! recording.
 
 use serde_json::Value;
 
@@ -10,21 +11,21 @@ use super::stage::{Heard, Stage, span};
 use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 
-/// How long the replay waits for what was recorded to come.
+/// How long the runner waits for an expected message.
 pub const PATIENCE: Micros = Micros::from_secs(60);
 
-/// What became of a step.
+/// The result of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// All as recorded.
+    /// The step matches the recording.
     Passed,
-    /// What differs, a sentence each.
+    /// The differences, one sentence each.
     Failed(Vec<String>),
-    /// What is not modelled, by name.
+    /// The name of the unmodelled feature.
     NotModelled(String),
 }
 
-/// A step's answer that has not come yet.
+/// A step whose reply is pending.
 #[derive(Debug)]
 struct Open {
     request: u64,
@@ -33,19 +34,19 @@ struct Open {
     server: ProcId,
 }
 
-/// What a client heard beside the answers to its steps.
+/// A push message or a late reply that a client received.
 #[derive(Debug)]
 enum Late<P: Protocol> {
     Push(P::Push),
     Answer(u64, Did<P::Said>),
 }
 
-/// A transcript on stage.
+/// The runner for one transcript.
 pub struct Drive<'t, P: Protocol> {
     transcript: &'t Transcript,
-    /// Its world.
+    /// The testbed.
     pub stage: Stage,
-    /// What is kept beside the world.
+    /// The protocol's own state.
     pub protocol: P,
     /// Values that were recorded by name.
     pub symbols: Symbols,
@@ -54,15 +55,15 @@ pub struct Drive<'t, P: Protocol> {
     /// The answers that came, by request.
     answers: Vec<(u64, P::Said)>,
     closed: Vec<(ProcId, ProcId)>,
-    /// The step after which nobody knows what the servers hold.
+    /// The step that left the servers' state unknown.
     unknown_after: Option<u64>,
 }
 
 impl<'t, P: Protocol> Drive<'t, P> {
-    /// The transcript's world.
+    /// Builds the testbed for a transcript.
     ///
     /// # Errors
-    /// What of it is not modelled.
+    /// Names the part that is not modelled.
     pub fn new(transcript: &'t Transcript, turn: usize) -> Result<Drive<'t, P>, NotModelled> {
         let (protocol, stage) = P::open(transcript, turn)?;
         Ok(Drive {
@@ -84,7 +85,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         transcript.steps.iter().map(|step| self.step(step)).collect()
     }
 
-    /// The relations of the last line that do not hold, or are not known.
+    /// Checks the relations in the transcript's last line, with one result each.
     pub fn relations(&self) -> Vec<Verdict> {
         let judge = |text: &String| match self.symbols.relation(text, P::function) {
             Ok(true) => Verdict::Passed,
@@ -104,8 +105,8 @@ impl<'t, P: Protocol> Drive<'t, P> {
         let did = match self.act(step) {
             Ok(did) => did,
             Err(name) => {
-                // It may have changed its connection, and what that connection does next may change
-                // what all others see: whatever comes later would be judged by guess.
+                // The skipped step may have changed its connection, and through it the state that
+                // others see. Judging later steps would be guesswork.
                 if !step.events.is_empty() || !self.protocol.changes_nothing(step) {
                     self.unknown_after = Some(step.number);
                 }
@@ -123,7 +124,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
                 wrong.push(format!("recorded {said}, the simulated server: {}", told::<P>(&did)));
             }
         }
-        // What came is accounted for here whatever the answer was: the next step is not to find it.
+        // Consume the events regardless of the reply, so that the next step does not see them.
         match self.events(step) {
             Ok(differences) => wrong.extend(differences),
             Err(name) => {
@@ -131,7 +132,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
             }
         }
         match unknown {
-            // A difference that is certain stands before one that is not modelled.
+            // A definite difference takes precedence over an unmodelled feature.
             Some(what) if wrong.is_empty() => Verdict::NotModelled(what),
             _ if wrong.is_empty() => Verdict::Passed,
             _ => Verdict::Failed(wrong),
@@ -151,10 +152,10 @@ impl<'t, P: Protocol> Drive<'t, P> {
         self.change(step)
     }
 
-    /// Waits for the answer to a request of a step, for as long as the record says.
+    /// Waits for a step's reply. The recording determines how long.
     ///
     /// # Errors
-    /// A span of time that cannot pass.
+    /// The recorded duration is invalid.
     pub fn answer(
         &mut self,
         step: &Step,
@@ -209,13 +210,13 @@ impl<'t, P: Protocol> Drive<'t, P> {
         Did::Blocked
     }
 
-    /// How many messages have come to a client unasked that no step has accounted for.
+    /// The number of a client's push messages that no step has consumed.
     pub fn unasked(&self, client: ProcId) -> usize {
         let push = |late: &&(ProcId, Late<P>)| late.0 == client && matches!(late.1, Late::Push(_));
         self.late.iter().filter(push).count()
     }
 
-    /// Takes them out: an experiment accounts for them.
+    /// Removes and returns a client's push messages, for an experiment to count.
     pub fn take_unasked(&mut self, client: ProcId) -> Vec<P::Push> {
         let mine = self.late.extract_if(.., |late| late.0 == client);
         let pushes = mine.filter_map(|(_, late)| match late {
@@ -225,12 +226,13 @@ impl<'t, P: Protocol> Drive<'t, P> {
         pushes.collect()
     }
 
-    /// A client's library has told its application something.
+    /// Records a notification from a client library to its application.
     pub fn hears_unasked(&mut self, client: ProcId, push: P::Push) {
         self.late.push((client, Late::Push(push)));
     }
 
-    /// Lets time pass until something is so, for as long as the replay waits; whether it is.
+    /// Advances time until a condition holds or the wait times out. Returns whether the condition
+    /// holds.
     pub fn wait_until(&mut self, mut is_so: impl FnMut(&mut Self) -> bool) -> bool {
         let until = self.stage.now().plus(PATIENCE);
         loop {
@@ -245,7 +247,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
     }
 
-    /// Sorts what reached the clients.
+    /// Dispatches the messages that reached the clients.
     pub fn listen(&mut self) {
         while let Some((client, heard)) = self.stage.hear() {
             match heard {
@@ -265,7 +267,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
 
     fn is_answered(&mut self, client: ProcId, request: u64, reply: P::Reply) {
         let late = self.open.iter().position(|open| open.request == request);
-        // What came before a late answer stands before it in the record.
+        // The recording lists earlier push messages before a late reply.
         let before = if late.is_some() { 0 } else { self.unasked(client) };
         let said = self.protocol.said(request, reply, before);
         match late {
@@ -287,8 +289,8 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
     }
 
-    /// What came unasked after a step, against what was recorded. Within one client the order is
-    /// that of the wire; clients have none among each other.
+    /// Compares the events after a step with the recording. Each client's events are in arrival
+    /// order. Events of different clients are unordered.
     fn events(&mut self, step: &Step) -> Result<Vec<String>, NotModelled> {
         let until = self.stage.now().plus(PATIENCE);
         let mut clients: Vec<&str> = step.events.iter().map(|e| e.client.as_str()).collect();
@@ -336,7 +338,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         Ok(wrong)
     }
 
-    /// Whether what came is what this event tells, with no name bound by the look.
+    /// Whether a message matches a recorded event. Binds no symbol.
     fn fits(event: &Event, late: &Late<P>) -> bool {
         match late {
             Late::Push(push) => P::compare_push(event, push, &mut Symbols::default()).is_ok(),
@@ -378,7 +380,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
     }
 
-    /// A change of the world.
+    /// Runs an environment step.
     fn change(&mut self, step: &Step) -> Result<Did<P::Said>, NotModelled> {
         let args = Args::new(&step.name, &step.args);
         if let Some(did) = P::change(self, step, &args)? {
@@ -394,10 +396,10 @@ impl<'t, P: Protocol> Drive<'t, P> {
         Ok(did)
     }
 
-    /// The server of that name, or the only one.
+    /// The server with this name, or the only one.
     ///
     /// # Errors
-    /// Nobody has that name, or there are several and none is named.
+    /// The name is unknown, or is missing although there are several servers.
     pub fn node(&self, name: Option<&str>) -> Result<ProcId, NotModelled> {
         P::server(self, name).ok_or_else(|| match name {
             Some(name) => format!("a server `{name}`, which nobody has started"),
@@ -405,12 +407,12 @@ impl<'t, P: Protocol> Drive<'t, P> {
         })
     }
 
-    /// Whether somebody is one of the servers.
+    /// Whether a process is a server.
     pub fn is_server(&self, who: ProcId) -> bool {
         usize::from(who.0) < self.stage.servers()
     }
 
-    /// Lets time pass; whether nothing came to a client meanwhile.
+    /// Advances time. Returns whether the client received nothing meanwhile.
     pub fn is_silent(&mut self, client: ProcId, span: Micros) -> bool {
         self.stage.pass(span);
         self.listen();
@@ -426,7 +428,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
     }
 }
 
-/// What was recorded, without its type.
+/// Formats a recorded value, without its `message` field.
 fn said(recorded: &Value) -> String {
     let mut text = String::new();
     if let Some(fields) = recorded.as_object() {

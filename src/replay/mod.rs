@@ -1,11 +1,11 @@
-//! Transcripts of real servers, played again with the simulated ones.
+//! Conformance checks: replays transcripts of real servers against the simulated ones.
 //!
-//! A transcript says what clients asked, what happened to the world, and what came back. The same is
-//! done here to a simulated world, step by step, and every answer, every message that came unasked
-//! and every relation between values is compared. What is not modelled is named.
+//! A transcript lists client requests, environment changes and replies. The runner repeats each
+//! step in a simulation. It compares every reply, push message and relation between values. It
+//! reports unmodelled features by name.
 //!
-//! Errors are compared by their first word. The time that passed between two steps of the record is
-//! taken as none, because it decided nothing.
+//! Errors are compared by their first word. The time between two recorded steps counts as zero,
+//! because it affected no outcome.
 
 mod args;
 mod compare;
@@ -26,7 +26,7 @@ pub use shown::{answered, asked, came};
 pub use transcript::{Malformed, Step, Transcript, read};
 use zookeeper::ZooKeeper;
 
-/// What became of one transcript.
+/// The result of replaying one transcript.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Replayed {
     /// Steps that are as recorded, and relations that hold.
@@ -35,11 +35,11 @@ pub struct Replayed {
     pub failed: usize,
     /// Steps and relations that are not modelled.
     pub not_modelled: usize,
-    /// One sentence for each that did not pass: its line in the file, and what is wrong.
+    /// The line number and a description for each check that did not pass.
     pub differences: Vec<(usize, String)>,
 }
 
-/// What the simulated servers are known to do otherwise.
+/// Known differences between the simulated and the real servers.
 pub const DEVIATIONS: [&str; 10] = [
     "Ten times a second a server looks for keys whose time is over, and where in that tenth it begins \
      is chance. A DBSIZE so soon after an end can count one key more or less than a real server.",
@@ -61,9 +61,9 @@ pub const DEVIATIONS: [&str; 10] = [
      real one that is a race between two threads, and it may do a piece of work before.",
 ];
 
-/// Types lines one after the other, those for `redis-cli` to Redis servers of that release, such as
-/// `redis 7.0.15`, those for `zkCli.sh` to a ZooKeeper server. What each of them prints, without the
-/// last line break; what is not modelled is named.
+/// Runs shell lines in order against simulated servers. `redis-cli` lines go to Redis servers of
+/// `release`, such as `redis 7.0.15`. `zkCli.sh` lines go to a ZooKeeper server. Returns each
+/// line's output without the final line break, or names the unmodelled feature.
 pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, String>> {
     if zookeeper::cli::is_for(lines) {
         zookeeper::cli::typed(lines)
@@ -84,7 +84,7 @@ pub fn replay(transcript: &Transcript) -> Replayed {
     }
 }
 
-/// Plays it; where it leaves something open, in each way until one is as recorded.
+/// Plays a transcript. If it leaves choices open, tries each variant until one matches.
 fn played<P: Protocol>(transcript: &Transcript) -> Replayed {
     let mut first = None;
     let (mut turn, mut turns) = (0, 1);
@@ -118,7 +118,7 @@ fn one_turn<P: Protocol>(transcript: &Transcript, drive: &mut Drive<'_, P>) -> R
 }
 
 impl Replayed {
-    /// Nothing of it can be played.
+    /// The result for a transcript that cannot be played at all.
     fn none(transcript: &Transcript, what: &str) -> Replayed {
         let said = format!("not modelled: {what}; no step of it was played");
         let not_modelled = transcript.steps.len();

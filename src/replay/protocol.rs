@@ -1,4 +1,4 @@
-//! What tells the servers of one system from those of another, when transcripts are played.
+//! The trait that adapts the conformance runner to one system's protocol.
 
 use std::fmt::Debug;
 
@@ -13,53 +13,53 @@ use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
 
-/// What of a transcript is not modelled, by name.
+/// The name of a transcript feature that is not modelled.
 pub type NotModelled = String;
 
-/// What a message that reached a client is.
+/// A decoded message to a client.
 #[derive(Clone, Debug)]
 pub enum Word<R, P> {
     /// The answer to that request.
     Answer(u64, R),
-    /// Something that was said unasked.
+    /// A push message, sent without a request.
     Push(P),
     /// The server has closed the connection.
     Close,
 }
 
-/// One kind of servers on stage: how they are started, what is said to them and how what they say
-/// is held against the record.
+/// One system's adapter: starts its servers, sends requests and compares replies with the
+/// recording.
 pub trait Protocol: Sized {
-    /// What a server answers.
+    /// A server's reply.
     type Reply: Clone + Debug;
-    /// What a server says unasked.
+    /// A server's push message.
     type Push: Clone + Debug;
-    /// What is held against the record: an answer with its circumstances, or what a client
-    /// concluded from answers.
+    /// The value compared with the recording: a reply with its context, or a client's conclusion
+    /// from replies.
     type Said: Clone + Debug;
 
     /// How long an answer may take before a step counts as blocked.
     const SETTLE: Micros;
 
-    /// The world that a transcript describes, and what is kept about it beside the world. Where a
-    /// transcript leaves something open, each turn fills it in otherwise.
+    /// Builds the protocol state and the testbed for a transcript. `turn` selects a variant if the
+    /// transcript leaves choices open.
     ///
     /// # Errors
-    /// What of it is not modelled.
+    /// Names the part that is not modelled.
     fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Stage), NotModelled>;
 
-    /// How many turns there are, as far as the transcript was played.
+    /// The number of variants found so far.
     fn turns(&self) -> usize {
         1
     }
 
-    /// What a message that reached a client is; nothing of a client's concern where it is none.
+    /// Decodes a message. `None` if the message does not concern a client.
     fn word(body: &Body) -> Option<Word<Self::Reply, Self::Push>>;
 
     /// The last message on a connection that a client closes.
     fn farewell() -> Body;
 
-    /// An answer came to a request, after that many messages that came unasked since the last step.
+    /// Handles a reply. `before` counts the push messages received since the last step.
     fn said(&mut self, request: u64, reply: Self::Reply, before: usize) -> Self::Said;
 
     /// A connection of a client is gone, and its client did not end it.
@@ -68,24 +68,23 @@ pub trait Protocol: Sized {
     /// A client has dropped its connection.
     fn dropped(&mut self, client: ProcId, server: ProcId);
 
-    /// A client's step.
+    /// Runs a client's step.
     ///
     /// # Errors
-    /// What of it is not modelled.
+    /// Names the part that is not modelled.
     fn ask(drive: &mut Drive<'_, Self>, step: &Step) -> Result<Did<Self::Said>, NotModelled>;
 
-    /// A change of the world that only these servers know; none where it is not one of them.
+    /// Runs an environment step specific to this system. Returns `None` for other steps.
     ///
     /// # Errors
-    /// What of it is not modelled.
+    /// Names the part that is not modelled.
     fn change(
         drive: &mut Drive<'_, Self>,
         step: &Step,
         args: &Args<'_>,
     ) -> Result<Option<Did<Self::Said>>, NotModelled>;
 
-    /// Waits for what a change of the world that all servers know brings about with these; none
-    /// where it did.
+    /// Waits for this system to react to a shared environment step. Returns `None` on success.
     fn changed(
         _drive: &mut Drive<'_, Self>,
         _step: &Step,
@@ -94,13 +93,13 @@ pub trait Protocol: Sized {
         None
     }
 
-    /// Where a step's arguments say which server they mean.
+    /// The server name in a step's arguments.
     ///
     /// # Errors
-    /// They say it in another way than by a name.
+    /// The arguments give the server in another form than a name.
     fn server_named<'a>(args: &Args<'a>) -> Result<Option<&'a str>, NotModelled>;
 
-    /// Whether a client is a process with a library in it; the others are connections alone.
+    /// Whether a client is a process that runs a library. Other clients are raw connections.
     fn has_a_mind(&self, _client: ProcId) -> bool {
         false
     }
@@ -113,57 +112,57 @@ pub trait Protocol: Sized {
         drive.stage.server(name)
     }
 
-    /// The step is played; what a later one depends on is noted.
+    /// Records the state that later steps need, after a step has run.
     fn played(&mut self, _step: &Step) {}
 
     /// Whether a step that was not played is known to have changed nothing.
     fn changes_nothing(&self, step: &Step) -> bool;
 
-    /// Whether messages after a step that came unasked may come in any order.
+    /// Whether the push messages after a step may come in any order.
     fn any_order(_transcript: &Transcript, _step: &Step) -> bool {
         false
     }
 
-    /// Whether what came to this client after a step is recorded with its own next step, whose answer
-    /// it precedes: there the clients were so quick that nobody looked in between.
+    /// Whether the recording lists this client's messages under its next step, before the reply.
+    /// This happens when the clients were too fast for the recorder to check in between.
     fn awaited(_transcript: &Transcript, _step: &Step, _client: &str) -> bool {
         false
     }
 
-    /// Holds an answer against the record.
+    /// Compares a reply with the recording.
     ///
     /// # Errors
-    /// That it is another, or that the record has an unknown form.
+    /// The values differ, or the recording has an unknown form.
     fn compare(
         recorded: &Value,
         said: &Self::Said,
         symbols: &mut Symbols,
     ) -> Result<(), Difference>;
 
-    /// Whether answers of this type can be recorded of these servers.
+    /// Whether this system's transcripts can contain this reply type.
     fn knows(kind: &str) -> bool;
 
-    /// Holds what came unasked against the record of an event.
+    /// Compares a push message with a recorded event.
     ///
     /// # Errors
-    /// That it is another, or that the record has an unknown form.
+    /// The values differ, or the recording has an unknown form.
     fn compare_push(
         event: &Event,
         push: &Self::Push,
         symbols: &mut Symbols,
     ) -> Result<(), Difference>;
 
-    /// Whether events of this type can be recorded of these servers.
+    /// Whether this system's transcripts can contain this event type.
     fn knows_event(kind: &str) -> bool;
 
-    /// A function of a named value in a relation of the last line: `epoch(zxid4)`.
+    /// Evaluates a function in a relation of the last line, such as `epoch(zxid4)`.
     fn function(_name: &str, _value: i128) -> Option<i128> {
         None
     }
 
-    /// An answer as a person writes it.
+    /// Formats a reply as readable text.
     fn told(said: &Self::Said) -> String;
 
-    /// What came unasked, as a person writes it.
+    /// Formats a push message as readable text.
     fn told_push(push: &Self::Push) -> String;
 }

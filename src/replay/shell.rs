@@ -1,7 +1,7 @@
-//! Lines for a shell, as a lesson offers them to do at home.
+//! A minimal parser for the shell lines that lessons offer for real servers.
 //!
-//! There is no shell here. A line is one command, or `for NAME in WORDS; do COMMAND; done`. What else
-//! stands there is named and never guessed.
+//! No shell runs here. A line is one command, or `for NAME in WORDS; do COMMAND; done`. The parser
+//! reports all other syntax and never guesses.
 
 use super::protocol::NotModelled;
 use crate::sim::Micros;
@@ -9,10 +9,10 @@ use crate::sim::Micros;
 /// The words of one command.
 pub type Argv = Vec<String>;
 
-/// The commands that a shell makes of a line.
+/// Expands a line into commands.
 ///
 /// # Errors
-/// What of it is not modelled.
+/// Names the part that is not modelled.
 pub fn commands(line: &str) -> Result<Vec<Argv>, NotModelled> {
     let Some(looped) = line.trim().strip_prefix("for ") else {
         return Ok(vec![words(line, None)?]);
@@ -25,10 +25,10 @@ pub fn commands(line: &str) -> Result<Vec<Argv>, NotModelled> {
     values.split_whitespace().map(each).collect()
 }
 
-/// Words as a shell parts them: by blanks, with quotes, and with the value of one variable.
+/// Splits a line at spaces, as a shell does. Supports quotes and one variable.
 ///
 /// # Errors
-/// What of them is not modelled.
+/// Names the part that is not modelled.
 pub fn words(line: &str, variable: Option<(&str, &str)>) -> Result<Argv, NotModelled> {
     let mut words: Vec<String> = Vec::new();
     let mut word: Option<String> = None;
@@ -60,15 +60,15 @@ pub fn words(line: &str, variable: Option<(&str, &str)>) -> Result<Argv, NotMode
     Ok(words)
 }
 
-/// A command and its words.
+/// Splits a command into its name and arguments.
 pub fn head(argv: &Argv) -> Option<(&str, &[String])> {
     argv.split_first().map(|(first, rest)| (first.as_str(), rest))
 }
 
-/// `10` or `1.5`, in seconds.
+/// Parses seconds, such as `10` or `1.5`.
 ///
 /// # Errors
-/// It is another text.
+/// The text is not such a number.
 pub fn seconds(text: &str) -> Result<Micros, NotModelled> {
     let wrong = || format!("`sleep {text}`");
     let (whole, part) = text.split_once('.').unwrap_or((text, "0"));

@@ -1,12 +1,11 @@
-//! Steps of a transcript in words: what was asked as it is typed, what was answered as a terminal
-//! prints it.
+//! Formats transcript steps for display: requests as typed, replies as a terminal prints them.
 
 use serde_json::{Map, Value};
 
 use super::transcript::{Step, Transcript};
 use super::zookeeper::shown;
 
-/// What was asked: a command as it is typed, or what was done to the world.
+/// Formats a step's command or environment change.
 pub fn asked(transcript: &Transcript, step: &Step) -> String {
     if transcript.system == "zookeeper"
         && step.client != "env"
@@ -21,7 +20,7 @@ pub fn asked(transcript: &Transcript, step: &Step) -> String {
     }
 }
 
-/// What was answered, as a terminal prints it.
+/// Formats a reply as a terminal prints it.
 pub fn answered(reply: &Value) -> String {
     let value = reply.get("value");
     let text = || value.and_then(Value::as_str).unwrap_or_default().to_string();
@@ -52,7 +51,7 @@ pub fn answered(reply: &Value) -> String {
     }
 }
 
-/// What came later or unasked.
+/// Formats a late reply or a push message.
 pub fn came(event: &Value) -> String {
     if let Some(reply) = event.get("reply") {
         let step = event.get("to_step").map(plain).unwrap_or_default();
@@ -67,7 +66,7 @@ pub fn came(event: &Value) -> String {
     }
 }
 
-/// A number, or the bounds within which it was.
+/// Formats a number or its recorded bounds.
 fn number(reply: &Value) -> String {
     if let Some(value) = reply.get("value") {
         return plain(value);
@@ -90,7 +89,7 @@ fn bounded(bounds: &Map<String, Value>) -> String {
     said.collect::<Vec<_>>().join(", ")
 }
 
-/// All but the type, by name.
+/// Formats all fields except the type.
 fn rest(reply: &Value) -> String {
     let others = reply.as_object().map(|all| {
         let others = all.iter().filter(|(name, _)| *name != "type");
@@ -99,7 +98,7 @@ fn rest(reply: &Value) -> String {
     others.as_ref().map(pairs).unwrap_or_default()
 }
 
-/// Fields in words.
+/// Formats fields as name and value pairs.
 pub fn pairs(map: &Map<String, Value>) -> String {
     let pair = |(name, value): (&String, &Value)| match value {
         Value::Object(bounds) => format!("{} {}", words(name), bounded(bounds)),
@@ -108,7 +107,7 @@ pub fn pairs(map: &Map<String, Value>) -> String {
     map.iter().map(pair).collect::<Vec<_>>().join(", ")
 }
 
-/// A value without marks.
+/// Formats a value without quotes or brackets.
 pub fn plain(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
@@ -121,7 +120,7 @@ fn words(name: &str) -> String {
     name.replace('_', " ").to_lowercase()
 }
 
-/// A word as it has to be typed.
+/// Quotes a word if typing it requires quotes.
 pub fn quoted(word: &str) -> String {
     let bare = |c: char| c.is_ascii_alphanumeric() || "-_:.@*+,/".contains(c);
     if !word.is_empty() && word.chars().all(bare) { word.into() } else { format!("{word:?}") }

@@ -1,5 +1,7 @@
-//! A simulated world for a transcript: its servers as processes with clocks and links, its clients
-//! as raw connections, and ears that hear what reaches them.
+//! The testbed: a simulated world for one transcript.
+//!
+//! Servers are processes with clocks and links. Clients are raw connections. An event sink collects
+//! the messages that reach them.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,26 +14,26 @@ use crate::sim::{
 };
 use crate::systems::{Body, Fact, Locks, Settings};
 
-/// How long a message takes: the servers were on loopback.
+/// The message latency. The recorded servers ran on loopback.
 const LATENCY: Micros = Micros(5);
-/// What the wall clocks show at the start, in microseconds since 1970: a day of 2026.
+/// The initial wall clock time, in microseconds since 1970: a day in 2026.
 const EPOCH: i64 = 1_795_980_000_000_000;
-/// No single span of a transcript is longer: a day, whose periodic work is played in seconds.
+/// The longest duration in a transcript: one day. Simulating its periodic work takes seconds.
 const LONGEST_MS: u64 = 86_400_000;
 /// Longer than any transcript.
 const FOREVER: Micros = Micros(1 << 60);
 
-/// A process of a transcript: what steps call it, and what it runs.
+/// A process: its name in the transcript, and its actor.
 pub type Named = (String, Box<dyn Actor<Locks>>);
 
-/// A client that sends what it is told to and keeps nothing.
+/// A stateless raw client that sends messages for the runner.
 #[derive(Clone, Debug)]
 struct Caller;
 
 #[derive(Clone, Debug)]
 enum Errand {
     Say(ProcId, Body),
-    /// Closes the connection, if there is one, with these last words; none where it is closed.
+    /// Closes any open connection with this last message. `None` if the peer has already closed it.
     HangUp(ProcId, Option<Body>),
 }
 
@@ -61,7 +63,7 @@ impl Actor<Locks> for Caller {
 
     fn on_settings(&mut self, _: &Settings) {}
 
-    /// Somebody is there as long as the transcript goes on.
+    /// Keeps the world running until the transcript ends.
     fn busy(&self) -> bool {
         true
     }
@@ -71,20 +73,20 @@ impl Actor<Locks> for Caller {
     }
 }
 
-/// What reached a client.
+/// An event that reached a client.
 #[derive(Clone, Debug)]
 pub enum Heard {
-    /// A message of that server.
+    /// A message from this server.
     Message(ProcId, Body),
     /// The connection to that server is gone.
     Closed(ProcId),
 }
 
-/// Hears what reaches the clients.
+/// An event sink that collects the clients' incoming messages.
 #[derive(Default)]
 struct Ears {
     messages: Vec<(ProcId, Body)>,
-    /// Who is listened to: the clients that do what they are told.
+    /// For each process, whether it is a raw client. The sink ignores the others.
     clients: Vec<bool>,
     heard: VecDeque<(ProcId, Heard)>,
 }
@@ -110,7 +112,7 @@ impl Sink<Locks> for Ears {
     }
 }
 
-/// The world of a transcript.
+/// The testbed for one transcript.
 pub struct Stage {
     world: World<Locks>,
     ears: Ears,
@@ -118,13 +120,12 @@ pub struct Stage {
     names: Vec<String>,
     servers: usize,
     requests: u64,
-    /// Who is stopped.
+    /// The stopped processes.
     stopped: Set<ProcId>,
 }
 
 impl Stage {
-    /// These servers, these clients that do what they are told, and these that have a mind of their
-    /// own.
+    /// Builds a testbed from servers, raw clients, and clients that run a library (`minds`).
     pub fn new(servers: Vec<Named>, clients: Vec<String>, minds: Vec<Named>) -> Stage {
         let observer = "observer of the replay".to_string();
         let callers = clients.into_iter().chain([observer]);
@@ -174,13 +175,13 @@ impl Stage {
         self.servers
     }
 
-    /// Everybody, the replay's own observer not among them.
+    /// All processes except the runner's observer.
     pub fn everybody(&self) -> impl Iterator<Item = ProcId> + use<> {
         let observer = self.observer();
         (0..self.names.len() as u16).map(ProcId).filter(move |p| *p != observer)
     }
 
-    /// Anybody with that name.
+    /// The process with this name.
     pub fn find(&self, name: &str) -> Option<ProcId> {
         let place = self.names.iter().position(|n| n == name)?;
         Some(ProcId(place as u16))
@@ -191,12 +192,12 @@ impl Stage {
         self.find(name).filter(|p| usize::from(p.0) >= self.servers && *p != self.observer())
     }
 
-    /// What somebody is called.
+    /// The name of a process.
     pub fn name(&self, p: ProcId) -> &str {
         self.names.get(usize::from(p.0)).map_or("?", String::as_str)
     }
 
-    /// Who looks at servers for the replay's own sake: the last of the clients that do as told.
+    /// The last raw client, which the runner uses to inspect servers.
     pub fn observer(&self) -> ProcId {
         let last = self.ears.clients.iter().rposition(|told| *told);
         ProcId(last.unwrap_or_default() as u16)
@@ -207,7 +208,7 @@ impl Stage {
         self.world.is_down(server)
     }
 
-    /// Whether the way from one to another is cut.
+    /// Whether the link is cut in this direction.
     pub fn is_cut(&self, (from, to): (ProcId, ProcId)) -> bool {
         self.world.is_cut(from, to)
     }
@@ -218,20 +219,20 @@ impl Stage {
         self.requests
     }
 
-    /// A client sends this.
+    /// Sends a message from a client to a server.
     pub fn say(&mut self, client: ProcId, server: ProcId, body: Body) {
         let errand = Errand::Say(server, body);
         self.strike(&Fault::Outside(client, Body::new("errand", 0, errand)));
     }
 
-    /// A client closes its connection with these last words; what it sent on it may still be carried
-    /// out. One that the server closed needs none.
+    /// Closes a client's connection with a last message. The server may still execute earlier
+    /// requests. A connection that the server closed needs no last message.
     pub fn hang_up(&mut self, client: ProcId, server: ProcId, words: Option<Body>) {
         let errand = Errand::HangUp(server, words);
         self.strike(&Fault::Outside(client, Body::new("errand", 0, errand)));
     }
 
-    /// Something happens to the world, now.
+    /// Injects a fault now.
     pub fn strike(&mut self, fault: &Fault<Locks>) -> bool {
         if let Fault::Crash(who, _) = fault {
             self.stopped.remove(who);
@@ -239,29 +240,29 @@ impl Stage {
         self.world.strike(fault, &mut self.ears)
     }
 
-    /// Whether a process was stopped and has not gone on since.
+    /// Whether a process is currently stopped.
     pub fn is_stopped(&self, p: ProcId) -> bool {
         self.stopped.contains(&p)
     }
 
-    /// A process stops until [`Stage::let_go`].
+    /// Stops a process until [`Stage::let_go`].
     pub fn stop(&mut self, p: ProcId) {
         self.stopped.insert(p);
         self.strike(&Fault::Halt(p, Halt::Pause, FOREVER));
     }
 
-    /// A process that was stopped goes on.
+    /// Resumes a stopped process.
     pub fn let_go(&mut self, p: ProcId) {
         self.stopped.remove(&p);
         self.world.let_go(p, &mut self.ears);
     }
 
-    /// What reached a client next.
+    /// Takes the next event that reached a client.
     pub fn hear(&mut self) -> Option<(ProcId, Heard)> {
         self.ears.heard.pop_front()
     }
 
-    /// Lets the next thing happen that is due by then; false where there is none, and it is then.
+    /// Runs the next event due by `at`. If there is none, advances to `at` and returns false.
     pub fn step_until(&mut self, at: Micros) -> bool {
         match self.world.next_due() {
             Some(due) if due.at <= at && !self.world.is_over() => {
@@ -281,7 +282,7 @@ impl Stage {
         while self.step_until(at) {}
     }
 
-    /// Lets what is on its way arrive, and what that brings about.
+    /// Delivers the messages in flight and those they trigger.
     pub fn settle(&mut self) {
         self.pass(Micros(LATENCY.0 * 4));
     }
@@ -299,7 +300,7 @@ fn proc(actor: Box<dyn Actor<Locks>>) -> ProcPlan<Locks> {
     }
 }
 
-/// Who does something in a transcript beside the world and the servers, by name.
+/// The names of a transcript's clients: all actors except the environment and the servers.
 pub fn clients(transcript: &Transcript, servers: &[String]) -> Vec<String> {
     let mut clients: Vec<String> = Vec::new();
     for step in &transcript.steps {
@@ -311,7 +312,7 @@ pub fn clients(transcript: &Transcript, servers: &[String]) -> Vec<String> {
     clients
 }
 
-/// So many milliseconds, where time can pass that long.
+/// Converts milliseconds to a duration, if within the supported range.
 pub fn span(ms: i64) -> Result<Micros, NotModelled> {
     match u64::try_from(ms) {
         Ok(count @ 0..=LONGEST_MS) => Ok(Micros::from_millis(count)),

@@ -1,76 +1,76 @@
-//! Transcripts of real servers as JSON Lines: what was asked, what was answered, what came unasked.
+//! Parses transcripts of real servers: JSON Lines with requests, replies and push messages.
 
 use serde_json::{Map, Value};
 
 /// A transcript.
 #[derive(Clone, Debug)]
 pub struct Transcript {
-    /// Which system: `redis`, `redlock`.
+    /// The system's name, such as `redis` or `redlock`.
     pub system: String,
-    /// Of which version, such as `redis 7.0.15`.
+    /// The server version, such as `redis 7.0.15`.
     pub version: String,
     /// How the servers were started.
     pub server: String,
-    /// What it shows, in a sentence; it may say nothing.
+    /// One sentence on what the transcript shows. May be empty.
     pub establishes: String,
-    /// What its first line says that nobody asks for.
+    /// An unknown field in the first line.
     pub unknown: Option<String>,
     /// The steps in order.
     pub steps: Vec<Step>,
-    /// What the values of different steps must be to each other.
+    /// The required relations between values of different steps.
     pub order: Vec<String>,
-    /// The line that says so.
+    /// The number of the line that lists the relations.
     pub last_line: usize,
 }
 
-/// One step: a client's command or a change of the world, its answer, and what came after it.
+/// One step: a client's command or an environment change, its reply, and the following events.
 #[derive(Clone, Debug)]
 pub struct Step {
-    /// Its line in the file.
+    /// The line number in the file.
     pub line: usize,
-    /// Its number.
+    /// The step number.
     pub number: u64,
-    /// Whose it is; `env` changes the world.
+    /// The acting client, or `env` for an environment change.
     pub client: String,
-    /// What it is called.
+    /// The operation's name.
     pub name: String,
-    /// Its arguments.
+    /// The operation's arguments.
     pub args: Map<String, Value>,
-    /// The words that were sent, where it is a command.
+    /// The verbatim command, if the step has one.
     pub argv: Option<Vec<String>>,
-    /// The server that it was sent to, where there are several.
+    /// The target server, if there are several.
     pub node: Option<String>,
-    /// What was answered.
+    /// The recorded reply.
     pub reply: Value,
-    /// What came unasked after it, in the order of the file.
+    /// The events after the step, in file order.
     pub events: Vec<Event>,
-    /// What its line says that nobody asks for, or does not say: `with …` or `without …`.
+    /// An unknown or missing field, as `with …` or `without …`.
     pub wrong: Option<String>,
 }
 
-/// What a server said unasked, or late.
+/// A server's push message or late reply.
 #[derive(Clone, Debug)]
 pub struct Event {
-    /// Its line in the file.
+    /// The line number in the file.
     pub line: usize,
-    /// Who heard it.
+    /// The receiving client.
     pub client: String,
-    /// What.
+    /// The event's content.
     pub what: Value,
-    /// What its line says that nobody asks for.
+    /// An unknown field in the event's line.
     pub unknown: Option<String>,
 }
 
-/// What is wrong with a line of a transcript.
+/// A parse error in a transcript.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Malformed {
-    /// From 1.
+    /// The line number, from 1.
     pub line: usize,
-    /// What was found and what was expected.
+    /// Describes the found and the expected content.
     pub message: String,
 }
 
-/// A field of a line that nobody asks for, by name; a `note` is for people.
+/// Names a line's first unknown field. Skips `note`, which is only for readers.
 fn unknown(fields: &Value, known: &[&str]) -> Option<String> {
     let mut fields = fields.as_object()?.iter();
     let strange = fields.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");
@@ -81,10 +81,10 @@ fn malformed<T>(line: usize, message: impl Into<String>) -> Result<T, Malformed>
     Err(Malformed { line, message: message.into() })
 }
 
-/// Reads a transcript.
+/// Parses a transcript.
 ///
 /// # Errors
-/// The first line that has not the form of one.
+/// Reports the first malformed line.
 pub fn read(text: &str) -> Result<Transcript, Malformed> {
     let mut transcript = Transcript {
         system: String::new(),
@@ -123,10 +123,10 @@ pub fn read(text: &str) -> Result<Transcript, Malformed> {
     Ok(transcript)
 }
 
-/// What to say of a line that is no JSON.
+/// The error message for a line with invalid JSON.
 fn no_json(line: &str, error: &serde_json::Error) -> String {
     let why = error.to_string();
-    // Each line is read alone, so that its number is always 1 there.
+    // Each line is parsed alone, so the parser always reports line 1.
     let why = why.split(" at line").next().unwrap_or(&why);
     let begins: String = line.chars().take(20).collect();
     let at = error.column();
@@ -238,10 +238,10 @@ fn step(line: usize, value: &Value, expected: u64) -> Result<Step, Malformed> {
     let strange = unknown(value, &["step", "client", "op", "reply"])
         .or_else(|| unknown(op, &["name", "args", "argv", "node"]))
         .map(|field| format!("with {field}"));
-    // What is not sent word for word is nothing but its arguments, even where it has none.
+    // A step without `argv` needs `args`, even if empty.
     let bare = argv.is_none() && op.get("args").is_none();
     let wrong = strange.or_else(|| bare.then(|| "without `args`".into()));
-    // A sentence about the step names it by `name`, and it is played by its words.
+    // Reports use `name` and the runner uses `argv`, so the two must agree.
     if let Some(first) = argv.as_ref().and_then(|words| words.first())
         && !first.eq_ignore_ascii_case(name)
     {

@@ -1,4 +1,4 @@
-//! Whether an answer of Redis is the one that was recorded.
+//! Compares simulated Redis replies with recorded ones.
 
 use serde_json::Value;
 
@@ -7,39 +7,39 @@ use super::super::deed::all_known;
 use super::Redis;
 use crate::systems::redis::Reply;
 
-/// What is held against the record.
+/// The value compared with the recording.
 #[derive(Clone, Debug)]
 pub enum Said {
-    /// An answer.
+    /// A server's reply.
     Reply(Reply),
-    /// What the client's library concluded.
+    /// The client library's conclusion.
     Decided(Decision),
 }
 
-/// What a Redlock library concluded from the answers of the masters.
+/// A Redlock library's conclusion from the masters' replies.
 #[derive(Clone, Debug)]
 pub enum Decision {
-    /// Of an acquire: how many voted for it, for how long it is good in microseconds, why not.
+    /// The result of an acquire.
     Acquire {
         /// How many masters said yes.
         votes: usize,
-        /// For how many microseconds it is good; none where it is not held.
+        /// The validity in microseconds. `None` if the acquire failed.
         validity_us: Option<u64>,
-        /// Why it is not held.
+        /// Why the acquire failed.
         why: Option<&'static str>,
     },
-    /// Of a release: on how many masters something was deleted.
+    /// The result of a release: the number of masters that deleted the key.
     Release(usize),
 }
 
-/// Types of answers of these servers.
+/// The reply types in Redis transcripts.
 pub const FORMS: [&str; 8] =
     ["simple", "integer", "bulk", "nil", "nil_array", "array", "error", "decision"];
 
-/// Compares what was said with what was recorded.
+/// Compares a simulated reply with the recording.
 ///
 /// # Errors
-/// That it is another, or that the record has an unknown form.
+/// The values differ, or the recording has an unknown form.
 pub fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
     let kind = recorded.get("type").and_then(Value::as_str).unwrap_or_default();
     match said {
@@ -54,7 +54,7 @@ pub fn answered(recorded: &Value, reply: &Reply, symbols: &mut Symbols) -> Resul
     let known: &[&str] = match kind {
         "error" => &["type", "code", "message"],
         "integer" | "bulk" => &["type", "value", "bounds"],
-        // What a `ROLE` says is looked at by itself.
+        // A `ROLE` reply has its own comparison.
         "array" if recorded.get("role").is_some() => &["type", "role", "link", "replicas"],
         _ => &["type", "value"],
     };
@@ -90,7 +90,7 @@ pub fn answered(recorded: &Value, reply: &Reply, symbols: &mut Symbols) -> Resul
     if same { Ok(()) } else { Err(Difference::Other) }
 }
 
-/// A number is recorded as it is, by a name, or between bounds.
+/// Compares a number with a recorded literal, symbol or range.
 fn is_number(recorded: &Value, number: i64, symbols: &mut Symbols) -> Result<bool, Difference> {
     match (recorded.get("value"), recorded.get("bounds")) {
         (Some(Value::String(name)), _) => Ok(symbols.is(name, i128::from(number))),
@@ -100,7 +100,7 @@ fn is_number(recorded: &Value, number: i64, symbols: &mut Symbols) -> Result<boo
     }
 }
 
-/// `ROLE` is recorded as what it says of the server's place.
+/// Compares a `ROLE` reply. The recording holds only a summary of the server's role.
 fn is_role(recorded: &Value, replies: &[Reply]) -> Result<bool, Difference> {
     let Some(fields) = recorded.as_object() else { return Ok(false) };
     let text = |place: usize| match replies.get(place) {
@@ -146,7 +146,7 @@ fn decided(recorded: &Value, decision: &Decision) -> Result<(), Difference> {
     if same { Ok(()) } else { Err(Difference::Other) }
 }
 
-/// What was said, as a person writes it.
+/// Formats a reply or a conclusion as readable text.
 pub fn told(said: &Said) -> String {
     match said {
         Said::Reply(reply) => reply_told(reply),

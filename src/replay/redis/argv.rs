@@ -1,7 +1,7 @@
-//! From the words that a client sent to a simulated server's command.
+//! Parses Redis commands for the simulated server.
 //!
-//! Three things are kept apart: what the server would refuse (an answer like any other), what it
-//! would do, and what is not modelled here, which is named and never guessed.
+//! A command is valid, refused by the server, or not modelled. A refusal is an ordinary reply. The
+//! parser names unmodelled features and never guesses.
 
 use super::names::{Known, known};
 use crate::sim::ProcId;
@@ -10,7 +10,7 @@ use crate::systems::redis::{
     SetReply, Setting, Text, Version, default_save,
 };
 
-/// A command, or the name of what is not modelled.
+/// A command, or the name of an unmodelled feature.
 pub type Parsed = Result<Command, String>;
 
 /// Reads a command as a server of that version does. `node` says which server listens on a port.
@@ -37,10 +37,10 @@ struct Reader<'a> {
     version: Version,
 }
 
-/// Options of `SET` or `GETEX` as they were read.
+/// The parsed options of `SET` or `GETEX`.
 struct Options {
     only: Only,
-    /// The word of the time to live, and where its number stands.
+    /// The expiry keyword, and the index of its number.
     unit: Option<String>,
     place: usize,
     reply: SetReply,
@@ -60,7 +60,7 @@ impl Options {
     }
 }
 
-/// The command fails once it is executed, with this.
+/// A command that fails with this error when executed.
 fn wrong(refusal: Refusal) -> Parsed {
     Ok(Command::Malformed { refusal, writes: true })
 }
@@ -73,7 +73,7 @@ fn number(text: &str) -> Result<i64, Refusal> {
     Text::new(text).number().ok_or(Refusal::NotInteger)
 }
 
-/// What is in a `Result` of a command that may fail by itself.
+/// Turns a refusal into a command that fails when executed.
 fn settle(result: Result<Command, Refusal>) -> Parsed {
     result.or_else(wrong)
 }
@@ -171,7 +171,7 @@ impl Reader<'_> {
         Ok(Command::SetMany(pairs.collect(), only))
     }
 
-    /// A time to live whose word is `EX`, `PX`, `EXAT` or `PXAT` and whose number stands there.
+    /// Parses the expiry at index `place`. `unit` is `EX`, `PX`, `EXAT` or `PXAT`.
     fn life_of(&self, unit: &str, place: usize) -> Result<Life, Refusal> {
         let count = number(self.args.get(place).copied().unwrap_or_default())?;
         let seconds = unit.starts_with('E');
@@ -183,14 +183,14 @@ impl Reader<'_> {
         }
     }
 
-    /// `SET key value` and whatever of its options stands behind it, in any order.
+    /// Parses `SET key value` and its options, in any order.
     fn set(&self) -> Result<Command, Refusal> {
         let options = self.options(2)?;
         let life = options.life(self)?;
         Ok(self.set_as(1, options.only, life, options.reply))
     }
 
-    /// Options of `SET`, or of `GETEX`, from a place on. The time itself is read later.
+    /// Parses the options of `SET` or `GETEX` from index `from`. The expiry value is parsed later.
     fn options(&self, from: usize) -> Result<Options, Refusal> {
         let sets = self.name == "SET";
         let mut options =
@@ -199,7 +199,7 @@ impl Reader<'_> {
         while place < self.args.len() {
             let word = self.word(place);
             let more = place + 1 < self.args.len();
-            // The same option may stand twice, and the last one counts; others exclude each other.
+            // An option may repeat, and the last one wins. Different options exclude each other.
             let free = options.unit.as_ref().is_none_or(|unit| *unit == word);
             match word.as_str() {
                 "NX" if sets && matches!(options.only, Only::Always | Only::Absent) => {
@@ -236,7 +236,7 @@ impl Reader<'_> {
         let options = self.options(1)?;
         let life = match options.unit.as_deref() {
             None => Ok(None),
-            // Valkey looks at the time first, Redis at the key.
+            // Valkey checks the expiry first. Redis checks the key first.
             Some(_) if self.version.since(u16::MAX, 900) => Ok(Some(options.life(self)?)),
             Some(_) => options.life(self).map(Some),
         };
@@ -348,7 +348,7 @@ impl Reader<'_> {
                 (option, _) => Err(format!("FAILOVER {option}")),
             },
             "CLIENT" => self.client(),
-            // Classes of letters and escapes in patterns are not modelled.
+            // Character classes and escapes in patterns are not modelled.
             "PSUBSCRIBE" if self.args.iter().any(|arg| arg.contains(['[', '\\'])) => {
                 Err("PSUBSCRIBE with classes or escapes".into())
             }
@@ -457,7 +457,7 @@ impl Reader<'_> {
                 ("SAVE", None) => save = Some(true),
                 ("NOW" | "FORCE", _) => {}
                 ("ABORT", _) => return Err("SHUTDOWN ABORT".into()),
-                // It is refused before anything else, because it may not stand in a transaction.
+                // Reject at once, because this command is not allowed in a transaction.
                 _ => return Ok(Command::Rejected(Refusal::Syntax)),
             }
         }
@@ -465,8 +465,8 @@ impl Reader<'_> {
     }
 }
 
-/// A setting of a server by its name: none where it is not modelled, an error where the server
-/// would refuse the value. Some are known and decide nothing here.
+/// Parses a server setting. Returns `None` if unmodelled, and an error if the server would refuse
+/// the value. Some known settings have no effect here.
 pub fn setting(name: &str, value: &str) -> Option<Result<Option<Setting>, ()>> {
     let count = || value.parse::<i64>().ok().filter(|n| *n >= 0).ok_or(());
     let yes = || match value.to_ascii_lowercase().as_str() {
@@ -488,7 +488,7 @@ pub fn setting(name: &str, value: &str) -> Option<Result<Option<Setting>, ()>> {
             _ => Err(()),
         },
         "save" => save_points(value).map(Setting::Save).ok_or(()),
-        // How much memory a key takes is not modelled: no limit, or one that is always passed.
+        // Memory use per key is not modelled. The limit is either off or always exceeded.
         "maxmemory" => match value.parse::<i64>() {
             Ok(bytes @ 0..=65_536) => Ok(Setting::MaxMemory(bytes)),
             _ => return None,
@@ -511,7 +511,7 @@ pub fn setting(name: &str, value: &str) -> Option<Result<Option<Setting>, ()>> {
     Some(setting.map(Some))
 }
 
-/// The save points of `3600 1 300 100`; none of the empty text.
+/// Parses save points such as `3600 1 300 100`. An empty text gives an empty list.
 pub fn save_points(text: &str) -> Option<std::rc::Rc<[(i64, u64)]>> {
     if text == "default" {
         return Some(default_save());

@@ -1,4 +1,5 @@
-//! Transcripts of Redis and Valkey: what was sent word for word, and RESP in answer.
+//! The conformance adapter for Redis and Valkey. Transcripts hold verbatim commands and RESP
+//! replies.
 
 mod answers;
 mod argv;
@@ -22,13 +23,13 @@ use crate::systems::redis::{Command, Packet, Reply, Version};
 use answers::Said;
 use redlock::Tries;
 
-/// Who is in a transaction, and what Redlock libraries have counted.
+/// The adapter's state: open transactions, connections and Redlock vote counts.
 pub struct Redis {
     version: Version,
     tries: Tries,
-    /// Who is in a transaction, and with which server.
+    /// The clients with an open transaction, each with its server.
     queueing: Vec<(String, Option<String>)>,
-    /// Clients and servers between which there is a connection: it begins with the first command.
+    /// The open connections, as client and server. The first command opens a connection.
     lines: Set<(ProcId, ProcId)>,
 }
 
@@ -79,7 +80,7 @@ impl Protocol for Redis {
         self.lines.contains(&(client, server))
     }
 
-    /// A client's command, or what its library concludes.
+    /// Runs a client's command, or evaluates its library's conclusion.
     fn ask(drive: &mut Drive<'_, Redis>, step: &Step) -> Result<Did<Said>, NotModelled> {
         if step.client == "harness" {
             return Err(format!("the experiment {}", step.name));
@@ -124,7 +125,7 @@ impl Protocol for Redis {
         args.text("node")
     }
 
-    /// Remembers who is in a transaction: a command that is not played is missing in it.
+    /// Tracks open transactions, because a skipped command would be missing from them.
     fn played(&mut self, step: &Step) {
         let connection = (step.client.clone(), step.node.clone());
         match step.name.to_ascii_uppercase().as_str() {
@@ -170,8 +171,8 @@ impl Protocol for Redis {
     }
 }
 
-/// The words that were sent are played; the arguments beside them are for people. Only where they claim to be
-/// those words (`raw`) they have to be, or nobody knows which of the two was meant.
+/// Checks that `raw` matches `argv`, since the step would otherwise be ambiguous. The runner plays
+/// `argv`. All other arguments are only for readers.
 fn agree(step: &Step, argv: &[String]) -> Result<(), NotModelled> {
     let args = Args::new(&step.name, &step.args);
     match args.texts("raw")? {
@@ -180,7 +181,7 @@ fn agree(step: &Step, argv: &[String]) -> Result<(), NotModelled> {
     }
 }
 
-/// A client sends a command; the number is that of its answer.
+/// Sends a command and returns the number that its reply will carry.
 fn say(stage: &mut Stage, client: ProcId, server: ProcId, command: Command) -> u64 {
     let request = stage.next_request();
     let name = command.name();
@@ -229,7 +230,7 @@ fn follows(role: &[Reply], master: ProcId) -> bool {
     }
 }
 
-/// Whether a `ROLE` is that of a master with a replica as far as this one.
+/// Whether a master's `ROLE` reply shows that this replica has caught up.
 fn is_followed(role: &[Reply], replica: &[Reply]) -> bool {
     match (role, replica.last()) {
         ([_, Reply::Number(offset), Reply::Array(acked)], Some(Reply::Number(reached))) => {

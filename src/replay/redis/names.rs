@@ -1,24 +1,25 @@
-//! Which commands a server of a version has: an unknown name is an error of the server's, a known
-//! one that is not modelled is named.
+//! The table of Redis and Valkey commands by version.
+//!
+//! An unknown command gets a server error. A known but unmodelled command is reported by name.
 
 use crate::systems::redis::Version;
 
-/// What is known of a name.
+/// The result of looking up a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Known {
-    /// It is modelled, with at least and at most so many arguments.
+    /// The command is modelled, with this minimum and maximum argument count.
     Yes(usize, Option<usize>),
-    /// The server has it, and the simulated one has not.
+    /// The real server has the command, but the simulated one does not.
     NotHere,
-    /// No server of this version has it.
+    /// This version does not have the command.
     No,
-    /// It is in no list, and the lists of this version are not whole.
+    /// The command is not listed, and this version's lists are incomplete.
     Unsure,
 }
 
 const ANY: Option<usize> = None;
 
-/// Commands that are modelled: name, least and most arguments.
+/// Modelled commands: name, minimum and maximum argument count.
 const MODELLED: &[(&str, usize, Option<usize>)] = &[
     ("APPEND", 2, Some(2)),
     ("CLIENT", 1, ANY),
@@ -87,11 +88,11 @@ const MODELLED: &[(&str, usize, Option<usize>)] = &[
     ("WATCH", 1, ANY),
 ];
 
-/// Commands that are modelled and came later: name, arguments, since which Redis, which Valkey.
+/// Newer modelled commands: name, argument counts, first Redis version, first Valkey version.
 const LATER: &[(&str, usize, usize, u16, u16)] =
     &[("WAITAOF", 3, 3, 702, 702), ("DELEX", 1, 3, 804, 902), ("DELIFEQ", 2, 2, u16::MAX, 900)];
 
-/// What else Redis 7.0 has.
+/// The remaining commands of Redis 7.0.
 const OTHERS: &str = " ACL ASKING AUTH BGREWRITEAOF BGSAVE BITCOUNT BITFIELD BITFIELD_RO BITOP BITPOS \
     BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZPOPMIN CLUSTER COMMAND COPY DUMP ECHO \
     EVALSHA_RO EVAL_RO FCALL FCALL_RO FUNCTION GEOADD GEODIST GEOHASH GEOPOS GEORADIUS \
@@ -110,7 +111,7 @@ const OTHERS: &str = " ACL ASKING AUTH BGREWRITEAOF BGSAVE BITCOUNT BITFIELD BIT
     ZREMRANGEBYSCORE ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE ZUNION \
     ZUNIONSTORE ";
 
-/// What came after 7.0 and is not modelled: name, since which Redis, since which Valkey.
+/// Unmodelled commands added after 7.0: name, first Redis version, first Valkey version.
 const NEWER: &[(&str, u16, u16)] = &[
     ("DIGEST", 804, u16::MAX),
     ("MSETEX", 804, 901),
@@ -131,8 +132,8 @@ const NEWER: &[(&str, u16, u16)] = &[
     ("COMMANDLOG", u16::MAX, 801),
 ];
 
-/// Commands that are not modelled, and that change neither a server nor the connection on which they
-/// are asked; each with its second word, where only some of them do not.
+/// Unmodelled commands that change neither the server nor the connection. If only some subcommands
+/// qualify, the entry lists them.
 const LOOKS: &[(&str, &[&str])] = &[
     ("CLIENT", &["GETNAME", "GETREDIR", "HELP", "ID", "INFO", "LIST", "TRACKINGINFO"]),
     ("COMMAND", &[]),
@@ -159,10 +160,10 @@ pub fn changes_nothing(argv: &[String]) -> bool {
     found.is_some_and(|(_, seconds)| seconds.is_empty() || seconds.contains(&second.as_str()))
 }
 
-/// Stands in transcripts for a name that no server of any release has.
+/// The transcripts' placeholder for a command that no release has.
 const NOBODY: &str = "NOSUCH";
 
-/// What a server of that version knows of a name, which is in capitals.
+/// Looks up an upper-case command name for this version.
 pub fn known(name: &str, version: Version) -> Known {
     if let Some((_, least, most)) = MODELLED.iter().find(|m| m.0 == name) {
         return Known::Yes(*least, *most);
@@ -180,7 +181,7 @@ pub fn known(name: &str, version: Version) -> Known {
     let old = !name.contains(' ') && !name.is_empty() && OTHERS.contains(&format!(" {name} "));
     match version {
         _ if old => Known::NotHere,
-        // All names of 7.0 are listed, of later versions only some.
+        // The lists are complete only for 7.0.
         Version::REDIS_7_0 => Known::No,
         _ if name == NOBODY => Known::No,
         _ => Known::Unsure,

@@ -1,4 +1,4 @@
-//! What a Redlock library concludes from the answers that it got.
+//! Computes a Redlock library's decisions from the masters' replies.
 
 use super::super::args::Args;
 use super::super::compare::{Did, thousandths};
@@ -9,22 +9,22 @@ use crate::sim::Micros;
 use crate::systems::redis::redlock::{drift, quorum, validity};
 use crate::systems::redis::{Command, Only, Reply, Script};
 
-/// One client's tries at one lock.
+/// One client's attempts on one lock.
 #[derive(Default, Debug)]
 struct Try {
     client: String,
     key: String,
-    /// The value that it asked them to set.
+    /// The value that the client asked the masters to set.
     value: Option<String>,
-    /// When it began to ask the masters.
+    /// When the client sent its first request.
     began: Option<Micros>,
     /// The masters that said yes.
     votes: Vec<String>,
-    /// The masters on which its release deleted something.
+    /// The masters where the release deleted the key.
     deleted: Vec<String>,
 }
 
-/// The tries of all clients.
+/// The attempts of all clients.
 #[derive(Default, Debug)]
 pub struct Tries(Vec<Try>);
 
@@ -49,7 +49,7 @@ impl Tries {
         }
     }
 
-    /// It has an answer.
+    /// Records a master's reply.
     pub fn hears(&mut self, step: &Step, command: &Command, did: &Did<Said>) {
         let Did::Answered(Said::Reply(reply)) = did else { return };
         let node = step.node.clone().unwrap_or_default();
@@ -70,10 +70,10 @@ impl Tries {
         }
     }
 
-    /// The library looks at its clock and at its votes.
+    /// Decides from the elapsed time and the votes, as the library does.
     ///
     /// # Errors
-    /// What of its arguments is not modelled.
+    /// Names the part that is not modelled.
     pub fn decide(
         &mut self,
         step: &Step,

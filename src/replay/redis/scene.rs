@@ -1,4 +1,4 @@
-//! Which servers a transcript of Redis describes, and how they were started.
+//! Builds the simulated Redis servers from a transcript's server description.
 
 use super::super::protocol::NotModelled;
 use super::super::stage::{Named, Stage};
@@ -7,7 +7,7 @@ use super::argv::{save_points, setting};
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Server, Setting, Start, Version, default_save};
 
-/// These servers, those of these places as replicas of the first, and who asks them.
+/// Builds the testbed. The servers at the indexes in `replicas` replicate the first server.
 pub fn stage(
     version: Version,
     persistence: &Persistence,
@@ -24,19 +24,20 @@ pub fn stage(
     Stage::new(servers.into_iter().enumerate().map(server).collect(), clients, Vec::new())
 }
 
-/// The server that listens on a port: they count up from the first one's.
+/// The server that listens on a port. Ports count up from the first server's.
 pub fn on_port(stage: &Stage, port: &str) -> Option<ProcId> {
     let number: usize = port.parse().ok()?;
     let place = (number % 100).checked_sub(1)?;
     (place < stage.servers()).then_some(ProcId(place as u16))
 }
 
-/// Releases that were compared with real servers or whose differences are known, as the servers
-/// themselves count: 7.0 is 700.
+/// Releases that were compared with real servers or have known differences. The servers' own
+/// numbering applies: 7.0 is 700.
 const MODELLED: [(bool, u16); 7] =
     [(false, 700), (false, 704), (false, 804), (true, 801), (true, 900), (true, 901), (true, 902)];
 
-/// `redis 7.0.15` or `valkey 9.1.2`. Another release may answer otherwise, so it is not played.
+/// Parses `redis 7.0.15` or `valkey 9.1.2`. Rejects unmodelled releases, which may reply
+/// differently.
 pub fn version(text: &str) -> Result<Version, NotModelled> {
     let unknown = || format!("the version `{text}`");
     let (name, number) = text.split_once(' ').ok_or_else(unknown)?;
@@ -57,8 +58,7 @@ pub fn version(text: &str) -> Result<Version, NotModelled> {
     Ok(Version { valkey, number })
 }
 
-/// What the words about the servers say of their files: options as on a command line, or `no
-/// persistence`.
+/// Parses persistence from the server description: command-line options, or `no persistence`.
 pub fn persistence(server: &str) -> Result<Persistence, NotModelled> {
     let mut how = Persistence::none();
     let mut rest = server;
@@ -86,12 +86,12 @@ pub fn persistence(server: &str) -> Result<Persistence, NotModelled> {
     Ok(how)
 }
 
-/// A description names no more masters than this.
+/// The maximum number of masters in a description.
 const MOST_MASTERS: usize = 16;
 
-/// The servers' names in the order of their ports, and which of them are replicas of the first:
-/// `single node`, `5 independent masters n1..n5` or `master m + replica r`. Nothing else says which
-/// servers there are, so a step at another one finds nobody.
+/// The server names in port order, and the indexes of the first server's replicas. Accepts `single
+/// node`, `5 independent masters n1..n5` or `master m + replica r`. Only this description defines
+/// servers, so a step cannot reach any other.
 pub fn nodes(transcript: &Transcript) -> Result<(Vec<String>, Vec<usize>), NotModelled> {
     let clean = |word: &str| word.trim_matches(|c: char| !c.is_ascii_alphanumeric()).to_string();
     let words: Vec<String> = transcript.server.split_whitespace().map(clean).collect();
@@ -107,15 +107,15 @@ pub fn nodes(transcript: &Transcript) -> Result<(Vec<String>, Vec<usize>), NotMo
         },
         ["master", ..] => {
             let nodes = followed(transcript, &words);
-            // The first is the master; without a name for it, a replica would stand in its place.
+            // The first server is the master. If it had no name, a replica would take its index.
             if nodes.0.is_empty() || nodes.1.contains(&0) { Err(unknown()) } else { Ok(nodes) }
         }
         _ => Err(unknown()),
     }
 }
 
-/// `master m + replica r`: a name stands behind what it is. Further replicas are words that
-/// steps name as servers.
+/// Parses `master m + replica r`, where each name follows its role. Further words count as replicas
+/// if steps use them as server names.
 fn followed(transcript: &Transcript, words: &[String]) -> (Vec<String>, Vec<usize>) {
     let mut names: Vec<String> = Vec::new();
     let mut replicas = Vec::new();

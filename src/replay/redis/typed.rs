@@ -1,7 +1,7 @@
-//! Lines for a shell about Redis, as a lesson offers them to do at home, typed to simulated servers.
+//! Emulates `redis-cli` to run a lesson's shell lines against simulated servers.
 //!
-//! A command is `redis-server`, `redis-cli` or `sleep`. What comes back is what `redis-cli` prints in
-//! a terminal.
+//! A command is `redis-server`, `redis-cli` or `sleep`. The output matches `redis-cli` in a
+//! terminal.
 
 use super::super::protocol::{NotModelled, Protocol, Word};
 use super::super::shell::{Argv, commands, head, seconds};
@@ -12,18 +12,18 @@ use super::{Redis, say};
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Reply, Version};
 
-/// The port of a server for which a line names none.
+/// The default server port.
 const PORT: u16 = 6379;
-/// How long `redis-cli` is waited for.
+/// The timeout for a `redis-cli` command.
 const PATIENCE: Micros = Micros::from_secs(60);
-/// A lesson starts no more servers.
+/// The maximum number of servers in a lesson.
 const MOST_SERVERS: usize = 16;
 
-/// Types lines one after the other, to servers of that version, such as `redis 7.0.15`. What each of
-/// them prints, without the last line break.
+/// Runs lines in order against servers of `release`, such as `redis 7.0.15`. Returns each line's
+/// output without the final line break.
 ///
-/// Servers run in their order from the first one: those that the lines start, or one on port 6379 if
-/// they start none.
+/// The servers are those that the lines start, in that order. If the lines start none, one server
+/// runs on port 6379.
 pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, NotModelled>> {
     let commands: Vec<_> = lines.iter().map(|line| commands(line)).collect();
     match Terminal::new(release, &commands) {
@@ -32,12 +32,12 @@ pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, NotModelled>> 
     }
 }
 
-/// The servers of the lines, and who types.
+/// The servers and the client that run the lines.
 struct Terminal {
     version: Version,
     stage: Stage,
     ports: Vec<u16>,
-    /// Which of them were started.
+    /// Whether each server has been started.
     up: Vec<bool>,
     typist: ProcId,
 }
@@ -97,7 +97,7 @@ impl Terminal {
         self.stage.settle();
     }
 
-    /// What `redis-cli` prints, if anything.
+    /// Runs `redis-cli` and returns its output, if any.
     fn ask(&mut self, words: &[String]) -> Result<Option<String>, NotModelled> {
         let (port, words) = match words {
             [flag, port, rest @ ..] if flag == "-p" => (number(port)?, rest),
@@ -123,7 +123,7 @@ impl Terminal {
         loop {
             let more = self.stage.step_until(until);
             while let Some((_, heard)) = self.stage.hear() {
-                // A server that shuts down says nothing more.
+                // A server that shuts down sends no reply.
                 let Heard::Message(_, body) = heard else { return Ok(None) };
                 if let Some(Word::Answer(answered, reply)) = Redis::word(&body)
                     && answered == request
@@ -140,7 +140,7 @@ impl Terminal {
     }
 }
 
-/// The port of a server, and what it keeps.
+/// Parses a server's port and persistence options.
 fn started(options: &[String]) -> Result<(u16, Persistence), NotModelled> {
     let mut port = PORT;
     let mut kept = String::new();
@@ -159,9 +159,9 @@ fn number(text: &str) -> Result<u16, NotModelled> {
     text.parse().map_err(|_| format!("the port `{text}`"))
 }
 
-/// An answer as `redis-cli` prints it in a terminal, its later lines with a margin.
+/// Formats a reply as `redis-cli` does in a terminal. `margin` indents the continuation lines.
 ///
-/// What a server adds to the text of an error is not modelled.
+/// The details in a server's error text are not modelled.
 fn printed(reply: &Reply, margin: &str) -> Result<String, NotModelled> {
     Ok(match reply {
         Reply::Word(word) => (*word).to_string(),

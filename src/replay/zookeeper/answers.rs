@@ -1,5 +1,5 @@
-//! Answers of the simulated servers in the form in which those of real ones are recorded, and whether
-//! one is the other.
+//! Converts simulated ZooKeeper replies to the transcript format and compares them with recorded
+//! ones.
 
 use serde_json::{Map, Value, json};
 
@@ -7,11 +7,11 @@ use super::super::compare::{Difference, Symbols, another_type, is_within};
 use super::ZooKeeper;
 use crate::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
 
-/// What is held against the record, as it would be recorded.
+/// A simulated result in the transcript format.
 #[derive(Clone, Debug)]
 pub struct Said(pub Value);
 
-/// Types of answers of these servers, and of what is counted or looked up about them.
+/// The result types in ZooKeeper transcripts: replies, counts and state checks.
 pub const FORMS: [&str; 9] = [
     "ok",
     "error",
@@ -24,8 +24,8 @@ pub const FORMS: [&str; 9] = [
     "event_count",
 ];
 
-/// An answer to a request, with the latest transaction that the server had carried out, and how many
-/// watch events had come on the connection before it.
+/// Converts a reply. `zxid` is the server's last applied transaction. `before` counts the
+/// connection's watch events before the reply.
 pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> Said {
     let mut said = body(request, reply);
     if !matches!(reply, Reply::Connected { .. } | Reply::Expired) {
@@ -44,7 +44,7 @@ fn body(request: &Request, reply: &Reply) -> Map<String, Value> {
             "negotiated_timeout_ms": timeout.0 / 1_000,
             "session": session.0,
         }),
-        // The server that says so closes the connection behind it.
+        // The server closes the connection after this reply.
         Reply::Expired => json!({
             "type": "session_expired",
             "negotiated_timeout_ms": 0,
@@ -103,7 +103,8 @@ fn results(request: &Request, replies: &[Reply]) -> Vec<Value> {
 
 fn part_name(part: &Request) -> &'static str {
     match part {
-        // Its type says whether a stat comes with it, and not which kind of create was asked.
+        // The result type shows whether a stat is included, regardless of the requested create
+        // variant.
         Request::Create { mode: CreateMode::Container, .. } => "create2",
         Request::Create { .. } => "create",
         Request::Delete { .. } => "delete",
@@ -127,11 +128,11 @@ fn stat(books: &Stat) -> Value {
     })
 }
 
-/// Compares what was said with what was recorded. All that was said has to be in the record; of how
-/// many events came before it may be silent where there were none.
+/// Compares a simulated reply with the recording. The recording must have every field, except an
+/// event count of zero.
 ///
 /// # Errors
-/// That it is another, or that the record has an unknown form or is not whole.
+/// The values differ, or the recording is incomplete or has an unknown form.
 pub fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
     let kind = |value: &Value| value.get("type").and_then(Value::as_str).map(String::from);
     let wanted = kind(recorded).unwrap_or_default();
@@ -149,14 +150,14 @@ pub fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(
     compared
 }
 
-/// What is said about an answer in words, and is not compared.
+/// Free-text fields, which are not compared.
 const REMARKS: [&str; 2] = ["note", "message"];
 
-/// Every field of the record is there and the same, and the record has every field: one that it lacks
-/// would pass whatever the server says. `of` is what is compared, in words.
+/// Checks that both sides have the same fields and values. A field missing from the recording would
+/// otherwise accept any reply. `of` describes the value in errors.
 ///
 /// # Errors
-/// That one is another, is missing or has an unknown form.
+/// A field differs, is missing or has an unknown form.
 pub fn same(
     of: &str,
     recorded: &Value,
@@ -172,12 +173,12 @@ pub fn same(
                     None if KNOWN.contains(&name.as_str()) => Err(Difference::Other),
                     None => Err(Difference::NotModelled(format!("the field `{name}` of {of}"))),
                 };
-                // A difference that is certain stands before one that is not modelled.
+                // A definite difference takes precedence over an unmodelled feature.
                 if first != Err(Difference::Other) && compared.is_err() {
                     first = compared;
                 }
             }
-            // Where none came before an answer the record says nothing of them, so they are counted apart.
+            // The recording omits an event count of zero, so the count is compared separately.
             let counted = |name: &str| name == "events_before_reply";
             let missing = others.keys().find(|name| !counted(name) && !fields.contains_key(*name));
             match missing {
@@ -205,7 +206,7 @@ pub fn same(
             if named { Ok(()) } else { Err(Difference::Other) }
         }
         _ if recorded == said => Ok(()),
-        // The number of a session has 64 bits, written with a sign or without.
+        // A session id has 64 bits and may be written signed or unsigned.
         (Value::Number(a), Value::Number(b)) => {
             let bits = |n: &serde_json::Number| n.as_u64().or(n.as_i64().map(|n| n as u64));
             if bits(a) == bits(b) { Ok(()) } else { Err(Difference::Other) }
@@ -214,7 +215,7 @@ pub fn same(
     }
 }
 
-/// `zxid7` or `session2`.
+/// Whether a name is a symbol, such as `zxid7` or `session2`.
 fn is_symbol(name: &str) -> bool {
     let digits = name.strip_prefix("zxid").or(name.strip_prefix("session"));
     digits.is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
@@ -239,7 +240,8 @@ const KNOWN: [&str; 15] = [
     "type",
 ];
 
-/// A watch event as it is recorded. What reaches a connection is of a client that is connected.
+/// A watch event in the transcript format. Only connected clients receive events, so the state is
+/// fixed.
 pub fn event(change: Change, path: &Path) -> Value {
     json!({
         "type": "watch",
@@ -249,7 +251,7 @@ pub fn event(change: Change, path: &Path) -> Value {
     })
 }
 
-/// An answer as a person writes it.
+/// Formats a reply as readable text.
 pub fn told(said: &Said) -> String {
     let Some(fields) = said.0.as_object() else { return said.0.to_string() };
     let one = |(name, value): (&String, &Value)| match (name.as_str(), value) {

@@ -1,9 +1,10 @@
-//! Lines for `zkCli.sh`, as a lesson offers them to do at home, typed to a simulated server.
+//! Emulates `zkCli.sh` to run a lesson's shell lines against a simulated server.
 //!
-//! `zkCli.sh` opens a session in the terminal that is in front, and what follows is typed there until
-//! `quit`; `# terminal 2` puts another one in front and shows what has come there meanwhile. What
-//! comes back is what `zkCli.sh` 3.8 prints, without what differs in every run: its banner, the times
-//! of a znode and the number of a session.
+//! `zkCli.sh` opens a session in the active terminal. Later lines go to that session until `quit`.
+//! `# terminal 2` switches terminals and shows the pending output there.
+//!
+//! The output matches `zkCli.sh` 3.8. It omits the parts that vary between runs: the banner, znode
+//! times and session ids.
 
 use std::rc::Rc;
 
@@ -17,15 +18,15 @@ use crate::systems::zookeeper::{
     Code, CreateMode, Packet, Path, Reply, Request, Stat, WatchKind, Zxid,
 };
 
-/// How a server is started at home: the configuration that comes with it.
+/// The configuration that ships with ZooKeeper.
 const SERVER: &str = "standalone, tickTime=2000 initLimit=10 syncLimit=5";
 /// The time-out for which `zkCli.sh` asks.
 const TIMEOUT: Micros = Micros::from_secs(30);
-/// How often it pings.
+/// The ping interval.
 const PING: Micros = Micros::from_secs(10);
-/// How long an answer is waited for.
+/// The timeout for a reply.
 const PATIENCE: Micros = Micros::from_secs(60);
-/// A lesson needs no more terminals.
+/// The maximum number of terminals in a lesson.
 const MOST_TERMINALS: usize = 4;
 
 /// Whether these lines are about ZooKeeper.
@@ -33,7 +34,7 @@ pub fn is_for(lines: &[&str]) -> bool {
     lines.iter().any(|line| line.split_whitespace().next() == Some("zkCli.sh"))
 }
 
-/// Types lines one after the other; what each of them prints, without the last line break.
+/// Runs lines in order. Returns each line's output without the final line break.
 pub fn typed(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
     match Home::new() {
         Ok(mut home) => lines.iter().map(|line| home.line(line)).collect(),
@@ -41,18 +42,18 @@ pub fn typed(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
     }
 }
 
-/// A terminal, and what has come to it that was not shown yet.
+/// A terminal and its pending output.
 #[derive(Clone, Default, Debug)]
 struct Terminal {
     open: bool,
     news: Vec<String>,
 }
 
-/// A server at home, and the terminals before it.
+/// A local server and its terminals.
 struct Home {
     stage: Stage,
     terminals: Vec<Terminal>,
-    /// The place of the one in front.
+    /// The index of the active terminal.
     front: usize,
 }
 
@@ -73,7 +74,7 @@ impl Home {
             return self.turn_to(words.trim());
         }
         if self.terminals[self.front].open {
-            // Within zkCli.sh nothing is the shell's; its words are parted by blanks, with quotes.
+            // No shell runs inside zkCli.sh. It splits words at spaces and supports quotes.
             let argv = commands(line)?.pop().unwrap_or_default();
             return self.command(&argv);
         }
@@ -92,7 +93,7 @@ impl Home {
         Ok(printed.join("\n"))
     }
 
-    /// `terminal 2`: puts it in front.
+    /// Switches to the named terminal, such as `terminal 2`.
     fn turn_to(&mut self, words: &str) -> Result<String, NotModelled> {
         let place = (0..MOST_TERMINALS).find(|place| called(*place) == words);
         self.front = place.ok_or_else(|| format!("`# {words}`; known is `# terminal 1`"))?;
@@ -147,7 +148,8 @@ impl Home {
         }
     }
 
-    /// Sorts what reached the terminals; the answer to that request of that terminal, if it came.
+    /// Dispatches incoming messages to the terminals. Returns the reply to this terminal's request,
+    /// if it arrived.
     fn listen(&mut self, place: usize, number: u64) -> Option<Rc<Reply>> {
         let mut answer = None;
         while let Some((client, heard)) = self.stage.hear() {
@@ -170,7 +172,7 @@ impl Home {
         answer
     }
 
-    /// A command of `zkCli.sh`.
+    /// Runs a `zkCli.sh` command.
     fn command(&mut self, argv: &Argv) -> Result<String, NotModelled> {
         let place = self.front;
         let (request, options) = match read(argv)? {
@@ -194,7 +196,7 @@ fn is_here(address: &str) -> bool {
     ["localhost:2181", "127.0.0.1:2181", "localhost", "127.0.0.1"].contains(&address)
 }
 
-/// What stands before the words of a command.
+/// A command's flags.
 #[derive(Clone, Copy, Default, Debug)]
 struct Options {
     stat: bool,
@@ -206,7 +208,7 @@ struct Options {
     kind: Option<WatchKind>,
 }
 
-/// A command as a request; none for one that ends the session.
+/// Parses a command into a request. `None` if the command ends the session.
 fn read(argv: &Argv) -> Result<Option<(Request, Options)>, NotModelled> {
     let whole = || format!("the command `{}` of zkCli.sh", argv.join(" "));
     let (name, rest) = head(argv).ok_or_else(whole)?;
@@ -268,7 +270,7 @@ fn mode(options: Options) -> Option<CreateMode> {
     })
 }
 
-/// What is printed about an answer.
+/// The output lines for a reply.
 fn printed(request: &Request, reply: &Reply, books: bool) -> Result<Vec<String>, NotModelled> {
     let mut lines = Vec::new();
     match reply {
@@ -284,7 +286,7 @@ fn printed(request: &Request, reply: &Reply, books: bool) -> Result<Vec<String>,
             }
         }
         Reply::Data(data, stat) => {
-            // What was created without data has none.
+            // A znode created without data holds null.
             lines.push(if data.is_empty() { "null".into() } else { data.to_string() });
             lines.extend(books.then(|| stat_lines(stat)).into_iter().flatten());
         }
@@ -315,7 +317,7 @@ fn stat_lines(stat: &Stat) -> Vec<String> {
     lines
 }
 
-/// What `zkCli.sh` makes of an error.
+/// The message that `zkCli.sh` prints for an error.
 fn refusal(code: Code, request: &Request) -> Result<String, NotModelled> {
     let path = match request {
         Request::Create { path, .. }

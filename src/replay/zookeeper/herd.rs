@@ -1,4 +1,5 @@
-//! The experiment of the herd: so many clients queue and go, and who is told of each going is counted.
+//! The thundering herd experiment: clients queue for a lock, and each release's watch events are
+//! counted.
 
 use serde_json::{Value, json};
 
@@ -12,27 +13,27 @@ use super::{Push, ZooKeeper, say};
 use crate::sim::{Micros, ProcId};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 
-/// A transcript has no larger herd.
+/// The maximum number of clients in a herd.
 const MOST: u64 = 100;
 /// The time-out of the sessions of a herd.
 const TIMEOUT: Micros = Micros::from_secs(10);
 
-/// Who sets a watch again, where the parent is watched.
+/// The transcript's rule for renewing the parent watch.
 const AGAIN: &str = "waiters other than the new holder re-arm the parent watch after each release";
 
-/// What a waiter watches.
+/// The znode that a waiter watches.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Watched {
     Parent,
     Predecessor,
 }
 
-/// What the raw clients of herds are called.
+/// The name of a raw client in a herd.
 pub fn name(number: u64) -> String {
     format!("herd {number}")
 }
 
-/// How many of them a transcript needs.
+/// The number of herd clients that a transcript needs.
 pub fn most(transcript: &Transcript) -> u64 {
     let counts = transcript.steps.iter().filter(|step| step.client == "harness");
     let counts = counts.filter_map(|step| step.args.get("clients").and_then(Value::as_u64));
@@ -89,7 +90,7 @@ pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<S
             heard.filter(|push| matches!(push, Push::Watch(c, _) if *c == change)).count()
         };
         counts.push(waiters.iter().map(told).collect());
-        // The next one holds the lock now and watches nothing; the others set their watches again.
+        // The next waiter now holds the lock and needs no watch. The others renew their watches.
         for place in leaving + 2..waiters.len() {
             if watched == Watched::Parent
                 && let Err(did) = watch(drive, &parent, &waiters, place, watched)
@@ -99,7 +100,7 @@ pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<S
         }
     }
     for waiter in &waiters {
-        // The answer is followed by the end of the connection.
+        // The server closes the connection after the reply.
         let _ = call(drive, waiter, Request::CloseSession);
     }
     let per_release: Vec<usize> = counts.iter().map(|all| all.iter().sum()).collect();
@@ -117,7 +118,7 @@ fn gather(
     parent: &Path,
     count: u64,
 ) -> Result<Vec<Waiter>, Did<Said>> {
-    // An ensemble’s herd is counted where all of it is decided.
+    // In an ensemble the experiment runs on the leader, which commits every change.
     let server = drive.node(Some("leader")).map_err(Did::Failed)?;
     let mut waiters = Vec::new();
     for number in 1..=count {
@@ -141,7 +142,7 @@ fn create(path: Path, mode: CreateMode) -> Request {
     Request::Create { path, data: "".into(), mode, stat: false }
 }
 
-/// One who waits sets its watch.
+/// Sets a waiter's watch.
 fn watch(
     drive: &mut Drive<'_, ZooKeeper>,
     parent: &Path,

@@ -1,10 +1,11 @@
-//! A client with a library in it, as far as transcripts need one: kazoo, which keeps its session with
-//! pings, tells its application in which state its connection is, and works while it counts on its
-//! lock.
+//! A minimal model of the kazoo client library and its application, for transcripts.
 //!
-//! Source: kazoo 2.11, `protocol/connection.py`: it reads for two thirds of the time-out, pings after
-//! half of that, gives a connection up whose ping is not answered by the next one, and begins a new
-//! session when it hears that the old one is over.
+//! The library pings to keep its session and reports connection states. The application works while
+//! it believes that it holds the lock.
+//!
+//! Source: kazoo 2.11, `protocol/connection.py`. The read timeout is two thirds of the session
+//! timeout, and kazoo pings after half of that. It drops a connection if a ping is unanswered when
+//! the next is due. It starts a new session when it learns of an expiry.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -25,7 +26,7 @@ use crate::sim::{
 use crate::systems::zookeeper::{Code, Packet, Password, Path, Reply, Request, SessionId, Zxid};
 use crate::systems::{Body, Fact, Locks, Settings};
 
-/// How often the application does a piece of work while it counts on its lock.
+/// The interval between units of work while the application believes that it holds the lock.
 const WORK: Micros = Micros::from_millis(5);
 /// How long the library waits until it tries another server.
 const RETRY: Micros = Micros::from_millis(100);
@@ -35,27 +36,27 @@ const PING: u64 = 1;
 const TICK: u64 = 2;
 const AGAIN: u64 = 3;
 
-/// What the application has heard and done since it last went on.
+/// The application's log since it last resumed.
 #[derive(Clone, Default, Debug)]
 struct Pages {
     states: Vec<&'static str>,
-    /// The answer to its create.
+    /// The result of the create.
     created: Option<Result<Path, Code>>,
     work: u64,
-    /// It went on, and has not yet looked after its lock's node.
+    /// The application has resumed and has not checked its lock znode yet.
     woken: bool,
     ops: Vec<(&'static str, String)>,
 }
 
-/// What the application has heard and done; the replay reads it.
+/// The application's log, shared with the runner.
 #[derive(Clone, Default, Debug)]
 pub struct Diary(Rc<RefCell<Pages>>);
 
-/// What the application is told to do.
+/// A command to the application.
 #[derive(Clone, Debug)]
 enum Wish {
     Create(Micros, Request),
-    /// It has just gone on: it will look after its lock's node.
+    /// Check the lock znode after resuming.
     Look,
 }
 
@@ -63,7 +64,7 @@ enum Wish {
 #[derive(Clone, Debug)]
 struct Kazoo {
     servers: usize,
-    /// The place of the server to which it is connected, or tries to be.
+    /// The index of the server that the client is connected or connecting to.
     at: usize,
     timeout: Micros,
     session: Option<(SessionId, Password)>,
@@ -77,7 +78,7 @@ struct Kazoo {
     diary: Diary,
 }
 
-/// The clients of a transcript that are such ones.
+/// The names of a transcript's kazoo clients.
 pub fn minds(transcript: &Transcript) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for step in transcript.steps.iter().filter(|step| step.name.starts_with("kazoo.")) {
@@ -88,7 +89,7 @@ pub fn minds(transcript: &Transcript) -> Vec<String> {
     names
 }
 
-/// One of them, and what it writes down.
+/// Creates a kazoo client and its log.
 pub fn mind(name: &str, servers: usize) -> (Named, Diary) {
     let diary = Diary::default();
     let kazoo = Kazoo {
@@ -108,7 +109,7 @@ pub fn mind(name: &str, servers: usize) -> (Named, Diary) {
     ((name.into(), Box::new(kazoo)), diary)
 }
 
-/// What an application asks of its library.
+/// Runs an application's call to the library.
 pub fn asked(
     drive: &mut Drive<'_, ZooKeeper>,
     client: ProcId,
@@ -118,7 +119,7 @@ pub fn asked(
         return Err(step.name.clone());
     }
     let mut fields = step.args.clone();
-    // Where nothing else is said, the node of its lock holds its name.
+    // By default the lock znode holds the client's name.
     fields.entry("data").or_insert_with(|| step.client.clone().into());
     let args = Args::new("create", &fields);
     let timeout = span(args.number("timeout_ms")?)?;
@@ -142,15 +143,14 @@ pub fn asked(
     })
 }
 
-/// A client is stopped: what its application will hear and do from when it goes on is written down.
+/// Resets a stopped client's log, so that it covers only the time after the resume.
 pub fn suspended(drive: &Drive<'_, ZooKeeper>, client: ProcId) {
     if let Some(diary) = drive.protocol.diaries.get(&client) {
         *diary.0.borrow_mut() = Pages { woken: true, ..Pages::default() };
     }
 }
 
-/// A client went on after it had been stopped: what its application hears and does is an event of the
-/// step, where one is recorded.
+/// Reports a resumed client's log as an event of the step, if the recording has such an event.
 pub fn resumed(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, step: &Step) {
     let name = drive.stage.name(client).to_string();
     let Some(diary) = drive.protocol.diaries.get(&client).cloned() else { return };
@@ -204,7 +204,7 @@ impl Kazoo {
         self.timer = Some(cx.timer(ClockKind::Mono, deadline, key));
     }
 
-    /// After a third of the time-out without a word it pings.
+    /// Schedules a ping after a third of the timeout without a message.
     fn listen(&mut self, cx: &mut Cx<'_, Locks>) {
         self.alarm(cx, Micros(self.timeout.0 / 3), PING);
     }
@@ -214,7 +214,7 @@ impl Kazoo {
         cx.timer(ClockKind::Mono, deadline, TICK);
     }
 
-    /// The connection is lost: the application stops counting on its lock.
+    /// Handles a lost connection. The application stops relying on its lock.
     fn is_suspended(&mut self, cx: &mut Cx<'_, Locks>) {
         if self.connected {
             (self.connected, self.pinged, self.works) = (false, false, false);
@@ -235,7 +235,7 @@ impl Kazoo {
         self.look(cx);
     }
 
-    /// It looks after the node of its lock, once each time that it went on.
+    /// Checks the lock znode with a write, once per resume.
     fn look(&mut self, cx: &mut Cx<'_, Locks>) {
         let own = self.own.clone().filter(|_| self.connected && self.diary.0.borrow().woken);
         if let Some(path) = own {

@@ -1,5 +1,7 @@
-//! Transcripts of ZooKeeper: requests of raw connections, sessions that are known by name, servers
-//! that are known by their part in the ensemble.
+//! The conformance adapter for ZooKeeper.
+//!
+//! Transcripts send requests on raw connections. They identify sessions by symbol and servers by
+//! role.
 
 mod answers;
 pub mod cli;
@@ -28,37 +30,37 @@ use answers::Said;
 use kazoo::Diary;
 use roles::Roles;
 
-/// What reached a client unasked.
+/// A push message to a client.
 #[derive(Clone, Debug)]
 pub enum Push {
     /// A watch has fired.
     Watch(Change, Path),
-    /// What a library has told its application, since it went on.
+    /// A library's notifications to its application since the resume.
     Log(Value),
 }
 
 /// A client's connection.
 #[derive(Clone, Default, Debug)]
 struct Line {
-    /// The server at its other end; none where it is closed.
+    /// The connected server. `None` if the connection is closed.
     server: Option<ProcId>,
-    /// The server at the other end of the last one.
+    /// The server of the most recent connection.
     last: Option<ProcId>,
     /// Whether that server closed it.
     closed_by_server: bool,
-    /// The latest transaction of which its client has heard.
+    /// The latest transaction that the client has seen.
     seen: Zxid,
-    /// The same, when the last connection was lost.
+    /// The value of `seen` when the last connection was lost.
     seen_at_loss: Zxid,
-    /// When something was last sent on it.
+    /// The time of the last request.
     asked: Micros,
 }
 
-/// What is known beside the world: connections, passwords, who leads.
+/// The adapter's state: connections, passwords and server roles.
 pub struct ZooKeeper {
     lines: Table<ProcId, Line>,
     passwords: Table<SessionId, Password>,
-    /// Who asked what, until it is answered.
+    /// The pending requests and their clients.
     asked: Table<u64, (ProcId, Rc<Request>)>,
     roles: Roles,
     diaries: Table<ProcId, Diary>,
@@ -69,7 +71,7 @@ impl Protocol for ZooKeeper {
     type Push = Push;
     type Said = Said;
 
-    /// Only what waits for another server is not answered at once.
+    /// A reply is immediate unless it waits for another server.
     const SETTLE: Micros = Micros::from_millis(20);
 
     fn open(transcript: &Transcript, turn: usize) -> Result<(ZooKeeper, Stage), NotModelled> {
@@ -219,7 +221,7 @@ impl Protocol for ZooKeeper {
         match deed {
             Deed::Restart(server) => {
                 let (roles, stage) = (&drive.protocol.roles, &mut drive.stage);
-                // Too few that are alive find no leader, however long anybody waits.
+                // Without a live majority no leader is elected, so waiting is useless.
                 let up = !roles.most_live(stage) || roles.await_mode(stage, *server).is_some();
                 drive.listen();
                 (!up).then(|| Did::Failed("it finds no leader".into()))
@@ -309,7 +311,7 @@ impl Protocol for ZooKeeper {
     }
 }
 
-/// A server by its part or by its name: `role:leader` is `leader`.
+/// Strips the role prefix from a server name: `role:leader` becomes `leader`.
 fn role(named: &str) -> &str {
     named.strip_prefix("role:").unwrap_or(named)
 }
@@ -321,7 +323,7 @@ fn connection(drive: &Drive<'_, ZooKeeper>, args: &Args<'_>) -> Result<ProcId, N
     raw.ok_or_else(|| args.wrong("client"))
 }
 
-/// Waits until another server leads; whether it followed the one that led before.
+/// Waits for a new leader. With `followed`, checks that it followed the previous leader.
 fn new_leader(drive: &mut Drive<'_, ZooKeeper>, followed: bool) -> Did<Said> {
     let before = drive.protocol.roles.followers().to_vec();
     let elected = drive.wait_until(|drive| {
@@ -336,7 +338,7 @@ fn new_leader(drive: &mut Drive<'_, ZooKeeper>, followed: bool) -> Did<Said> {
     }
 }
 
-/// A client sends a request; the number is that of its answer.
+/// Sends a request and returns the number that its reply will carry.
 fn say(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, server: ProcId, request: Request) -> u64 {
     let number = drive.stage.next_request();
     let request = Rc::new(request);
@@ -348,15 +350,15 @@ fn say(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, server: ProcId, request
     number
 }
 
-/// A client opens a connection, for a new session or for one that it names. Where servers elect or
-/// have only just started it tries again, as the one that was recorded did.
+/// Connects a client with a new or a named session. The client retries while servers elect or start
+/// up, as the recorded client did.
 fn connect(
     drive: &mut Drive<'_, ZooKeeper>,
     client: ProcId,
     step: &Step,
 ) -> Result<Did<Said>, NotModelled> {
     let args = Args::new(&step.name, &step.args);
-    // A span below none is bounded like none.
+    // A negative timeout is clamped like zero.
     let timeout = span(args.number("timeout_ms")?.max(0))?;
     let session = session(drive, &args)?;
     let seen = match args.take("last_zxid_seen") {
@@ -398,7 +400,7 @@ fn connect(
     }
 }
 
-/// The session that a client names, with what proves it.
+/// The session that a client names, with its password.
 fn session(
     drive: &Drive<'_, ZooKeeper>,
     args: &Args<'_>,
@@ -413,14 +415,13 @@ fn session(
     let password = drive.protocol.passwords.get(&id).copied().unwrap_or(Password(0));
     match args.text("password")? {
         None => Ok(Some((id, password))),
-        // No password has the bits of another one turned around.
+        // No password is the bitwise inverse of another.
         Some("wrong") => Ok(Some((id, Password(!password.0)))),
         Some(_) => Err(args.wrong("password")),
     }
 }
 
-/// What a client says that it has seen: a transaction by its name or number, or what somebody had seen
-/// when its connection was lost.
+/// Parses a last seen zxid: a symbol, a number, or a client's zxid when its connection dropped.
 fn seen(drive: &Drive<'_, ZooKeeper>, said: &Value) -> Result<Zxid, NotModelled> {
     let unknown = || format!("what a client has seen: {said}");
     let of = |name: &str| drive.stage.find(name).filter(|_| !name.is_empty());
@@ -450,7 +451,7 @@ fn ping(drive: &mut Drive<'_, ZooKeeper>, client: ProcId) -> Did<Said> {
     }
 }
 
-/// Waits until something comes to a client unasked, and looks how late that is.
+/// Waits for a push message to a client and checks its delay.
 fn wait_for_event(
     drive: &mut Drive<'_, ZooKeeper>,
     client: ProcId,
@@ -463,7 +464,7 @@ fn wait_for_event(
         let whose = whose.and_then(|name| drive.stage.client(name));
         let line = whose.and_then(|whose| drive.protocol.lines.get(&whose));
         let asked = line.ok_or_else(|| args.wrong(name))?.asked;
-        // What the bounds mean is looked at before anybody waits.
+        // Validate the bounds before waiting.
         match super::compare::is_within(bounds, 0) {
             Ok(_) => limits.push((bounds, asked)),
             Err(_) => return Err(args.wrong(name)),

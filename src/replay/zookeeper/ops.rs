@@ -1,5 +1,5 @@
-//! Requests of a transcript as the simulated servers take them. What is not modelled is named: an
-//! operation, a mode, an argument.
+//! Parses transcript steps into ZooKeeper requests. Reports unmodelled operations, modes and
+//! arguments by name.
 
 use std::rc::Rc;
 
@@ -30,11 +30,11 @@ pub fn changes_nothing(name: &str) -> bool {
     LOOKS.contains(&name)
 }
 
-/// A client's operation, all but `connect`. `seen` reads what a `setWatches` says that its client had
-/// seen.
+/// Parses any client operation except `connect`. `seen` parses the last seen zxid of a
+/// `setWatches`.
 ///
 /// # Errors
-/// What of it is not modelled.
+/// Names the part that is not modelled.
 pub fn request(
     args: &Args<'_>,
     seen: &dyn Fn(&Value) -> Result<Zxid, NotModelled>,
@@ -72,7 +72,7 @@ pub fn request(
 fn change(args: &Args<'_>) -> Result<Request, NotModelled> {
     Ok(match args.of() {
         "create" | "create2" | "createContainer" => {
-            // Only the operation of containers says of itself what it creates.
+            // Only `createContainer` implies its mode.
             let mode = match args.text("mode")? {
                 None if args.of() == "createContainer" => CreateMode::Container,
                 mode => create_mode(mode.ok_or_else(|| args.wrong("mode"))?)?,
@@ -138,17 +138,17 @@ fn path(args: &Args<'_>) -> Result<Path, NotModelled> {
     args.word("path").map(Path::new)
 }
 
-/// Watches of a kind, where the record lists them.
+/// The watched paths of one kind, if the recording lists them.
 fn paths(args: &Args<'_>, name: &str) -> Result<Option<Rc<[Path]>>, NotModelled> {
     Ok(args.texts(name)?.map(|paths| paths.into_iter().map(Path::new).collect()))
 }
 
-/// What a create leaves out is empty.
+/// A create's data, empty by default.
 fn data(args: &Args<'_>) -> Result<Rc<str>, NotModelled> {
     Ok(args.text("data")?.unwrap_or_default().into())
 }
 
-/// Any version is none, as −1 is on the wire.
+/// The expected version. `None` means any version, like −1 in the wire protocol.
 fn version(args: &Args<'_>) -> Result<Option<i32>, NotModelled> {
     let Some(version) = args.whole("version")? else { return Ok(None) };
     let version = i32::try_from(version).map_err(|_| args.wrong("version"))?;

@@ -1,4 +1,4 @@
-//! Servers by their part in the ensemble: steps say `leader`, `follower1`, `old leader`, `survivor`.
+//! Resolves a transcript's role names to servers: `leader`, `follower1`, `old leader`, `survivor`.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -7,35 +7,35 @@ use super::super::drive::PATIENCE;
 use super::super::stage::Stage;
 use crate::sim::{Micros, ProcId};
 
-/// What a server is to the others, as `srvr` says it; none while it knows no leader.
+/// A server's role as `srvr` reports it. `None` while the server has no leader.
 pub type Mode = Option<&'static str>;
-/// Where a server says so.
+/// The shared cell where a server publishes its role.
 pub type Sign = Rc<Cell<Mode>>;
 
-/// No more ways are tried to fill in what a transcript leaves open.
+/// The maximum number of variants tried for a transcript's open choices.
 const MOST_TURNS: usize = 16;
 
-/// Who is who.
+/// The mapping from role names to servers.
 pub struct Roles {
     modes: Vec<Sign>,
-    /// Names are of the servers that had these parts at the start, or when a leader was last elected.
+    /// Names refer to the roles at the start, or at the last election.
     leader: Option<ProcId>,
     followers: Vec<ProcId>,
     old_leader: Option<ProcId>,
-    /// Which of the ways this is to fill in what a transcript leaves open, what of it is left for
-    /// later choices, and how many ways the choices so far leave.
+    /// `rest` is the part of the variant number left for later choices. `ways` counts the variants
+    /// so far.
     rest: usize,
     ways: usize,
 }
 
 impl Roles {
-    /// Servers that show their modes there.
+    /// Creates the mapping from the servers' role cells.
     pub fn new(modes: Vec<Sign>, turn: usize) -> Roles {
         let (leader, followers, old_leader) = (None, Vec::new(), None);
         Roles { modes, leader, followers, old_leader, rest: turn, ways: 1 }
     }
 
-    /// The ensemble is there: who leads now is called the leader.
+    /// Waits for the ensemble to form, then assigns the role names.
     pub fn begin(&mut self, stage: &mut Stage) {
         let until = stage.now().plus(PATIENCE);
         while (0..self.modes.len()).any(|place| self.mode(ProcId(place as u16)).is_none())
@@ -46,7 +46,7 @@ impl Roles {
         self.name(stage);
     }
 
-    /// How many ways there were to fill in what the transcript leaves open.
+    /// The number of variants for the transcript's open choices.
     pub fn turns(&self) -> usize {
         self.ways.min(MOST_TURNS)
     }
@@ -75,8 +75,7 @@ impl Roles {
             .collect();
     }
 
-    /// Whether another server leads than the one that was called the leader; it is called so from now
-    /// on.
+    /// Whether a new leader has been elected. If so, reassigns the role names.
     pub fn elected(&mut self, stage: &Stage) -> bool {
         let alive = self.alive(stage);
         let before = self.leader;
@@ -103,7 +102,7 @@ impl Roles {
         &self.followers
     }
 
-    /// Waits until a server knows what it is.
+    /// Waits until a server has a role.
     pub fn await_mode(&self, stage: &mut Stage, server: ProcId) -> Mode {
         let until = stage.now().plus(PATIENCE);
         while self.mode(server).is_none() && stage.now() < until {
@@ -126,8 +125,8 @@ impl Roles {
         }
     }
 
-    /// The server to which a client goes that wants this one: whoever leads now, where the one that
-    /// is called the leader is dead.
+    /// The server that a client reaches under this name. If the named leader is dead, returns the
+    /// current leader.
     pub fn goes_to(&self, stage: &Stage, name: Option<&str>) -> Option<ProcId> {
         let found = self.find(stage, name);
         if name != Some("leader") || !found.is_some_and(|leader| stage.is_down(leader)) {
@@ -137,8 +136,8 @@ impl Roles {
         alive.into_iter().find(|server| self.mode(*server) == Some("leader")).or(found)
     }
 
-    /// The server of a step that leaves open to which of the living ones its client goes: the one to
-    /// which it was connected, and if that is dead, another one each turn.
+    /// Picks a live server for a step that names `survivor`. Prefers the client's last server. If
+    /// that server is dead, each variant picks a different one.
     pub fn survivor(
         &mut self,
         stage: &Stage,

@@ -1,4 +1,4 @@
-//! Which servers a transcript of ZooKeeper describes, and how they were started.
+//! Builds the simulated ZooKeeper servers from a transcript's server description.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -11,12 +11,11 @@ use crate::systems::quorum::{Role, Timing};
 use crate::systems::zookeeper::{Server, Start};
 use crate::systems::{Body, Fact, Locks, Settings};
 
-/// What the servers of the transcripts were started with, where the words about them say nothing
-/// else: the same configuration stands behind all of them.
+/// The defaults for values that a description omits. All recordings share this base configuration.
 const TICK_MS: u64 = 500;
 const INIT_LIMIT: u32 = 20;
 const SYNC_LIMIT: u32 = 6;
-/// An ensemble is no larger.
+/// The maximum ensemble size.
 const MOST: usize = 7;
 
 /// The servers of a transcript.
@@ -26,7 +25,8 @@ pub struct Described {
     timing: Timing,
 }
 
-/// `zookeeper 3.8.0 (…)`. Another release may answer otherwise, so it is not played.
+/// Checks a version such as `zookeeper 3.8.0 (…)`. Rejects other releases, which may reply
+/// differently.
 pub fn version(text: &str) -> Result<(), NotModelled> {
     let number = text.strip_prefix("zookeeper ").unwrap_or_default();
     let number = number.split_whitespace().next().unwrap_or_default();
@@ -37,7 +37,7 @@ pub fn version(text: &str) -> Result<(), NotModelled> {
     }
 }
 
-/// `standalone, tickTime=500 …` or `3 servers …, syncLimit*tickTime = 3000 ms`.
+/// Parses `standalone, tickTime=500 …` or `3 servers …, syncLimit*tickTime = 3000 ms`.
 pub fn described(text: &str) -> Result<Described, NotModelled> {
     let unknown = || format!("the servers `{text}`");
     let (first, rest) = text.split_once([' ', ',']).unwrap_or((text, ""));
@@ -79,7 +79,7 @@ pub fn described(text: &str) -> Result<Described, NotModelled> {
     Ok(Described { count, timing })
 }
 
-/// These servers, called `z1`, `z2`, …, and where each shows what it is to the others.
+/// Creates the servers `z1`, `z2`, …, and the cells where they publish their roles.
 pub fn servers(described: &Described) -> (Vec<Named>, Vec<Sign>) {
     let all: Rc<[ProcId]> = (0..described.count as u16).map(ProcId).collect();
     let one = |place: usize| {
@@ -100,7 +100,7 @@ pub fn servers(described: &Described) -> (Vec<Named>, Vec<Sign>) {
     (0..described.count).map(one).unzip()
 }
 
-/// A server that shows what it is to the others, as the real ones say it to whoever asks `srvr`.
+/// A server that publishes its role, as real servers do through `srvr`.
 #[derive(Clone, Debug)]
 struct Shown {
     server: Server,

@@ -1,12 +1,12 @@
-//! Steps of a transcript in ZooKeeper's words: what was asked as `zkCli.sh` takes it where it has the
-//! command, what was answered as its fields are called there.
+//! Formats ZooKeeper transcript steps for display, with the commands and field names of `zkCli.sh`
+//! where possible.
 
 use serde_json::{Map, Value};
 
 use super::super::shown::{pairs, plain, quoted};
 use super::super::transcript::Step;
 
-/// What a client asked; none for what is not a request of ZooKeeper's.
+/// Formats a client's request. `None` if the step is not a ZooKeeper request.
 pub fn asked(step: &Step) -> Option<String> {
     if step.client == "harness" {
         return None;
@@ -111,7 +111,7 @@ fn command(name: &str, args: &Map<String, Value>) -> String {
     words.join(" ")
 }
 
-/// What was answered, or what is told of the world; none where it has no form of ZooKeeper's own.
+/// Formats a reply or a state check. `None` if the type is not specific to ZooKeeper.
 pub fn answered(reply: &Value) -> Option<String> {
     let field = |name: &str| reply.get(name);
     let kind = field("type").and_then(Value::as_str).unwrap_or_default();
@@ -160,7 +160,7 @@ pub fn answered(reply: &Value) -> Option<String> {
     Some(lines.join("\n"))
 }
 
-/// A stat by the names that `zkCli.sh` has for its fields.
+/// Formats a stat with the field names of `zkCli.sh`.
 fn stat(stat: &Map<String, Value>) -> String {
     let names = [
         ("czxid", "cZxid"),
@@ -174,14 +174,14 @@ fn stat(stat: &Map<String, Value>) -> String {
     ];
     let fields = names.iter().filter_map(|(name, shown)| {
         let value = stat.get(*name)?;
-        // What is 0 in most znodes says nothing where it is.
+        // These fields are 0 in most znodes, so omit a 0.
         let silent = ["ephemeralOwner", "numChildren"].contains(name) && value.as_i64() == Some(0);
         (!silent).then(|| format!("{shown} {}", plain(value)))
     });
     fields.collect::<Vec<_>>().join(", ")
 }
 
-/// What came unasked: a watch event in words, or what a library told its application.
+/// Formats a watch event, or a library's notifications to its application.
 pub fn came(event: &Value) -> Option<String> {
     match event.get("type").and_then(Value::as_str)? {
         "watch" => {
