@@ -3,13 +3,13 @@
 
 use std::fmt::Debug;
 
-use super::heart::{Due, Heart};
-use super::proc::{TaskState, TimerKey};
+use super::kernel::{Due, Heart};
+use super::network::{ConnId, Departure, MessageFault, OnTheWay};
+use super::process::{TaskState, TimerKey};
 use super::program::{Instr, Outcome, Pc, Trigger};
 use super::record::{Causes, EventId, MessageInfo, MsgId, Sink, What};
 use super::rng::{Purpose, keyed, up_to};
 use super::time::{ClockKind, Clocks, Local, Micros};
-use super::wire::{ConnId, Departure, MessageFault, OnTheWay};
 
 /// A process of a scenario: the index of its lane.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -1,9 +1,9 @@
 //! Applies faults to a world: stops and resumes, network cuts, clock changes, crashes and restarts.
 
 use super::actor::{CrashKind, Domain, ProcId};
-use super::heart::Due;
+use super::kernel::Due;
 use super::plan::Fault;
-use super::proc::Letter;
+use super::process::Letter;
 use super::record::{Causes, EventId, Sink, What};
 use super::time::{Clocks, Micros};
 use super::world::World;

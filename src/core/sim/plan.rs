@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::actor::{Actor, CrashKind, Domain, Halt, ProcId};
+use super::network::MessageFault;
 use super::program::Task;
 use super::time::{Clocks, Micros, Ratio};
-use super::wire::MessageFault;
 
 /// A fault that happens at a scheduled time. [`Plan`] lists faults triggered by an instruction or
 /// message separately.

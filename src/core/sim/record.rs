@@ -2,8 +2,8 @@
 //! outside the world.
 
 use super::actor::{CrashKind, Domain, Halt, ProcId};
+use super::network::ConnId;
 use super::time::{Micros, Ratio};
-use super::wire::ConnId;
 
 /// The index of an event in its record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

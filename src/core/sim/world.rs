@@ -5,13 +5,13 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Actor, CrashKind, Cx, Domain, Flow, Halt, ProcId, TimerId};
-use super::heart::{Due, Heart};
+use super::kernel::{Due, Heart};
+use super::network::{Arrival, ConnId, OnTheWay, Slot, Wire};
 use super::plan::{Fault, Plan};
-use super::proc::{Kept, Letter, Proc, TaskNow, TaskState, TimerKey};
+use super::process::{Kept, Letter, Proc, TaskNow, TaskState, TimerKey};
 use super::program::{Instr, Outcome, Pc, Trigger};
 use super::record::{Causes, EventId, Limit, Sink, What};
 use super::time::{ClockKind, Clocks, Micros};
-use super::wire::{Arrival, ConnId, OnTheWay, Slot, Wire};
 use std::cmp::Reverse;
 
 /// The maximum number of events in a run. At this limit the run ends with a limit event.

@@ -2,13 +2,12 @@
 
 use std::collections::VecDeque;
 
-use super::actor::Domain;
-use super::actor::{Halt, ProcId, TimerId, Waiting};
+use super::actor::{Domain, Halt, ProcId, TimerId, Waiting};
+use super::network::ConnId;
 use super::plan::ProcPlan;
 use super::program::{Outcome, Pc};
 use super::record::{Causes, EventId, MsgId};
 use super::time::{ClockKind, Clocks, Local, Micros};
-use super::wire::ConnId;
 
 /// The execution state of a task.
 #[derive(Clone, PartialEq, Debug)]

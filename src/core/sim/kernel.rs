@@ -5,13 +5,13 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Domain, Halt, ProcId, TimerId};
-use super::fork::Step;
+use super::control::Step;
+use super::network::{ConnId, Slot, Wire};
 use super::plan::Plan;
-use super::proc::{Kept, Proc, TaskState, TimerKey, TimerSlot};
+use super::process::{Kept, Proc, TaskState, TimerKey, TimerSlot};
 use super::program::Instr;
 use super::record::{Causes, Event, EventId, Sink, What};
 use super::time::{ClockKind, Local, Micros};
-use super::wire::{ConnId, Slot, Wire};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Due {

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::actor::{Domain, Halt, ProcId};
-use super::heart::{Due, Heart};
+use super::kernel::{Due, Heart};
 use super::record::MsgId;
 use super::time::Micros;
 use super::world::World;
