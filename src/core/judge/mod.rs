@@ -4,18 +4,18 @@
 //! follows from the accepted history alone. The judge reads only [`Testimony`], so it never knows
 //! which system it judges.
 
-mod bench;
 mod grants;
 mod history;
-mod memory;
+mod judge;
 mod progress;
+mod read_sets;
 mod sections;
 mod spans;
 mod testimony;
 mod verdict;
 
-pub use bench::{Bench, Setup, judge};
 pub use history::{Effect, History, Ruling};
+pub use judge::{Bench, Setup, judge};
 pub use spans::{Span, total, union, without};
 pub use testimony::{
     Ask, Ballot, BeliefEnd, CellId, Cells, Grant, LockId, Mode, Operation, Reason, Rejection, Seat,

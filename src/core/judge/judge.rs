@@ -5,8 +5,8 @@ mod resource;
 
 use super::grants::Grants;
 use super::history::History;
-use super::memory::Memory;
 use super::progress::Progress;
+use super::read_sets::Memory;
 use super::sections::Sections;
 use super::spans::Span;
 use super::testimony::{
