@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
-use lockscope::run::{Course, MOST_EDITS, Parting, Span, kind};
+use lockscope::run::{Course, MOST_EDITS, Parting, Span, event};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::fault::Fault;
 use lockscope::ui::hold::Number;
@@ -159,7 +159,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         let [on, off] = versus.runs().expect("both run");
         let parting = versus.parting.expect("they part");
         let kinds = [(on, parting.here), (off, parting.there)]
-            .map(|(run, event)| kind::kind(run.record.event(event.expect("both go on"))));
+            .map(|(run, event)| event::kind(run.record.event(event.expect("both go on"))));
         assert_eq!(kinds, ["reject", "accept"]);
         assert_eq!(parting.at, Micros::from_millis(13_250));
         let words = versus.words();

@@ -7,7 +7,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use lockscope::run::kind;
+use lockscope::run::event;
 use lockscope::sim::EventId;
 use lockscope::ui::route::Route;
 use lockscope::ui::state::State;
@@ -736,7 +736,7 @@ fn a_link_leads_to_the_run_that_was_asked_for() {
     assert_eq!(state.notes, Vec::<String>::new());
     let ran = lockscope(&[&["run", RACE, "--format", "json"], &edits[..]].concat(), b"").out;
     assert!(ran.contains(&format!("{:016x}", state.show.run.hash())));
-    let kind = state.head.event.map(|e| kind::kind(state.show.run.record.event(EventId(e))));
+    let kind = state.head.event.map(|e| event::kind(state.show.run.record.event(EventId(e))));
     assert_eq!(kind, Some("grant"));
     assert_eq!(Route::of(&state), fragment, "the page writes the same link");
 }

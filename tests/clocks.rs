@@ -9,7 +9,7 @@ mod support;
 
 use lockscope::judge::{Interval, IntervalKind};
 use lockscope::lesson::Lesson;
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::sim::{ClockKind, EventId, Micros, ProcId};
 use lockscope::systems::Registry;
 use support::{Case, released, when};
@@ -368,7 +368,7 @@ fn stops_of_several_kinds_do_not_disturb_each_other() {
         .edits("at 1s suspend client-a for 4s; at 2s freeze client-a for 1s; at 4s pause client-a for 3s")
         .run();
     let own = run.record.events.iter().filter(|e| e.node == ProcId(0));
-    let told: Vec<(u64, &str)> = own.map(|e| (e.at.0 / 1_000_000, kind::kind(e))).collect();
+    let told: Vec<(u64, &str)> = own.map(|e| (e.at.0 / 1_000_000, event::kind(e))).collect();
     let all = [
         (0, "start"),
         (0, "sleep"),

@@ -7,7 +7,7 @@ use lockscope::diagram::{
 };
 use lockscope::judge::{SessionState, Standing, Testimony};
 use lockscope::narrate;
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::sim::{EventId, Micros, Set, What};
 use lockscope::systems::Registry;
 use support::Case;
@@ -280,7 +280,7 @@ fn watching_the_parent_is_told_as_that_and_not_as_watching_who_stands_before() {
             asks.clone().count() > 1 && asks.clone().all(|words| words.contains(asked)),
             "{said:?}"
         );
-        let told = knows(&run, |run, id| kind::kind(run.record.event(id)) == "watched").join("; ");
+        let told = knows(&run, |run, id| event::kind(run.record.event(id)) == "watched").join("; ");
         let watches: Vec<&str> =
             told.split("; ").filter(|line| line.contains(" watches ")).collect();
         assert!(!watches.is_empty() && watches.iter().all(|line| line.contains(watched)), "{told}");

@@ -4,7 +4,7 @@ mod support;
 
 use lockscope::diagram::{Picture, through_eyes};
 use lockscope::narrate;
-use lockscope::run::eyes::{Eyes, Seen, Sight, alike};
+use lockscope::run::perspective::{Eyes, Seen, Sight, alike};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{EventId, Local, ProcId, What};
 use lockscope::systems::Registry;

@@ -4,7 +4,7 @@
 mod support;
 
 use lockscope::judge::IntervalKind;
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::systems::{Fact, Piece, Registry};
 use support::{Case, counters};
 
@@ -28,7 +28,7 @@ fn b40() -> Case {
 
 fn count(run: &Run, what: &str, node: &str) -> usize {
     let node = run.names().find(node);
-    run.record.events.iter().filter(|e| kind::kind(e) == what && Some(e.node) == node).count()
+    run.record.events.iter().filter(|e| event::kind(e) == what && Some(e.node) == node).count()
 }
 
 /// The number of delivered messages with this name.

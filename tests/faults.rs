@@ -4,7 +4,7 @@
 mod support;
 
 use lockscope::judge::Testimony;
-use lockscope::run::{Run, kind};
+use lockscope::run::{Run, event};
 use lockscope::sim::{CrashKind, Disk, Micros, Outcome, ProcId, What};
 use support::{Case, lines, when};
 
@@ -19,7 +19,7 @@ fn one() -> Case {
 /// The kinds of a node's events, in order.
 fn told(run: &Run, node: u16) -> Vec<&'static str> {
     let own = run.record.events.iter().filter(|e| e.node == ProcId(node));
-    own.map(kind::kind).collect()
+    own.map(event::kind).collect()
 }
 
 #[test]
@@ -60,10 +60,10 @@ fn on_resume_the_program_goes_first_then_what_arrived_then_timers_unless_the_swi
     };
     let order = |case: Case| {
         let run = case.run();
-        let back = run.record.events.iter().rposition(|e| kind::kind(e) == "resume");
+        let back = run.record.events.iter().rposition(|e| event::kind(e) == "resume");
         let after = &run.record.events[back.expect("it resumes")..];
         let now = after.iter().take_while(|e| e.at == after[0].at);
-        now.filter(|e| e.node == ProcId(0)).map(kind::kind).collect::<Vec<_>>()
+        now.filter(|e| e.node == ProcId(0)).map(event::kind).collect::<Vec<_>>()
     };
     let program = order(case());
     let timers = order(case().set("resume.order", "timers-first"));
@@ -120,7 +120,7 @@ fn a_request_and_its_answer_are_lost_independently_and_both_look_the_same_to_the
         all.insert(write + 1, "lose");
         all
     });
-    let accepted = |run: &Run| run.record.events.iter().any(|e| kind::kind(e) == "accept");
+    let accepted = |run: &Run| run.record.events.iter().any(|e| event::kind(e) == "accept");
     assert!(!accepted(&lost) && accepted(&unanswered));
 }
 
@@ -250,7 +250,7 @@ fn three_ways_to_die_differ_in_what_survives_and_in_who_is_told() {
         // Count only resets before the restart. Afterwards, any use of the old connection causes a
         // reset.
         let dead = run.record.events.iter().filter(|e| e.at < Micros::from_secs(5));
-        assert_eq!(dead.filter(|e| kind::kind(e) == "reset").count() > 0, told, "{word}");
+        assert_eq!(dead.filter(|e| event::kind(e) == "reset").count() > 0, told, "{word}");
         // The lease survives every kind of crash.
         assert_eq!(run.judgement.verdict.double_grant, 0, "{word}");
         assert_eq!(run.compiled.edits[0].to_string(), format!("at 3s {word} lock-service"));
@@ -283,7 +283,7 @@ fn whoever_learns_late_that_a_connection_is_gone_loses_only_what_was_asked_on_it
     // B waits in the service's queue. A crash of the resource does not affect that request.
     let run = case("at 700ms kill resource; at 800ms restart resource").run();
     let asked = |who| run.record.events.iter().filter(move |e| e.node == ProcId(who));
-    assert_eq!(asked(1).filter(|e| kind::kind(e) == "acquire").count(), 1);
+    assert_eq!(asked(1).filter(|e| event::kind(e) == "acquire").count(), 1);
     assert_eq!(run.judgement.verdict.stalled, 0);
 }
 

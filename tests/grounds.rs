@@ -7,12 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use lockscope::narrate;
-use lockscope::replay;
-use lockscope::run::kind::kind;
+use lockscope::run::event::kind;
 use lockscope::run::{NodeKind, Run, grounds};
 use lockscope::sim::{Event, EventId, What};
 use lockscope::systems::{Basis, Kind, RESOURCE_RULES, Registry, Rule};
+use lockscope::{narrate, replay};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))

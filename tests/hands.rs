@@ -123,7 +123,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     let open = race();
     let told = open.show.head(open.show.decisions.iter().copied().find(|e| {
         let event = &open.show.run.record.events[*e as usize];
-        lockscope::run::kind::kind(event) == "resume"
+        lockscope::run::event::kind(event) == "resume"
     }));
     let at = open.after(Action::GoTo(told.event));
     let y = grip(&at, LENGTH).point.y;

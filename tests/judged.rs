@@ -3,7 +3,7 @@
 mod support;
 
 use lockscope::judge::IntervalKind;
-use lockscope::run::{ResourceSpec, kind};
+use lockscope::run::{ResourceSpec, event};
 use support::{Case, overlaps, race, seeds, transfer, when};
 
 #[test]
@@ -327,7 +327,7 @@ fn a_task_that_stops_another_one_goes_on() {
         .task("client-a", "heartbeat", "loop; sleep 300ms; renew; end")
         .run();
     assert!(when(&run, "release", "client-a", 1).0 > 1_000_000);
-    let kinds = run.record.events.iter().map(lockscope::run::kind::kind);
+    let kinds = run.record.events.iter().map(lockscope::run::event::kind);
     assert!(kinds.into_iter().all(|kind| kind != "limit"));
 }
 
@@ -373,7 +373,7 @@ fn a_reset_of_an_old_connection_leaves_the_new_one_alone() {
         .client("client-a", "0s", a)
         .edits("at 1s crash resource; at 1010ms restart resource");
     let run = case.run();
-    let resets = run.record.events.iter().filter(|e| kind::kind(e) == "reset").count();
+    let resets = run.record.events.iter().filter(|e| event::kind(e) == "reset").count();
     assert_eq!(resets, 1);
     assert!(run.record.messages.iter().filter(|m| m.body.name == "write").count() == 2);
 }

@@ -2,7 +2,7 @@
 
 mod support;
 
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::sim::{Limit, Micros};
 use lockscope::systems::Registry;
 use support::{Case, when};
@@ -23,7 +23,7 @@ fn wrong_line(program: &str) -> String {
 
 fn kinds(run: &Run, node: &str) -> Vec<&'static str> {
     let node = run.names().find(node).expect("the node exists");
-    run.record.events.iter().filter(|e| e.node == node).map(kind::kind).collect()
+    run.record.events.iter().filter(|e| e.node == node).map(event::kind).collect()
 }
 
 /// A and B write one cell, each under a lock of its own.
@@ -211,10 +211,10 @@ fn one_mark_for_two_locks_refuses_a_rightful_holder_for_ever() {
     assert_eq!((v.legit_rejected, v.stale_attempts, v.overlap_us), (3, 0, 0));
     let said = lockscope::narrate::headline(&run);
     assert_eq!(said.word, "The rightful holder was refused.");
-    let refused = run.record.events.iter().position(|e| kind::kind(e) == "reject");
+    let refused = run.record.events.iter().position(|e| event::kind(e) == "reject");
     let refused = lockscope::sim::EventId(refused.expect("B is refused") as u32);
     let by = lockscope::run::why::refuser(&run, refused).expect("there is a reason");
-    assert_eq!(kind::kind(run.record.event(by)), "accept", "A's write raised the mark");
+    assert_eq!(event::kind(run.record.event(by)), "accept", "A's write raised the mark");
     let v = case("per-lock").verdict();
     assert_eq!((v.legit_rejected, v.stale_attempts), (0, 0));
 }

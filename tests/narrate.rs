@@ -13,7 +13,7 @@ use lockscope::judge::{
     Token, TruthEnd, Write, judge,
 };
 use lockscope::narrate::{self, Tone};
-use lockscope::run::{Run, kind};
+use lockscope::run::{Run, event};
 use lockscope::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
 use lockscope::ui::hearing::Hearing;
 use support::{Case, counters, race, random_case, seeds, transfer};
@@ -163,7 +163,7 @@ fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
 #[test]
 fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
     let run = race().edits("set resource.check token").run();
-    let at = ids(&run).find(|id| kind::kind(run.record.event(*id)) == "accept").expect("a write");
+    let at = ids(&run).find(|id| event::kind(run.record.event(*id)) == "accept").expect("a write");
     let world = run.world_at(at);
     assert_eq!(
         narrate::summary(&run, &world),
@@ -265,7 +265,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
             let what = &run.record.event(id).what;
             let again = replay("every_event", seed);
             assert!(reads_well(&sentence), "{sentence:?} for {what:?}; {again}");
-            told.insert(kind::kind(run.record.event(id)));
+            told.insert(event::kind(run.record.event(id)));
         }
         for (_, finding) in narrate::findings(&run) {
             assert!(reads_well(&finding), "{finding:?}; {}", replay("every_event", seed));
@@ -277,7 +277,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
     }
     // Stops of two kinds at once are rare in random runs.
     let stops = race().edits("at 2s suspend client-a for 4s; at 3s freeze client-a for 1s").run();
-    told.extend(stops.record.events.iter().map(kind::kind));
+    told.extend(stops.record.events.iter().map(event::kind));
     // Cover failover and eviction.
     let program = "acquire; read x; work 3s; write x = x + 1; release";
     let orders = counters("redis", program, "1s").set("redis.replicas", "1").edits(
@@ -287,7 +287,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
     for id in ids(&orders) {
         let sentence = narrate::sentence(&orders, id);
         assert!(reads_well(&sentence), "{sentence:?}");
-        told.insert(kind::kind(orders.record.event(id)));
+        told.insert(event::kind(orders.record.event(id)));
     }
     // Cover the records of Redlock masters and the client's vote count.
     let program = "acquire; read x; work 1s; renew; write x = x + 1; release";
@@ -301,7 +301,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
         for id in ids(&run) {
             let sentence = narrate::sentence(&run, id);
             assert!(reads_well(&sentence), "{sentence:?}");
-            told.insert(kind::kind(run.record.event(id)));
+            told.insert(event::kind(run.record.event(id)));
         }
     }
     // Cover consensus events and the lock queue.
@@ -311,22 +311,23 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
         for id in ids(&run) {
             let sentence = narrate::sentence(&run, id);
             assert!(reads_well(&sentence), "{sentence:?}");
-            told.insert(kind::kind(run.record.event(id)));
+            told.insert(event::kind(run.record.event(id)));
         }
     }
     let mut run = race().run();
-    let grant = ids(&run).find(|id| kind::kind(run.record.event(*id)) == "grant").expect("a grant");
+    let grant =
+        ids(&run).find(|id| event::kind(run.record.event(*id)) == "grant").expect("a grant");
     for what in rare_events(Grant(grant)) {
         let event = Event { at: run.end, node: ProcId(2), what, causes: Causes::NONE };
         run.record.events.push(event);
         let id = EventId(run.record.events.len() as u32 - 1);
         let sentence = narrate::sentence(&run, id);
         assert!(reads_well(&sentence), "{sentence:?}");
-        told.insert(kind::kind(run.record.event(id)));
+        told.insert(event::kind(run.record.event(id)));
     }
     if std::env::var("SEED").is_err() {
         let missing: Vec<&str> =
-            kind::KINDS.iter().map(|k| k.0).filter(|k| !told.contains(k)).collect();
+            event::KINDS.iter().map(|k| k.0).filter(|k| !told.contains(k)).collect();
         assert!(missing.is_empty(), "no run of this test has {missing:?}");
     }
 }

@@ -3,7 +3,7 @@
 
 mod support;
 
-use lockscope::run::{Run, kind};
+use lockscope::run::{Run, event};
 use lockscope::sim::{EventId, Micros};
 use support::{Case, waits, when};
 
@@ -20,7 +20,7 @@ const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 fn told(run: &Run, what: &str, node: &str) -> Vec<String> {
     let node = run.names().find(node).expect("the node exists");
     let events = run.record.events.iter().enumerate();
-    let mine = events.filter(|(_, e)| e.node == node && kind::kind(e) == what);
+    let mine = events.filter(|(_, e)| e.node == node && event::kind(e) == what);
     mine.map(|(i, _)| lockscope::narrate::sentence(run, EventId(i as u32))).collect()
 }
 

@@ -159,7 +159,7 @@ fn causes(run: &Run) -> Vec<Cause> {
             Some(Testimony::Evict(_)) => Some(Cause::Eviction),
             Some(Testimony::Lead(_)) => Some(Cause::FailOver),
             Some(Testimony::Free(grant, TruthEnd::Removed(by))) => {
-                let whose = lockscope::run::kind::grantee(&run.record, *grant);
+                let whose = lockscope::run::event::grantee(&run.record, *grant);
                 (whose != Some(*by)).then_some(Cause::Foreign)
             }
             _ => None,

@@ -6,7 +6,7 @@ mod support;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockscope::judge::{Testimony, Verdict};
-use lockscope::run::{NodeKind, Run, compile, kind};
+use lockscope::run::{NodeKind, Run, compile, event};
 use lockscope::search::{Aim, CHECKS, Proof};
 use lockscope::sim::{Micros, What};
 use lockscope::systems::Registry;
@@ -30,7 +30,7 @@ fn order(run: &Run) -> String {
     for event in &run.record.events {
         let node = run.names().node(event.node).id.clone();
         let address = event.message().map(|m| run.names().message(run.record.message(m)));
-        let words = format!("{} {}", kind::kind(event), address.unwrap_or_default());
+        let words = format!("{} {}", event::kind(event), address.unwrap_or_default());
         let section = matches!(
             event.note(),
             Some(

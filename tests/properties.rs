@@ -8,7 +8,7 @@ mod support;
 use std::collections::BTreeMap;
 
 use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{Action, Run, Whom, kind, parse_edit};
+use lockscope::run::{Action, Run, Whom, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
 use support::{Draws, random_case, random_edit, seeds};
@@ -138,7 +138,7 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
         for (index, edit) in run.compiled.edits.iter().enumerate() {
             let Some(id) = run.edit_events[index] else { continue };
             let event = run.record.event(id);
-            let is = |kinds: &[&str]| kinds.contains(&kind::kind(event));
+            let is = |kinds: &[&str]| kinds.contains(&event::kind(event));
             let right = match &edit.action {
                 Action::Halt(whom, _, span) => {
                     let who = run.names().find(whom.node()) == Some(event.node);
@@ -252,7 +252,7 @@ fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
         for interval in &run.judgement.intervals {
             assert!(interval.from <= interval.to && interval.to <= run.end, "{hint}");
         }
-        let grants = run.record.events.iter().filter(|e| kind::kind(e) == "grant").count();
+        let grants = run.record.events.iter().filter(|e| event::kind(e) == "grant").count();
         assert_eq!(v.grants, grants as u64, "{hint}");
         // The service never has two conflicting leases at once. Without clock faults at the
         // service, only a release breaks a promise. That release is careless, or it is the client's
@@ -262,7 +262,7 @@ fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
         });
         for finding in &run.judgement.findings {
             if let (Finding::Broken { event, .. }, false) = (finding, touched) {
-                let what = kind::kind(run.record.event(*event));
+                let what = event::kind(run.record.event(*event));
                 assert!(["free", "remove"].contains(&what), "{hint}");
             }
         }

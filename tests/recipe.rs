@@ -4,7 +4,7 @@
 mod support;
 
 use lockscope::judge::{Ask, SessionState, Testimony};
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::sim::{EventId, Micros, Outcome};
 use lockscope::systems::Registry;
 use lockscope::systems::zookeeper::PROFILES;
@@ -61,7 +61,7 @@ fn named(run: &Run, name: &str, of: &str) -> Vec<Micros> {
 fn told(run: &Run, what: &str, node: &str) -> Vec<String> {
     let node = run.names().find(node).expect("the node exists");
     let events = run.record.events.iter().enumerate();
-    let mine = events.filter(|(_, e)| e.node == node && kind::kind(e) == what);
+    let mine = events.filter(|(_, e)| e.node == node && event::kind(e) == what);
     mine.map(|(i, _)| lockscope::narrate::sentence(run, EventId(i as u32))).collect()
 }
 
@@ -130,7 +130,7 @@ fn drain(n: usize, watch: &str) -> Run {
 
 /// The number of watch events that each release triggers.
 fn wake_ups(run: &Run) -> Vec<usize> {
-    let releases = run.record.events.iter().filter(|e| kind::kind(e) == "free").map(|e| e.at);
+    let releases = run.record.events.iter().filter(|e| event::kind(e) == "free").map(|e| e.at);
     let woken = |at| {
         let messages = run.record.messages.iter();
         let events = messages.filter(|m| m.body.name.starts_with("Node"));
@@ -356,7 +356,7 @@ fn whoever_waits_looks_again_when_its_connection_was_lost_unless_watches_are_for
             .client("client-b", "500ms", "acquire; release")
             .edits("at 2s crash zk-b")
             .until("15s"));
-        let lists = |e: &&_| kind::kind(e) == "list";
+        let lists = |e: &&_| event::kind(e) == "list";
         let b = run.names().find("client-b").expect("it is there");
         run.record.events.iter().filter(lists).filter(|e| e.node == b).count()
     };

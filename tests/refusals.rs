@@ -5,7 +5,7 @@ mod support;
 
 use lockscope::judge::{Ask, IntervalKind, Reason, Testimony};
 use lockscope::narrate::{headline, log, waits, why_text};
-use lockscope::run::{NodeKind, Run, kind};
+use lockscope::run::{NodeKind, Run, event};
 use lockscope::sim::{Event, EventId, Micros, Outcome};
 use support::{Case, when};
 
@@ -28,7 +28,7 @@ fn reaper(system: &str) -> Case {
 
 fn count(run: &Run, what: &str, node: &str) -> usize {
     let node = run.names().find(node).expect("the node exists");
-    run.record.events.iter().filter(|e| kind::kind(e) == what && e.node == node).count()
+    run.record.events.iter().filter(|e| event::kind(e) == what && e.node == node).count()
 }
 
 /// How often a program has slept.
@@ -38,7 +38,7 @@ fn slept(run: &Run, node: &str) -> usize {
 
 fn last(run: &Run, what: &str, node: &str) -> EventId {
     let node = run.names().find(node).expect("the node exists");
-    let is = |e: &Event<Testimony>| kind::kind(e) == what && e.node == node;
+    let is = |e: &Event<Testimony>| event::kind(e) == what && e.node == node;
     EventId(run.record.events.iter().rposition(is).expect("there is one") as u32)
 }
 

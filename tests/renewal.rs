@@ -4,7 +4,7 @@
 mod support;
 
 use lockscope::judge::Verdict;
-use lockscope::run::{Run, kind};
+use lockscope::run::{Run, event};
 use support::{Case, lines, race, when};
 
 const BEAT: &str = "loop; sleep 3s; renew; end";
@@ -19,7 +19,7 @@ fn train() -> Case {
 }
 
 fn count(run: &Run, what: &str) -> usize {
-    run.record.events.iter().filter(|e| kind::kind(e) == what).count()
+    run.record.events.iter().filter(|e| event::kind(e) == what).count()
 }
 
 fn counts(v: &Verdict) -> (u64, u64, u64) {
@@ -66,7 +66,7 @@ fn what_a_client_does_about_a_lost_lease_decides_between_lost_work_and_lost_safe
     let v = &stopped.judgement.verdict;
     assert_eq!((v.stale_attempts, v.harmed()), (0, false));
     let client = stopped.names().find("client-a").expect("it exists");
-    let mut writes = stopped.record.events.iter().filter(|e| kind::kind(e) == "write");
+    let mut writes = stopped.record.events.iter().filter(|e| event::kind(e) == "write");
     assert!(writes.all(|e| e.node != client), "its work is lost");
     // A paused process checks no clock, so it cannot stop until it resumes.
     let paused = on_lost(train(), "stop").edits("at 14500ms pause client-a for 14s").run();
@@ -319,7 +319,7 @@ fn a_belief_ends_by_the_rule_that_the_client_keeps() {
 fn the_inspector_says_which_rule_a_belief_rests_on() {
     let said = |case: Case| {
         let run = case.run();
-        let believed = run.record.events.iter().position(|e| kind::kind(e) == "believe");
+        let believed = run.record.events.iter().position(|e| event::kind(e) == "believe");
         let event = lockscope::sim::EventId(believed.expect("it believes") as u32 + 1);
         let client = run.names().find("client-a").expect("it exists");
         let beliefs = lockscope::narrate::beliefs(&run, &run.world_at(event), client);

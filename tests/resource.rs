@@ -3,7 +3,7 @@
 mod support;
 
 use lockscope::judge::{IntervalKind, Verdict};
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::systems::Registry;
 use support::{Case, lines, when};
 
@@ -31,7 +31,7 @@ fn claiming(case: Case) -> Case {
 }
 
 fn count(run: &Run, what: &str) -> usize {
-    run.record.events.iter().filter(|e| kind::kind(e) == what).count()
+    run.record.events.iter().filter(|e| event::kind(e) == what).count()
 }
 
 fn errors(case: &Case) -> String {
@@ -239,7 +239,7 @@ fn a_gateway_stops_what_goes_through_it_and_nothing_that_goes_around() {
     // The gateway performs the check, not the resource.
     let run = through("concurrent").run();
     let names = run.names();
-    let rejects = run.record.events.iter().filter(|e| kind::kind(e) == "reject");
+    let rejects = run.record.events.iter().filter(|e| event::kind(e) == "reject");
     assert!(rejects.into_iter().all(|e| names.node(e.node).id == "gateway"));
 }
 
@@ -394,8 +394,8 @@ fn a_token_that_is_read_later_may_be_the_number_of_the_newer_holder() {
         .record
         .events
         .iter()
-        .filter(|e| kind::kind(e) == "mint")
-        .filter_map(|e| kind::token(&run.record, e))
+        .filter(|e| event::kind(e) == "mint")
+        .filter_map(|e| event::token(&run.record, e))
         .map(|t| t.0)
         .collect();
     assert_eq!(tokens, [42, 42], "{}", lockscope::narrate::log(&run));
@@ -408,7 +408,7 @@ fn what_lies_between_check_and_write_is_shown() {
     let mut case = late("token-racy").set("resource.gap", "500ms");
     case.edits = lines("");
     let run = case.run();
-    let admitted = run.record.events.iter().position(|e| kind::kind(e) == "admit").expect("one");
+    let admitted = run.record.events.iter().position(|e| event::kind(e) == "admit").expect("one");
     let world = run.world_at(lockscope::sim::EventId(admitted as u32));
     let knows = lockscope::narrate::knows(&run, &world);
     let resource = knows.last().expect("the resource stands last");

@@ -9,7 +9,7 @@ mod support;
 use std::collections::BTreeMap;
 
 use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{Run, compile, kind, node_ids, parse_edit};
+use lockscope::run::{Run, compile, event, node_ids, parse_edit};
 use lockscope::sim::{ConnId, EventId, ProcId, Record, What, World};
 use lockscope::systems::{COMMON, Kind, Locks, Registry, Spec};
 use lockscope::{diagram, narrate};
@@ -309,7 +309,7 @@ fn the_judge_is_sane(run: &Run) -> Checked {
     });
     demand(v.overlap_us == overlaps.sum::<u64>(), || "overlaps do not add up".into())?;
     let truths = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Truth).count();
-    let grants = run.record.events.iter().filter(|e| kind::kind(e) == "grant").count();
+    let grants = run.record.events.iter().filter(|e| event::kind(e) == "grant").count();
     demand((truths, grants) == (v.grants as usize, v.grants as usize), || "grants".into())?;
     for i in &run.judgement.intervals {
         demand(i.from <= i.to && i.to <= run.end, || format!("{i:?} leaves the run"))?;
@@ -432,12 +432,12 @@ fn whatever_is_done_to_a_run_the_same_things_hold() {
 fn scripts_are_of_all_kinds() {
     // A `limit` event occurs only in a run that is cut off.
     let never = ["limit"];
-    let mut missing: Vec<&str> = kind::KINDS.iter().map(|k| k.0).collect();
+    let mut missing: Vec<&str> = event::KINDS.iter().map(|k| k.0).collect();
     missing.retain(|word| !never.contains(word));
     for seed in 0..4 * SCRIPTS {
         let run = script(seed).run();
         for event in &run.record.events {
-            missing.retain(|word| *word != kind::kind(event));
+            missing.retain(|word| *word != event::kind(event));
         }
         if missing.is_empty() {
             return;

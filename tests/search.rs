@@ -3,7 +3,7 @@
 
 mod support;
 
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::search::{Goal, NoEdge, knife_edge};
 use lockscope::systems::Registry;
 use support::{Draws, race, released, seeds};
@@ -34,7 +34,7 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
         assert_eq!(edge.harmful.0 - edge.safe.0, 1_000);
         assert!(edge.runs < 500, "{} runs", edge.runs);
         let swap = edge.swap.expect("two operations changed places");
-        let told = |run: &lockscope::run::Run, id| kind::kind(run.record.event(id));
+        let told = |run: &lockscope::run::Run, id| event::kind(run.record.event(id));
         // Without harm A's write came first; with harm B's read overtook it.
         assert_eq!(told(&edge.safe_run, swap.first.0), "accept");
         assert_eq!(told(&edge.harmful_run, swap.second.1), "serve");
@@ -65,7 +65,7 @@ fn there_is_no_edge_behind_a_check_and_none_without_a_pause() {
     let rejected = find(0, Goal::Rejected).expect("there is an edge");
     assert!(stale.harmful < rejected.harmful);
     let swap = rejected.swap.expect("the two writes changed places");
-    let told = |run: &lockscope::run::Run, id| kind::kind(run.record.event(id));
+    let told = |run: &lockscope::run::Run, id| event::kind(run.record.event(id));
     assert_eq!(told(&rejected.safe_run, swap.first.0), "accept");
     assert_eq!(told(&rejected.harmful_run, swap.first.1), "reject");
 }

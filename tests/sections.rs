@@ -45,7 +45,7 @@ fn a_condition_on_the_version_holds_for_what_was_read_before_the_lock() {
     let v = &run.judgement.verdict;
     assert_eq!((harm(v), v.legit_rejected), ((0, 0), 0));
     let count =
-        |kind| run.record.events.iter().filter(move |e| lockscope::run::kind::kind(e) == kind);
+        |kind| run.record.events.iter().filter(move |e| lockscope::run::event::kind(e) == kind);
     assert_eq!((count("accept").count(), count("reject").count()), (1, 1));
 }
 

@@ -5,7 +5,7 @@ mod support;
 
 use lockscope::judge::Testimony;
 use lockscope::lesson::{Class, Lesson};
-use lockscope::run::{Run, compile, kind};
+use lockscope::run::{Run, compile, event};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
 use support::released;
@@ -33,7 +33,7 @@ fn seen_by(run: &Run, id: &str) -> Vec<String> {
             },
             _ => None,
         };
-        format!("{:?} {} {message:?} {read:?}", event.at, kind::kind(event))
+        format!("{:?} {} {message:?} {read:?}", event.at, event::kind(event))
     };
     own.map(line).collect()
 }
@@ -110,7 +110,7 @@ fn of_ten_workers_who_insert_one_key_nine_are_refused() {
     let run = Run::of(compiled);
     let count = |kind: &str, cell: &str| {
         let named = run.names().cells.iter().position(|c| c == cell).expect("the cell is there");
-        let of = run.record.events.iter().filter(|e| kind::kind(e) == kind);
+        let of = run.record.events.iter().filter(|e| event::kind(e) == kind);
         of.filter(|e| match e.note() {
             Some(Testimony::Accept(op, ..) | Testimony::Reject(op, ..)) => {
                 usize::from(op.cell.0) == named
@@ -188,7 +188,7 @@ fn in_the_lesson_on_redlock_the_slow_master_sets_the_key_and_is_told_of_the_rele
 #[test]
 fn a_release_is_no_extension_whichever_master_it_reaches_first() {
     let run = run(&redlock(), "split");
-    assert!(run.record.events.iter().all(|e| kind::kind(e) != "extend"));
+    assert!(run.record.events.iter().all(|e| event::kind(e) != "extend"));
 }
 
 /// Tries all hundred pairs of majorities. Each client reaches one majority of the pair.

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use expect_test::{Expect, expect};
 use lockscope::judge::{SessionState, Testimony};
 use lockscope::narrate;
-use lockscope::run::{Run, kind, why};
+use lockscope::run::{Run, event, why};
 use lockscope::sim::{EventId, Micros, What};
 use support::{Case, Draws, race, random_case, seeds};
 
@@ -19,7 +19,7 @@ const CASES: u64 = 50;
 fn event(run: &Run, what: &str, node: &str, n: usize) -> EventId {
     let node = run.names().find(node).expect("the node exists");
     let events = run.record.events.iter().enumerate();
-    let mut found = events.filter(|(_, e)| kind::kind(e) == what && e.node == node);
+    let mut found = events.filter(|(_, e)| event::kind(e) == what && e.node == node);
     let (index, _) = found.nth(n - 1).unwrap_or_else(|| panic!("no {what} number {n}"));
     EventId(index as u32)
 }
@@ -40,7 +40,7 @@ fn waits(run: &Run, node: &str, at: &str, expected: Expect) {
             let named = |id: Option<EventId>| {
                 id.map_or("nothing".into(), |id| {
                     let event = run.record.event(id);
-                    format!("{} at {}", kind::kind(event), narrate::moment(event.at))
+                    format!("{} at {}", event::kind(event), narrate::moment(event.at))
                 })
             };
             let (because, decides) = (named(missing.because), named(missing.decides));

@@ -8,7 +8,7 @@ use super::text::{SIZE, fit, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
 use crate::run::Run;
-use crate::run::eyes::{Seen, Sight};
+use crate::run::perspective::{Seen, Sight};
 use crate::sim::{EventId, Local, Micros, MsgId, ProcId};
 
 /// The height of the header with its margins.

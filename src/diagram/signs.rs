@@ -9,7 +9,7 @@ use crate::judge::{
     TruthEnd, Write,
 };
 use crate::narrate;
-use crate::run::{Action, NodeKind, Run, kind};
+use crate::run::{Action, NodeKind, Run, event};
 use crate::sim::{CrashKind, Event, EventId, Limit, Micros, MsgId, ProcId, Set, Table, What};
 
 /// The kind of icon.
@@ -355,7 +355,7 @@ fn accepted(
 }
 
 fn token_of(run: &Run, op: &Operation) -> Option<Token> {
-    kind::token_of(&run.record, op.grant?)
+    event::token_of(&run.record, op.grant?)
 }
 
 fn late(run: &Run, token: Option<Token>) -> String {

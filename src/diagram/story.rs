@@ -10,7 +10,7 @@ use super::routine::{self, Exchange, Routine};
 use super::several::{Kept, Tally, broken, kept, tallies};
 use crate::judge::{Finding, IntervalKind, SessionState, Testimony, Token};
 use crate::narrate::figure;
-use crate::run::{Run, kind};
+use crate::run::{Run, event};
 use crate::sim::{Event, EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
 
 /// The minimum idle time for a stretch to be folded.
@@ -443,5 +443,5 @@ fn is_drawn(event: &Event<Testimony>) -> bool {
 
 /// A grant's token, formatted for a label.
 pub(super) fn token_words(run: &Run, grant: crate::judge::Grant) -> String {
-    kind::token_of(&run.record, grant).map_or_else(String::new, |t| figure(run.names(), t))
+    event::token_of(&run.record, grant).map_or_else(String::new, |t| figure(run.names(), t))
 }

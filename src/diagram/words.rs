@@ -5,7 +5,7 @@ use super::story::token_words;
 use super::text::{fit, width};
 use crate::judge::{CellId, Grant, Rejection, Testimony, Token, TruthEnd, Unmet};
 use crate::narrate;
-use crate::run::{NodeKind, Run, kind};
+use crate::run::{NodeKind, Run, event};
 use crate::sim::{EventId, MessageInfo, MsgId, ProcId, What};
 use crate::systems::Body;
 
@@ -139,7 +139,7 @@ pub(super) fn refusal(
 /// The label for the end of a grant, on the service's lane.
 pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     let token = token_words(run, grant);
-    let lock = kind::lock(&run.record, grant.0, run.record.event(grant.0));
+    let lock = event::lock(&run.record, grant.0, run.record.event(grant.0));
     let several = lock.filter(|_| run.names().locks.len() > 1).map(|l| run.names().lock(l));
     let name = match (several, token.is_empty()) {
         (Some(lock), _) => format!("{lock} {token}").trim_end().to_string(),
@@ -147,7 +147,7 @@ pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> 
         (None, false) => format!("lease {token}"),
     };
     if run.names().led() {
-        let client = kind::grantee(&run.record, grant);
+        let client = event::grantee(&run.record, grant);
         let holder = client.map_or_else(String::new, |client| short(run, client));
         return match why {
             TruthEnd::Expired(_) => {

@@ -14,13 +14,13 @@ use std::fmt;
 
 use super::figures::{FIGURES, figures};
 use crate::judge::Testimony;
-use crate::run::{Action, Names, Run, kind};
+use crate::run::{Action, Names, Run, event};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
 
 /// A reference to an event by kind, node and occurrence number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct EventRef {
-    /// One of [`kind::KINDS`].
+    /// One of [`event::KINDS`].
     pub kind: &'static str,
     /// The node where the event happens, or the client that it concerns. For a lost or held
     /// message, either end matches.
@@ -71,8 +71,8 @@ impl EventRef {
 
     fn scan(s: &mut Scanner<'_>, names: &Names) -> Result<EventRef, LineError> {
         let token = s.take("the kind of an event such as `grant`")?;
-        let Some((kind, _)) = kind::KINDS.iter().find(|k| k.0 == token.text) else {
-            let known = instead(token.text, "kinds", kind::KINDS.iter().map(|k| k.0));
+        let Some((kind, _)) = event::KINDS.iter().find(|k| k.0 == token.text) else {
+            let known = instead(token.text, "kinds", event::KINDS.iter().map(|k| k.0));
             let message = format!("no kind of event `{}`{known}", token.text);
             return Err(s.wrong(token, message));
         };
@@ -102,7 +102,7 @@ impl EventRef {
         let EventRef { kind, node, .. } = *self;
         let events = run.record.events.iter().enumerate();
         let is = move |e: &Event<Testimony>| {
-            kind::kind(e) == kind && (e.node == node || kind::concerns(&run.record, e, node))
+            event::kind(e) == kind && (e.node == node || event::concerns(&run.record, e, node))
         };
         events.filter(move |(_, e)| is(e)).map(|(i, _)| EventId(i as u32))
     }
@@ -115,8 +115,8 @@ impl EventRef {
     fn others(&self, run: &Run) -> String {
         let mut kinds = Vec::new();
         for event in run.record.events.iter().filter(|event| event.node == self.node) {
-            let kind = kind::kind(event);
-            if kind::weight(event) > kind::Weight::Detail && !kinds.contains(&kind) {
+            let kind = event::kind(event);
+            if event::weight(event) > event::Weight::Detail && !kinds.contains(&kind) {
                 kinds.push(kind);
             }
         }
@@ -243,7 +243,7 @@ impl Form {
         let known: Vec<String> = variables(names).map(String::from).collect();
         Expr::parse(s, &known).map(Form::Holds).map_err(|error| {
             let event = s.peek_text();
-            if event == "no" || kind::KINDS.iter().any(|k| k.0 == event) {
+            if event == "no" || event::KINDS.iter().any(|k| k.0 == event) {
                 let rest: String = s.line().chars().skip(error.at).collect();
                 return s.expected(&format!("a figure; write `{rest}` as an assertion of its own"));
             }
@@ -366,7 +366,7 @@ fn facts_hold(
         let (holds, given) = match fact {
             Fact::At(at) => (found.at == *at, format!("at {}", seconds(found.at))),
             Fact::Token(token) => {
-                let given = kind::token(&run.record, found).map(|t| t.0);
+                let given = event::token(&run.record, found).map(|t| t.0);
                 (given == Some(*token), or_none("token", given))
             }
             Fact::Value(value) => {

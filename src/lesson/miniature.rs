@@ -142,7 +142,7 @@ fn sections(run: &Run, client: ProcId) -> Vec<(u32, u32)> {
 /// The mark of an event, and the client that it is about.
 fn mark(run: &Run, id: EventId) -> Option<(MarkKind, ProcId)> {
     let event = run.record.event(id);
-    let about = crate::run::kind::client(&run.record, event).unwrap_or(event.node);
+    let about = crate::run::event::client(&run.record, event).unwrap_or(event.node);
     let found =
         |is: fn(&Finding) -> bool| run.judgement.findings.iter().any(|f| f.event() == id && is(f));
     if found(Finding::is_harm) {

@@ -124,12 +124,12 @@ impl Teller<'_> {
 
     /// The client that received a grant.
     pub fn holder(&self, grant: Grant) -> Option<ProcId> {
-        crate::run::kind::grantee(&self.run.record, grant)
+        crate::run::event::grantee(&self.run.record, grant)
     }
 
     fn lock_of(&self, grant: Grant) -> String {
         let event = self.run.record.event(grant.0);
-        let lock = crate::run::kind::lock(&self.run.record, grant.0, event);
+        let lock = crate::run::event::lock(&self.run.record, grant.0, event);
         self.lock(lock.unwrap_or(LockId(0)))
     }
 

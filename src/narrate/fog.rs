@@ -5,8 +5,8 @@ use super::knows::{Knows, last_of};
 use super::teller::Teller;
 use super::words::{capital, carried, moment, one_line, span};
 use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
-use crate::run::eyes::{Eyes, Seen, Sight};
-use crate::run::{Run, kind, why as causes};
+use crate::run::perspective::{Eyes, Seen, Sight};
+use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
 use crate::systems::{Fact, Locks};
 
@@ -52,7 +52,7 @@ pub fn worth_telling(run: &Run, seen: &Seen) -> bool {
     match seen.what {
         Sight::Got(_) | Sight::Gone(_) => true,
         Sight::Sent(_) => true,
-        Sight::Did => kind::weight(run.record.event(seen.event)) > kind::Weight::Detail,
+        Sight::Did => event::weight(run.record.event(seen.event)) > event::Weight::Detail,
     }
 }
 

@@ -3,7 +3,7 @@
 use super::sentence::sentence;
 use crate::json::Json;
 use crate::judge::{Seat, Testimony};
-use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, kind};
+use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, event};
 use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What, World};
 
 /// Exports the run. New keys may be added, but existing keys must keep their meaning.
@@ -118,13 +118,13 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Json {
         // The node's wall clock reading.
         ("local_us", Some(local_us.into())),
         ("node", Some(id(run, event.node).into())),
-        ("kind", Some(kind::kind(event).into())),
+        ("kind", Some(event::kind(event).into())),
         ("causes", Some(event.causes.iter().map(|c| u64::from(c.0).into()).collect())),
         ("message", event.message().map(|m| message(run, m))),
         // A decimal string, because a token may exceed what a double holds.
-        ("token", kind::token(&run.record, event).map(|t| t.0.to_string().into())),
+        ("token", event::token(&run.record, event).map(|t| t.0.to_string().into())),
         // The id of the related grant event.
-        ("grant", kind::grant(at, event).map(|g| u64::from(g.0.0).into())),
+        ("grant", event::grant(at, event).map(|g| u64::from(g.0.0).into())),
         ("keeps", keeps(run, event.note())),
         ("count", count(event.note())),
         ("decides", decides(event.note())),

@@ -10,7 +10,7 @@ use super::teller::Teller;
 use super::verdict::{Count, counts};
 use super::words::{fits_two_decimals, moment_with, one_line};
 use crate::judge::{Ask, Interval, IntervalKind, Testimony};
-use crate::run::{Run, kind};
+use crate::run::{Run, event};
 use crate::sim::{EventId, Outcome, What};
 
 /// The terminal log: events, verdict, non-zero counts and grants.
@@ -148,7 +148,7 @@ fn fenced(language: &str, text: &str) -> String {
 /// Whether an event gets a log line. Events implied by nearby lines do not.
 fn matters(run: &Run, id: EventId) -> bool {
     let event = run.record.event(id);
-    if kind::weight(event) > kind::Weight::Detail {
+    if event::weight(event) > event::Weight::Detail {
         return true;
     }
     let unknown = match event.note() {

@@ -6,7 +6,7 @@ use crate::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, Operation, Rejection, SectionEnd,
     SessionState, Testimony, Token, TruthEnd,
 };
-use crate::run::{Action, NodeKind, Run, kind};
+use crate::run::{Action, NodeKind, Run, event};
 use crate::sim::{
     CrashKind, Event, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Micros, MsgId,
     Outcome, ProcId, What,
@@ -373,7 +373,7 @@ impl Teller<'_> {
         let names = self.run.names();
         let cell = |op: &Operation| one_line(names.cell(op.cell));
         match note {
-            Testimony::Read(op) => match kind::read_token(self.run, self.run.record.event(id)) {
+            Testimony::Read(op) => match event::read_token(self.run, self.run.record.event(id)) {
                 Some(token) => {
                     let token = self.figure(token);
                     format!("{me} sends a read of {} with token {token}.", cell(op))

@@ -6,7 +6,7 @@ use crate::judge::{
     Finding, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Rejection, Section,
     Testimony, Token, Unmet, Write,
 };
-use crate::run::{NodeKind, Run, kind};
+use crate::run::{NodeKind, Run, event};
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
 use crate::systems::UNORDERED;
 
@@ -288,6 +288,6 @@ impl<'r> Teller<'r> {
 
     /// The client that an event at another node refers to.
     pub fn client(&self, id: EventId) -> Option<ProcId> {
-        kind::client(&self.run.record, self.run.record.event(id))
+        event::client(&self.run.record, self.run.record.event(id))
     }
 }

@@ -7,7 +7,7 @@ use super::words::{and, moment, one_line, span};
 use crate::judge::{
     Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
 };
-use crate::run::{Run, kind, why as causes};
+use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World};
 use crate::systems::{Fact, Locks};
 
@@ -302,7 +302,7 @@ impl Teller<'_> {
         let asked = self.previous(node, last, |what| {
             matches!(what, What::Send(_, Some(Testimony::Ask { ask: Ask::Watch, .. })))
         })?;
-        let lock = kind::lock(&self.run.record, asked, self.run.record.event(asked))?;
+        let lock = event::lock(&self.run.record, asked, self.run.record.event(asked))?;
         let ends = |what: &What<Testimony>| matches!(what, What::Deliver(id) if self.run.record.message(*id).body.request == 0);
         let decides = self.next(node, last, ends);
         if decides.is_none()
@@ -408,7 +408,7 @@ impl Teller<'_> {
                 }
                 let mut later = later;
                 later.find_map(|(id, e)| match e.note()? {
-                    Testimony::Free(..) if kind::lock(&self.run.record, id, e) == Some(lock) => {
+                    Testimony::Free(..) if event::lock(&self.run.record, id, e) == Some(lock) => {
                         Some(id)
                     }
                     _ => None,
@@ -438,7 +438,7 @@ impl Teller<'_> {
         let own = sent.filter(|(_, m)| (m.from, m.to) == (node, waiting.on));
         let all = own.clone();
         let same = own.filter(|(_, m)| {
-            let kind = kind::kind(self.run.record.event(m.sent));
+            let kind = event::kind(self.run.record.event(m.sent));
             // An instruction that needs several requests waits for the latest one.
             let parts: &[&str] = match waiting.verb {
                 "acquire" => &["fetch-token", "enter", "list", "watch", "find"],

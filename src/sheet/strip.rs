@@ -6,7 +6,7 @@ use crate::diagram::{Element, Picture, Still, still};
 use crate::lesson::{Beat, Block, Lesson};
 use crate::narrate;
 use crate::run::Run;
-use crate::run::kind::{self, Weight};
+use crate::run::event::{self, Weight};
 use crate::sim::{EventId, Micros, What, sort};
 
 /// The layout width of a strip's pictures. It leaves room for captions beside them on paper.
@@ -61,7 +61,7 @@ fn decisions(run: &Run, from: EventId) -> Vec<EventId> {
     let events = run.record.events.iter().enumerate();
     let decides = events.filter(|(_, e)| {
         let stops = !matches!(e.what, What::Resume);
-        kind::weight(e) == Weight::Decision && stops
+        event::weight(e) == Weight::Decision && stops
     });
     let mut list: Vec<EventId> = decides.map(|(i, _)| EventId(i as u32)).collect();
     list.extend(run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event()));
@@ -128,7 +128,7 @@ pub fn log(run: &Run) -> Element {
     let harmful = |id: EventId| run.judgement.findings.iter().any(|f| f.event() == id);
     let told = run.record.events.iter().enumerate().filter_map(|(i, e)| {
         let id = EventId(i as u32);
-        (kind::weight(e) > Weight::Detail || harmful(id)).then_some((id, e.at))
+        (event::weight(e) > Weight::Detail || harmful(id)).then_some((id, e.at))
     });
     let rows = told.map(|(id, at)| {
         let time = said("td", "time", narrate::moment(at));

@@ -4,7 +4,7 @@ use super::state::{Action, State};
 use super::strings;
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{Action as Deed, Edit, MOST_EDITS, NodeKind, Ways, When, Whom, kind};
+use crate::run::{Action as Deed, Edit, MOST_EDITS, NodeKind, Ways, When, Whom, event};
 use crate::sim::{CrashKind, Halt, Micros, ProcId, Ratio, What};
 
 /// The program instructions that can trigger a pause from the fault menu.
@@ -102,7 +102,7 @@ impl State {
                 _ => {}
             }
             let again = matches!(event.note(), Some(Testimony::Ask { first: false, .. }));
-            if kind::kind(event) != word || again {
+            if event::kind(event) != word || again {
                 continue;
             }
             number += 1;

@@ -7,8 +7,8 @@ use super::state::State;
 use super::strings;
 use super::voice::Wish;
 use crate::narrate::{self, Why};
-use crate::run::eyes::{Eyes, Seen};
-use crate::run::kind;
+use crate::run::event;
+use crate::run::perspective::{Eyes, Seen};
 use crate::sim::{EventId, Micros, MsgId, ProcId, TaskState, What, sort};
 
 /// The kind of picture that shows the run.
@@ -246,7 +246,7 @@ impl State {
         // A reply has no log entry, so highlight its cause too.
         let mut near = chosen;
         while let Some(event) = record.events.get(near as usize)
-            && kind::weight(event) == kind::Weight::Detail
+            && event::weight(event) == event::Weight::Detail
             && let Some(cause) = event.causes.iter().next()
         {
             near = cause.0;
@@ -273,7 +273,7 @@ impl State {
     pub fn line_of(&self, event: u32) -> Option<(usize, usize)> {
         let run = &self.show.run;
         let happened = run.record.events.get(event as usize)?;
-        let word = kind::kind(happened);
+        let word = event::kind(happened);
         let world = run.world_at(EventId(event));
         let programs = run.names().programs.get(usize::from(happened.node.0))?;
         programs.iter().enumerate().find_map(|(task, lines)| {
@@ -295,7 +295,7 @@ impl State {
         let word = text.split_whitespace().next()?;
         let last = self.head.event?;
         let events = run.record.events.iter().enumerate().take(last as usize + 1).rev();
-        let mut own = events.filter(|(_, e)| e.node == node && kind::kind(e) == word);
+        let mut own = events.filter(|(_, e)| e.node == node && event::kind(e) == word);
         // Limit the candidates, because each one requires rebuilding its world.
         let found = own.by_ref().take(40).find(|(index, _)| {
             let place = self.line_of(*index as u32);

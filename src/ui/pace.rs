@@ -4,7 +4,7 @@ use super::show::{Head, Size};
 use super::state::State;
 use super::strings;
 use super::voice::Wish;
-use crate::run::kind;
+use crate::run::event;
 
 impl State {
     pub(super) fn play(&mut self) {
@@ -22,7 +22,7 @@ impl State {
         self.head = self.show.head(Some(event));
         // Many events can happen between two frames. Announce only the last decision.
         if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
-            let kind = self.show.run.record.events.get(event as usize).map_or("", kind::kind);
+            let kind = self.show.run.record.events.get(event as usize).map_or("", event::kind);
             let words = self.event_told(event).unwrap_or_default();
             self.say(Wish::Passed { kind, words });
         }

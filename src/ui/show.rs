@@ -11,7 +11,7 @@ use crate::diagram::{self, Frozen, Layout, Picture};
 use crate::judge::Finding;
 use crate::lesson::{Claim, Lesson, Predict, anchor};
 use crate::narrate;
-use crate::run::kind::{self, Weight};
+use crate::run::event::{self, Weight};
 use crate::run::{self, Run};
 use crate::sim::{EventId, Micros, ProcId, World, sort, sort_by_key};
 use crate::systems::{Locks, Registry};
@@ -97,7 +97,7 @@ impl Show {
         let picture = Rc::new(lay_out(&run));
         let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
         let heavier = |least: Weight| {
-            events().filter(|(_, e)| kind::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()
+            events().filter(|(_, e)| event::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()
         };
         let (stops, mut decisions) = (heavier(Weight::Step), heavier(Weight::Decision));
         decisions.extend(run.judgement.findings.iter().map(|f| f.event().0));
@@ -369,7 +369,7 @@ impl Show {
         }
         let same = |show: &Show| {
             let event = show.run.record.events.get(event as usize)?;
-            Some((event.at, event.node, kind::kind(event)))
+            Some((event.at, event.node, event::kind(event)))
         };
         let next = other.run.record.events.get(event as usize + 1).map_or(other.run.end, |e| e.at);
         let stays = same(self) == same(other) && head.at <= next;

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use lockscope::judge::{Finding, Verdict};
 use lockscope::lesson::{self, Lesson};
-use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, kind};
+use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, event};
 use lockscope::sim::{EventId, Micros, Purpose, Table, keyed, up_to};
 use lockscope::systems::{COMMON, Kind, Registry};
 
@@ -197,7 +197,7 @@ pub fn overlaps(run: &Run) -> Vec<(u64, u64)> {
 pub fn when(run: &Run, what: &str, node: &str, n: usize) -> Micros {
     let node = run.names().find(node).expect("the node exists");
     let events = run.record.events.iter();
-    let mut found = events.filter(|e| kind::kind(e) == what && e.node == node);
+    let mut found = events.filter(|e| event::kind(e) == what && e.node == node);
     found.nth(n - 1).map(|e| e.at).unwrap_or_else(|| panic!("no {what} number {n}"))
 }
 

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use super::replay::Fnv;
+use super::run::Fnv;
 use crate::sim::{Micros, sort_by_key};
 
 /// The number of recent unnamed branches to keep. Named branches are always kept.

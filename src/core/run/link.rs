@@ -10,8 +10,8 @@
 //! A hand-written link has no `v` and carries its edits as text:
 //! `?edits=at+3s+pause+client-a+for+12s;…`.
 
-use super::replay::Fnv;
-use super::short::{mark, shorten};
+use super::edit_codec::{mark, shorten};
+use super::run::Fnv;
 
 /// The version of the link format. New pieces in the edit codec do not need a new version.
 pub const VERSION: u32 = 1;

@@ -2,7 +2,7 @@
 //! record.
 
 use crate::judge::{Bench, Judgement, Setup, Testimony};
-use crate::run::kind;
+use crate::run::event;
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, Sink, What};
 use crate::systems::{Body, Locks};
 
@@ -120,7 +120,7 @@ fn is_weighed(note: &Testimony) -> bool {
 impl Sink<Locks> for Ear {
     fn event(&mut self, event: Event<Testimony>) {
         let mut word = START;
-        word.word(kind::kind(&event));
+        word.word(event::kind(&event));
         word.add(event.message().map_or(0, |m| self.address(m)));
         if let Some(lane) = self.lanes.get_mut(usize::from(event.node.0)) {
             lane.add(word.0);

@@ -15,7 +15,7 @@
 //! longest duration in any setting. An edit that names a message by number disables detection,
 //! because message numbers grow with each period.
 
-use crate::run::kind;
+use crate::run::event;
 use crate::sim::{Event, MessageInfo, Micros, Pending, Sink, World};
 use crate::systems::{Body, Fact, Locks};
 
@@ -54,7 +54,7 @@ impl Tape {
 impl Sink<Locks> for Tape {
     fn event(&mut self, event: Event<Testimony>) {
         let mut word = Mix::default();
-        word.word(kind::kind(&event));
+        word.word(event::kind(&event));
         word.add(u64::from(event.node.0));
         let message = event.message().and_then(|m| self.messages.get(m.0 as usize));
         word.add(message.copied().unwrap_or_default());

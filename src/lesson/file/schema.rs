@@ -10,7 +10,7 @@ use super::questions::MOST_CARDS;
 use super::scenario::MOST_COPIES;
 use crate::input::MOST_BYTES;
 use crate::lesson::figures::FIGURES;
-use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, kind};
+use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
 use crate::search::MOST_WORK;
 use crate::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
 use crate::systems::{COMMON, Kind, Preset, RESOURCE_RULES, Registry, Rule, Rules, Spec, Steps};
@@ -32,7 +32,7 @@ pub fn schema() -> String {
         let of = FIGURES.iter().filter(|f| f.verdict == verdict);
         of.map(|f| json!({ "key": f.key, "about": f.about })).collect()
     };
-    let kinds = kind::KINDS.iter().map(|(kind, about)| json!({ "kind": kind, "about": about }));
+    let kinds = event::KINDS.iter().map(|(kind, about)| json!({ "kind": kind, "about": about }));
     let schema = json!({
         "schema": 1,
         "systems": systems.collect::<Value>(),
@@ -235,7 +235,7 @@ mod tests {
     #[test]
     fn the_schema_is_json_that_lists_everything() {
         let schema: Value = serde_json::from_str(&schema()).unwrap();
-        assert_eq!(schema["event_kinds"].as_array().unwrap().len(), kind::KINDS.len());
+        assert_eq!(schema["event_kinds"].as_array().unwrap().len(), event::KINDS.len());
         assert_eq!(schema["settings"].as_array().unwrap().len(), COMMON.len());
         assert_eq!(schema["systems"][0]["name"], "lease");
         assert_eq!(schema["limits"]["edits"], MOST_EDITS);

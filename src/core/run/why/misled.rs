@@ -2,7 +2,7 @@
 
 use super::{Walk, answer};
 use crate::judge::{Ask, Grant, Interval, IntervalKind, Rejection, Seat, Testimony};
-use crate::run::replay::Run;
+use crate::run::run::Run;
 use crate::sim::{EventId, ProcId, What};
 
 /// A lagging server that denied a valid grant, because it had not learned of the grant yet.

@@ -2,7 +2,7 @@
 
 use super::{Walk, answer};
 use crate::judge::{Ask, IntervalKind, LockId, Reason, Testimony, TruthEnd};
-use crate::run::replay::Run;
+use crate::run::run::Run;
 use crate::sim::{Event, EventId, Outcome, ProcId};
 
 /// The event that queued a client, if its acquire timed out in the queue.

@@ -10,7 +10,7 @@ use super::Walk;
 use crate::judge::{
     Ask, BeliefEnd, Grant, LockId, Operation, SessionState, Standing, Testimony, Token, TruthEnd,
 };
-use crate::run::replay::Run;
+use crate::run::run::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, What};
 
 /// The in-memory high-water mark of each lock that a resource lost in this restart. A mark shared

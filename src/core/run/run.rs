@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use super::address::Names;
+use super::compile::Compiled;
 use super::edit::Action;
-use super::kind;
-use super::plan::Compiled;
+use super::event;
+use super::names::Names;
 use crate::judge::{Judgement, SessionState, Testimony, judge};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
 use crate::systems::{Locks, UNORDERED};
@@ -195,9 +195,11 @@ impl Run {
         for event in &self.record.events {
             hash.number(event.at.0);
             hash.number(u64::from(event.node.0));
-            hash.bytes(kind::kind(event).as_bytes());
+            hash.bytes(event::kind(event).as_bytes());
             hash.number(event.message().map_or(u64::MAX, |m| u64::from(m.0)));
-            hash.number(kind::token(&self.record, event).map_or(u64::MAX, |t| t.0.cast_unsigned()));
+            hash.number(
+                event::token(&self.record, event).map_or(u64::MAX, |t| t.0.cast_unsigned()),
+            );
             for cause in event.causes.iter() {
                 hash.number(u64::from(cause.0));
             }

@@ -14,10 +14,11 @@ pub use misled::{Lag, Look, is_presumed, lag, look};
 pub use refusal::{put_off, refused};
 pub use since::forgotten;
 
-use super::kind::{self, Weight};
-use super::replay::Run;
-use crate::judge::{Ask, Grant, Interval, IntervalKind, LockId, Operation, Rejection};
-use crate::judge::{Testimony, TruthEnd};
+use super::event::{self, Weight};
+use super::run::Run;
+use crate::judge::{
+    Ask, Grant, Interval, IntervalKind, LockId, Operation, Rejection, Testimony, TruthEnd,
+};
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, What, sort};
 use crate::systems::Body;
 
@@ -75,7 +76,7 @@ pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
 pub fn steps(run: &Run, thread: &[EventId]) -> Steps {
     let Some(last) = thread.last().copied() else { return Steps::default() };
     let at_once = at_once(run, last);
-    let weighs = |id: &EventId, least| kind::weight(run.record.event(*id)) >= least;
+    let weighs = |id: &EventId, least| event::weight(run.record.event(*id)) >= least;
     let first = thread.iter().position(|id| weighs(id, Weight::Step));
     let told = |(index, id): &(usize, &EventId)| {
         Some(*index) == first
@@ -121,7 +122,7 @@ fn went_wrong(what: &What<Testimony>) -> bool {
 fn at_once(run: &Run, id: EventId) -> Vec<EventId> {
     let (mut near, mut found) = (reasons(run, id), Vec::new());
     while let Some(reason) = near.pop() {
-        if kind::weight(run.record.event(reason)) > Weight::Detail {
+        if event::weight(run.record.event(reason)) > Weight::Detail {
             found.push(reason);
         } else {
             near.extend(reasons(run, reason));

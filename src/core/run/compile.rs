@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::address::{Names, Node, NodeKind};
 use super::edit::{Action, Edit, MOST_EDITS, When, Whom, parse_edit};
+use super::names::{Names, Node, NodeKind};
 use super::scenario::Scenario;
 use crate::judge::{CellId, LockId, Setup, Token};
 use crate::sim::{

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use super::address::Names;
-use super::plan::{Builder, Programs, place_of};
+use super::compile::{Builder, Programs, place_of};
+use super::names::Names;
 use super::scenario::ClientSpec;
 use crate::sim::{self, Instr, Scanner, Task, Trigger, local_name};
 use crate::systems::{Op, Vocabulary, link_origins, link_writes, parse_word};

@@ -1,7 +1,7 @@
 //! Evidence lookup: finds the documented system rules that explain an event.
 
-use super::kind::{asked, kind};
-use super::replay::Run;
+use super::event::{asked, kind};
+use super::run::Run;
 use crate::judge::Testimony;
 use crate::sim::{Event, EventId, MessageInfo, What};
 use crate::systems::{Body, RESOURCE_RULES, Rule, Rules};

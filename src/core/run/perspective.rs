@@ -5,8 +5,8 @@
 //! arrival. So a stopped process sees nothing. A process does not notice its own pause. Afterwards
 //! its clock has jumped. A restarted process remembers nothing from before the restart.
 
-use super::kind;
-use super::replay::Run;
+use super::event;
+use super::run::Run;
 use crate::judge::{Operation, Standing, Testimony};
 use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, Outcome, ProcId, What, World};
 
@@ -204,10 +204,10 @@ type Gist = (&'static str, Option<ProcId>, Option<i64>, Option<u16>, [i64; 3]);
 fn gist(run: &Run, id: EventId) -> Gist {
     let event = run.record.event(id);
     // A process cannot tell a first start from a restart.
-    let kind = if event.what == What::Restart { "start" } else { kind::kind(event) };
-    let client = kind::client(&run.record, event);
-    let token = kind::token(&run.record, event).map(|t| t.0);
-    let lock = kind::lock(&run.record, id, event).map(|l| l.0);
+    let kind = if event.what == What::Restart { "start" } else { event::kind(event) };
+    let client = event::client(&run.record, event);
+    let token = event::token(&run.record, event).map(|t| t.0);
+    let lock = event::lock(&run.record, id, event).map(|l| l.0);
     let more = match (event.note(), &event.what) {
         (Some(note), _) => said(run, note),
         (None, What::Work(span) | What::Sleep(span)) => [span.0 as i64, 0, 0],

@@ -1,7 +1,7 @@
 //! The closed list of event kinds, and accessors for an event's client, lock, grant, token and
 //! weight.
 
-use super::replay::Run;
+use super::run::Run;
 use crate::judge::{
     Ask, BeliefEnd, Grant, LockId, Operation, SessionState, Standing, Testimony, Token, TruthEnd,
 };

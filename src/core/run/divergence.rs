@@ -1,7 +1,7 @@
 //! Finds the divergence of two runs: the first event in which they differ.
 
-use super::kind;
-use super::replay::Run;
+use super::event;
+use super::run::Run;
 use crate::judge::Testimony;
 use crate::sim::{Event, EventId, Micros};
 
@@ -44,12 +44,12 @@ impl Parting {
 /// The user-visible content of an event's message: its token, and the token that a read presents to
 /// the resource.
 fn said(run: &Run, event: &Event<Testimony>) -> [Option<i64>; 2] {
-    let carried = event.message().and_then(|_| kind::token(&run.record, event));
-    [carried, kind::read_token(run, event)].map(|token| token.map(|t| t.0))
+    let carried = event.message().and_then(|_| event::token(&run.record, event));
+    [carried, event::read_token(run, event)].map(|token| token.map(|t| t.0))
 }
 
 /// Compares events of runs with different nodes. Only time, node id and kind are comparable.
 fn alike(here: &Run, a: &Event<Testimony>, there: &Run, b: &Event<Testimony>) -> bool {
     let node = |run: &Run, e: &Event<Testimony>| run.names().node(e.node).id.clone();
-    a.at == b.at && kind::kind(a) == kind::kind(b) && node(here, a) == node(there, b)
+    a.at == b.at && event::kind(a) == event::kind(b) && node(here, a) == node(there, b)
 }
