@@ -19,7 +19,7 @@ use crate::run::event;
 use crate::sim::{Event, MessageInfo, Micros, Pending, Sink, World};
 use crate::systems::{Body, Fact, Locks};
 
-use super::ear::Mix;
+use super::fingerprint::Mix;
 use crate::judge::Testimony;
 
 /// The minimum number of repetitions.

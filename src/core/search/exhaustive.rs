@@ -5,15 +5,15 @@
 //!
 //! A placement is an instruction and a duration. The instructions are those that the clients' main
 //! programs execute in the run without a pause. Each gets one duration per reachable event order
-//! ([`super::orders`]). The search distinguishes orders under all checks together, so every check
+//! ([`super::reorderings`]). The search distinguishes orders under all checks together, so every check
 //! faces the same complete set of schedules. If the resume order makes a difference, the search
 //! tries both.
 
 use std::rc::Rc;
 
-use super::ear::Ear;
-use super::knife::Compile;
-use super::orders::{Still, Sweep};
+use super::fingerprint::Ear;
+use super::reorderings::{Still, Sweep};
+use super::threshold::Compile;
 use crate::judge::Verdict;
 use crate::run::{Action, Compiled, Names, Scenario, ScenarioError};
 use crate::sim::{Discard, Micros, Set, Step, World, sort};

@@ -13,8 +13,8 @@
 //! example. So the search also runs the far end of each stretch. If that run contradicts the
 //! prediction, bisection finds the change, and a new stretch begins there.
 
-use super::ear::Ear;
-use super::repeats::{Repeat, Tape, repeat};
+use super::fingerprint::Ear;
+use super::periodicity::{Repeat, Tape, repeat};
 use crate::judge::Setup;
 use crate::run::Compiled;
 use crate::sim::{Halt, Micros, Plan, ProcId, Step, Stop, World, sort_by_key};
