@@ -9,7 +9,7 @@ mod support;
 
 use ensemble::{Ensemble, stamp, timing};
 use lockscope::sim::{Local, Micros};
-use lockscope::systems::quorum::{
+use lockscope::systems::consensus::{
     Effect, Entry, Link, Member, Message, Notification, Peer, QuorumPacket, Role, State, Vote,
 };
 use support::{Draws, seeds};

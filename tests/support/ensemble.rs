@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use lockscope::sim::{Local, Micros};
-use lockscope::systems::quorum::{
+use lockscope::systems::consensus::{
     Effect, Entry, Link, Member, Message, Peer, QuorumPacket, Role, Stamp, Timing,
 };
 

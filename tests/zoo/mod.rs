@@ -8,7 +8,7 @@ use lockscope::sim::{
     Actor, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, MessageFault, MessageInfo, Micros,
     Plan, ProcId, ProcPlan, Purpose, Sink, What, World, keyed, up_to,
 };
-use lockscope::systems::quorum::Timing;
+use lockscope::systems::consensus::Timing;
 use lockscope::systems::zookeeper::{
     Change, CreateMode, Packet, Password, Path, Reply, Request, Server, SessionId, Start, Zxid,
     number_of,

@@ -4,33 +4,29 @@
 //! as [`Fact`]s and reports events as [`Testimony`]. Both sets are closed, so the diagram,
 //! inspector and judge need not know any system.
 
+mod admin;
 mod client;
-mod desk;
-mod flow;
+pub mod consensus;
 mod lease;
-mod order;
-pub mod quorum;
 pub mod redis;
 mod resource;
 mod rules;
 mod settings;
-mod words;
-mod work;
 pub mod zookeeper;
 
 use std::any::Any;
 use std::fmt::Debug;
 use std::rc::Rc;
 
+pub use admin::Order;
+pub use client::data_flow::link_origins;
+pub use client::operations::{Op, Step, link_writes, parse_word};
+pub use client::state::Desk;
 pub use client::{Client, LockClient, Requests};
-pub use desk::Desk;
-pub use flow::link_origins;
 pub use lease::Lease;
-pub use order::Order;
 pub use resource::{Condition, Gateway, Resource, by_hand};
 pub use rules::{Basis, RESOURCE_RULES, Rule, Rules, Steps};
 pub use settings::{COMMON, Kind, Preset, Settings, SettingsError, Spec};
-pub use words::{Op, Step, link_writes, parse_word};
 
 use crate::judge::{CellId, LockId, Testimony, Token};
 use crate::sim::{Actor, Domain, LineError, Micros, ProcId, Scanner, Set, instead};

@@ -7,7 +7,7 @@ use super::super::protocol::NotModelled;
 use super::super::stage::Named;
 use super::roles::Sign;
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
-use crate::systems::quorum::{Role, Timing};
+use crate::systems::consensus::{Role, Timing};
 use crate::systems::zookeeper::{Server, Start};
 use crate::systems::{Body, Fact, Locks, Settings};
 

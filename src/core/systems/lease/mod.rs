@@ -11,7 +11,7 @@
 //! has no order. Another is a counter that is incremented in a second step after the grant.
 
 mod client;
-mod service;
+mod server;
 
 use super::client::LockClient;
 use super::settings::{Kind, Settings, Spec};
@@ -19,7 +19,7 @@ use super::{Locks, Rule, Rules, System, UNORDERED};
 use crate::judge::{Grant, LockId, Mode, Token};
 use crate::sim::{Actor, Micros, ProcId};
 use client::LeaseClient;
-use service::Service;
+use server::Service;
 
 /// The lease service as a system.
 #[derive(Clone, Copy, Debug)]

@@ -5,7 +5,7 @@
 
 use super::config::Setting;
 use super::scripts::Script;
-use super::text::Text;
+use super::string::Text;
 use crate::sim::ProcId;
 
 /// The server's product and version. Some replies depend on them.

@@ -3,7 +3,7 @@
 use super::command::{Command, Reply};
 use super::engine::{Answer, Engine, Happened};
 use super::server::Server;
-use super::text::Text;
+use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};
 use crate::systems::Locks;
 

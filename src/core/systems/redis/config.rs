@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::persist::Persistence;
+use super::persistence::Persistence;
 use super::server::Start;
 
 /// A supported `CONFIG SET` parameter and its value.

@@ -2,7 +2,7 @@
 
 use super::command::{Bounds, Command, Life, Only, Refusal, Reply, SetCommand, SetReply};
 use super::keyspace::{Entry, Keyspace, Value};
-use super::text::Text;
+use super::string::Text;
 
 /// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the
 /// event's name.

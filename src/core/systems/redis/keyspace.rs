@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use super::text::Text;
+use super::string::Text;
 use crate::sim::Table;
 
 /// The value of a key.

@@ -7,35 +7,35 @@
 //! The model contains only behaviour backed by a recording, source code or a document. The parser
 //! reports a command outside [`Command`] as not modelled and never guesses.
 
-mod circle;
+mod client;
 mod command;
 #[cfg(target_arch = "wasm32")]
 mod common;
 mod config;
-mod drawn;
+mod connection;
 mod engine;
-mod follow;
+mod execute;
+mod failover;
 mod keyspace;
-mod library;
-mod majority;
-mod options;
-mod perform;
-mod persist;
-mod poll;
-mod profiles;
+mod lock_value;
+mod observer;
 #[cfg(not(target_arch = "wasm32"))]
-mod rare;
+mod other_commands;
+mod persistence;
+mod presets;
 pub mod redlock;
-mod replica;
-mod round;
+mod redlock_client;
+mod redlock_options;
+mod redlock_round;
+mod replication;
+mod replication_stream;
 mod rules;
 mod scripts;
 mod server;
-mod session;
-mod spell;
+mod string;
 mod system;
-mod text;
-mod witness;
+mod testimony;
+mod wording;
 
 pub use command::{
     Bounds, Call, Command, Life, Only, Refusal, Reply, SetCommand, SetReply, Version,
@@ -43,13 +43,13 @@ pub use command::{
 pub use config::{Fsync, Notify, Policy, Setting};
 pub use engine::{Engine, Happened};
 pub use keyspace::{Entry, Keyspace, Value};
-pub use persist::Persistence;
-pub use poll::Polls;
-pub use profiles::PROFILES;
-pub use replica::Stream;
+pub use observer::Polls;
+pub use persistence::Persistence;
+pub use presets::PROFILES;
+pub use replication_stream::Stream;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};
 pub use scripts::Script;
 pub use server::{DEFAULT_FSYNC, Packet, Server, Start, default_save};
+pub use string::Text;
 pub use system::{Redis, Redlock};
-pub use text::Text;
-pub use witness::{LockKeys, Witness};
+pub use testimony::{LockKeys, Witness};

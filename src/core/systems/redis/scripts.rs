@@ -5,7 +5,7 @@
 
 use super::command::{Call, Life, Only, Refusal, Reply, SetCommand, SetReply};
 use super::engine::Engine;
-use super::text::Text;
+use super::string::Text;
 
 /// A script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -3,16 +3,16 @@
 
 use std::rc::Rc;
 
-use super::circle::Circle;
 use super::command::{Command, Refusal, Reply, Version};
 use super::config::{Config, Fsync};
+use super::connection::{Blocked, Session};
 use super::engine::Engine;
+use super::failover::Circle;
 use super::keyspace::Keyspace;
-use super::persist::{Files, Persistence};
-use super::replica::{Link, Stream, Upstream};
+use super::persistence::{Files, Persistence};
+use super::replication_stream::{Link, Stream, Upstream};
 use super::scripts::Script;
-use super::session::{Blocked, Session};
-use super::witness::{Deed, Witness};
+use super::testimony::{Deed, Witness};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::{Body, Fact, Inquiry, Locks, Order, Settings};
 

@@ -5,12 +5,12 @@
 
 use std::rc::Rc;
 
+use super::client::Library;
 use super::command::Version;
 use super::config::Fsync;
-use super::library::Library;
-use super::majority::Majority;
-use super::persist::Persistence;
-use super::profiles::{PROFILES, WORDS};
+use super::persistence::Persistence;
+use super::presets::{PROFILES, WORDS};
+use super::redlock_client::Majority;
 use super::rules::{REDLOCK_RULES, SERVER_RULES};
 use super::server::{Server, Start, default_save};
 use crate::sim::{Actor, ProcId};

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use super::guard::{Guard, Place};
+use super::check::{Guard, Place};
 use super::store::pending;
 use super::{Reply, Request, Touch};
 use crate::judge::{Operation, Rejection, Testimony, Write};

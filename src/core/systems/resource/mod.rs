@@ -8,8 +8,8 @@
 //!
 //! Each alternative check breaks one rule, to show why that rule matters.
 
+mod check;
 mod gateway;
-mod guard;
 mod store;
 
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
-use super::guard::{Check, Guard, Place, Tokens};
+use super::check::{Check, Guard, Place, Tokens};
 use super::{Condition, Reply, Request, Terms, Touch};
 use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
 use crate::sim::{

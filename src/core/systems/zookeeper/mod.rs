@@ -3,33 +3,29 @@
 //! Writes go through the leader and a majority. Each server answers reads from its local state. The
 //! leader ends sessions, which deletes their ephemeral znodes.
 
-mod handle;
-mod lead;
-mod line;
-mod options;
+mod client;
+mod facts;
+mod leader;
+mod observer;
 mod path;
 mod peers;
 mod prep;
-mod profiles;
-mod queues;
+mod presets;
 mod reads;
-mod recipe;
 mod request;
 mod rules;
 mod server;
-mod sessions;
-mod shown;
-mod spell;
-mod steps;
+mod session_tracker;
 mod system;
 mod tree;
 mod txn;
 mod watches;
+mod wording;
 
-pub use options::CLIENT_SETTINGS;
+pub use client::options::CLIENT_SETTINGS;
+pub use observer::Queues;
 pub use path::{Path, number_of};
-pub use profiles::PROFILES;
-pub use queues::Queues;
+pub use presets::PROFILES;
 pub use request::{
     AddWatch, Change, Code, CreateMode, Packet, Password, Reply, Request, SessionId, Stat,
     WatchKind, Zxid,
@@ -42,5 +38,5 @@ use crate::sim::ProcId;
 
 /// Creates a client library that uses these servers.
 pub fn client(settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-    Box::new(recipe::Library::new(settings, servers))
+    Box::new(client::lock::Library::new(settings, servers))
 }

@@ -3,13 +3,13 @@
 //! A follower opens a connection to its leader. Both use it until one closes it. Elections use
 //! separate connections.
 
-use super::lead::Wish;
+use super::leader::Wish;
 use super::request::{Reply, SessionId};
 use super::server::Server;
 use super::txn::{Txn, zxid};
 use crate::judge::Token;
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
-use crate::systems::quorum::{Link, Message, Peer, QuorumPacket, Role};
+use crate::systems::consensus::{Link, Message, Peer, QuorumPacket, Role};
 use crate::systems::{Body, Locks};
 
 /// A message between servers.

@@ -4,19 +4,19 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::lead::{Lead, Wanted, Wish};
+use super::leader::{Lead, Wanted, Wish};
+use super::observer::{self, TokenRule};
 use super::path::Path;
 use super::peers::Peered;
-use super::queues::{self, TokenRule};
 use super::request::{Code, CreateMode, Packet, Reply, Request, SessionId, Zxid};
-use super::sessions::password;
+use super::session_tracker::password;
 use super::tree::Tree;
 use super::txn::{Asker, Deed, Txn, zxid};
 use super::watches::Watches;
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, Table, TimerId,
 };
-use crate::systems::quorum::{Effect, Entry, Member, Peer, Role, Stamp, Timing};
+use crate::systems::consensus::{Effect, Entry, Member, Peer, Role, Stamp, Timing};
 use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
 /// A server's start-up configuration.
@@ -405,7 +405,7 @@ impl Server {
     pub(super) fn commit(&mut self, cx: &mut Cx<'_, Locks>, entry: &Entry<Txn>) {
         let (zxid, txn) = (zxid(entry.stamp), &entry.command);
         self.last = zxid;
-        queues::tell(cx, (&self.start.locks, self.token), zxid, txn);
+        observer::tell(cx, (&self.start.locks, self.token), zxid, txn);
         let (reply, happened) = self.tree.apply(zxid, txn);
         for happened in &happened {
             for (conn, change, path) in self.watches.fire(happened) {
@@ -576,7 +576,7 @@ impl Actor<Locks> for Server {
     }
 
     fn busy(&self) -> bool {
-        self.start.locks.iter().any(|lock| !queues::queue(&self.tree, lock).0.is_empty())
+        self.start.locks.iter().any(|lock| !observer::queue(&self.tree, lock).0.is_empty())
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use super::options::CLIENT_SETTINGS;
+use super::client::options::CLIENT_SETTINGS;
 use super::path::Path;
-use super::profiles::PROFILES;
+use super::presets::PROFILES;
 use super::rules::RULES;
 use super::server::{Server, Start};
 use crate::sim::{Actor, Micros, ProcId};
 use crate::systems::client::LockClient;
-use crate::systems::quorum::Timing;
+use crate::systems::consensus::Timing;
 use crate::systems::{
     Figures, Group, Kind, Locks, Order, Preset, Rules, Settings, Spec, System, Traffic,
 };

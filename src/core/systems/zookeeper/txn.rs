@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::path::Path;
 use super::request::{Code, SessionId, Zxid};
 use crate::sim::{Micros, ProcId};
-use crate::systems::quorum::{Peer, Stamp};
+use crate::systems::consensus::{Peer, Stamp};
 
 /// The owner of a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

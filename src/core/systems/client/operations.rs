@@ -1,0 +1,349 @@
+//! The operations in client programs, and their parser. [`crate::systems::client`] executes them.
+
+use std::rc::Rc;
+
+use crate::judge::{CellId, Cells, LockId, Mode};
+use crate::sim::{Expr, Instr, Line, LineError, Micros, Names, Scanner, local_name};
+use crate::systems::Vocabulary;
+use crate::systems::resource::Condition;
+
+/// An instruction of a client program, other than control flow.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the words are documented in lessons/README.md")]
+pub enum Op {
+    Acquire {
+        lock: LockId,
+        mode: Mode,
+        within: Option<Micros>,
+    },
+    /// One step of acquiring a lock, if the system's library supports steps.
+    Step {
+        lock: LockId,
+        mode: Mode,
+        step: Step,
+    },
+    Renew {
+        lock: LockId,
+    },
+    Release {
+        lock: LockId,
+    },
+    Check {
+        lock: LockId,
+    },
+    GiveUp {
+        lock: LockId,
+    },
+    Read {
+        cell: CellId,
+        /// The lock whose token the read carries.
+        lock: LockId,
+        place: usize,
+        within: Option<Micros>,
+    },
+    Write {
+        cell: CellId,
+        /// The lock whose token the write carries.
+        lock: LockId,
+        value: Expr,
+        /// The write's condition on the cells. Indices past the cells refer to the client's locals.
+        condition: Option<Rc<Condition>>,
+        within: Option<Micros>,
+        /// Another write follows before the section ends.
+        more: bool,
+        /// The cells that the client read to compute this write.
+        from: Cells,
+    },
+    Claim {
+        lock: LockId,
+        within: Option<Micros>,
+    },
+    Begin,
+    Abort,
+    Job {
+        name: u16,
+        /// A write follows and counts as the job's effect. Otherwise the job has its own effect.
+        writes: bool,
+    },
+}
+
+/// The individual steps of acquiring a lock. `acquire` runs all of them.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Step {
+    /// Appends the client's record to the lock's queue.
+    Enter,
+    /// Reads the queue to see whether the client's record is first.
+    List,
+    /// Asks for a notification when the preceding record is deleted.
+    Watch,
+    /// Waits for that notification.
+    Await,
+}
+
+impl Step {
+    /// All steps, in the order of the recipe.
+    pub const ALL: [Step; 4] = [Step::Enter, Step::List, Step::Watch, Step::Await];
+
+    /// The step's keyword.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Step::Enter => "enter",
+            Step::List => "list",
+            Step::Watch => "watch",
+            Step::Await => "await",
+        }
+    }
+}
+
+impl Op {
+    /// The operation's keyword.
+    pub fn verb(&self) -> &'static str {
+        match self {
+            Op::Acquire { .. } => "acquire",
+            Op::Step { step, .. } => step.word(),
+            Op::Renew { .. } => "renew",
+            Op::Release { .. } => "release",
+            Op::Check { .. } => "check",
+            Op::GiveUp { .. } => "give-up",
+            Op::Read { .. } => "read",
+            Op::Write { condition, .. } => match condition.as_deref() {
+                Some(Condition::Fresh) => "insert",
+                _ => "write",
+            },
+            Op::Claim { .. } => "claim",
+            Op::Begin => "begin",
+            Op::Abort => "abort",
+            Op::Job { .. } => "job",
+        }
+    }
+}
+
+/// All keywords that can start a line. `parse_word` handles the first twelve itself.
+const WORDS: [&str; 26] = [
+    "acquire", "renew", "release", "check", "give-up", "claim", "read", "write", "insert", "begin",
+    "abort", "job", "enter", "list", "watch", "await", "work", "sleep", "let", "if", "goto",
+    "loop", "repeat", "end", "break", "stop",
+];
+
+/// Parses one operation of a client program.
+///
+/// # Errors
+/// A syntax error, with the found and expected text and the position in the line.
+pub fn parse_word(
+    s: &mut Scanner<'_>,
+    names: &mut Names,
+    vocabulary: &mut Vocabulary,
+) -> Result<Op, LineError> {
+    let word = s.peek_text();
+    if let Some(step) = Step::ALL.into_iter().find(|step| step.word() == word) {
+        return parse_step(s, vocabulary, step);
+    }
+    if !WORDS[..12].contains(&word) {
+        return Err(no_word(s, vocabulary));
+    }
+    s.take("a word")?;
+    match word {
+        "acquire" => {
+            let lock = optional_lock(s, vocabulary)?;
+            let mode = mode(s, vocabulary)?;
+            Ok(Op::Acquire { lock, mode, within: within(s)? })
+        }
+        "renew" => Ok(Op::Renew { lock: optional_lock(s, vocabulary)? }),
+        "release" => Ok(Op::Release { lock: optional_lock(s, vocabulary)? }),
+        "check" => Ok(Op::Check { lock: optional_lock(s, vocabulary)? }),
+        "give-up" => Ok(Op::GiveUp { lock: optional_lock(s, vocabulary)? }),
+        "read" => {
+            let name = s.peek_text();
+            let cell = vocabulary.cell(s)?;
+            let local = if s.accept("as") { local_name(s)? } else { name };
+            let lock = under(s, vocabulary, cell)?;
+            Ok(Op::Read { cell, lock, place: names.local(local), within: within(s)? })
+        }
+        "write" | "insert" => {
+            let name = s.peek_text();
+            let cell = vocabulary.cell(s)?;
+            s.demand_set(name)?;
+            let value = Expr::parse(s, &names.locals)?;
+            let lock = under(s, vocabulary, cell)?;
+            let condition = match word {
+                "insert" => Some(Condition::Fresh),
+                _ if s.accept("where") => Some(condition(s, names, vocabulary, cell)?),
+                _ => None,
+            };
+            let (condition, from) = (condition.map(Rc::new), Cells::default());
+            Ok(Op::Write { cell, lock, value, condition, within: within(s)?, more: false, from })
+        }
+        "claim" => {
+            let lock = optional_lock(s, vocabulary)?;
+            Ok(Op::Claim { lock, within: within(s)? })
+        }
+        "begin" => Ok(Op::Begin),
+        "abort" => Ok(Op::Abort),
+        _ => {
+            let name = s.take("the job's name")?.text.to_string();
+            let jobs = &mut vocabulary.jobs;
+            let index = jobs.iter().position(|j| *j == name).unwrap_or(jobs.len());
+            if index == jobs.len() {
+                jobs.push(name);
+            }
+            Ok(Op::Job { name: index as u16, writes: false })
+        }
+    }
+}
+
+/// The error for an unknown keyword, with a suggestion.
+fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
+    let (word, what) = (s.peek_text(), s.peek_second());
+    let near = s.expected_one("an instruction", &WORDS);
+    let known = |names: &[String], name: &str| names.iter().any(|known| known == name);
+    let object = what.starts_with(char::is_alphabetic);
+    // `end` takes no argument, so `send mail` is not a typo for it.
+    let such = if near.message.ends_with('?') && !(object && near.message.ends_with("`end`?")) {
+        return near;
+    } else if let Some(cell) = [word, what].into_iter().find(|name| known(&vocabulary.cells, name))
+    {
+        format!("`read {cell}` or `write {cell} = …`")
+    } else if object && !WORDS.contains(&what) && !known(&vocabulary.locks, what) {
+        format!("`job {what}`: work that has an effect gets a name")
+    } else {
+        return near;
+    };
+    s.expected(&format!("an instruction such as {such}"))
+}
+
+/// Parses a lock step. Only `enter` takes a mode, because the other steps use the record that it
+/// creates.
+fn parse_step(
+    s: &mut Scanner<'_>,
+    vocabulary: &mut Vocabulary,
+    step: Step,
+) -> Result<Op, LineError> {
+    if let (Some(why), Some(word)) = (vocabulary.stepless, s.peek()) {
+        let message =
+            format!("found `{}`, but {why}; `acquire` takes a lock in every system", word.text);
+        return Err(s.wrong(word, message));
+    }
+    s.take("a word")?;
+    let lock = optional_lock(s, vocabulary)?;
+    let mode = if step == Step::Enter { mode(s, vocabulary)? } else { Mode::Exclusive };
+    Ok(Op::Step { lock, mode, step })
+}
+
+/// Parses the lock for a read or write. The default is the lock that guards the cell. Clients that
+/// use different locks for one cell do not exclude each other.
+fn under(
+    s: &mut Scanner<'_>,
+    vocabulary: &mut Vocabulary,
+    cell: CellId,
+) -> Result<LockId, LineError> {
+    let guard = vocabulary.guards.get(usize::from(cell.0)).copied().unwrap_or(LockId(0));
+    if !s.accept("under") {
+        return Ok(guard);
+    }
+    let lock = vocabulary.lock(s)?;
+    vocabulary.under.insert((lock, cell));
+    Ok(lock)
+}
+
+/// Parses an optional `shared`. Fails if the system has no shared locks.
+fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError> {
+    let token = s.peek();
+    if !s.accept("shared") {
+        return Ok(Mode::Exclusive);
+    }
+    match (vocabulary.exclusive, token) {
+        (Some(why), Some(token)) => {
+            let message = format!("found `shared`, but {why}; write `acquire` alone");
+            Err(s.wrong(token, message))
+        }
+        _ => Ok(Mode::Shared),
+    }
+}
+
+fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId, LineError> {
+    let name = s.peek_text();
+    // Leave a word that cannot be a lock name to the caller.
+    let other = ["shared", "within"].contains(&name)
+        || !name.starts_with(char::is_alphabetic)
+        || bare_limit(s).is_some();
+    if other && !vocabulary.locks.iter().any(|lock| lock == name) {
+        return Ok(LockId(0));
+    }
+    vocabulary.lock(s)
+}
+
+/// Parses a write's condition. `version` requires the version that the client read. Any other
+/// condition is an expression over the same resource's cells and the client's locals.
+fn condition(
+    s: &mut Scanner<'_>,
+    names: &Names,
+    vocabulary: &Vocabulary,
+    cell: CellId,
+) -> Result<Condition, LineError> {
+    if s.peek_text() == "version" && matches!(s.peek_second(), "" | "within") {
+        s.take("a condition")?;
+        return Ok(Condition::Version);
+    }
+    let home = vocabulary.homes.get(usize::from(cell.0));
+    let cells = vocabulary.cells.iter().zip(&vocabulary.homes);
+    // Hide the cells of other resources, because a write cannot test them.
+    let here =
+        |(name, at): (&String, _)| if Some(at) == home { name.clone() } else { String::new() };
+    let mut known: Vec<String> = cells.map(here).collect();
+    known.extend(names.locals.iter().cloned());
+    Expr::parse(s, &known).map(Condition::Cells)
+}
+
+fn within(s: &mut Scanner<'_>) -> Result<Option<Micros>, LineError> {
+    if s.accept("within") {
+        return s.duration().map(Some);
+    }
+    match bare_limit(s) {
+        Some(span) => Err(s.expected(&format!("`within {span}`"))),
+        None => Ok(None),
+    }
+}
+
+/// Recognises a trailing timeout in other tools' syntax: `5s`, `timeout 5s`, `timeout=5s`.
+fn bare_limit<'a>(s: &Scanner<'a>) -> Option<&'a str> {
+    let rest = s.rest().trim_end();
+    let (word, span) = rest.split_once([' ', '=']).unwrap_or(("", rest));
+    let span = span.trim_start_matches([' ', '=']);
+    let named = word.chars().all(char::is_alphanumeric);
+    (named && Micros::parse(span).is_some()).then_some(span)
+}
+
+/// Marks each write and job with whether another write follows in its section. The analysis takes
+/// no conditional branch.
+///
+/// The judge needs this to see that a crash between two writes tore the section. The mark also
+/// tells whether a job that began twice takes effect through its write. Loop counts are unknown
+/// here, so the analysis assumes that each loop exits.
+pub fn link_writes(lines: &mut [Line<Op>]) {
+    for pc in 0..lines.len() {
+        let names = matches!(lines[pc].instr, Instr::Call(Op::Job { .. }));
+        let another = another_write(lines, pc + 1, names);
+        if let Instr::Call(Op::Write { more, .. } | Op::Job { writes: more, .. }) =
+            &mut lines[pc].instr
+        {
+            *more = another;
+        }
+    }
+}
+
+/// With `of_job`, the search stops at the next job, because later writes belong to that job.
+fn another_write(lines: &[Line<Op>], mut pc: usize, of_job: bool) -> bool {
+    while let Some(line) = lines.get(pc) {
+        pc = match &line.instr {
+            Instr::Call(Op::Write { .. }) => return true,
+            Instr::Call(Op::Job { .. }) if of_job => return false,
+            Instr::Call(
+                Op::Acquire { .. } | Op::Step { .. } | Op::Release { .. } | Op::Begin | Op::Abort,
+            )
+            | Instr::Stop(_) => return false,
+            Instr::Goto(to) if *to > pc => *to,
+            _ => pc + 1,
+        };
+    }
+    false
+}

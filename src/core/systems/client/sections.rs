@@ -1,0 +1,255 @@
+//! Section tracking for each task of a client: held locks, current section and known cell versions.
+
+use crate::judge::{CellId, LockId, Section, SectionEnd, Testimony};
+use crate::sim::Cx;
+use crate::systems::Locks;
+
+/// A write of a section.
+#[derive(Clone, Copy, Debug)]
+struct Written {
+    site: (usize, usize),
+    cell: CellId,
+    value: i64,
+    number: u32,
+    /// The last attempt got no reply, so the next matching write is a retry.
+    unanswered: bool,
+    /// The write was refused, so it certainly had no effect.
+    refused: bool,
+}
+
+#[derive(Clone, Debug)]
+struct OpenSection {
+    name: Section,
+    closed: Option<SectionEnd>,
+    written: Vec<Written>,
+    /// The section has held a lock.
+    locked: bool,
+    /// The cells that the section read before it held a lock.
+    read: Vec<CellId>,
+}
+
+/// The kind of an operation. It decides whether the operation continues the previous section.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Deed {
+    Read(CellId),
+    Write,
+    Other,
+}
+
+#[derive(Clone, Debug)]
+struct TaskWork {
+    task: u16,
+    /// The locks that the task acquired and still believes it holds.
+    locks: Vec<LockId>,
+    section: Option<OpenSection>,
+    /// The version of each cell that the task last read or wrote.
+    known: Vec<(CellId, u32)>,
+}
+
+/// The work of all tasks of a client.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Work {
+    tasks: Vec<TaskWork>,
+    /// The number of sections so far.
+    sections: u32,
+    /// The task that last lost a lock. A handler's operations belong to that task's section.
+    loser: u16,
+    /// The `undo` handler is undoing that task's work.
+    undoing: bool,
+    /// The task that last released a lock.
+    releaser: u16,
+}
+
+impl Work {
+    /// The state of a task. A handler uses the state of the task that last lost a lock.
+    fn of(&mut self, cx: &Cx<'_, Locks>, task: usize) -> &mut TaskWork {
+        let task = if cx.is_handler(task) { self.loser } else { task as u16 };
+        let at = self.tasks.iter().position(|t| t.task == task).unwrap_or_else(|| {
+            let (locks, known) = (Vec::new(), Vec::new());
+            self.tasks.push(TaskWork { task, locks, section: None, known });
+            self.tasks.len() - 1
+        });
+        &mut self.tasks[at]
+    }
+
+    fn named(&mut self, name: Section) -> Option<&mut OpenSection> {
+        self.tasks.iter_mut().find_map(|t| t.section.as_mut().filter(|s| s.name == name))
+    }
+
+    /// A task begins a section.
+    pub(crate) fn begin(&mut self, cx: &mut Cx<'_, Locks>, task: usize) -> Section {
+        self.sections += 1;
+        let number = self.sections;
+        let undone = self.undoing;
+        let work = self.of(cx, task);
+        work.close(cx, SectionEnd::StartedOver, undone);
+        let name = Section { client: cx.me(), number, task: work.task };
+        let (written, read) = (Vec::new(), Vec::new());
+        let locked = !work.locks.is_empty();
+        work.section = Some(OpenSection { name, closed: None, written, locked, read });
+        cx.note(Testimony::Begin(name));
+        name
+    }
+
+    /// A task aborts its section.
+    pub(crate) fn abort(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
+        self.of(cx, task).close(cx, SectionEnd::Aborted, false);
+    }
+
+    /// All sections end with their process.
+    pub(crate) fn close_all(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd) {
+        for work in &mut self.tasks {
+            work.close(cx, why, self.undoing);
+        }
+    }
+
+    /// A task has acquired a lock. The lock joins the current section if the task holds another
+    /// lock. It also joins a section that began with reads and no lock.
+    pub(crate) fn locked(&mut self, cx: &mut Cx<'_, Locks>, task: usize, lock: LockId) {
+        let work = self.of(cx, task);
+        let alone = work.locks.iter().all(|l| *l == lock);
+        work.locks.retain(|l| *l != lock);
+        work.locks.push(lock);
+        let begun = |s: &&mut OpenSection| s.closed.is_none() && !s.locked && !s.read.is_empty();
+        match work.section.as_mut().filter(begun) {
+            Some(section) => section.locked = true,
+            None if alone => _ = self.begin(cx, task),
+            None => {}
+        }
+    }
+
+    /// A task releases a lock.
+    pub(crate) fn releases(&mut self, cx: &Cx<'_, Locks>, task: usize) {
+        self.releaser = self.of(cx, task).task;
+    }
+
+    /// The client no longer believes it holds a lock. Ends each section that has no other lock.
+    /// `undo` means that a handler now undoes the work.
+    pub(crate) fn unlocked(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        lock: LockId,
+        why: SectionEnd,
+        undo: bool,
+    ) {
+        self.undoing |= undo;
+        let (undoing, releaser) = (self.undoing, self.releaser);
+        let mut first = true;
+        for work in self.tasks.iter_mut().filter(|t| t.locks.contains(&lock)) {
+            work.locks.retain(|l| *l != lock);
+            if std::mem::take(&mut first) {
+                self.loser = work.task;
+            }
+            if !work.locks.is_empty() || undoing {
+                continue;
+            }
+            // When two tasks share a lock and one releases it, the other loses it.
+            let taken = why == SectionEnd::Released && work.task != releaser;
+            work.close(cx, if taken { SectionEnd::Dropped } else { why }, false);
+        }
+    }
+
+    /// The section that an operation belongs to.
+    ///
+    /// An operation outside every lock continues the previous section in two cases. Either a
+    /// careless client carries on after losing its lock, or a write follows the release. A task
+    /// starts a new section when it rereads a cell that it read without a lock.
+    pub(crate) fn section(&mut self, cx: &mut Cx<'_, Locks>, task: usize, deed: Deed) -> Section {
+        let goes_on = |s: &&OpenSection| match s.closed {
+            None => !matches!(deed, Deed::Read(cell) if s.read.contains(&cell)),
+            Some(SectionEnd::Dropped) => true,
+            Some(SectionEnd::Released) => deed == Deed::Write,
+            Some(_) => false,
+        };
+        match self.of(cx, task).section.as_ref().filter(goes_on) {
+            Some(section) => section.name,
+            None => self.begin(cx, task),
+        }
+    }
+
+    /// Numbers a write within its section. A retry reuses the number of the unanswered write.
+    pub(crate) fn number(
+        &mut self,
+        section: Section,
+        site: (usize, usize),
+        cell: CellId,
+        value: i64,
+    ) -> u32 {
+        let Some(section) = self.named(section) else { return 0 };
+        let next = section.written.iter().map(|w| w.number + 1).max().unwrap_or(0);
+        let repeats = |w: &&mut Written| {
+            w.unanswered && w.cell == cell && (w.site == site || w.value == value)
+        };
+        if let Some(earlier) = section.written.iter_mut().find(repeats) {
+            (earlier.unanswered, earlier.refused) = (false, false);
+            earlier.value = value;
+            return earlier.number;
+        }
+        let (unanswered, refused) = (false, false);
+        section.written.push(Written { site, cell, value, number: next, unanswered, refused });
+        next
+    }
+
+    /// A write got no answer.
+    pub(crate) fn unanswered(&mut self, section: Section, number: u32) {
+        let written = self.named(section).into_iter().flat_map(|s| &mut s.written);
+        written.filter(|w| w.number == number).for_each(|w| w.unanswered = true);
+    }
+
+    /// Records a refused write. The section closes if the condition or version failed and the
+    /// section wrote nothing. The task's next operation then starts a new attempt in a new section.
+    pub(crate) fn refused(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        section: Section,
+        number: u32,
+        outdated: bool,
+    ) {
+        let Some(open) = self.named(section) else { return };
+        open.written.iter_mut().filter(|w| w.number == number).for_each(|w| w.refused = true);
+        if outdated && open.written.iter().all(|w| w.refused) {
+            open.close(cx, SectionEnd::Refused);
+        }
+    }
+
+    /// Records the cell version that a task learned from a read or write.
+    pub(crate) fn know(&mut self, section: Section, cell: CellId, version: u32, read: bool) {
+        if let Some(open) = self.named(section).filter(|s| read && !s.locked) {
+            open.read.push(cell);
+        }
+        if let Some(work) = self.tasks.iter_mut().find(|t| t.task == section.task) {
+            work.known.retain(|k| k.0 != cell);
+            work.known.push((cell, version));
+        }
+    }
+
+    /// The cell version that a task knows. Falls back to a version that another task knows.
+    pub(crate) fn known(&self, section: Section, cell: CellId) -> Option<u32> {
+        let own = self.tasks.iter().filter(|t| t.task == section.task);
+        let others = self.tasks.iter().filter(|t| t.task != section.task);
+        own.chain(others).flat_map(|t| &t.known).find(|k| k.0 == cell).map(|k| k.1)
+    }
+
+    /// Clears all state after a crash, except the section counter.
+    pub(crate) fn forget(&mut self) {
+        *self = Work { sections: self.sections, ..Work::default() };
+    }
+}
+
+impl TaskWork {
+    fn close(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd, undone: bool) {
+        let undone = undone && why == SectionEnd::Exited;
+        if let Some(section) = &mut self.section {
+            section.close(cx, if undone { SectionEnd::Undone } else { why });
+        }
+    }
+}
+
+impl OpenSection {
+    fn close(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd) {
+        if self.closed.is_none() {
+            self.closed = Some(why);
+            cx.note(Testimony::Close(self.name, why));
+        }
+    }
+}

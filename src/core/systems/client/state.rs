@@ -1,0 +1,279 @@
+//! Client state: beliefs about locks, local deadlines and request numbers.
+
+use super::sections::{Deed, Work};
+use crate::judge::{
+    BeliefEnd, CellId, Grant, LockId, Mode, Operation, SectionEnd, Testimony, Token,
+};
+use crate::sim::{ClockKind, Cx, Local, Micros, Outcome, TimerId};
+use crate::systems::{Locks, Settings};
+
+/// A client's belief that it holds one lock.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Held {
+    pub(crate) token: Option<Token>,
+    /// The client's own deadline for the grant, on its configured clock.
+    pub(crate) deadline: Option<Local>,
+    /// The timer that ends the belief at the deadline, if the client sets one.
+    timer: Option<TimerId>,
+}
+
+/// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
+#[derive(Clone, Default, Debug)]
+pub struct Desk {
+    pub(crate) held: Vec<(LockId, Held)>,
+    /// The latest grant and token of each lock. They outlive the belief, because a careless client
+    /// keeps using them.
+    pub(crate) last: Vec<(LockId, Grant, Option<Token>)>,
+    /// The locks and sections of the client's tasks.
+    pub(crate) work: Work,
+    requests: u64,
+    life: u32,
+    /// The client's reaction to a lost lock.
+    pub(crate) failure: Failure,
+    /// The settings for the client's own deadline.
+    own: Own,
+}
+
+/// The settings for a client's own deadline.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Own {
+    /// The clock that measures the deadline.
+    pub(crate) clock: ClockKind,
+    /// The safety margin between the deadline and the lease's expiry.
+    margin: Micros,
+    /// Whether a timer ends the belief.
+    timer: bool,
+}
+
+impl Own {
+    pub(crate) fn of(settings: &Settings) -> Own {
+        Own {
+            clock: settings.clock("client.clock"),
+            margin: settings.span("client.margin"),
+            timer: settings.word("deadline.rule") == "timer",
+        }
+    }
+}
+
+impl Default for Own {
+    fn default() -> Own {
+        Own { clock: ClockKind::Mono, margin: Micros::ZERO, timer: false }
+    }
+}
+
+/// A client's reaction when it learns that a lock is lost.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum Failure {
+    /// The program continues.
+    #[default]
+    CarryOn,
+    /// The program ends.
+    Stop,
+    /// The program ends, and a handler undoes its work.
+    StopAndUndo,
+}
+
+impl Failure {
+    pub(crate) fn of(settings: &Settings) -> Failure {
+        match settings.word("renew.failure") {
+            "stop" => Failure::Stop,
+            "stop-and-undo" => Failure::StopAndUndo,
+            _ => Failure::CarryOn,
+        }
+    }
+}
+
+impl Desk {
+    pub(crate) fn new(settings: &Settings) -> Desk {
+        let mut desk = Desk::default();
+        desk.configure(settings);
+        desk
+    }
+
+    /// Applies new settings. Existing deadlines do not change.
+    pub(crate) fn configure(&mut self, settings: &Settings) {
+        self.failure = Failure::of(settings);
+        self.own = Own::of(settings);
+    }
+
+    /// The clock that the client reads for its own deadlines.
+    pub fn clock(&self) -> ClockKind {
+        self.own.clock
+    }
+
+    /// The key of the timer that ends the belief in a lock. Request timers have smaller keys.
+    const fn deadline_key(lock: LockId) -> u64 {
+        1 << 63 | lock.0 as u64
+    }
+
+    /// Sets a held lock's deadline, minus the margin. Starts a timer if configured.
+    fn keep(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deadline: Option<Local>) {
+        let (own, early) = (self.own, i64::try_from(self.own.margin.0).unwrap_or(i64::MAX));
+        let deadline = deadline.map(|d| Local(d.0.saturating_sub(early)));
+        let Some((_, held)) = self.held.iter_mut().find(|h| h.0 == lock) else { return };
+        held.deadline = deadline;
+        if let Some(timer) = held.timer.take() {
+            cx.cancel(timer);
+        }
+        if let (true, Some(deadline)) = (own.timer, deadline) {
+            held.timer = Some(cx.timer(own.clock, deadline, Desk::deadline_key(lock)));
+        }
+    }
+
+    /// Handles a timer. Returns true if it was a deadline timer.
+    pub(crate) fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) -> bool {
+        let own = self.held.iter().find(|h| Desk::deadline_key(h.0) == key).map(|h| h.0);
+        if let Some(lock) = own {
+            self.doubt(cx, lock, BeliefEnd::Deadline);
+        }
+        key >> 63 == 1
+    }
+
+    /// Whether the client may still act as holder by its own clock.
+    pub(crate) fn in_time(&self, cx: &Cx<'_, Locks>, lock: LockId) -> bool {
+        let held = self.held.iter().find(|h| h.0 == lock);
+        let now = cx.clock(self.own.clock);
+        held.is_some_and(|h| h.1.deadline.is_none_or(|deadline| now < deadline))
+    }
+
+    /// A number for a new request; also the key of its timer.
+    pub fn request(&mut self) -> u64 {
+        self.requests += 1;
+        self.requests
+    }
+
+    /// The number of the latest request.
+    pub fn last_request(&self) -> u64 {
+        self.requests
+    }
+
+    /// The key of a lock library's timer for a request.
+    pub const fn key(request: u64) -> u64 {
+        request << 1
+    }
+
+    /// The incarnation of the process. Servers treat each incarnation as a different client.
+    pub fn life(&self) -> u32 {
+        self.life
+    }
+
+    /// Whether the client believes that it holds the lock.
+    pub fn believes(&self, lock: LockId) -> bool {
+        self.held.iter().any(|h| h.0 == lock)
+    }
+
+    /// The latest grant of a lock that the client consumed.
+    pub fn last_grant(&self, lock: LockId) -> Option<Grant> {
+        self.last.iter().find(|l| l.0 == lock).map(|l| l.1)
+    }
+
+    /// The outcome that a program sees after its release was executed. Libraries report failure if
+    /// the client had no lock to release (redis-py raises a `LockError`). They do so even if the
+    /// request removed another client's lock.
+    pub fn released(&self, lock: LockId) -> Outcome {
+        if self.last_grant(lock).is_some() { Outcome::Ok } else { Outcome::Refused }
+    }
+
+    /// A task consumes a grant: the client's belief and a section begin.
+    pub fn believe(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        (task, lock): (usize, LockId),
+        mode: Mode,
+        grant: Grant,
+        token: Option<Token>,
+        deadline: Option<Local>,
+    ) {
+        let again = self.believes(lock) && self.last_grant(lock) == Some(grant);
+        self.let_go(cx, lock);
+        self.held.push((lock, Held { token, deadline: None, timer: None }));
+        self.keep(cx, lock, deadline);
+        self.last.retain(|l| l.0 != lock);
+        self.last.push((lock, grant, token));
+        if !again {
+            cx.note(Testimony::Believe(lock, grant, mode));
+        }
+        self.work.locked(cx, task, lock);
+    }
+
+    /// A renewal was accepted: the client's own deadline moves.
+    pub fn extend(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deadline: Option<Local>) {
+        self.keep(cx, lock, deadline);
+    }
+
+    /// Forgets a held lock and cancels its deadline timer.
+    fn let_go(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+        for timer in self.held.iter().filter(|h| h.0 == lock).filter_map(|h| h.1.timer) {
+            cx.cancel(timer);
+        }
+        self.held.retain(|h| h.0 != lock);
+    }
+
+    /// Ends the client's belief in a lock. A section ends with the belief in its last lock.
+    pub fn doubt(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, why: BeliefEnd) {
+        if !self.believes(lock) {
+            return;
+        }
+        self.let_go(cx, lock);
+        cx.note(Testimony::Doubt(lock, why));
+        let lost = why.is_loss();
+        let undo = lost && self.failure == Failure::StopAndUndo;
+        let undo = undo && cx.notify("undo");
+        self.work.unlocked(cx, lock, section_end(why), undo);
+        if lost {
+            cx.notify("lost");
+            if self.failure != Failure::CarryOn {
+                cx.stop_program();
+            }
+        }
+    }
+
+    /// Handles a refused renewal. If the program ignores the refusal, the client still counts as
+    /// believing.
+    pub(crate) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+        let heeded = self.failure != Failure::CarryOn || cx.takes_notice("lost");
+        self.doubt(cx, lock, if heeded { BeliefEnd::Refused } else { BeliefEnd::Ignored });
+    }
+
+    /// The client gives up a lock, or its place in the lock's queue.
+    pub(crate) fn give_up(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+        if self.believes(lock) {
+            self.doubt(cx, lock, BeliefEnd::GivenUp);
+        } else {
+            cx.note(Testimony::Doubt(lock, BeliefEnd::GivenUp));
+        }
+    }
+
+    pub(crate) fn operation(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        task: usize,
+        (cell, lock): (CellId, LockId),
+        deed: Deed,
+    ) -> Operation {
+        let last = self.last.iter().find(|l| l.0 == lock);
+        let (grant, token) = last.map_or((None, None), |l| (Some(l.1), l.2));
+        let section = self.work.section(cx, task, deed);
+        Operation { section, cell, lock, grant, token, claims: false }
+    }
+
+    pub(crate) fn forget(&mut self) {
+        let (life, requests) = (self.life + 1, self.requests);
+        let (failure, own, mut work) = (self.failure, self.own, std::mem::take(&mut self.work));
+        work.forget();
+        *self = Desk { work, life, requests, failure, own, ..Desk::default() };
+    }
+}
+
+fn section_end(why: BeliefEnd) -> SectionEnd {
+    match why {
+        BeliefEnd::Released => SectionEnd::Released,
+        BeliefEnd::Refused
+        | BeliefEnd::Notice
+        | BeliefEnd::Ignored
+        | BeliefEnd::Deadline
+        | BeliefEnd::GivenUp => SectionEnd::Dropped,
+        BeliefEnd::Exited => SectionEnd::Exited,
+        BeliefEnd::Crashed => SectionEnd::Crashed,
+    }
+}

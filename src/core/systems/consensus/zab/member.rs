@@ -1,0 +1,491 @@
+//! One server's Zab state machine: takes messages and timers, returns effects.
+
+use super::election::{Elected, Election, Notification, State, Tell, Vote};
+use super::follower::Following;
+use super::leader::Leading;
+use crate::sim::{Local, Micros, Table};
+use crate::systems::consensus::log::Log;
+use crate::systems::consensus::{Entry, Link, Message, Peer, QuorumPacket, Stamp};
+
+/// How long servers wait for one another.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Timing {
+    /// The unit of all timeouts. A leader pings its followers twice per tick.
+    pub tick: Micros,
+    /// How many ticks a follower may take to synchronise.
+    pub init_limit: u32,
+    /// After how many silent ticks a leader and a follower disconnect.
+    pub sync_limit: u32,
+}
+
+impl Timing {
+    pub(crate) fn half(&self) -> Micros {
+        Micros((self.tick.0 / 2).max(1))
+    }
+
+    pub(crate) fn init(&self) -> Micros {
+        Micros(self.tick.0.saturating_mul(self.init_limit.into()))
+    }
+
+    pub(crate) fn sync(&self) -> Micros {
+        Micros(self.tick.0.saturating_mul(self.sync_limit.into()))
+    }
+}
+
+/// A server's role in the ensemble.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Role {
+    /// The server has no leader, or is not active yet.
+    Looking,
+    /// The server follows this peer.
+    Following(Peer),
+    /// The server leads.
+    Leading,
+}
+
+/// An action that the member's caller must perform.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Effect<C> {
+    /// Send this message.
+    Send(Peer, Message<C>),
+    /// Apply this committed entry. Entries come in order, once per process lifetime. A restarted
+    /// process applies them again once it knows which logged entries are committed.
+    Commit(Entry<C>),
+    /// The role has changed. A server leads or follows only once it knows all committed entries.
+    Became(Role),
+}
+
+/// The state that all roles share.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Own<C> {
+    pub me: Peer,
+    pub of: u8,
+    pub timing: Timing,
+
+    // Durable state: survives a crash.
+    pub log: Log<C>,
+    /// The largest epoch promised to a leader (`acceptedEpoch`).
+    pub accepted: u32,
+    /// The epoch of the last leader with which it was in sync (`currentEpoch`).
+    pub current: u32,
+    /// The number of connections opened. The count only keeps connection ids unique.
+    pub opened: u32,
+
+    // Volatile state: lost in a crash.
+    pub role: Role,
+    /// The number of connections opened before this process started.
+    before: u32,
+    /// The number of applied log entries.
+    pub applied: usize,
+    /// The stamp of the last applied entry, or the start of a term that this server led.
+    pub processed: Stamp,
+    /// The election round and the last vote.
+    pub round: u32,
+    pub vote: Vote,
+    /// For each peer, the last connection that this server closed.
+    shut: Table<Peer, u32>,
+}
+
+/// The context of one step: the server's state, the time and the effects so far.
+pub(crate) struct Turn<'a, C> {
+    pub own: &'a mut Own<C>,
+    pub now: Local,
+    pub effects: Vec<Effect<C>>,
+}
+
+/// The state transition after a step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Then {
+    /// Keep the current role.
+    Stay,
+    /// Look for a leader.
+    Look,
+}
+
+impl<C: Clone> Turn<'_, C> {
+    /// Sends a packet on a connection.
+    pub fn say(&mut self, to: Peer, link: Link, packet: QuorumPacket<C>) {
+        self.effects.push(Effect::Send(to, Message::Linked(link, packet)));
+    }
+
+    /// Opens a connection to a leader.
+    pub fn open(&mut self, leader: Peer) -> Link {
+        self.own.opened += 1;
+        let link = Link { by: self.own.me, number: self.own.opened };
+        self.say(leader, link, QuorumPacket::FollowerInfo(self.own.accepted));
+        link
+    }
+
+    /// Marks a peer's connection as closed, so that later packets on it count as stale.
+    pub fn shut(&mut self, link: Link) {
+        self.own.shut.insert(link.by, link.number);
+    }
+
+    /// Answers a packet on an unknown connection with a close, like a TCP reset (RST).
+    pub fn reset(&mut self, from: Peer, link: Link, packet: &QuorumPacket<C>) {
+        let known = if link.by == self.own.me {
+            link.number > self.own.before
+        } else {
+            self.own.shut.get(&link.by).is_some_and(|n| link.number <= *n)
+        };
+        if !known && !matches!(packet, QuorumPacket::Close) {
+            self.say(from, link, QuorumPacket::Close);
+        }
+    }
+
+    /// Applies the first `decided` entries, skipping those already applied.
+    pub fn carry_out(&mut self, decided: usize) {
+        for entry in self.own.log.range(self.own.applied, decided) {
+            self.own.applied += 1;
+            self.own.processed = entry.stamp.max(self.own.processed);
+            self.effects.push(Effect::Commit(entry.clone()));
+        }
+    }
+
+    pub fn become_role(&mut self, role: Role) {
+        if self.own.role != role {
+            self.own.role = role;
+            self.effects.push(Effect::Became(role));
+        }
+    }
+
+    fn tell(&mut self, whom: Tell, what: Notification) {
+        let others = (0..self.own.of).map(Peer).filter(|p| *p != self.own.me);
+        let told = |p: &Peer| whom == Tell::All || whom == Tell::Only(*p);
+        let send = |p| Effect::Send(p, Message::Notification(what));
+        self.effects.extend(others.filter(told).map(send));
+    }
+}
+
+/// One server's state machine for the replicated log.
+///
+/// Entries are durable before the server acknowledges them. No kind of crash loses an entry or a
+/// promise.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Member<C> {
+    own: Own<C>,
+    part: Part<C>,
+}
+
+/// The server's current mode and its state.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+enum Part<C> {
+    /// The server is not running.
+    Down,
+    /// The server will start already established under this leader.
+    Before(Peer),
+    /// The server is standalone.
+    Alone,
+    Looking(Election),
+    Following(Following<C>),
+    Leading(Leading),
+}
+
+impl<C: Clone> Member<C> {
+    /// A server that has never started, in an ensemble of size `of`.
+    pub fn new(me: Peer, of: u8, timing: Timing) -> Member<C> {
+        let vote = Vote { epoch: 0, last: Stamp::default(), leader: me };
+        let own = Own {
+            me,
+            of,
+            timing,
+            log: Log::new(),
+            accepted: 0,
+            current: 0,
+            opened: 0,
+            role: Role::Looking,
+            before: 0,
+            applied: 0,
+            processed: Stamp::default(),
+            round: 0,
+            vote,
+            shut: Table::new(),
+        };
+        Member { own, part: Part::Down }
+    }
+
+    /// A server whose ensemble elected its leader before the run. All servers have `log`, fully
+    /// committed. The leader's term is the last entry's, and at least 1. All servers must start at
+    /// the same time. A later restart is an ordinary one.
+    ///
+    /// A standalone server has no terms: its entries have term 0.
+    pub fn established(
+        me: Peer,
+        of: u8,
+        leader: Peer,
+        log: Vec<Entry<C>>,
+        timing: Timing,
+    ) -> Member<C> {
+        let mut member = Member::new(me, of, timing);
+        for entry in log {
+            member.own.log.push(entry);
+        }
+        if of > 1 {
+            let term = member.own.log.last().term.max(1);
+            (member.own.accepted, member.own.current) = (term, term);
+            let last = member.own.log.last();
+            (member.own.round, member.own.vote) = (1, Vote { epoch: term, last, leader });
+            member.part = Part::Before(leader);
+        }
+        member
+    }
+
+    /// The server's role.
+    pub fn role(&self) -> Role {
+        self.own.role
+    }
+
+    /// The term of the server's current or last leader, which may be itself.
+    pub fn term(&self) -> u32 {
+        self.own.current
+    }
+
+    /// The largest term promised to a leader. The server follows no leader with a smaller term.
+    ///
+    /// A server that failed to become leader may have promised more than the current leader's term.
+    /// It then cannot join, and retries until that leader is gone.
+    pub fn promised(&self) -> u32 {
+        self.own.accepted
+    }
+
+    /// The last logged entry. On a leader, this is the last proposal.
+    pub fn last(&self) -> Stamp {
+        self.own.log.last()
+    }
+
+    /// The last committed entry that the server has applied.
+    pub fn committed(&self) -> Stamp {
+        let last = self.own.applied.checked_sub(1).and_then(|place| self.own.log.get(place));
+        last.map_or(Stamp::default(), |entry| entry.stamp)
+    }
+
+    /// The position reported to clients: the last applied entry, or the start of a new leader's
+    /// term. The position never decreases during a process lifetime.
+    pub fn processed(&self) -> Stamp {
+        self.own.processed
+    }
+
+    /// Whether the server has logged this entry.
+    pub fn has(&self, stamp: Stamp) -> bool {
+        let place = self.own.log.up_to(stamp).checked_sub(1);
+        place.and_then(|place| self.own.log.get(place)).is_some_and(|e| e.stamp == stamp)
+    }
+
+    /// This leader's active followers, excluding itself. Empty on other servers.
+    pub fn followers(&self) -> impl Iterator<Item = Peer> {
+        let leading = match &self.part {
+            Part::Leading(leading) => Some(leading),
+            _ => None,
+        };
+        leading.into_iter().flat_map(Leading::followers)
+    }
+
+    /// Whether the server is still in an election.
+    pub fn elects(&self) -> bool {
+        matches!(self.part, Part::Looking(_))
+    }
+
+    /// For each server by index, whether it has acknowledged this entry. Empty except on a leader.
+    pub fn have(&self, stamp: Stamp) -> impl Iterator<Item = bool> {
+        let leading = match &self.part {
+            Part::Leading(leading) => Some(leading),
+            _ => None,
+        };
+        let entries = self.own.log.up_to(stamp);
+        leading.into_iter().flat_map(move |leading| leading.have(entries))
+    }
+
+    /// A follower's connection to its leader. `None` on other servers.
+    pub fn link(&self) -> Option<Link> {
+        match &self.part {
+            Part::Following(following) if self.own.role != Role::Looking => Some(following.link),
+            _ => None,
+        }
+    }
+
+    /// Whether the connection belongs to an active follower of this leader. Packets on other
+    /// connections are stale: their sender has abandoned the connection.
+    pub fn is_linked(&self, link: Link) -> bool {
+        matches!(&self.part, Part::Leading(leading) if leading.is_linked(link))
+    }
+
+    fn turn(
+        &mut self,
+        now: Local,
+        act: impl FnOnce(&mut Part<C>, &mut Turn<C>) -> Then,
+    ) -> Vec<Effect<C>> {
+        let mut turn = Turn { own: &mut self.own, now, effects: Vec::new() };
+        if act(&mut self.part, &mut turn) == Then::Look {
+            self.part = look(&mut turn);
+        }
+        turn.effects
+    }
+
+    /// The process starts, for the first time or again.
+    pub fn start(&mut self, now: Local) -> Vec<Effect<C>> {
+        self.turn(now, |part, turn| {
+            match part {
+                Part::Down if turn.own.of > 1 => return Then::Look,
+                Part::Down => {
+                    turn.carry_out(turn.own.log.len());
+                    turn.become_role(Role::Leading);
+                    *part = Part::Alone;
+                }
+                Part::Before(leader) if *leader == turn.own.me => {
+                    turn.own.opened = 1;
+                    *part = Part::Leading(Leading::established(turn));
+                }
+                Part::Before(leader) => {
+                    let leader = *leader;
+                    turn.own.opened = 1;
+                    turn.carry_out(turn.own.log.len());
+                    turn.become_role(Role::Following(leader));
+                    *part = Part::Following(Following::established(turn, leader));
+                }
+                _ => {}
+            }
+            Then::Stay
+        })
+    }
+
+    /// The stamp of the next proposal. Only a leader has one.
+    pub fn next(&self) -> Option<Stamp> {
+        match &self.part {
+            Part::Alone => Some(self.own.log.last().next()),
+            Part::Leading(leading) if leading.is_established() => Some(leading.next(&self.own)),
+            _ => None,
+        }
+    }
+
+    /// Proposes an entry with the stamp from [`Member::next`]. If the indexes run out, the entry is
+    /// lost. The leader then resigns, so that a new term begins.
+    pub fn propose(&mut self, now: Local, command: C) -> Vec<Effect<C>> {
+        self.turn(now, |part, turn| match part {
+            Part::Alone => {
+                let stamp = turn.own.log.last().next();
+                turn.own.log.push(Entry { stamp, command });
+                turn.carry_out(turn.own.log.len());
+                Then::Stay
+            }
+            Part::Leading(leading) if leading.is_established() => leading.propose(turn, command),
+            _ => Then::Stay,
+        })
+    }
+
+    /// Handles a message from another server.
+    pub fn receive(&mut self, now: Local, from: Peer, message: Message<C>) -> Vec<Effect<C>> {
+        self.turn(now, |part, turn| match message {
+            Message::Notification(heard) => vote(part, turn, from, heard),
+            Message::Linked(link, packet) => linked(part, turn, from, link, packet),
+        })
+    }
+
+    /// The connection to another server is gone.
+    pub fn lost(&mut self, now: Local, peer: Peer) -> Vec<Effect<C>> {
+        self.turn(now, |part, turn| {
+            match part {
+                Part::Following(f) if f.leader == peer => return f.refused(turn),
+                Part::Leading(leading) => leading.lose(turn, peer),
+                _ => {}
+            }
+            Then::Stay
+        })
+    }
+
+    /// When [`Member::alarm`] is to be called, on the process's monotonic clock.
+    pub fn next_alarm(&self) -> Option<Local> {
+        match &self.part {
+            Part::Down | Part::Before(_) | Part::Alone => None,
+            Part::Looking(election) => Some(election.next_alarm()),
+            Part::Following(following) => Some(following.next_alarm()),
+            Part::Leading(leading) => Some(leading.next_alarm(&self.own)),
+        }
+    }
+
+    /// Handles the timer. An early call does nothing.
+    pub fn alarm(&mut self, now: Local) -> Vec<Effect<C>> {
+        self.turn(now, |part, turn| match part {
+            Part::Looking(election) => {
+                let (whom, elected) = election.alarm(turn.now);
+                turn.tell(whom, election.says());
+                settle(part, turn, elected)
+            }
+            Part::Following(following) => following.alarm(turn),
+            Part::Leading(leading) => leading.alarm(turn),
+            _ => Then::Stay,
+        })
+    }
+
+    /// Crashes the process. Only the durable state survives.
+    pub fn crash(&mut self) {
+        let own = &mut self.own;
+        self.part = Part::Down;
+        (own.role, own.round, own.before) = (Role::Looking, 0, own.opened);
+        (own.applied, own.processed, own.shut) = (0, Stamp::default(), Table::new());
+        own.vote = Vote { epoch: own.current, last: own.log.last(), leader: own.me };
+    }
+}
+
+/// Starts an election. The vote carries the last logged entry, or the start of a later term this
+/// server led (`QuorumPeer.getLastLoggedZxid`).
+fn look<C: Clone>(turn: &mut Turn<C>) -> Part<C> {
+    turn.become_role(Role::Looking);
+    let own = &mut turn.own;
+    own.round = own.round.saturating_add(1);
+    let last = own.log.last().max(own.processed);
+    let vote = Vote { epoch: own.current, last, leader: own.me };
+    let election = Election::new(own.of, vote, own.round, turn.now);
+    turn.tell(Tell::All, election.says());
+    Part::Looking(election)
+}
+
+/// Handles a vote. A server that has a leader names it to servers that are still looking.
+fn vote<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, from: Peer, heard: Notification) -> Then {
+    let state = match part {
+        Part::Looking(election) => {
+            let (whom, elected) = election.hear(turn.now, from, heard);
+            turn.tell(whom, election.says());
+            return settle(part, turn, elected);
+        }
+        Part::Following(_) => State::Following,
+        Part::Leading(_) => State::Leading,
+        Part::Down | Part::Before(_) | Part::Alone => return Then::Stay,
+    };
+    if heard.state == State::Looking {
+        let says = Notification { vote: turn.own.vote, round: turn.own.round, state };
+        turn.tell(Tell::Only(from), says);
+    }
+    Then::Stay
+}
+
+/// If the election is over, the server leads or follows.
+fn settle<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, elected: Option<Elected>) -> Then {
+    if let Some(Elected { vote, round }) = elected {
+        (turn.own.vote, turn.own.round) = (vote, round);
+        *part = if vote.leader == turn.own.me {
+            Part::Leading(Leading::begin(turn))
+        } else {
+            Part::Following(Following::begin(turn, vote.leader))
+        };
+    }
+    Then::Stay
+}
+
+/// Handles a packet on a connection between leader and follower.
+fn linked<C: Clone>(
+    part: &mut Part<C>,
+    turn: &mut Turn<C>,
+    from: Peer,
+    link: Link,
+    packet: QuorumPacket<C>,
+) -> Then {
+    match part {
+        Part::Down | Part::Before(_) => Then::Stay,
+        Part::Following(f) if f.link == link && f.leader == from => f.hear(turn, packet),
+        Part::Leading(leading) if link.by == from => leading.hear(turn, link, packet),
+        _ => {
+            turn.reset(from, link, &packet);
+            Then::Stay
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Redis failover: promotes a replica on command and notifies the other servers and the clients.
+//!
+//! The monitor (for example Sentinel) is not drawn as a node. Its announcements travel as messages
+//! of the new master, so they can be delayed or cut off. A restarted server announces itself, which
+//! replaces the monitor's polling every second. The current master then tells that server whom to
+//! follow.
+
+use std::rc::Rc;
+
+use super::engine::Happened;
+use super::replication_stream::Stream;
+use super::server::{Packet, Server};
+use super::testimony::LockKeys;
+use crate::judge::{LockId, Testimony};
+use crate::sim::{ClockKind, Clocks, ConnId, Cx, Micros, ProcId};
+use crate::systems::{Body, Fact, Locks, Order, Piece};
+
+/// A failover group: a master and its replicas. Empty for a standalone server.
+#[derive(Clone, Default, Debug)]
+pub(super) struct Circle {
+    /// All servers, this one included.
+    pub servers: Rc<[ProcId]>,
+    /// The number of clients. Their lanes come first.
+    pub clients: u16,
+    /// The latest failover that this server knows. Like the configured master, it survives every
+    /// crash.
+    pub number: u32,
+}
+
+impl Circle {
+    /// Whether the server is standalone.
+    pub fn is_empty(&self) -> bool {
+        self.servers.is_empty()
+    }
+}
+
+impl Server {
+    /// Puts this server into a failover group. The first of `servers` is the master, and the others
+    /// are replicas.
+    #[must_use]
+    pub fn among(mut self, servers: Rc<[ProcId]>, place: usize) -> Server {
+        let master = servers.first().copied();
+        self.circle.clients = master.map_or(0, |first| first.0);
+        self.start.master = master.filter(|_| place > 0);
+        self.circle.servers = servers;
+        self
+    }
+
+    /// The fact that shows the server's role.
+    pub(super) fn rank(&self) -> Fact {
+        let value = match self.upstream {
+            None => vec![Piece::Word("master")],
+            Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
+        };
+        Fact::Row { key: vec![Piece::Word("is")], value }
+    }
+
+    fn others(&self, me: ProcId) -> Vec<ProcId> {
+        self.circle.servers.iter().copied().filter(|server| *server != me).collect()
+    }
+
+    /// Whether an admin command would have any effect now.
+    pub(super) fn heeds_order(&self, order: &Order, now: Micros, clocks: &Clocks) -> bool {
+        match order {
+            // Only a replica of that master can take its place.
+            Order::Lead { after, .. } => self.upstream.is_some_and(|u| u.master == *after),
+            Order::Evict(lock) => {
+                let wall = clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
+                let key = LockKeys::of(*lock).lock;
+                self.is_master() && !self.is_out() && self.keys.live(&key, wall).is_some()
+            }
+        }
+    }
+
+    /// Executes an admin command.
+    pub(super) fn obey(&mut self, cx: &mut Cx<'_, Locks>, order: Order) {
+        match order {
+            Order::Lead { after, number } => self.take_over(cx, after, number),
+            Order::Evict(lock) => self.throw_out(cx, lock),
+        }
+    }
+
+    fn throw_out(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+        let key = LockKeys::of(lock).lock;
+        let mut engine = self.engine(Server::now(cx));
+        engine.drop_as(&key, Happened::Evicted);
+        let changes = engine.changes;
+        if changes.iter().any(|change| change.1 == Happened::Evicted) {
+            cx.note(Testimony::Evict(lock));
+        }
+        self.changed(cx, &changes);
+    }
+
+    /// Becomes the master with the current keys. Notifies the other servers and all clients.
+    fn take_over(&mut self, cx: &mut Cx<'_, Locks>, after: ProcId, number: u32) {
+        if number <= self.circle.number || self.is_master() {
+            return;
+        }
+        (self.circle.number, self.start.master) = (number, None);
+        cx.note(Testimony::Lead(after));
+        self.lead(cx);
+        self.witness.leads(cx, &self.keys, Server::now(cx));
+        for other in self.others(cx.me()) {
+            self.tell_whom_to_follow(cx, other, None);
+        }
+        for client in (0..self.circle.clients).map(ProcId) {
+            let news = Packet::Moved(number);
+            cx.ask(client, Body::new("+switch-master", 0, news), None);
+        }
+    }
+
+    fn tell_whom_to_follow(&mut self, cx: &mut Cx<'_, Locks>, other: ProcId, on: Option<ConnId>) {
+        let word = Stream::Follow(self.circle.number);
+        let body = Body::new(word.name(), 0, word);
+        match on {
+            Some(conn) => cx.send(conn, body, None),
+            None => cx.ask(other, body, None),
+        };
+    }
+
+    /// Announces a restart to the other servers. This server's own master learns of it anyway.
+    pub(super) fn say_hello(&mut self, cx: &mut Cx<'_, Locks>) {
+        for other in self.others(cx.me()) {
+            if self.start.master != Some(other) {
+                let word = Stream::Hello(self.circle.number);
+                cx.ask(other, Body::new(word.name(), 0, word), None);
+            }
+        }
+    }
+
+    /// Handles a message about which server is the master.
+    pub(super) fn heard_of_masters(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        (from, conn): (ProcId, ConnId),
+        stream: &Stream,
+    ) {
+        let own = self.circle.number;
+        match stream {
+            Stream::Follow(number) if *number > own => {
+                (self.circle.number, self.start.master) = (*number, Some(from));
+                self.follow(cx, from);
+            }
+            Stream::Hello(number) if self.is_master() && *number < own => {
+                self.tell_whom_to_follow(cx, from, Some(conn));
+            }
+            // The master restarted and has not been replaced.
+            Stream::Hello(_) if self.upstream.is_some_and(|u| u.master == from) => {
+                self.ask_for_everything(cx);
+            }
+            Stream::Hello(number) if self.is_master() && *number > own => {
+                (self.circle.number, self.start.master) = (*number, Some(from));
+                self.follow(cx, from);
+            }
+            _ => {}
+        }
+    }
+}

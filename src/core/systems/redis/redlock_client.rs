@@ -1,0 +1,512 @@
+//! The Redlock client library: holds a lock when a majority of independent masters grant it.
+//!
+//! The documented algorithm:
+//!
+//! - Each attempt sends a fresh value to all masters at once.
+//! - The client waits until every master has answered or timed out.
+//! - Success needs a majority, and time left after subtracting elapsed time and clock drift.
+//! - After a failure, the client deletes its value everywhere, even where it seems unset.
+//! - The client then retries after a random delay.
+
+use super::command::{Bounds, Call, Command, Life, Only, Reply};
+use super::lock_value::Drawn;
+use super::redlock::{quorum, validity};
+use super::redlock_options::{Counting, Deciding, Extending, Options};
+use super::redlock_round::{Aim, Round};
+use super::scripts::Script;
+use super::server::Packet;
+use super::string::Text;
+use super::testimony::{LockKeys, worthless};
+use super::wording::spell;
+use crate::judge::{Ask, Ballot, BeliefEnd, LockId, Mode, Reason, Testimony, Token, TruthEnd};
+use crate::sim::{
+    ClockKind, Clocks, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
+};
+use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
+use crate::systems::{Body, Desk, Fact, Locks, Settings};
+
+/// A pending request to a master, or the backoff before a retry.
+#[derive(Clone, Debug)]
+enum Open {
+    Vote { round: u64, node: usize, conn: Option<ConnId> },
+    Rest(Round),
+}
+
+/// The library of one client.
+#[derive(Clone, Debug)]
+pub(super) struct Majority {
+    masters: Vec<ProcId>,
+    open: Requests<Open>,
+    rounds: Vec<Round>,
+    counted: u64,
+    drawn: Drawn,
+    /// For each lock, the value of the latest acquire and the number of extensions since.
+    values: Vec<(LockId, i64, u64)>,
+    /// For each lock, the masters' answers at the latest count.
+    last: Vec<(LockId, Vec<Option<bool>>)>,
+    options: Options,
+}
+
+impl Majority {
+    pub(super) fn new(settings: &Settings, masters: &[ProcId]) -> Majority {
+        Majority {
+            masters: masters.to_vec(),
+            open: Requests::default(),
+            rounds: Vec::new(),
+            counted: 0,
+            drawn: Drawn::default(),
+            values: Vec::new(),
+            last: Vec::new(),
+            options: Options::of(settings),
+        }
+    }
+
+    fn command(&self, round: &Round) -> Command {
+        let ms = i64::try_from(round.ttl.0 / 1_000).unwrap_or(i64::MAX);
+        let (key, value) = (LockKeys::of(round.lock).lock, Text::Number(round.value));
+        let call = |args| Call { keys: vec![key.clone()], args };
+        match round.aim {
+            Aim::Acquire => Command::set_for(key, value, Only::Absent, ms),
+            Aim::Settle => Command::Expire { key, life: Life::For(ms), only: Bounds::default() },
+            Aim::Extend if self.options.extending != Extending::Compare => {
+                Command::Eval(Script::Refresh, call(vec![value, Text::Number(ms)]))
+            }
+            Aim::Extend => Command::Eval(Script::Extend, call(vec![value, Text::Number(ms)])),
+            Aim::Release | Aim::Clean => Command::Eval(Script::Release, call(vec![value])),
+        }
+    }
+
+    /// Starts a round. Sends to all masters at once, or only to the first in sequential mode.
+    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round, first: bool) {
+        self.counted += 1;
+        let (settles, drift) = (round.aim == Aim::Settle, self.options.drift);
+        let lease = if settles { round.lease } else { self.options.ttl };
+        let ttl = match (round.aim, self.options.counting) {
+            (Aim::Acquire, Counting::Last) => Micros(2 * self.span(lease).0),
+            _ => lease,
+        };
+        // Only the masters that said yes have this client's key.
+        let unasked = |said: &Option<bool>| (*said != Some(true)).then_some(false);
+        let answers = match settles {
+            true => round.answers.iter().map(unasked).collect(),
+            false => vec![None; self.masters.len()],
+        };
+        let (id, next, silent) = (self.counted, 0, Vec::new());
+        let round = Round { id, lease, ttl, drift, answers, next, silent, ..round };
+        if matches!(round.aim, Aim::Acquire | Aim::Settle | Aim::Extend) {
+            let until = round.counts_from().plus(lease.since(drift));
+            self.promise(cx, desk, &round, cx.clock(desk.clock()).until(until));
+        }
+        let within = Some(self.patience(round.aim));
+        let mut note = asks(round.lock, round.aim.ask(), first, within).filter(|_| !settles);
+        let count = if self.options.in_turn { 1 } else { self.masters.len() };
+        self.rounds.push(round);
+        for _ in 0..count {
+            self.send_next(cx, desk, id, note.take());
+        }
+    }
+
+    /// The timeout for one master.
+    fn patience(&self, aim: Aim) -> Micros {
+        match (aim, self.options.holder_patience) {
+            (Aim::Acquire | Aim::Settle | Aim::Clean, _) | (_, Micros::ZERO) => {
+                self.options.patience
+            }
+            (_, own) => own,
+        }
+    }
+
+    /// The time limit of an attempt when the TTL counts from the last reply.
+    fn span(&self, lease: Micros) -> Micros {
+        lease.min(Micros::from_millis(1_500 * self.masters.len() as u64))
+    }
+
+    fn send_next(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        id: u64,
+        note: Option<Testimony>,
+    ) {
+        let Some(round) = self.rounds.iter_mut().find(|round| round.id == id) else { return };
+        let Some(node) = round.unasked().next() else { return };
+        round.next = node + 1;
+        let round = round.clone();
+        let Some(master) = self.masters.get(node).copied() else { return };
+        let command = self.command(&round);
+        let number = desk.request();
+        let token = Some(Token(round.value));
+        let body = Body::new(command.name(), number, Packet::Ask(command.into()))
+            .with_token(token)
+            .spelled(spell);
+        cx.ask(master, body, note);
+        let conn = cx.connection(master);
+        let patience = self.patience(round.aim);
+        self.open.add(cx, number, Some(patience), Open::Vote { round: id, node, conn });
+    }
+
+    /// Records a master's reply, or `None` if the client stopped waiting for it.
+    fn heard(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        (id, node): (u64, usize),
+        answer: Option<bool>,
+    ) {
+        let now = cx.clock(desk.clock());
+        let Some(place) = self.rounds.iter().position(|round| round.id == id) else { return };
+        let round = &mut self.rounds[place];
+        if answer.is_none() {
+            round.silent.push(node);
+        }
+        if let Some(place) = round.answers.get_mut(node) {
+            *place = Some(answer.unwrap_or(false));
+        }
+        let decided = self.is_decided(&self.rounds[place], now);
+        let round = &self.rounds[place];
+        if self.options.in_turn && !decided && round.unasked().next().is_some() {
+            return self.send_next(cx, desk, id, None);
+        }
+        if decided || round.answers.iter().all(Option::is_some) {
+            let round = self.rounds.remove(place);
+            self.conclude(cx, desk, round, now);
+        }
+    }
+
+    /// Whether the client waits for no further answer.
+    fn is_decided(&self, round: &Round, now: Local) -> bool {
+        let [yes, no] = [true, false].map(|said| round.count(said) >= quorum(self.masters.len()));
+        match self.options.deciding {
+            Deciding::All => self.is_late(round, now),
+            Deciding::Same => yes || no,
+            Deciding::Yes if round.aim == Aim::Acquire => yes && self.left(round, now).is_some(),
+            Deciding::Yes => yes,
+        }
+    }
+
+    /// Whether an attempt has exceeded its time limit.
+    fn is_late(&self, round: &Round, now: Local) -> bool {
+        let limited = self.options.counting == Counting::Last && round.aim == Aim::Acquire;
+        limited && round.sent.until(now) >= self.span(round.lease)
+    }
+
+    /// The remaining validity, or `None` if the client may not act.
+    fn left(&self, round: &Round, now: Local) -> Option<Micros> {
+        let elapsed = round.counts_from().until(now);
+        let full = elapsed.plus(round.drift) == round.ttl;
+        let nothing = (self.options.nothing_is_enough && full).then_some(Micros::ZERO);
+        let left = validity(round.ttl, elapsed, round.drift).or(nothing);
+        left.filter(|_| !self.is_late(round, now))
+    }
+
+    fn conclude(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round, now: Local) {
+        let enough = round.count(true) >= quorum(self.masters.len());
+        let left = self.left(&round, now);
+        let good = enough && (left.is_some() || !self.options.checks);
+        let deadline = round.counts_from().plus(round.ttl.since(round.drift));
+        if matches!(round.aim, Aim::Acquire | Aim::Extend) {
+            let (ballot, elapsed) = (Ballot::of(round.answered()), round.sent.until(now));
+            let left = left.filter(|_| enough);
+            cx.note(Testimony::Count(round.lock, round.aim.ask(), ballot, elapsed, left));
+            self.last.retain(|last| last.0 != round.lock);
+            self.last.push((round.lock, round.answered().collect()));
+        }
+        match round.aim {
+            Aim::Acquire | Aim::Settle
+                if good && !round.silent.is_empty() && self.raises(&round) =>
+            {
+                self.finish(cx, &round, Outcome::Closed);
+            }
+            Aim::Acquire if good && self.options.counting == Counting::Last => {
+                self.begin(cx, desk, Round { aim: Aim::Settle, sent: now, ..round }, true);
+            }
+            Aim::Settle => self.holds(cx, desk, &round, deadline),
+            Aim::Acquire if good => self.holds(cx, desk, &round, deadline),
+            Aim::Acquire => {
+                self.promise(cx, desk, &round, Micros::ZERO);
+                // If time ran out, a retry can only succeed by counting from a new start.
+                let goes_on = self.options.counting == Counting::Acquire && !enough;
+                let since = goes_on.then_some(round.counts_from());
+                let round = Round { since, failed: round.failure(), ..round };
+                if self.options.cleans && self.options.keeps_value {
+                    // Wait for the cleanup. Otherwise it could also delete the next attempt's keys.
+                    let clean = Round { aim: Aim::Clean, resumes: true, ..round };
+                    return self.begin(cx, desk, clean, true);
+                }
+                if self.options.cleans {
+                    self.clean(cx, desk, &round);
+                }
+                self.again_later(cx, desk, round);
+            }
+            Aim::Extend if good => {
+                for value in self.values.iter_mut().filter(|value| value.0 == round.lock) {
+                    value.2 += 1;
+                }
+                desk.extend(cx, round.lock, Some(deadline));
+                self.finish(cx, &round, Outcome::Ok);
+            }
+            Aim::Extend => {
+                refused(cx, desk, round.task, round.lock, Ask::Renew);
+                if self.options.extending == Extending::Acquire {
+                    self.clean(cx, desk, &round);
+                }
+            }
+            Aim::Release => {
+                let outcome = if enough { Outcome::Ok } else { Outcome::Refused };
+                self.finish(cx, &round, outcome);
+            }
+            Aim::Clean => {
+                cx.note(Testimony::Answer(round.lock, Ask::Release, Outcome::Ok));
+                if round.resumes {
+                    let failed = Round { aim: Aim::Acquire, resumes: false, ..round };
+                    self.again_later(cx, desk, failed);
+                }
+            }
+        }
+    }
+
+    /// Whether one silent master is an error, regardless of the other replies.
+    fn raises(&self, round: &Round) -> bool {
+        self.options.raises || round.aim == Aim::Settle
+    }
+
+    /// Deletes a round's keys on all masters.
+    fn clean(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round) {
+        self.begin(cx, desk, Round { aim: Aim::Clean, ..round.clone() }, true);
+    }
+
+    /// Tells the observer how much longer the client may act, on a perfect clock. `span` is zero
+    /// for an abandoned attempt.
+    fn promise(&self, cx: &mut Cx<'_, Locks>, desk: &Desk, round: &Round, span: Micros) {
+        let (value, until) = (Text::Number(round.value), cx.now().plus(span));
+        cx.commons().polls.promise(round.lock, value, until, desk.last_request());
+    }
+
+    fn finish(&self, cx: &mut Cx<'_, Locks>, round: &Round, outcome: Outcome) {
+        cx.note(Testimony::Answer(round.lock, round.aim.ask(), outcome));
+        cx.finish(round.task, outcome);
+    }
+
+    fn holds(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round, deadline: Local) {
+        if !cx.waits(round.task) {
+            // The requesting task was stopped, so no client code consumes the grant.
+            cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Closed));
+            return;
+        }
+        // Look up the consumed grant. This is only for testimony.
+        let known = cx.commons().polls.grant_of(round.lock, &Text::Number(round.value));
+        let token = Some(Token(round.value));
+        let grant = known.unwrap_or_else(|| {
+            // The first keys expired before the last were set.
+            let end = (Some(Micros::ZERO), TruthEnd::Expired(cx.now()));
+            worthless(cx, (round.lock, cx.me()), token, end)
+        });
+        self.values.retain(|value| value.0 != round.lock);
+        self.values.push((round.lock, round.value, 0));
+        cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Ok));
+        desk.believe(cx, (round.task, round.lock), Mode::Exclusive, grant, token, Some(deadline));
+        cx.finish(round.task, Outcome::Ok);
+    }
+
+    /// Schedules a retry after a random backoff, or gives up.
+    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round) {
+        let jitter = up_to(cx.random(Purpose::Backoff, self.counted), self.options.jitter.0);
+        let wait = self.options.retry.plus(Micros(jitter));
+        let now = cx.clock(ClockKind::Mono);
+        let most = self.options.most_tries;
+        let spent = most > 0 && round.tries + 1 >= most;
+        if spent || round.until.is_some_and(|until| now.plus(wait) >= until) {
+            if !self.options.cleans {
+                self.clean(cx, desk, &round);
+            }
+            return too_late(cx, round.task, round.lock, round.failed);
+        }
+        let number = desk.request();
+        let next = Round { tries: round.tries + 1, ..round };
+        self.open.add(cx, number, Some(wait), Open::Rest(next));
+    }
+
+    fn try_once(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round) {
+        let first = round.tries == 0;
+        let keeps = self.options.keeps_value && !first;
+        let value = if keeps { round.value } else { self.drawn.value(cx) };
+        let sent = cx.clock(desk.clock());
+        self.begin(cx, desk, Round { aim: Aim::Acquire, value, sent, ..round }, first);
+    }
+
+    /// Whether the library needs a lock handle but has never returned one.
+    fn has_none(&self, lock: LockId) -> bool {
+        self.options.wants_lock && self.values.iter().all(|value| value.0 != lock)
+    }
+
+    /// The client's value for a lock, and its number of extensions. A client without a grant draws
+    /// a value that matches no key.
+    fn own(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> (i64, u64) {
+        let known = self.values.iter().find(|value| value.0 == lock);
+        let known = known.map(|value| (value.1, value.2));
+        known.unwrap_or_else(|| {
+            let value = self.drawn.value(cx);
+            self.values.push((lock, value, 0));
+            (value, 0)
+        })
+    }
+
+    fn blank(&self, cx: &Cx<'_, Locks>, desk: &Desk, task: usize, lock: LockId) -> Round {
+        Round {
+            id: 0,
+            aim: Aim::Acquire,
+            task,
+            lock,
+            value: 0,
+            sent: cx.clock(desk.clock()),
+            lease: self.options.ttl,
+            ttl: self.options.ttl,
+            drift: self.options.drift,
+            until: None,
+            since: None,
+            tries: 0,
+            failed: Outcome::Timeout,
+            resumes: false,
+            answers: Vec::new(),
+            next: 0,
+            silent: Vec::new(),
+        }
+    }
+
+    fn waiting(&self, cx: &Cx<'_, Locks>, verb: &'static str, aim: Aim) -> Flow {
+        let rounds = if self.options.in_turn { self.masters.len() as u64 } else { 1 };
+        let span = Micros(self.patience(aim).0.saturating_mul(rounds));
+        let until = Some(cx.clock(ClockKind::Mono).plus(span));
+        let on = self.masters.first().copied().unwrap_or(cx.me());
+        Flow::Wait(Waiting { verb, on, until })
+    }
+}
+
+impl LockClient for Majority {
+    fn boxed(&self) -> Box<dyn LockClient> {
+        Box::new(self.clone())
+    }
+
+    fn acquire(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        task: usize,
+        lock: LockId,
+        _mode: Mode,
+        within: Option<Micros>,
+    ) -> Flow {
+        let until = within.map(|span| cx.clock(ClockKind::Mono).plus(span));
+        let round = Round { until, ..self.blank(cx, desk, task, lock) };
+        self.try_once(cx, desk, round);
+        let on = self.masters.first().copied().unwrap_or(cx.me());
+        Flow::Wait(Waiting { verb: "acquire", on, until })
+    }
+
+    fn renew(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        task: usize,
+        lock: LockId,
+    ) -> Flow {
+        if self.has_none(lock) {
+            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, Reason::Nothing));
+            return Flow::Done(Outcome::Refused);
+        }
+        let (value, extended) = self.own(cx, lock);
+        if extended >= self.options.most_extensions {
+            // Unlimited extensions would starve other clients.
+            let why = Reason::Extended(self.options.most_extensions);
+            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, why));
+            return Flow::Done(Outcome::Refused);
+        }
+        let round = Round { aim: Aim::Extend, value, ..self.blank(cx, desk, task, lock) };
+        self.begin(cx, desk, round, true);
+        self.waiting(cx, "renew", Aim::Extend)
+    }
+
+    fn release(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        task: usize,
+        lock: LockId,
+    ) -> Flow {
+        if self.has_none(lock) {
+            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Release, Reason::Nothing));
+            return Flow::Done(Outcome::Refused);
+        }
+        desk.doubt(cx, lock, BeliefEnd::Released);
+        let value = self.own(cx, lock).0;
+        let round = Round { aim: Aim::Release, value, ..self.blank(cx, desk, task, lock) };
+        self.begin(cx, desk, round, true);
+        self.waiting(cx, "release", Aim::Release)
+    }
+
+    fn on_message(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        _: (ProcId, ConnId),
+        body: &Body,
+    ) {
+        let Some(Packet::Answer(reply)) = body.get::<Packet>() else { return };
+        let yes = !matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
+        if let Some(Open::Vote { round, node, .. }) = self.open.take(cx, body.request) {
+            self.heard(cx, desk, (round, node), Some(yes));
+        }
+    }
+
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64) {
+        match self.open.take(cx, request) {
+            Some(Open::Rest(round)) => self.try_once(cx, desk, round),
+            Some(Open::Vote { round, node, conn }) => {
+                if let Some(master) = self.masters.get(node).copied() {
+                    cx.hang_up(master, conn);
+                }
+                self.heard(cx, desk, (round, node), None);
+            }
+            None => {}
+        }
+    }
+
+    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, gone: ConnId) {
+        let Some(at) = self.masters.iter().position(|master| *master == peer) else { return };
+        let is_lost = |open: &Open| matches!(open, Open::Vote { node, conn, .. } if *node == at && *conn <= Some(gone));
+        for open in self.open.take_where(cx, is_lost) {
+            if let Open::Vote { round, node, .. } = open {
+                self.heard(cx, desk, (round, node), None);
+            }
+        }
+    }
+
+    fn task_of(&self, request: u64) -> Option<usize> {
+        match self.open.get(request)? {
+            Open::Rest(round) => Some(round.task),
+            Open::Vote { round, .. } => {
+                self.rounds.iter().find(|r| r.id == *round).map(|round| round.task)
+            }
+        }
+    }
+
+    fn on_crash(&mut self) {
+        self.open.clear();
+        self.rounds.clear();
+        self.last.clear();
+        self.values.clear();
+    }
+
+    fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
+        let asks = |round: &&Round| matches!(round.aim, Aim::Acquire | Aim::Extend);
+        let asked: Vec<&Round> = self.rounds.iter().filter(asks).collect();
+        let told = self.last.iter().filter(|last| asked.iter().all(|round| round.lock != last.0));
+        let ticks = |label, answers| Fact::Ticks { label, answers };
+        let open = asked.iter().map(|round| ticks("answers so far", round.answered().collect()));
+        open.chain(told.map(|last| ticks("last answers", last.1.clone()))).collect()
+    }
+
+    fn on_settings(&mut self, settings: &Settings) {
+        self.options = Options::of(settings);
+    }
+}

@@ -1,0 +1,72 @@
+//! Asynchronous replication: the messages between master and replicas, and each link's state.
+
+use std::rc::Rc;
+
+use super::keyspace::Keyspace;
+use super::persistence::Batch;
+use crate::sim::{ConnId, ProcId};
+
+/// A message between a master and a replica.
+#[derive(Clone, Debug)]
+pub enum Stream {
+    /// A replica requests a full sync.
+    Sync,
+    /// All keys, up to this offset.
+    Snapshot(Rc<Keyspace>, u64),
+    /// The next change, up to this offset.
+    Change(Batch, u64),
+    /// The master asks for the replica's offset. The request is part of the stream, and the given
+    /// offset includes it.
+    GetAck(u64),
+    /// The replica's offset, and the offset that is durable in its file.
+    Ack(u64, u64),
+    /// Promotes the receiver. Sent by a master that hands over, or by an external monitor.
+    Promote,
+    /// Makes the receiver a replica of the sender, which was promoted by the failover with this
+    /// number.
+    Follow(u32),
+    /// The sender has restarted. The number is the latest failover that it knows.
+    Hello(u32),
+}
+
+impl Stream {
+    /// The message name.
+    pub const fn name(&self) -> &'static str {
+        match self {
+            Stream::Sync => "PSYNC",
+            Stream::Snapshot(..) => "snapshot",
+            Stream::Change(..) => "stream",
+            Stream::GetAck(_) => "GETACK",
+            Stream::Ack(..) => "ACK",
+            Stream::Promote => "be the master",
+            Stream::Follow(_) => "REPLICAOF",
+            Stream::Hello(_) => "greeting",
+        }
+    }
+}
+
+/// A replica, as its master knows it.
+#[derive(Clone, Copy, Debug)]
+pub struct Link {
+    /// The connection that the replica opened.
+    pub conn: ConnId,
+    /// The replica.
+    pub peer: ProcId,
+    /// The replica has sent its first acknowledgement.
+    pub online: bool,
+    /// The acknowledged offset.
+    pub acked: u64,
+    /// The offset acknowledged as durable.
+    pub durable: u64,
+    /// The time of the last acknowledgement, in seconds of the master's wall clock.
+    pub heard: i64,
+}
+
+/// A master, as its replica knows it.
+#[derive(Clone, Copy, Debug)]
+pub struct Upstream {
+    /// The master.
+    pub master: ProcId,
+    /// The connection that delivered the master's snapshot, or `None` before that.
+    pub conn: Option<ConnId>,
+}

@@ -1,0 +1,488 @@
+//! A Redis server's testimony: reports changes of lock keys to the judge. This code decides
+//! nothing.
+//!
+//! The server's record is the truth. A lock is held from the command that sets its key. It ends
+//! when the key is deleted, gets another value or expires on the server's clock.
+
+use super::command::{Command, Only, Reply};
+use super::engine::Happened;
+use super::keyspace::{Entry, Keyspace, Value};
+use super::observer::{Agreed, Vote};
+use super::scripts::Script;
+use super::string::Text;
+use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
+use crate::sim::{ClockKind, Clocks, Cx, Local, Micros, ProcId};
+use crate::systems::{Fact, Locks, Piece};
+
+/// The keys of a lock.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LockKeys {
+    /// The key that exists while a client holds the lock.
+    pub lock: Text,
+    /// The counter for the lock's fencing tokens.
+    pub counter: Text,
+}
+
+impl LockKeys {
+    /// The keys of the n-th lock of a scenario.
+    pub fn of(lock: LockId) -> LockKeys {
+        let number = lock.0;
+        LockKeys {
+            lock: Text::new(&format!("lock:{number}")),
+            counter: Text::new(&format!("lock:{number}:token")),
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+struct Held {
+    client: ProcId,
+    value: Text,
+    expires: Option<i64>,
+    token: Option<Token>,
+}
+
+/// The state of one lock on this server.
+#[derive(Clone, Debug)]
+struct Seat {
+    keys: LockKeys,
+    held: Option<Held>,
+    /// The value and expiry last reported. Used only with several masters.
+    said: Option<(Text, Option<Micros>)>,
+    /// The client that first set each value.
+    owners: Vec<(Text, ProcId)>,
+}
+
+/// Tracks the lock keys of one server.
+#[derive(Clone, Default, Debug)]
+pub struct Witness {
+    seats: Vec<Seat>,
+    /// The number of masters, including this one.
+    masters: usize,
+}
+
+/// The sender and intent of a command, as far as the server knows them.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Deed {
+    /// The sender.
+    pub by: ProcId,
+    /// Whether the command is an acquire. Any other command that sets the key takes the lock
+    /// silently.
+    pub asks: bool,
+    /// Whether the sender intends to extend the lock.
+    pub extends: bool,
+    /// The sender's request number.
+    pub request: u64,
+}
+
+impl Deed {
+    pub(super) fn of(by: ProcId, command: &Command, request: u64) -> Deed {
+        let asks = match command {
+            Command::Set(set) => set.only == Only::Absent,
+            Command::Eval(script, _) | Command::EvalSha(Some(script), _) => {
+                *script == Script::Acquire
+            }
+            Command::Exec => true,
+            _ => false,
+        };
+        // Deleting one of several keys moves the majority's expiry, but is not an extension.
+        let gives_back = match command {
+            Command::Del(_) | Command::DelIf(..) | Command::GetDel(_) => true,
+            Command::Eval(script, _) | Command::EvalSha(Some(script), _) => {
+                *script == Script::Release
+            }
+            _ => false,
+        };
+        Deed { by, asks, extends: !asks && !gives_back, request }
+    }
+
+    /// The context of a change that no client requested.
+    pub(super) const fn nobodys(by: ProcId) -> Deed {
+        Deed { by, asks: false, extends: false, request: 0 }
+    }
+}
+
+/// The first wall-clock reading at which a key with this expiry is gone.
+pub(super) fn gone_at(end: i64) -> Local {
+    Local(end.saturating_add(1).saturating_mul(1_000))
+}
+
+fn text(entry: Option<&Entry>) -> Option<&Text> {
+    match entry.map(|entry| &entry.value) {
+        Some(Value::Text(text)) => Some(text),
+        _ => None,
+    }
+}
+
+impl Witness {
+    /// Tracks `locks` locks on one of `masters` masters.
+    pub fn new(locks: usize, masters: usize) -> Witness {
+        let seat = |number| Seat {
+            keys: LockKeys::of(LockId(number as u16)),
+            held: None,
+            said: None,
+            owners: Vec::new(),
+        };
+        Witness { seats: (0..locks).map(seat).collect(), masters }
+    }
+
+    /// Reports changed keys.
+    pub(super) fn changed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        keys: &Keyspace,
+        changes: &[(Text, Happened)],
+        deed: Deed,
+    ) {
+        let masters = self.masters;
+        for (index, seat) in self.seats.iter_mut().enumerate() {
+            let lock = (LockId(index as u16), masters);
+            let last = changes.iter().rev().find(|c| c.0 == seat.keys.lock).map(|c| c.1);
+            let counted = changes.iter().any(|c| c.0 == seat.keys.counter);
+            if let Some(what) = last {
+                seat.look(cx, keys, lock, (what, counted), deed);
+            } else if counted {
+                seat.mint(cx, keys, lock.0, deed.by);
+            }
+        }
+    }
+
+    /// Reports a reply if it is a refusal. One of several masters only declines, and the client
+    /// decides the outcome.
+    pub(super) fn answered(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        command: &Command,
+        reply: &Reply,
+        by: ProcId,
+    ) {
+        let error = match reply {
+            Reply::Nil | Reply::Number(0) => None,
+            Reply::Error(refusal) => Some(Reason::Error(refusal.text())),
+            _ => return,
+        };
+        let (key, ask) = match command {
+            Command::Set(set) if set.only == Only::Absent => (Some(&set.key), Ask::Acquire),
+            Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
+                let ask = match script {
+                    Script::Acquire => Ask::Acquire,
+                    Script::Extend | Script::Refresh => Ask::Renew,
+                    Script::Release => Ask::Release,
+                };
+                (call.keys.first(), ask)
+            }
+            Command::Expire { key, .. } => (Some(key), Ask::Renew),
+            Command::Del(keys) => (keys.first(), Ask::Release),
+            _ => return,
+        };
+        let seat = self.seats.iter().position(|seat| Some(&seat.keys.lock) == key);
+        if let Some(index) = seat {
+            let lock = LockId(index as u16);
+            let held = self.seats[index].held.as_ref();
+            let why = error.unwrap_or(held.map_or(Reason::Free, |held| Reason::Held(held.client)));
+            match self.masters {
+                1 => cx.note(Testimony::Refuse(lock, by, ask, why)),
+                _ => cx.note(Testimony::Decline(lock, by, ask)),
+            };
+        }
+    }
+
+    /// Reports the locks after a restart. While the server was down, no client could see a change.
+    /// A recovered key may be missing or belong to an earlier holder.
+    pub(super) fn restarted(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
+        let masters = self.masters;
+        for (index, seat) in self.seats.iter_mut().enumerate() {
+            let there = keys.live(&seat.keys.lock, now);
+            let (value, expires) = (text(there).cloned(), there.and_then(|entry| entry.expires));
+            let known = seat.held.as_ref().map(|held| (held.value.clone(), held.expires));
+            if known == value.clone().map(|value| (value, expires)) {
+                continue;
+            }
+            let owner = |value: &Text| seat.owners.iter().find(|o| o.0 == *value).map(|o| o.1);
+            seat.held = value.and_then(|value| {
+                let token = value.number().map(Token);
+                Some(Held { client: owner(&value)?, value, expires, token })
+            });
+            let deed = Deed::nobodys(cx.me());
+            seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
+        }
+    }
+
+    /// Reports the server's locks after its promotion to master.
+    pub(super) fn leads(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
+        let (masters, me) = (self.masters, cx.me());
+        cx.commons().polls.lead(me);
+        for (index, seat) in self.seats.iter_mut().enumerate() {
+            let lock = LockId(index as u16);
+            let there = keys.live(&seat.keys.lock, now);
+            let expires = there.and_then(|entry| entry.expires);
+            // The observer knows which client set the key on the old master.
+            seat.held = text(there).cloned().map(|value| {
+                let (client, token) =
+                    cx.commons().polls.owner_of(lock, &value).unwrap_or((me, None));
+                Held { client, value, expires, token }
+            });
+            let deed = Deed::nobodys(me);
+            seat.vote(cx, (lock, masters), TruthEnd::Forgotten, deed);
+        }
+    }
+
+    /// The server becomes a replica. Its keys are no longer authoritative.
+    pub(super) fn steps_down(&mut self) {
+        self.seats.iter_mut().for_each(|seat| seat.held = None);
+    }
+
+    /// The facts about a replica's copies of the locks.
+    pub(super) fn copies(
+        &self,
+        keys: &Keyspace,
+        now: Micros,
+        clocks: &Clocks,
+        ttl: Micros,
+    ) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let wall = clocks.get(ClockKind::Wall);
+        for (index, seat) in self.seats.iter().enumerate() {
+            let lock = LockId(index as u16);
+            let live = keys.live(&seat.keys.lock, wall.read(now).0.div_euclid(1_000));
+            let value = match text(live).and_then(Text::number).map(Token) {
+                Some(token) => vec![Piece::Word("a copy of"), Piece::Token(token)],
+                None => vec![Piece::Word("no copy")],
+            };
+            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            if let Some(end) = live.and_then(|entry| entry.expires) {
+                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
+            }
+        }
+        facts
+    }
+
+    /// Reports the new expiry times after a wall-clock change.
+    pub(super) fn clock_changed(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace) {
+        let masters = self.masters;
+        for (index, seat) in self.seats.iter_mut().enumerate() {
+            // An expired key that was not yet deleted is live again if the clock went back.
+            if seat.held.is_some() && keys.raw(&seat.keys.lock).is_some() {
+                let deed = Deed::nobodys(cx.me());
+                seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
+            }
+        }
+    }
+
+    /// Whether the token belongs to the holder right now.
+    pub(super) fn holds(&self, lock: LockId, token: Token, keys: &Keyspace, now: i64) -> bool {
+        self.seats.get(usize::from(lock.0)).is_some_and(|seat| {
+            let there = keys.live(&seat.keys.lock, now).is_some();
+            there && seat.held.as_ref().is_some_and(|held| held.token == Some(token))
+        })
+    }
+
+    /// The facts about a master's locks.
+    pub(super) fn facts(&self, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let wall = clocks.get(ClockKind::Wall);
+        for (index, seat) in self.seats.iter().enumerate() {
+            let lock = LockId(index as u16);
+            let live = |held: &&Held| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
+            let Some(held) = seat.held.as_ref().filter(live) else {
+                let value = vec![Piece::Word("free")];
+                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+                continue;
+            };
+            let mut value = vec![Piece::Client(held.client), Piece::Word("holds")];
+            value.push(held.token.map_or(Piece::Word("it"), Piece::Token));
+            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            if let Some(end) = held.expires {
+                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
+            }
+        }
+        facts
+    }
+}
+
+impl Seat {
+    /// Compares the key with its last reported state.
+    fn look(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        keys: &Keyspace,
+        lock: (LockId, usize),
+        (what, counted): (Happened, bool),
+        deed: Deed,
+    ) {
+        let there = keys.raw(&self.keys.lock);
+        let expires = there.and_then(|entry| entry.expires);
+        let old = self.held.take();
+        let own = old.as_ref().is_some_and(|held| held.client == deed.by);
+        let why = match what {
+            Happened::Evicted => TruthEnd::Forgotten,
+            _ if own => TruthEnd::Released,
+            _ => TruthEnd::Removed(deed.by),
+        };
+        self.held = text(there).cloned().map(|value| match old {
+            Some(held) if held.value == value => Held { expires, ..held },
+            _ => {
+                let count = keys.raw(&self.keys.counter);
+                let number = text(count).filter(|_| counted).and_then(Text::number);
+                let token = number.or(value.number()).map(Token);
+                Held { client: deed.by, value, expires, token }
+            }
+        });
+        if let Some(held) = &self.held
+            && self.owners.iter().all(|owner| owner.0 != held.value)
+        {
+            self.owners.push((held.value.clone(), held.client));
+        }
+        self.vote(cx, lock, why, deed);
+    }
+
+    /// Reports the key's state to the observer, and the consequences to the judge.
+    fn vote(&mut self, cx: &mut Cx<'_, Locks>, lock: (LockId, usize), why: TruthEnd, deed: Deed) {
+        let (me, now) = (cx.me(), cx.now());
+        if cx.commons().polls.is_deposed(me) {
+            return self.unheard(cx, lock.0, deed);
+        }
+        let vote = self.held.as_ref().map(|held| Vote {
+            master: me,
+            value: held.value.clone(),
+            client: held.client,
+            gone: held.expires.and_then(|end| cx.when(ClockKind::Wall, gone_at(end))),
+        });
+        if lock.1 > 1 {
+            self.say(cx, lock.0, vote.as_ref(), (why, deed));
+        }
+        let token = self.held.as_ref().and_then(|held| held.token);
+        let own_term = self.held.as_ref().and_then(|held| term(cx, held.expires));
+        let sets = self.held.as_ref().filter(|_| deed.asks || deed.extends);
+        let value = sets.map(|held| held.value.clone());
+        let agreed = value
+            .as_ref()
+            .map_or(Agreed::No, |v| cx.commons().polls.agrees(lock, v, (me, deed.request)));
+        let mut turn = cx.commons().polls.vote(lock, now, me, vote, why);
+        if cx.is_still() {
+            // The clock changed while the server is stopped. Report only the new expiry, which is a
+            // fact about the clock. The server reports the rest when it resumes.
+            if let Some((grant, TruthEnd::Expired(end))) = turn.ended {
+                cx.note(Testimony::Expires(grant, Some(end)));
+            }
+            (turn.ended, turn.made) = (None, None);
+        }
+        if let Some((grant, why)) = turn.ended {
+            cx.note(Testimony::Free(grant, why));
+        }
+        // An extension counts once a majority agrees to it. A majority may also consist of keys
+        // from several attempts. The last attempt extends that promise once it has a majority of
+        // its own.
+        let extended = match (agreed, turn.made.is_some(), turn.moved.is_some()) {
+            (Agreed::Now, false, _) => true,
+            (Agreed::Before, _, moved) => deed.extends && moved,
+            _ => false,
+        };
+        let seated = value.filter(|_| extended).and_then(|v| cx.commons().polls.seated(lock.0, &v));
+        if let Some((grant, value, ends)) = seated {
+            let promised = cx.commons().polls.promised(lock.0, &value, now);
+            cx.note(Testimony::Extend(grant, promised.or(own_term), ends, deed.by));
+        } else if let Some((grant, ends)) = turn.moved {
+            // Another master now counts, or a clock changed.
+            cx.note(Testimony::Expires(grant, ends));
+        }
+        if let Some((client, value, ends)) = turn.made {
+            let promised = cx.commons().polls.promised(lock.0, &value, now);
+            // Keys from several attempts do not promise the last attempt's full validity.
+            let most = ends.filter(|_| agreed == Agreed::No).map(|ends| ends.since(now));
+            let promised = promised.map(|p| most.map_or(p, |most| p.min(most)));
+            let grant = Grant(cx.note(Testimony::Grant {
+                lock: lock.0,
+                client,
+                mode: Mode::Exclusive,
+                token,
+                term: promised.or(own_term),
+                expires: ends,
+                asked: deed.asks,
+                woken: false,
+            }));
+            cx.commons().polls.seat(lock.0, (client, value, ends), (grant, token));
+        }
+    }
+
+    /// Reports a grant by a master that does not yet know it was replaced. The grant does not
+    /// count.
+    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deed: Deed) {
+        let Some(held) = self.held.as_ref().filter(|_| deed.asks) else { return };
+        let (client, value, token) = (held.client, held.value.clone(), held.token);
+        if cx.commons().polls.grant_of(lock, &value).is_some() {
+            return;
+        }
+        let term = term(cx, held.expires);
+        let grant = worthless(cx, (lock, client), token, (term, TruthEnd::Forgotten));
+        cx.commons().polls.remember(lock, (value, client), (grant, token));
+    }
+
+    /// Reports the key on one of several masters, if the key changed.
+    fn say(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        lock: LockId,
+        vote: Option<&Vote>,
+        (why, deed): (TruthEnd, Deed),
+    ) {
+        let now = cx.now();
+        let has = vote.map(|vote| (vote.value.clone(), vote.gone));
+        let before = std::mem::replace(&mut self.said, has.clone());
+        if before == has {
+            return;
+        }
+        let same = before.as_ref().map(|b| &b.0) == has.as_ref().map(|h| &h.0);
+        let until = has.and_then(|has| has.1);
+        if same && deed.by == cx.me() {
+            cx.note(Testimony::Moves(lock, until));
+            return;
+        }
+        let token = self.held.as_ref().and_then(|held| held.token);
+        let of = vote.map(|vote| (vote.client, token));
+        let ended = before.filter(|_| !same).map(|(_, end)| match end.filter(|end| *end <= now) {
+            Some(end) => TruthEnd::Expired(end),
+            None => why,
+        });
+        cx.note(Testimony::Keep { lock, of, until, ended });
+    }
+
+    /// A client incremented the counter in a separate request. The count becomes the token of its
+    /// latest grant.
+    fn mint(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, lock: LockId, by: ProcId) {
+        let count = text(keys.raw(&self.keys.counter)).and_then(Text::number);
+        let grant = cx.commons().polls.grant_by(lock, by);
+        if let (Some(grant), Some(token)) = (grant, count.map(Token)) {
+            if let Some(held) = self.held.as_mut().filter(|held| held.client == by) {
+                held.token = Some(token);
+            }
+            cx.commons().polls.mint(lock, grant, token);
+            cx.note(Testimony::Mint(grant, token));
+        }
+    }
+}
+
+/// Reports a grant that ends immediately. Either no majority ever had the key at once, or the
+/// server has been replaced.
+pub(super) fn worthless(
+    cx: &mut Cx<'_, Locks>,
+    (lock, client): (LockId, ProcId),
+    token: Option<Token>,
+    (term, why): (Option<Micros>, TruthEnd),
+) -> Grant {
+    let (mode, asked, woken) = (Mode::Exclusive, true, false);
+    // An already expired grant does not overlap another client's grant. A grant by a replaced
+    // master does, although it does not count.
+    let expires = if let TruthEnd::Expired(end) = why { Some(end) } else { None };
+    let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
+    let grant = Grant(cx.note(grant));
+    cx.note(Testimony::Free(grant, why));
+    grant
+}
+
+/// The remaining TTL of a key with this expiry, on its server's clock.
+fn term(cx: &Cx<'_, Locks>, expires: Option<i64>) -> Option<Micros> {
+    let now = cx.clock(ClockKind::Wall).0.div_euclid(1_000);
+    let left = expires?.saturating_sub(now);
+    Some(Micros::from_millis(u64::try_from(left).unwrap_or(0)))
+}

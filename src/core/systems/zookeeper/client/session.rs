@@ -1,0 +1,526 @@
+//! The ZooKeeper client's session: one connection at a time, with pings, reconnects and watches.
+//!
+//! The model is the Java library (`ClientCnxn`). Other libraries use the same or similar timings.
+//! This code runs in the client's process. A paused process sends no ping and learns nothing.
+
+use std::rc::Rc;
+
+use super::options::Options;
+use crate::judge::{Ask, Testimony};
+use crate::sim::{
+    ClockKind, Clocks, ConnId, Cx, Local, Micros, ProcId, Purpose, Set, TimerId, up_to,
+};
+use crate::systems::zookeeper::path::Path;
+use crate::systems::zookeeper::request::{
+    Change, Code, Packet, Password, Reply, Request, SessionId, Zxid,
+};
+use crate::systems::zookeeper::wording::spell;
+use crate::systems::{Body, Desk, Fact, Locks, Piece};
+
+/// After this idle time a client pings at the next opportunity, regardless of its timeout.
+const MOST_SILENCE: Micros = Micros::from_secs(10);
+/// A handle that wakes after a longer idle time pings this much earlier.
+const HURRY: Micros = Micros::from_secs(1);
+
+/// An event that the handle delivers to its program, in order.
+#[derive(Clone, Debug)]
+pub(crate) enum Heard {
+    /// The answer to a request.
+    Answer(u64, Rc<Reply>),
+    /// `ConnectionLoss`: the connection broke before the reply. The server may have executed the
+    /// request.
+    Broken(u64),
+    /// A watch on this path has fired.
+    Event(Path),
+    /// `SyncConnected`: the session is new (true) or resumed.
+    Connected(bool),
+    /// `Disconnected`: the connection is lost, and the session's state is unknown.
+    Disconnected,
+    /// `Expired`: the session is over. The handle has begun another one.
+    Expired,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum State {
+    /// The handle was never opened, or is closed for good.
+    Closed,
+    /// The handle backs off until this time, then tries the next server.
+    Resting(Local),
+    /// The handle sent a connect request at this time.
+    Connecting(Local),
+    Connected,
+}
+
+/// The kind of a watch.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Watch {
+    Data,
+    Exist,
+    Child,
+}
+
+/// A request, with the testimony to record when it is sent.
+#[derive(Clone, Debug)]
+struct Asked {
+    number: u64,
+    request: Rc<Request>,
+    note: Option<Testimony>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Handle {
+    servers: Vec<ProcId>,
+    /// The index of the current or next server.
+    at: usize,
+    state: State,
+    conn: Option<ConnId>,
+    session: Option<(SessionId, Password)>,
+    /// The previous session has expired.
+    expired: bool,
+    /// The negotiated timeout, or the requested one before negotiation.
+    timeout: Micros,
+    /// The latest transaction that the client has seen.
+    seen: Zxid,
+    /// Pending requests in order: in flight, or waiting for a connection.
+    asked: Vec<Asked>,
+    watches: Set<(Path, Watch)>,
+    /// The index of the last connected server.
+    last: usize,
+    /// When the client last sent and last received in this session.
+    sent: Local,
+    heard: Local,
+    /// When a server last accepted a connection and closed it without granting the session.
+    reached: Local,
+    /// When the next ping is due, as last computed.
+    ping: Local,
+    /// When the connection was lost.
+    lost: Option<Local>,
+    alarm: Option<(u64, Local, TimerId)>,
+    rests: u64,
+    options: Options,
+}
+
+impl Handle {
+    pub(crate) fn new(servers: &[ProcId], options: Options) -> Handle {
+        Handle {
+            servers: servers.to_vec(),
+            at: 0,
+            last: 0,
+            state: State::Closed,
+            conn: None,
+            session: None,
+            expired: false,
+            timeout: options.timeout,
+            seen: Zxid(0),
+            asked: Vec::new(),
+            watches: Set::new(),
+            sent: Local(0),
+            heard: Local(0),
+            reached: Local(0),
+            ping: Local(0),
+            lost: None,
+            alarm: None,
+            rests: 0,
+            options,
+        }
+    }
+
+    pub(crate) fn configure(&mut self, options: Options) {
+        self.options = options;
+    }
+
+    /// The session that the handle has, as far as it knows.
+    pub(crate) fn session(&self) -> Option<SessionId> {
+        self.session.map(|session| session.0)
+    }
+
+    /// The server that the handle is connected or connecting to.
+    pub(crate) fn server(&self) -> Option<ProcId> {
+        self.servers.get(self.at).copied()
+    }
+
+    pub(crate) fn is_connected(&self) -> bool {
+        self.state == State::Connected
+    }
+
+    /// Opens the handle. Each client starts at a different server, in lane order. Real clients
+    /// shuffle their server list.
+    pub(crate) fn open(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+        self.at = usize::from(cx.me().0) % self.servers.len().max(1);
+        self.last = self.at;
+        self.begin(cx, desk);
+    }
+
+    /// Clears the handle's state after a crash.
+    pub(crate) fn forget(&mut self) {
+        let rests = self.rests;
+        *self = Handle { rests, ..Handle::new(&self.servers, self.options) };
+    }
+
+    /// Closes the handle. If connected, also closes the session.
+    pub(crate) fn close(&mut self, cx: &mut Cx<'_, Locks>) {
+        if self.is_connected() {
+            // An exiting client reads no reply. Request number 0 says that it expects none.
+            self.send(cx, 0, Rc::new(Request::CloseSession), None);
+        }
+        self.state = State::Closed;
+    }
+
+    /// Requests a new session.
+    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+        (self.session, self.seen, self.watches) = (None, Zxid(0), Set::new());
+        (self.timeout, self.lost) = (self.options.timeout, None);
+        self.connect(cx, desk);
+    }
+
+    fn connect(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+        let now = cx.clock(ClockKind::Mono);
+        let (session, timeout, seen) = (self.session, self.options.timeout, self.seen);
+        let number = desk.request();
+        self.send(cx, number, Rc::new(Request::Connect { session, timeout, seen }), None);
+        self.state = State::Connecting(now);
+        self.arm(cx, desk);
+    }
+
+    fn send(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        number: u64,
+        request: Rc<Request>,
+        note: Option<Testimony>,
+    ) {
+        let Some(server) = self.server() else { return };
+        let body = Body::new(request.name(), number, Packet::Ask(request)).spelled(spell);
+        cx.ask(server, body, note);
+        self.conn = cx.connection(server);
+        self.sent = cx.clock(ClockKind::Mono);
+        self.ping = self.sent.plus(Micros(self.timeout.0 * 2 / 3 / 2));
+    }
+
+    /// Sends a request and returns the number that its reply will carry. Without a connection, the
+    /// request is sent if the next connection attempt succeeds. An attempt to acquire the lock is
+    /// recorded either way.
+    pub(crate) fn ask(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        request: Request,
+        note: Option<Testimony>,
+    ) -> u64 {
+        let (number, request) = (desk.request(), Rc::new(request));
+        if self.is_connected() {
+            self.send(cx, number, request.clone(), note);
+            self.asked.push(Asked { number, request, note: None });
+            return number;
+        }
+        let note = match note {
+            Some(Testimony::Ask { lock, ask: Ask::Acquire, .. }) => {
+                note.map(|note| cx.note(note));
+                Some(Testimony::Ask { lock, ask: Ask::Enter, first: true, within: None })
+            }
+            note => note,
+        };
+        self.asked.push(Asked { number, request, note });
+        number
+    }
+
+    /// Handles a server's message. Ignores messages on abandoned connections.
+    pub(crate) fn on_message(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        conn: ConnId,
+        body: &Body,
+    ) -> Vec<Heard> {
+        let mut heard = Vec::new();
+        let Some(packet) = body.get::<Packet>().filter(|_| self.conn == Some(conn)) else {
+            return heard;
+        };
+        match packet {
+            Packet::Close => {
+                if matches!(self.state, State::Connecting(_)) {
+                    self.reached = cx.clock(ClockKind::Mono);
+                }
+                self.drop_it(cx, false, &mut heard);
+            }
+            Packet::Answer(reply, _) if matches!(self.state, State::Connecting(_)) => {
+                self.let_in(cx, desk, reply, &mut heard);
+            }
+            Packet::Answer(reply, zxid) => {
+                self.heard = cx.clock(ClockKind::Mono);
+                self.seen = self.seen.max(*zxid);
+                self.answered(cx, body.request, reply, &mut heard);
+            }
+            Packet::Event(change, path) => {
+                self.heard = cx.clock(ClockKind::Mono);
+                self.fired(*change, path);
+                heard.push(Heard::Event(path.clone()));
+            }
+            Packet::Ask(_) => {}
+        }
+        self.hurry(cx);
+        self.tend(cx, desk, &mut heard);
+        heard
+    }
+
+    /// Handles the reply to a connect request.
+    fn let_in(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        reply: &Reply,
+        heard: &mut Vec<Heard>,
+    ) {
+        match reply {
+            Reply::Connected { session, password, timeout } => {
+                let fresh = self.session.is_none();
+                (self.session, self.timeout) = (Some((*session, *password)), *timeout);
+                (self.state, self.lost, self.last) = (State::Connected, None, self.at);
+                self.heard = cx.clock(ClockKind::Mono);
+                heard.push(Heard::Connected(fresh));
+                self.watch_again(cx, desk);
+                for asked in self.asked.clone() {
+                    self.send(cx, asked.number, asked.request, asked.note);
+                }
+            }
+            Reply::Expired => self.expire(cx, desk, heard),
+            // For example, a server that lags behind this client closes the connection.
+            _ => self.drop_it(cx, true, heard),
+        }
+    }
+
+    /// Restores the previous connection's watches before any other request.
+    fn watch_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+        if self.options.forgets_watches {
+            self.watches = Set::new();
+        }
+        if self.watches.is_empty() {
+            return;
+        }
+        let all = |kind| self.watches.iter().filter(move |w| w.1 == kind).map(|w| w.0.clone());
+        let request = Request::SetWatches {
+            seen: self.seen,
+            data: all(Watch::Data).collect(),
+            exist: all(Watch::Exist).collect(),
+            child: all(Watch::Child).collect(),
+        };
+        let number = desk.request();
+        self.send(cx, number, Rc::new(request), None);
+    }
+
+    fn answered(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        number: u64,
+        reply: &Rc<Reply>,
+        heard: &mut Vec<Heard>,
+    ) {
+        if let Reply::Error(Code::SessionMoved | Code::SessionExpired) = **reply {
+            // The session has moved or expired. Another server will tell the client which.
+            return self.drop_it(cx, true, heard);
+        }
+        let Some(place) = self.asked.iter().position(|asked| asked.number == number) else {
+            return;
+        };
+        let asked = self.asked.remove(place);
+        self.watched(&asked.request, reply);
+        heard.push(Heard::Answer(number, reply.clone()));
+    }
+
+    /// Registers a watch when its reply arrives. Only `exists` sets a watch on a missing znode.
+    fn watched(&mut self, request: &Request, reply: &Reply) {
+        let kind = match (request, reply) {
+            (Request::Exists { watch: true, .. }, Reply::Error(Code::NoNode)) => Watch::Exist,
+            (_, Reply::Error(_)) => return,
+            (Request::Exists { watch: true, .. } | Request::GetData { watch: true, .. }, _) => {
+                Watch::Data
+            }
+            (Request::GetChildren { watch: true, .. }, _) => Watch::Child,
+            _ => return,
+        };
+        if let Request::Exists { path, .. }
+        | Request::GetData { path, .. }
+        | Request::GetChildren { path, .. } = request
+        {
+            self.watches.insert((path.clone(), kind));
+        }
+    }
+
+    /// Removes the fired watches: a watch fires only once.
+    fn fired(&mut self, change: Change, path: &Path) {
+        let ends = |kind| match change {
+            Change::Created | Change::DataChanged => kind != Watch::Child,
+            Change::Deleted => true,
+            Change::ChildrenChanged => kind == Watch::Child,
+        };
+        self.watches.retain(|watch| watch.0 != *path || !ends(watch.1));
+    }
+
+    /// Drops the connection, which leaves the outcome of pending requests unknown. The handle tries
+    /// the next server after a random backoff.
+    fn drop_it(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool, heard: &mut Vec<Heard>) {
+        let (was, now) = (self.state, cx.clock(ClockKind::Mono));
+        self.hang_up(cx, by_me);
+        heard.extend(self.asked.drain(..).map(|asked| Heard::Broken(asked.number)));
+        if was == State::Connected {
+            self.lost = Some(now);
+            heard.push(Heard::Disconnected);
+        }
+        self.rests += 1;
+        let draw = cx.random(Purpose::Backoff, self.rests);
+        self.at = (self.at + 1) % self.servers.len().max(1);
+        let once_more = if self.at == self.last { self.options.backoff } else { Micros::ZERO };
+        let rest = Micros(up_to(draw, self.options.backoff.0)).plus(once_more);
+        self.state = State::Resting(now.plus(rest));
+    }
+
+    fn hang_up(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool) {
+        let Some((server, conn)) = self.server().zip(self.conn.take()) else { return };
+        if by_me {
+            cx.send(conn, Body::new("close", 0, Packet::Close), None);
+        }
+        cx.hang_up(server, Some(conn));
+    }
+
+    /// Handles session expiry and starts a new session at the same server.
+    fn expire(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
+        self.hang_up(cx, false);
+        heard.extend(self.asked.drain(..).map(|asked| Heard::Broken(asked.number)));
+        heard.push(Heard::Expired);
+        self.begin(cx, desk);
+        self.expired = true;
+    }
+
+    /// Handles a closed connection.
+    pub(crate) fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        (peer, conn): (ProcId, ConnId),
+    ) -> Vec<Heard> {
+        let mut heard = Vec::new();
+        if self.server() == Some(peer) && self.conn.is_some_and(|mine| mine <= conn) {
+            self.drop_it(cx, false, &mut heard);
+            self.tend(cx, desk, &mut heard);
+        }
+        heard
+    }
+
+    /// Handles a timer. Returns `None` if the timer is not the handle's.
+    pub(crate) fn on_timer(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut Desk,
+        number: u64,
+    ) -> Option<Vec<Heard>> {
+        self.alarm.take_if(|alarm| alarm.0 == number)?;
+        let mut heard = Vec::new();
+        self.tend(cx, desk, &mut heard);
+        Some(heard)
+    }
+
+    /// Runs the work that is due: a ping, a reconnect or a timeout.
+    fn tend(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
+        let now = cx.clock(ClockKind::Mono);
+        if self.own_end().is_some_and(|end| end <= now) {
+            self.hang_up(cx, true);
+            return self.expire(cx, desk, heard);
+        }
+        match self.state {
+            State::Resting(until) if until <= now => return self.connect(cx, desk),
+            State::Connecting(_) | State::Connected if self.patience() <= now => {
+                self.drop_it(cx, true, heard);
+                return self.tend(cx, desk, heard);
+            }
+            State::Connected if self.ping <= now => {
+                let number = desk.request();
+                self.send(cx, number, Rc::new(Request::Ping), None);
+            }
+            _ => {}
+        }
+        self.arm(cx, desk);
+    }
+
+    /// When a client of version 3.9.3 or later expires its own session (ZOOKEEPER-4508). The count
+    /// restarts whenever a server accepts a connection, even a server without a majority.
+    fn own_end(&self) -> Option<Local> {
+        let counts = self.options.expires_itself && self.session.is_some();
+        counts.then(|| self.heard.max(self.reached).plus(Micros(self.timeout.0 * 4 / 3)))
+    }
+
+    /// The connection's deadline: two thirds of the timeout without a message. While connecting,
+    /// the limit is the timeout divided by the number of servers.
+    fn patience(&self) -> Local {
+        match self.state {
+            State::Connecting(since) => {
+                since.plus(Micros(self.timeout.0 / self.servers.len().max(1) as u64))
+            }
+            _ => self.heard.plus(Micros(self.timeout.0 * 2 / 3)),
+        }
+    }
+
+    /// Schedules a ping a third of the timeout after the last send. A message that wakes the handle
+    /// moves the ping somewhat earlier.
+    fn hurry(&mut self, cx: &Cx<'_, Locks>) {
+        let now = cx.clock(ClockKind::Mono);
+        let idle = self.sent.until(now);
+        let early = if idle > HURRY { HURRY } else { Micros::ZERO };
+        let due = Micros(self.timeout.0 * 2 / 3 / 2);
+        let left = if idle > MOST_SILENCE { Micros::ZERO } else { due.since(idle).since(early) };
+        self.ping = now.plus(left);
+    }
+
+    /// Sets the timer for the next deadline. An early timer does no harm.
+    fn arm(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+        let next = match self.state {
+            State::Closed => None,
+            State::Resting(until) => Some(until),
+            State::Connecting(_) => Some(self.patience()),
+            State::Connected => Some(self.patience().min(self.ping)),
+        };
+        let own = self.own_end().filter(|_| self.state != State::Closed);
+        let Some(next) = next.into_iter().chain(own).min() else { return };
+        if let Some((_, at, timer)) = self.alarm {
+            if at <= next {
+                return;
+            }
+            cx.cancel(timer);
+        }
+        let number = desk.request();
+        let timer = cx.timer(ClockKind::Mono, next, Desk::key(number));
+        self.alarm = Some((number, next, timer));
+    }
+
+    /// The session's state, as far as the client knows.
+    pub(crate) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
+        let server = self.server().map(Piece::Client);
+        let mut state = match (self.state, self.session) {
+            (State::Closed, None) if self.expired => vec![word("expired")],
+            (State::Closed, None) => vec![word("not opened yet")],
+            // Without a connection the client could not ask to close the session.
+            (State::Closed, _) if self.lost.is_some() => {
+                vec![word("given up without a connection: it ends when its time is over")]
+            }
+            (State::Closed, _) => vec![word("closed")],
+            (State::Connected, _) => {
+                [Some(word("connected to")), server].into_iter().flatten().collect()
+            }
+            (_, None) => [Some(word("asks for one at")), server].into_iter().flatten().collect(),
+            (State::Connecting(_), _) => {
+                [Some(word("disconnected, tries")), server].into_iter().flatten().collect()
+            }
+            _ => vec![word("disconnected")],
+        };
+        if let Some(lost) = self.lost.filter(|_| self.state != State::Closed) {
+            state.extend([word("since"), Piece::Span(lost.until(clock.read(now)))]);
+        }
+        let row = |key, value| Fact::Row { key: vec![Piece::Word(key)], value };
+        let mut facts = vec![row("session", state)];
+        if self.session.is_some() && self.state != State::Closed {
+            let left = clock.read(now).until(self.heard.plus(self.timeout));
+            facts.push(row("by my own count it lasts", vec![Piece::Span(left)]));
+        }
+        facts
+    }
+}

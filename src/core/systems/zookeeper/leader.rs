@@ -1,0 +1,255 @@
+//! The ZooKeeper leader's duties: turns requests into transactions and expires sessions.
+
+use std::rc::Rc;
+
+use super::prep::Ahead;
+use super::request::{Code, Reply, Request, SessionId, Zxid};
+use super::server::Server;
+use super::session_tracker::Tracker;
+use super::tree::Session;
+use super::txn::{Asker, Deed, Txn, zxid};
+use crate::judge::{Ballot, Standing, Testimony};
+use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
+use crate::systems::Locks;
+use crate::systems::consensus::{Link, Peer, Role, Stamp};
+
+/// The state that only a leader has.
+#[derive(Clone, Debug)]
+pub(super) struct Lead {
+    pub sessions: Tracker,
+    ahead: Ahead,
+    /// The last proposed transaction.
+    proposed: Zxid,
+    /// The last transaction reported as logged by a majority.
+    decided: Zxid,
+    /// Pending syncs. Each gets its reply once its transaction is committed.
+    syncs: Vec<(Zxid, Link, u64)>,
+    /// The time of the next check for empty containers.
+    pub next_look: Local,
+}
+
+/// How often a leader looks for containers that are empty.
+///
+/// Source: `ContainerManager`, `znode.container.checkIntervalMs`.
+const LOOK: Micros = Micros::from_secs(60);
+
+/// A client's request, as a server forwards it to the leader.
+#[derive(Clone, Debug)]
+pub(super) struct Wish {
+    /// The client's session.
+    pub session: SessionId,
+    /// The client.
+    pub by: ProcId,
+    /// The session timeout.
+    pub timeout: Micros,
+    /// The forwarding server's number for the request.
+    pub ticket: u64,
+    /// The requested operation.
+    pub wanted: Wanted,
+}
+
+/// An operation that needs the leader.
+#[derive(Clone, Debug)]
+pub(super) enum Wanted {
+    /// A new session.
+    Open,
+    /// Revalidation of an existing session.
+    Validate,
+    /// A reply once all current commits have been sent.
+    Sync,
+    /// A change.
+    Write(Rc<Request>),
+}
+
+impl Wish {
+    /// The message's label in the diagram.
+    pub fn name(&self) -> &'static str {
+        match &self.wanted {
+            Wanted::Open => "request connect",
+            Wanted::Validate => "revalidate",
+            Wanted::Sync => "request sync",
+            Wanted::Write(request) => match &**request {
+                Request::Create { .. } => "request create",
+                Request::Delete { .. } => "request delete",
+                Request::SetData { .. } => "request setData",
+                Request::CloseSession => "request closeSession",
+                _ => "request",
+            },
+        }
+    }
+}
+
+impl Server {
+    /// Handles a change of role.
+    pub(super) fn became(&mut self, cx: &mut Cx<'_, Locks>, role: Role) {
+        self.lead = None;
+        if role == Role::Looking {
+            self.connect_anew(cx);
+        }
+        self.serve(cx, role != Role::Looking);
+        self.say_standing(cx, role);
+        if role == Role::Leading {
+            let now = Server::now(cx);
+            if let Some(next) = self.member.next() {
+                // A leader's zxid starts at its epoch, even before the first transaction.
+                self.last = self.last.max(Zxid(u64::from(next.term) << 32));
+            }
+            self.lead = Some(Lead {
+                sessions: Tracker::new(self.start.timing.tick, &self.tree, now),
+                ahead: Ahead::default(),
+                proposed: self.last,
+                decided: self.last,
+                syncs: Vec::new(),
+                next_look: now.plus(LOOK),
+            });
+        }
+    }
+
+    /// Testifies to the server's role, unless the server is standalone.
+    fn say_standing(&self, cx: &mut Cx<'_, Locks>, role: Role) {
+        let lane = |peer: Peer| self.start.servers.get(usize::from(peer.0)).copied();
+        let standing = match role {
+            Role::Leading => Standing::Leads(self.member.next().map_or(0, |next| next.term)),
+            Role::Following(leader) => lane(leader).map_or(Standing::Seeks, Standing::Follows),
+            Role::Looking => Standing::Seeks,
+        };
+        if self.start.servers.len() > 1 {
+            cx.note(Testimony::Stand(standing));
+        }
+    }
+
+    /// Testifies which majority logged an entry. This happens once, before the first commit
+    /// message.
+    pub(super) fn say_decided(&mut self, cx: &mut Cx<'_, Locks>, stamp: Stamp) {
+        let Some(lead) = self.lead.as_mut().filter(|lead| lead.decided < zxid(stamp)) else {
+            return;
+        };
+        lead.decided = zxid(stamp);
+        let ballot = Ballot::of(self.member.have(stamp).map(|has| has.then_some(true)));
+        cx.note(Testimony::Decide(zxid(stamp).token(), ballot));
+    }
+
+    fn propose(&mut self, cx: &mut Cx<'_, Locks>, txn: Txn) {
+        let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
+        lead.proposed = zxid(next);
+        let effects = self.member.propose(Server::now(cx), txn);
+        self.carry_out(cx, effects);
+    }
+
+    /// Handles a client's request from a follower's connection, or from the leader itself.
+    pub(super) fn wish(&mut self, cx: &mut Cx<'_, Locks>, link: Option<Link>, wish: Wish) {
+        let from = link.map_or(self.me(), |link| link.by);
+        let now = Server::now(cx);
+        let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
+        let Wish { session, by, timeout, ticket, wanted } = wish;
+        let deed = match wanted {
+            Wanted::Open => {
+                lead.sessions.track(session, timeout, now);
+                lead.sessions.own(session, from);
+                Deed::Open { timeout }
+            }
+            Wanted::Validate => {
+                let valid = lead.sessions.touch(session, timeout, now);
+                lead.sessions.own(session, from);
+                let reply = if valid { Reply::Done } else { Reply::Expired };
+                return self.say_word(cx, link, ticket, reply);
+            }
+            Wanted::Sync => match link {
+                Some(link) if lead.proposed > self.last => {
+                    return lead.syncs.push((lead.proposed, link, ticket));
+                }
+                _ => return self.say_word(cx, link, ticket, Reply::Done),
+            },
+            Wanted::Write(request) => {
+                let checked = match *request {
+                    // Only a session's owner closes it.
+                    Request::CloseSession => {
+                        lead.sessions.closing(session);
+                        Ok(())
+                    }
+                    _ => lead.sessions.check(session, from),
+                };
+                match checked {
+                    Ok(()) => lead.ahead.prepare(&self.tree, zxid(next), session, &request),
+                    Err(code) => refused(code, &request),
+                }
+            }
+        };
+        let asker = Some(Asker { server: from, ticket });
+        self.propose(cx, Txn { session: Some(session), by, asker, deed });
+    }
+
+    fn say_word(&mut self, cx: &mut Cx<'_, Locks>, to: Option<Link>, ticket: u64, reply: Reply) {
+        match to {
+            Some(link) => self.tell_word(cx, link, ticket, reply),
+            None => self.word(cx, ticket, reply),
+        }
+    }
+
+    /// Updates the leader's state after it applies a committed entry.
+    pub(super) fn settled(&mut self, cx: &mut Cx<'_, Locks>, decided: Zxid, txn: &Txn) {
+        let Some(lead) = &mut self.lead else { return };
+        lead.ahead.settle(decided);
+        if let (Deed::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
+            lead.sessions.remove(session);
+        }
+        let due = |sync: &(Zxid, Link, u64)| sync.0 <= decided;
+        let told: Vec<(Zxid, Link, u64)> = lead.syncs.iter().copied().filter(due).collect();
+        lead.syncs.retain(|sync| !due(sync));
+        for (_, to, ticket) in told {
+            if self.member.is_linked(to) {
+                self.say_word(cx, Some(to), ticket, Reply::Done);
+            }
+        }
+    }
+
+    /// Expires the sessions that timed out. Expiry is an ordinary transaction, so no session
+    /// expires without a majority.
+    pub(super) fn expire(&mut self, cx: &mut Cx<'_, Locks>) {
+        let now = Server::now(cx);
+        let over = self.lead.as_mut().map(|lead| lead.sessions.expired(now));
+        for session in over.unwrap_or_default() {
+            self.say_silent(cx, session);
+            let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
+            let deed = lead.ahead.close(&self.tree, zxid(next), session, true);
+            let (session, by, asker) = (Some(session), cx.me(), None);
+            self.propose(cx, Txn { session, by, asker, deed });
+        }
+    }
+
+    /// Testifies that a session timed out.
+    fn say_silent(&self, cx: &mut Cx<'_, Locks>, session: SessionId) {
+        let mut known = self.lead.iter().flat_map(|lead| lead.sessions.iter());
+        let known = known.find(|known| known.0 == session);
+        let of = self.tree.session(session).copied();
+        if let (Some((_, _, span, heard)), Some(Session { client, which, .. })) = (known, of) {
+            // The leader's own clock decides, even if it stands still or runs fast.
+            let silent = heard.until(cx.clock(ClockKind::Mono));
+            let heard = cx.passed(ClockKind::Mono, heard);
+            cx.note(Testimony::Lapse { client, which, heard, silent, span });
+        }
+    }
+
+    /// Deletes containers that have become empty.
+    pub(super) fn look_for_containers(&mut self, cx: &mut Cx<'_, Locks>) {
+        for path in self.tree.empty_containers() {
+            let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
+            let deed = lead.ahead.empty(&self.tree, zxid(next), &path);
+            self.propose(cx, Txn { session: None, by: cx.me(), asker: None, deed });
+        }
+        if let Some(lead) = &mut self.lead {
+            lead.next_look = lead.next_look.plus(LOOK);
+        }
+    }
+}
+
+/// The error transaction for a request whose session has moved or expired.
+fn refused(code: Code, request: &Request) -> Deed {
+    match request {
+        Request::Multi(parts) => {
+            let rest = parts.iter().skip(1).map(|_| Deed::Error(Code::RuntimeInconsistency));
+            Deed::Multi(std::iter::once(Deed::Error(code)).chain(rest).collect())
+        }
+        _ => Deed::Error(code),
+    }
+}
