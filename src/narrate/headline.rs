@@ -1,7 +1,7 @@
 //! The headline: summarises a run's verdict in one sentence.
 
-use super::teller::Teller;
-use super::words::{and, capital, count, one_line, span};
+use super::format::{and, capital, count, one_line, span};
+use super::narrator::Teller;
 use crate::judge::{Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict};
 use crate::run::{NodeKind, Run};
 use crate::sim::{Event, EventId, Micros, ProcId, sort};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
 use super::mermaid::mermaid;
+use super::narrator::Teller;
 use super::sentence::sentence;
-use super::teller::Teller;
-use super::verdict::{Count, counts};
-use super::words::{fits_two_decimals, moment_with, one_line};
+use super::verdict_counts::{Count, counts};
 use crate::judge::{Ask, Interval, IntervalKind, Testimony};
 use crate::run::{Run, event};
 use crate::sim::{EventId, Outcome, What};

@@ -5,8 +5,8 @@
 //! diagram shows the order in which the nodes learned and acted. A write that was sent early but
 //! arrived late appears late.
 
-use super::teller::Teller;
-use super::words::{and, capital, count, one_line, span};
+use super::format::{and, capital, count, one_line, span};
+use super::narrator::Teller;
 use crate::judge::{
     Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd,
 };
@@ -199,7 +199,7 @@ impl<'r> Sketch<'r> {
         let outlasts = truths.any(|i| i.client == node && !i.open && i.to < resumes);
         let thing = &self.thing;
         let how = if outlasts { format!(", longer than its {thing} lasts") } else { String::new() };
-        let stopped = capital(super::words::stopped(halt));
+        let stopped = capital(super::format::stopped(halt));
         self.self_arrow(node, &format!("{stopped} for {}{how}", span(d)));
     }
 

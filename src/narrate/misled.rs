@@ -1,6 +1,6 @@
 //! Explains why a client misread the lock queue.
 
-use super::teller::Teller;
+use super::narrator::Teller;
 use crate::run::why as causes;
 use crate::sim::EventId;
 

@@ -4,44 +4,44 @@
 //! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
 //! facts and the judge's findings. They should not depend on the system's name.
 
-mod aside;
-mod bounds;
-mod consequence;
-mod ensemble;
-mod fog;
+mod comparison;
+mod consensus;
+mod context;
+mod exhaustive;
+mod findings;
+mod format;
 mod headline;
+mod inspector;
 mod json;
-mod knows;
-mod lacks;
 mod log;
 mod mermaid;
 mod misled;
-mod parting;
+mod narrator;
+mod perspective;
 mod phases;
 mod refusal;
 mod sentence;
-mod several;
-mod teller;
-mod turned;
-mod verdict;
+mod stalls;
+mod threshold;
+mod verdict_counts;
+mod votes;
 mod why;
-mod words;
 
-pub use bounds::{bounds, without_pause};
-pub use consequence::findings;
-pub use fog::{
+pub use comparison::{differing, parting};
+pub use exhaustive::{bounds, without_pause};
+pub use findings::findings;
+pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};
+pub use headline::{Headline, Tone, headline, headline_at};
+pub use inspector::{Alike, Knows, PROGRAM, alike, knows, knows_of, line_of, summary};
+pub use json::json;
+pub use log::{folded_log, log, markdown};
+pub use mermaid::mermaid;
+pub use perspective::{
     knows_itself, message_words, own_time, own_world, reading, seen_sentence, seen_words,
     worth_telling,
 };
-pub use headline::{Headline, Tone, headline, headline_at};
-pub use json::json;
-pub use knows::{Alike, Knows, PROGRAM, alike, knows, knows_of, line_of, summary};
-pub use log::{folded_log, log, markdown};
-pub use mermaid::mermaid;
-pub use parting::{differing, parting};
 pub use phases::{Phase, phases};
 pub use sentence::{sentence, sentence_then};
-pub use turned::turned;
-pub use verdict::{Count, counts};
+pub use threshold::turned;
+pub use verdict_counts::{Count, counts};
 pub use why::{Missing, Why, beliefs, missing, waits, why, why_text};
-pub use words::{carried, change, figure, isolated, moment, ordinal, span, stopped};

@@ -1,7 +1,7 @@
 //! Splits a run into phases by lock holders and beliefs. The log uses the phases as headings.
 
-use super::teller::Teller;
-use super::words::{and, one_line};
+use super::format::{and, one_line};
+use super::narrator::Teller;
 use crate::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};

@@ -1,9 +1,9 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
+use super::format::{capital, moment, span};
+use super::narrator::Teller;
 use super::sentence::{UNKNOWN, queued};
-use super::teller::Teller;
 use super::why::{Missing, waits};
-use super::words::{capital, moment, span};
 use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};

@@ -1,7 +1,7 @@
 //! Builds the sentence for each event: the actor, the action and the consequences.
 
-use super::teller::Teller;
-use super::words::{and, capital, carried, moment, one_line, span, thousands};
+use super::format::{and, capital, carried, moment, one_line, span, thousands};
+use super::narrator::Teller;
 use crate::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, Operation, Rejection, SectionEnd,
     SessionState, Testimony, Token, TruthEnd,

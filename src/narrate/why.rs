@@ -1,9 +1,9 @@
 //! The "Why?" and "Why not?" explanations: an event's causes, and the condition that a node waits
 //! for.
 
+use super::format::{and, moment, one_line, span};
+use super::narrator::Teller;
 use super::sentence::sentence;
-use super::teller::Teller;
-use super::words::{and, moment, one_line, span};
 use crate::judge::{
     Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
 };

@@ -1,8 +1,8 @@
 //! Explains why a client cannot make progress: a server majority or a watch is missing.
 
-use super::teller::Teller;
+use super::format::and;
+use super::narrator::Teller;
 use super::why::Missing;
-use super::words::and;
 use crate::judge::{LockId, Testimony};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, ProcId, Table, Waiting, What, World};

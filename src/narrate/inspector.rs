@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use super::teller::Teller;
-use super::words::{and, change, hex, moment, one_line, span, stopped};
+use super::format::{and, change, hex, moment, one_line, span, stopped};
+use super::narrator::Teller;
 use crate::judge::{IntervalKind, LockId};
 use crate::run::{NodeKind, Run};
 use crate::sim::{
@@ -93,7 +93,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     if parts.is_empty() {
         return "Nothing has happened yet.".into();
     }
-    super::words::capital(&format!("{}.", parts.join("; ")))
+    super::format::capital(&format!("{}.", parts.join("; ")))
 }
 
 /// A task's current line. While an instruction waits, the program counter already points past it.

@@ -1,6 +1,6 @@
 //! Lists the verdict's counts, each with its key and a short description.
 
-use super::words::span;
+use super::format::span;
 use crate::judge::Verdict;
 use crate::run::Run;
 use crate::sim::Micros;

@@ -1,8 +1,8 @@
 //! Sentences for majority locks such as Redlock: each server's lock record, and the client's vote
 //! count.
 
-use super::teller::Teller;
-use super::words::{moment, span};
+use super::format::{moment, span};
+use super::narrator::Teller;
 use crate::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
 use crate::sim::{EventId, Micros, ProcId};
 

@@ -1,7 +1,7 @@
 //! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
 //! descriptions of operations.
 
-use super::words::{figure, one_line, span};
+use super::format::{figure, one_line, span};
 use crate::judge::{
     Finding, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Rejection, Section,
     Testimony, Token, Unmet, Write,

@@ -1,7 +1,7 @@
 //! Sentences for the judge's findings, either standalone or appended to an event's sentence.
 
-use super::teller::Teller;
-use super::words::{and, capital, count, one_line, span};
+use super::format::{and, capital, count, one_line, span};
+use super::narrator::Teller;
 use crate::judge::{
     Bench, Finding, Grant, IntervalKind, LockId, Section, SectionEnd, Testimony, Token,
 };

@@ -1,6 +1,6 @@
 //! Describes the bounds of an exhaustive search. The search's counts mean nothing without them.
 
-use super::words::{and, span, thousands};
+use super::format::{and, span, thousands};
 use crate::run::NodeKind;
 use crate::search::{Aim, Proof};
 

@@ -1,9 +1,9 @@
 //! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
 //! are omitted.
 
-use super::knows::{Knows, last_of};
-use super::teller::Teller;
-use super::words::{capital, carried, moment, one_line, span};
+use super::format::{capital, carried, moment, one_line, span};
+use super::inspector::{Knows, last_of};
+use super::narrator::Teller;
 use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
 use crate::run::perspective::{Eyes, Seen, Sight};
 use crate::run::{Run, event, why as causes};

@@ -1,8 +1,8 @@
 //! Describes the comparison of two runs: their divergence and the verdict counts that differ.
 
+use super::format::moment;
 use super::sentence::sentence;
-use super::verdict::{Count, counts};
-use super::words::moment;
+use super::verdict_counts::{Count, counts};
 use crate::run::{Parting, Run};
 use crate::sim::EventId;
 

@@ -1,7 +1,7 @@
 //! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
-use super::teller::Teller;
-use super::words::{change, ordinal, span};
+use super::format::{change, ordinal, span};
+use super::narrator::Teller;
 use crate::judge::{LockId, Seat, Standing, Testimony};
 use crate::sim::{EventId, Micros, ProcId};
 
@@ -66,7 +66,7 @@ impl Teller<'_> {
         if waiting.len() > NAMED {
             named.push(format!("{} more", waiting.len() - NAMED));
         }
-        let (held, wait) = (super::words::and(&holding), named.join(", then "));
+        let (held, wait) = (super::format::and(&holding), named.join(", then "));
         let verb = if holding.len() > 1 { "hold" } else { "holds" };
         match (holding.is_empty(), named.is_empty()) {
             (true, true) => format!("The queue for {name} is empty."),

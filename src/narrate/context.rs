@@ -1,7 +1,7 @@
 //! Context clauses for sentences: counts, blame, the client's knowledge, and orphaned locks.
 
-use super::teller::Teller;
-use super::words::{and, capital, count, one_line, span};
+use super::format::{and, capital, count, one_line, span};
+use super::narrator::Teller;
 use crate::judge::{
     BeliefEnd, Finding, Interval, IntervalKind, Mode, Operation, Orphaned, Rejection, Testimony,
     Token, TruthEnd, Unmet,

@@ -1,6 +1,6 @@
 //! Describes a threshold: the two events that swap order when a fault lasts one millisecond longer.
 
-use super::teller::Teller;
+use super::narrator::Teller;
 use crate::judge::Testimony;
 use crate::run::Run;
 use crate::search::Edge;
