@@ -4,49 +4,27 @@
 //! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
 //! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
 
-mod board;
-mod crowd;
-mod draw;
-mod ensemble;
-mod eyes;
-mod fans;
-mod flights;
-mod height;
-mod hit;
-mod icons;
-mod labels;
-mod lanes;
+mod hit_test;
 mod layout;
-mod mini;
 mod paint;
 pub mod palette;
+mod perspective;
 mod picture;
-mod plane;
-mod queue;
-mod rests;
-mod routine;
-mod row;
-mod several;
-mod signs;
-mod spans;
-mod still;
-mod story;
-mod svg;
-mod text;
+mod scene;
+mod text_width;
 mod topology;
-mod words;
 
-pub use draw::{header, paths};
-pub use eyes::through_eyes;
-pub use height::Frozen;
-pub use hit::hit;
+pub use hit_test::hit;
+pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
-pub use mini::{miniature, miniature_x};
-pub use paint::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
+pub use paint::crop::{Still, blank, still};
+pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
+pub use paint::shapes::{header, paths};
+pub use paint::svg::{alone, escape, svg};
+pub use paint::thumbnail::{miniature, miniature_x};
 pub use palette::Role;
+pub use perspective::through_eyes;
 pub use picture::{
     Anchor, Area, Fate, Head, Knot, Lane, Layout, Mark, Picture, Point, Saying, Scale, Shape, Words,
 };
-pub use still::{Still, blank, still};
-pub use svg::{alone, escape, svg};
 pub use topology::{Spot, Topology, topology};

@@ -1,8 +1,8 @@
 //! The data model of a diagram: lanes, marks, shapes and the time-to-height map.
 
-use super::height;
+use super::layout::time_axis;
 use super::palette::Role;
-use super::text;
+use super::text_width;
 use crate::judge::{Ballot, Standing};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId};
@@ -323,7 +323,7 @@ pub(super) const SEAT: i32 = 17;
 
 /// The width of a queue entry with this name.
 pub(super) fn seat_width(name: &str) -> i32 {
-    (text::width(name, text::SIZE, true, false) + 6).max(SEAT)
+    (text_width::width(name, text_width::SIZE, true, false) + 6).max(SEAT)
 }
 
 /// The label for the number of hidden entries.
@@ -334,11 +334,15 @@ pub(super) fn more_words(more: usize) -> String {
 /// How wide a queue is.
 pub(super) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
     if seats.is_empty() {
-        return text::width(NOBODY, text::SIZE, false, false);
+        return text_width::width(NOBODY, text_width::SIZE, false, false);
     }
     let wide: i32 = seats.iter().map(|seat| seat_width(&seat.0)).sum();
     let more = more_words(more);
-    wide + if more.is_empty() { 0 } else { 4 + text::width(&more, text::SIZE, false, false) }
+    wide + if more.is_empty() {
+        0
+    } else {
+        4 + text_width::width(&more, text_width::SIZE, false, false)
+    }
 }
 
 /// The bounding box of these lines, padded by `room`.
@@ -412,7 +416,7 @@ impl Shape {
                 right: at.x - width / 2 + width,
                 bottom: at.y + 10,
             },
-            Shape::Words(words) => super::text::area(words),
+            Shape::Words(words) => super::text_width::area(words),
             Shape::Hand { from, to } => {
                 let (top, bottom) = (from.y.min(to.y) - 4, from.y.max(to.y) + 4);
                 Area { left: from.x.min(to.x), top, right: from.x.max(to.x), bottom }
@@ -548,12 +552,12 @@ pub struct Picture {
 impl Picture {
     /// The height at which a moment lies.
     pub fn y_of(&self, at: Micros) -> i32 {
-        height::y_of(&self.knots, at).unwrap_or(self.header_height)
+        time_axis::y_of(&self.knots, at).unwrap_or(self.header_height)
     }
 
     /// The first moment that lies at a height; the inverse of [`Picture::y_of`] at every knot.
     pub fn time_of(&self, y: i32) -> Micros {
-        height::time_of(&self.knots, y).unwrap_or_default()
+        time_axis::time_of(&self.knots, y).unwrap_or_default()
     }
 
     /// The time of the last header change up to `at`. The header is constant between the two.

@@ -1,27 +1,27 @@
 //! Label placement: generates candidate slots and gives each label one that is free.
 
-use super::board::{Board, Place, height};
-use super::palette::Role;
-use super::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
-use super::text::{LINE, SIZE, width};
+use super::label_space::{Board, Place, height};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
+use crate::diagram::text_width::{LINE, SIZE, width};
 use crate::judge::Ballot;
 use crate::sim::{EventId, Micros, sort_by_key};
 
 /// The height of a token's plate.
-pub(super) const PLATE: i32 = 20;
+pub(crate) const PLATE: i32 = 20;
 /// The font size of a token's digits.
-pub(super) const FIGURES: i32 = 13;
+pub(crate) const FIGURES: i32 = 13;
 
 /// A line of a label.
 #[derive(Clone, Debug)]
-pub(super) struct Line {
+pub(crate) struct Line {
     pub text: String,
     pub strong: bool,
 }
 
 /// The content of a label.
 #[derive(Clone, Debug)]
-pub(super) enum Face {
+pub(crate) enum Face {
     /// Alternative forms of the same text, with different line breaks. A slot selects one.
     Blocks(Vec<Vec<Line>>),
     /// A token.
@@ -34,7 +34,7 @@ pub(super) enum Face {
 
 /// The candidate slots of a label.
 #[derive(Clone, Debug)]
-pub(super) enum Spots {
+pub(crate) enum Spots {
     /// Explicit slots, in order of preference.
     Given(Vec<Place>),
     /// Right or left of a point, at these distances. A span's label may also move down as far as
@@ -58,7 +58,7 @@ impl Spots {
 
 /// A request to place a label.
 #[derive(Clone, Debug)]
-pub(super) struct Want {
+pub(crate) struct Want {
     pub event: EventId,
     pub role: Role,
     pub from: Micros,
@@ -75,13 +75,13 @@ pub(super) struct Want {
 }
 
 /// Builds a label from alternative forms, each a list of lines.
-pub(super) fn blocks(words: &[Vec<String>], strong: bool) -> Face {
+pub(crate) fn blocks(words: &[Vec<String>], strong: bool) -> Face {
     let line = |text: &String| Line { text: text.clone(), strong };
     Face::Blocks(words.iter().map(|w| w.iter().map(line).collect()).collect())
 }
 
 /// A single line.
-pub(super) fn single(text: &str) -> Face {
+pub(crate) fn single(text: &str) -> Face {
     Face::Blocks(vec![vec![Line { text: text.into(), strong: false }]])
 }
 
@@ -255,7 +255,7 @@ fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
 
 /// Gives each label the best free slot. Returns the y coordinates of required labels that did not
 /// fit.
-pub(super) fn place(
+pub(crate) fn place(
     mut wants: Vec<Want>,
     board: &mut Board,
     bands: &[Area],

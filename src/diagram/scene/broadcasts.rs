@@ -1,15 +1,15 @@
 //! Groups a request to several servers and their replies into a fan-out. Each arrow is its own
 //! mark, but equal messages share one label.
 
-use super::routine::{Exchange, Routine};
-use super::several::Tally;
-use super::story::{End, Flight};
+use super::exchanges::{Exchange, Routine};
+use super::{End, Flight};
+use crate::diagram::layout::votes::Tally;
 use crate::judge::{Ask, LockId, Testimony, Token};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, MsgId, ProcId, Table, What};
 
 /// A client's request to several servers, and their replies.
-pub(super) struct Fan {
+pub(crate) struct Fan {
     client: ProcId,
     /// The kind of request, whether it is the first attempt, and the lock.
     ask: Option<(Ask, bool, LockId)>,
@@ -22,7 +22,7 @@ pub(super) struct Fan {
 }
 
 /// All fan-outs of a run, in time order. Empty unless the system is a majority lock.
-pub(super) fn fans(run: &Run) -> Vec<Fan> {
+pub(crate) fn fans(run: &Run) -> Vec<Fan> {
     let names = run.names();
     let mut fans: Vec<Fan> = Vec::new();
     if !names.counted() {
@@ -66,7 +66,7 @@ pub(super) fn fans(run: &Run) -> Vec<Fan> {
 
 /// Finds refused acquire retries that changed nothing. Each includes the request, the client's
 /// cleanup and all replies.
-pub(super) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
+pub(crate) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
     let record = &run.record;
     // For each message: the server's refusals, and whether its record of the lock changed.
     let mut said: Table<MsgId, (Vec<EventId>, bool)> = Table::new();
@@ -115,7 +115,7 @@ pub(super) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
 }
 
 /// Gives the arrows of each fan-out a shared label. Replies slower than `slow` keep their own.
-pub(super) fn unite(
+pub(crate) fn unite(
     run: &Run,
     (fans, tallies): (&[Fan], &[Tally]),
     slow: Micros,

@@ -1,20 +1,20 @@
 //! Finds repeated request-reply exchanges and decides which ones to hide in folds of the time axis.
 
-use super::fans::Fan;
-use super::story::IDLE;
+use super::IDLE;
+use super::broadcasts::Fan;
 use crate::judge::{Ask, Testimony};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, sort, sort_by_key};
 
 /// The kind of a repeated exchange.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Routine {
+pub(crate) enum Routine {
     Refused,
     Renewed,
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Exchange {
+pub(crate) struct Exchange {
     pub messages: Vec<MsgId>,
     /// Other events of the exchange that would have their own marks.
     pub events: Vec<EventId>,
@@ -44,7 +44,7 @@ impl Exchange {
 ///
 /// Drawing an exchange shortens the neighbouring stretches, which may force the next exchange to be
 /// drawn too. A forward and a backward pass follow each such chain to its end.
-pub(super) fn draw(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<Micros>) {
+pub(crate) fn draw(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<Micros>) {
     loop {
         let before = exchanges.len();
         for front in [true, false] {
@@ -114,7 +114,7 @@ fn from_back(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: 
 }
 
 /// Refused polls and accepted renewals in time order, except the first of each kind.
-pub(super) fn exchanges(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
+pub(crate) fn exchanges(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
     let record = &run.record;
     // Request numbers are per client. A reply carries the number of its request.
     let mut answers: Table<(ProcId, ProcId, u64), MsgId> = Table::new();
@@ -149,7 +149,7 @@ pub(super) fn exchanges(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
         let messages = vec![asked, *answer];
         found.push(Exchange { messages, events: Vec::new(), routine: Some(routine), from, to });
     }
-    found.extend(super::fans::refused(run, fans));
+    found.extend(super::broadcasts::refused(run, fans));
     sort_by_key(&mut found, |e| (e.from, e.messages.first().copied()));
     found
 }

@@ -1,15 +1,15 @@
 //! Compact layout for runs with many clients: narrow lanes, one header, slim bars and bundled
 //! messages.
 
+use super::Composer;
 use super::labels::{Spots, Want, single};
 use super::lanes::{BARS, COLUMN};
-use super::layout::Composer;
-use super::palette::Role;
-use super::picture::{Point, Saying, Shape};
 use super::queue::{BURST, Woken};
-use super::story::{End, Flight, Story};
-use super::text::{SIZE, width};
-use super::words::{cut_short, short};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Point, Saying, Shape};
+use crate::diagram::scene::labels::{cut_short, short};
+use crate::diagram::scene::{End, Flight, Story};
+use crate::diagram::text_width::{SIZE, width};
 use crate::judge::Testimony;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, Set, Table};
@@ -19,7 +19,7 @@ const CROWD: usize = 8;
 
 /// How far the parts of a client's bars lie to the left of its lifeline.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Gauge {
+pub(crate) struct Gauge {
     /// The belief's edges.
     pub belief: [i32; 2],
     /// The truth's edges.
@@ -45,21 +45,21 @@ impl Gauge {
 }
 
 /// Whether the run has enough clients to need the compact layout.
-pub(super) fn is_crowd(run: &Run) -> bool {
+pub(crate) fn is_crowd(run: &Run) -> bool {
     run.names().of_kind(NodeKind::Client).count() > CROWD
 }
 
 /// The minimum and maximum distance between two lanes of a crowd.
-pub(super) const NARROW: [i32; 2] = [19, 44];
+pub(crate) const NARROW: [i32; 2] = [19, 44];
 
 /// The header text of a crowd.
-pub(super) fn label(run: &Run) -> String {
+pub(crate) fn label(run: &Run) -> String {
     format!("{} clients", run.names().of_kind(NodeKind::Client).count())
 }
 
 /// The running count of woken clients, shown in the crowd's header. The counts beside the servers
 /// are usually off screen while the first clients are visible.
-pub(super) fn sayings(story: &Story) -> Vec<Saying> {
+pub(crate) fn sayings(story: &Story) -> Vec<Saying> {
     let told = |woken: &Woken| Saying {
         event: woken.event,
         from: woken.at,
@@ -69,7 +69,7 @@ pub(super) fn sayings(story: &Story) -> Vec<Saying> {
 }
 
 /// The short name of a client in a crowd.
-pub(super) fn name(run: &Run, node: ProcId, most: i32) -> String {
+pub(crate) fn name(run: &Run, node: ProcId, most: i32) -> String {
     let name = short(run, node);
     if width(&name, SIZE, false, false) <= most + 2 {
         name
@@ -80,7 +80,7 @@ pub(super) fn name(run: &Run, node: ProcId, most: i32) -> String {
 
 /// A bundle of messages between many clients and one server, in one instant or burst.
 #[derive(Clone, Debug)]
-pub(super) struct Many {
+pub(crate) struct Many {
     /// The first send event. Its mark represents the whole bundle.
     pub event: EventId,
     /// The other send events.
@@ -98,7 +98,7 @@ pub(super) struct Many {
 /// Bundles the messages that a crowd sends or receives in one burst. Applies to consensus systems
 /// only. Messages between servers become light and unlabelled, because their lanes leave no room
 /// for text.
-pub(super) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
+pub(crate) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
     let names = run.names();
     let mut all: Vec<Many> = Vec::new();
     if !names.led() {
@@ -154,7 +154,7 @@ pub(super) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
 
 /// Hides messages between servers that queue behind a message held at a cut. Returns each hidden
 /// send event with the held one that represents it.
-pub(super) fn behind(
+pub(crate) fn behind(
     run: &Run,
     slow: Micros,
     flights: &mut Vec<Flight>,
@@ -184,7 +184,7 @@ pub(super) fn behind(
 
 impl Composer<'_> {
     /// Lays out a message bundle: thin lines and one label with the count.
-    pub(super) fn many(&mut self, many: &Many) {
+    pub(crate) fn many(&mut self, many: &Many) {
         let point = |node: ProcId, at: Micros| Point { x: self.x(node), y: self.y(at) };
         let leg = |(from, to, sent, at): &(ProcId, ProcId, Micros, Micros)| {
             let (from, to) = (point(*from, *sent), point(*to, *at));

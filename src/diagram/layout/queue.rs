@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use super::Composer;
 use super::labels::{Face, Line, Want};
-use super::layout::Composer;
-use super::palette::Role;
-use super::picture::{Lane, Point, SEAT, Shape, seat_width};
-use super::words::short;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Lane, Point, SEAT, Shape, seat_width};
+use crate::diagram::scene::labels::short;
 use crate::judge::{LockId, Seat, Testimony};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, Table};
@@ -14,11 +14,11 @@ use crate::sim::{EventId, Micros, ProcId, Table};
 /// The number of queue entries to draw. The rest appear as a count.
 const DRAWN: usize = 6;
 /// Events closer together than this belong to one burst.
-pub(super) const BURST: Micros = Micros::from_millis(150);
+pub(crate) const BURST: Micros = Micros::from_millis(150);
 
 /// The queue of a lock from one moment on.
 #[derive(Clone, Debug)]
-pub(super) struct Turn {
+pub(crate) struct Turn {
     pub event: EventId,
     pub at: Micros,
     pub seats: Rc<[Seat]>,
@@ -26,7 +26,7 @@ pub(super) struct Turn {
 
 /// A client's watch on another client's queue entry, or on the whole queue.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Glance {
+pub(crate) struct Glance {
     pub event: EventId,
     pub at: Micros,
     pub watcher: ProcId,
@@ -38,7 +38,7 @@ pub(super) struct Glance {
 
 /// The number of clients that one change woke, and the running total.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Woken {
+pub(crate) struct Woken {
     pub event: EventId,
     pub at: Micros,
     pub count: u32,
@@ -46,7 +46,7 @@ pub(super) struct Woken {
 }
 
 /// The queue states of all locks, in time order.
-pub(super) fn turns(run: &Run) -> Vec<Turn> {
+pub(crate) fn turns(run: &Run) -> Vec<Turn> {
     let events = run.record.events.iter().enumerate();
     let turns = events.filter_map(|(index, event)| match event.note() {
         Some(Testimony::Line(_, seats)) => {
@@ -59,7 +59,7 @@ pub(super) fn turns(run: &Run) -> Vec<Turn> {
 }
 
 /// All watches, in time order.
-pub(super) fn glances(run: &Run) -> Vec<Glance> {
+pub(crate) fn glances(run: &Run) -> Vec<Glance> {
     let mut open: Table<(LockId, ProcId), usize> = Table::new();
     let mut glances: Vec<Glance> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -87,7 +87,7 @@ pub(super) fn glances(run: &Run) -> Vec<Glance> {
 }
 
 /// Counts the clients that each change woke. A new count starts whenever a client leaves a queue.
-pub(super) fn woken(run: &Run) -> Vec<Woken> {
+pub(crate) fn woken(run: &Run) -> Vec<Woken> {
     let mut woken: Vec<Woken> = Vec::new();
     let (mut all, mut anew) = (0, true);
     let mut stood: Table<LockId, usize> = Table::new();
@@ -135,7 +135,7 @@ impl Composer<'_> {
     /// Lays out watches as dashed lines with an eye at the watcher's end. When a watch fires, the
     /// eye opens and the line is solid. Watches of one instant share a mark. In a crowd, watches of
     /// one burst do.
-    pub(super) fn glances(&mut self) {
+    pub(crate) fn glances(&mut self) {
         let burst = |at: Micros| Micros(if self.crowd { at.0 / BURST.0 } else { at.0 });
         let mut marks: Table<(bool, Micros, ProcId, bool), Sight> = Table::new();
         for glance in &self.story.glances {
@@ -185,7 +185,7 @@ impl Composer<'_> {
 
     /// Lays out the queue and the wake-up count after each change. When a crowd joins in a burst,
     /// only the last state is shown.
-    pub(super) fn turns(&mut self) {
+    pub(crate) fn turns(&mut self) {
         let most = self.drawn();
         for (index, turn) in self.story.turns.iter().enumerate() {
             let next = self.story.turns.get(index + 1);

@@ -1,11 +1,11 @@
 //! Lays out message arrows and network cuts.
 
+use super::Composer;
 use super::labels::{Face, Spots, Want, blocks, single};
-use super::layout::Composer;
-use super::palette::Role;
-use super::picture::{Fate, Point, Shape};
-use super::story::{End, Flight, Severed};
-use super::words::short;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Fate, Point, Shape};
+use crate::diagram::scene::labels::short;
+use crate::diagram::scene::{End, Flight, Severed};
 use crate::narrate;
 use crate::sim::{EventId, Micros, MsgId, ProcId, sort_by_key};
 
@@ -36,7 +36,7 @@ impl Composer<'_> {
         [a, b].into_iter().find(|node| self.run.names().member(*node).is_some())
     }
 
-    pub(super) fn cut(&mut self, cut: &Severed) {
+    pub(crate) fn cut(&mut self, cut: &Severed) {
         let member = self.member_of(cut.from, cut.to);
         let both = [cut.from, cut.to].iter().all(|n| self.run.names().member(*n).is_some());
         let x = self.between(cut.from, cut.to);
@@ -125,7 +125,7 @@ impl Composer<'_> {
         Some(blocks(&[vec![format!("{names} {way}")], vec![names, way]], false))
     }
 
-    pub(super) fn flight(&mut self, flight: &Flight, signs: &[(MsgId, Point, i32)]) {
+    pub(crate) fn flight(&mut self, flight: &Flight, signs: &[(MsgId, Point, i32)]) {
         let tail = Point { x: self.x(flight.from), y: self.y(flight.sent) };
         let far = self.x(flight.to);
         let half = self.off_lanes((tail.x + far) / 2);
@@ -204,7 +204,7 @@ impl Composer<'_> {
     }
 
     /// The gaps between lanes that a track crosses, ordered from sender to receiver.
-    pub(super) fn stretches(&self, track: &[Point]) -> Vec<(i32, i32)> {
+    pub(crate) fn stretches(&self, track: &[Point]) -> Vec<(i32, i32)> {
         let (Some(first), Some(last)) = (track.first(), track.last()) else { return Vec::new() };
         let (left, right) = (first.x.min(last.x), first.x.max(last.x));
         let lanes = self.picture.lanes.windows(2).zip(self.reaches.iter().skip(1));

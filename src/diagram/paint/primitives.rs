@@ -1,8 +1,8 @@
 //! Drawing primitives and their conversion to SVG elements. The page and exported files share this
 //! code.
 
-use super::palette::Role;
-use super::picture::{Anchor, Point};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Point};
 use crate::narrate;
 
 /// The fill of a primitive.
@@ -209,7 +209,7 @@ fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
 }
 
 /// Formats tenths of a pixel as an SVG number.
-pub(super) fn tenths(n: i32) -> String {
+pub(crate) fn tenths(n: i32) -> String {
     let mut text = String::new();
     push_tenths(&mut text, n);
     text
@@ -217,7 +217,7 @@ pub(super) fn tenths(n: i32) -> String {
 
 /// Appends tenths of a pixel as an SVG number. A large picture has thousands of numbers, and
 /// `format!` would dominate the rendering time.
-pub(super) fn push_tenths(text: &mut String, n: i32) {
+pub(crate) fn push_tenths(text: &mut String, n: i32) {
     let (whole, rest) = (n.unsigned_abs() / 10, n.unsigned_abs() % 10);
     if n < 0 {
         text.push('-');
@@ -241,7 +241,7 @@ fn digit(n: u32) -> char {
 }
 
 /// The roles that have a hatch pattern.
-pub(super) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
+pub(crate) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
 
 /// The patterns that hatched areas refer to.
 pub fn defs() -> Element {

@@ -1,17 +1,22 @@
 //! Builds the scene: the messages, spans and folded idle stretches of a run that get a mark.
 
-use super::crowd::{self, Gauge, Many, is_crowd};
-use super::ensemble::{self, Decision, Lapse, Round, Stand};
-use super::fans;
-use super::lanes::ASIDE;
-use super::queue::{self, Glance, Turn, Woken};
-use super::rests::{range, rests};
-use super::routine::{self, Exchange, Routine};
-use super::several::{Kept, Tally, broken, kept, tallies};
+pub(super) mod broadcasts;
+pub(super) mod exchanges;
+pub(super) mod labels;
+pub(super) mod signs;
+pub(super) mod spans;
+
+use super::layout::consensus::{self, Decision, Lapse, Round, Stand};
+use super::layout::crowd::{self, Gauge, Many, is_crowd};
+use super::layout::lanes::ASIDE;
+use super::layout::queue::{self, Glance, Turn, Woken};
+use super::layout::retries::{range, rests};
+use super::layout::votes::{Kept, Tally, broken, kept, tallies};
 use crate::judge::{Finding, IntervalKind, SessionState, Testimony, Token};
 use crate::narrate::figure;
 use crate::run::{Run, event};
 use crate::sim::{Event, EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
+use exchanges::{Exchange, Routine};
 
 /// The minimum idle time for a stretch to be folded.
 pub(super) const IDLE: Micros = Micros::from_millis(2_500);
@@ -162,11 +167,11 @@ impl Story {
     /// Builds the scene of a run.
     pub fn of(run: &Run) -> Story {
         let hop = if is_crowd(run) { CLOSE_HOP } else { HOP };
-        let (column, beats) = (Gauge::of(run).column, ensemble::beats(run, slow(run)));
+        let (column, beats) = (Gauge::of(run).column, consensus::beats(run, slow(run)));
         let mut story = Story { column, hop, beats, ..Story::default() };
         let within;
-        (story.rounds, story.decisions, within) = ensemble::rounds(run, slow(run));
-        (story.stands, story.lapses) = (ensemble::stands(run), ensemble::lapses(run));
+        (story.rounds, story.decisions, within) = consensus::rounds(run, slow(run));
+        (story.stands, story.lapses) = (consensus::stands(run), consensus::lapses(run));
         (story.turns, story.glances) = (queue::turns(run), queue::glances(run));
         story.woken = queue::woken(run);
         story.spans(run);
@@ -176,10 +181,10 @@ impl Story {
         story.kept = kept(run);
         story.tallies = tallies(run);
         story.rests = rests(run);
-        let fans = fans::fans(run);
-        let exchanges = routine::exchanges(run, &fans);
+        let fans = broadcasts::fans(run);
+        let exchanges = exchanges::exchanges(run, &fans);
         let mut hushed = story.time(run, exchanges);
-        let late = ensemble::late(run);
+        let late = consensus::late(run);
         story.beats.iter().chain(within.iter()).chain(late.iter()).for_each(|id| {
             hushed.insert(*id);
         });
@@ -188,7 +193,7 @@ impl Story {
         story.crowded = crowd::gather(run, &mut story.flights);
         let wide = story.crowded.iter().filter(|many| many.legs.len() > 3 && many.at_once);
         story.wide = wide.map(|many| many.from).collect();
-        fans::unite(run, (&fans, &story.tallies), slow(run), &mut story.flights);
+        broadcasts::unite(run, (&fans, &story.tallies), slow(run), &mut story.flights);
         story
     }
 
@@ -299,7 +304,7 @@ impl Story {
             let hushed = hushed || said.contains(&EventId(index as u32));
             (!hushed && is_drawn(event)).then_some(event.at)
         }));
-        routine::draw(run, &mut exchanges, &mut moments);
+        exchanges::draw(run, &mut exchanges, &mut moments);
         self.moments = moments;
         self.fold(run, &exchanges);
         self.quiet = exchanges.iter().flat_map(|e| e.events.iter().copied()).collect();
@@ -370,7 +375,7 @@ impl Story {
             if hushed.contains(&id) {
                 continue;
             }
-            let (mut words, plate, mut soft) = super::words::message(run, id, info);
+            let (mut words, plate, mut soft) = labels::message(run, id, info);
             if info.copy_of.is_some() {
                 (words, soft) = (format!("×2 {words}").trim_end().into(), true);
             }

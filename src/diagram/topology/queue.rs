@@ -1,12 +1,12 @@
 //! Topology view of consensus systems: the lock queue, watches, session countdowns and compact
 //! boxes for many clients.
 
-use super::palette::Role;
-use super::picture::{Anchor, Area, Point, Shape, Words};
-use super::queue::glances;
-use super::text::{SIZE, fit};
-use super::topology::{Plane, Spot};
-use super::words::cut_short;
+use super::{Plane, Spot};
+use crate::diagram::layout::queue::glances;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
+use crate::diagram::scene::labels::cut_short;
+use crate::diagram::text_width::{SIZE, fit};
 use crate::judge::{IntervalKind, Standing, Testimony};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId};
@@ -30,7 +30,7 @@ struct Place {
 
 impl Plane<'_> {
     /// A server's current consensus role.
-    pub(super) fn standing(&self, node: ProcId) -> Option<Standing> {
+    pub(crate) fn standing(&self, node: ProcId) -> Option<Standing> {
         let last = self.last.filter(|_| !self.world.is_down(node))?;
         let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
         past.filter(|event| event.node == node).find_map(|event| match event.note() {
@@ -49,7 +49,7 @@ impl Plane<'_> {
 
     /// Reserves room below the servers if the run ever has a queue. Returns the y coordinate below
     /// that room.
-    pub(super) fn line(&mut self, above: i32, left: i32, right: i32) -> i32 {
+    pub(crate) fn line(&mut self, above: i32, left: i32, right: i32) -> i32 {
         let events = self.run.record.events.iter();
         let most = events.filter_map(|event| match event.note() {
             Some(Testimony::Line(_, seats)) => Some(seats.len() as i32),
@@ -77,7 +77,7 @@ impl Plane<'_> {
     }
 
     /// Draws the current queue and its watches.
-    pub(super) fn seats(&mut self) {
+    pub(crate) fn seats(&mut self) {
         let (Some(server), true) = (self.leader(), self.queue != Area::default()) else { return };
         if self.last.is_none() {
             return;
@@ -160,7 +160,7 @@ impl Plane<'_> {
 
     /// Draws the remaining session time, as the leader counts it, in the corner of the client's
     /// box.
-    pub(super) fn session(&mut self, node: ProcId, area: Area) {
+    pub(crate) fn session(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Client || self.last.is_none() {
             return;
         }
@@ -188,7 +188,7 @@ impl Plane<'_> {
     }
 
     /// Gives each client of a crowd a small box. Returns the y coordinate below the boxes.
-    pub(super) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
+    pub(crate) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
         let [cell, high] = CELL;
         let each = (wide / cell).max(1);
         let mut reach = 0;
@@ -205,7 +205,7 @@ impl Plane<'_> {
 
     /// Draws the name, belief and truth of a client in a crowd. Returns a suffix for its status
     /// text.
-    pub(super) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
+    pub(crate) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
         let name = cut_short(self.run, node, CELL[0] - 18, SIZE, true);
         let at = Point { x: area.right - 5, y: area.top + 16 };
         let (anchor, size, strong, mono, halo) = (Anchor::End, SIZE, false, false, false);

@@ -1,9 +1,9 @@
 //! Chooses the icon and label for single events, such as writes, rejections, harm, crashes and
 //! setting changes.
 
-use super::palette::Role;
-use super::picture::{Point, Shape};
-use super::words::{ending, refusal, short, value};
+use super::labels::{ending, refusal, short, value};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Point, Shape};
 use crate::judge::{
     Ask, BeliefEnd, Finding, Operation, Rejection, SessionState, Standing, Testimony, Token,
     TruthEnd, Write,
@@ -14,7 +14,7 @@ use crate::sim::{CrashKind, Event, EventId, Limit, Micros, MsgId, ProcId, Set, T
 
 /// The kind of icon.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     Accepted,
     StaleAccepted,
     Duplicate,
@@ -35,7 +35,7 @@ pub(super) enum Kind {
 
 /// An event's icon and label.
 #[derive(Clone, Debug)]
-pub(super) struct Sign {
+pub(crate) struct Sign {
     pub kind: Kind,
     pub role: Role,
     pub event: EventId,
@@ -149,7 +149,7 @@ impl Clues {
 }
 
 /// The signs of a run, in the order of their events.
-pub(super) fn signs(run: &Run) -> Vec<Sign> {
+pub(crate) fn signs(run: &Run) -> Vec<Sign> {
     let clues = Clues::of(run);
     let mut signs = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -429,7 +429,7 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
 }
 
 /// The higher token that the resource has seen, if that caused the rejection.
-pub(super) fn seen(why: Rejection) -> Option<Token> {
+pub(crate) fn seen(why: Rejection) -> Option<Token> {
     match why {
         Rejection::Lower(seen) => Some(seen),
         _ => None,

@@ -1,12 +1,12 @@
 //! The thumbnail of a run, shown under the scrubber and on the home page.
 
-use super::draw::{filled, level, pen, through};
-use super::paint::{Dash, Fill, Ink, Pen, Primitive};
-use super::palette::Role;
-use super::picture::{Area, Point};
-use super::several::Kept;
-use super::signs::{Kind, signs};
-use super::story::{Bar, Story};
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive};
+use super::shapes::{filled, level, pen, through};
+use crate::diagram::layout::votes::Kept;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Area, Point};
+use crate::diagram::scene::signs::{Kind, signs};
+use crate::diagram::scene::{Bar, Story};
 use crate::judge::{Finding, IntervalKind};
 use crate::run::{NodeKind, Run};
 use crate::sim::Micros;
@@ -132,7 +132,7 @@ fn striped(strips: &[Vec<&Kept>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<Pr
         drawn.extend(kept.iter().map(|kept| {
             let (left, bottom) = (x(kept.from), top + STRIP - 1);
             let area = Area { left, top, right: x(kept.to).max(left + 2), bottom };
-            super::draw::kept(&area, kept.client.0, Role::Hold, false)
+            super::shapes::kept(&area, kept.client.0, Role::Hold, false)
         }));
     }
     drawn

@@ -1,19 +1,22 @@
 //! The topology view: one moment of a run as nodes, links and messages in flight. Clients are on
 //! the left. The lock service and the resource are on the right.
 
-use super::crowd::is_crowd;
-use super::ensemble::beats;
+pub(super) mod queue;
+pub(super) mod servers;
+
+use super::layout::consensus::beats;
+use super::layout::crowd::is_crowd;
 use super::palette::Role;
 use super::picture::{Anchor, Area, Fate, Lane, Mark, Point, Shape, Words};
-use super::row::Said;
-use super::story::slow;
-use super::text::{SIZE, fit, width as width_of};
-use super::words::{message, short};
+use super::scene::labels::{message, short};
+use super::scene::slow;
+use super::text_width::{SIZE, fit, width as width_of};
 use crate::judge::{Interval, IntervalKind, Testimony};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, What, World};
 use crate::systems::{Fact, Locks};
+use servers::Said;
 
 /// The height of a node's box.
 const BOX: i32 = 74;

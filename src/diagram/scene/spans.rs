@@ -1,14 +1,14 @@
 //! Finds the intervals shown on lanes: pauses, downtime, waits, network cuts and work without a
 //! lock.
 
-use super::story::{Bar, Severed, Story, Stretch};
+use super::{Bar, Severed, Story, Stretch};
 use crate::judge::{Ask, IntervalKind, Section, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
 
 impl Story {
     /// Collects pauses, downtime, waits and cuts.
-    pub(super) fn spans(&mut self, run: &Run) {
+    pub(crate) fn spans(&mut self, run: &Run) {
         let mut open: Table<(u8, ProcId), usize> = Table::new();
         let mut waiting: Table<ProcId, (Stretch, bool)> = Table::new();
         let end = run.end;
@@ -102,7 +102,7 @@ impl Story {
     }
 
     /// Collects work without a lock: sections that begin while their client believes it holds none.
-    pub(super) fn sections(&mut self, run: &Run) {
+    pub(crate) fn sections(&mut self, run: &Run) {
         let mut open: Table<Section, usize> = Table::new();
         for (index, event) in run.record.events.iter().enumerate() {
             let (id, node) = (EventId(index as u32), event.node);

@@ -1,15 +1,15 @@
 //! Marks for majority locks such as Redlock: each master's record, and the client's vote count.
 
-use super::board::Place;
+use super::label_space::Place;
 use super::labels::{Face, Line, Spots, Want, blocks};
 use super::lanes::{ASIDE, BARS};
-use super::layout::{Composer, SHORT_LINE};
-use super::palette::Role;
-use super::picture::{Anchor, Area, Point, Shape, Words};
-use super::signs::Sign;
-use super::story::Bar;
-use super::text::{SIZE, area};
-use super::words::short;
+use super::{Composer, SHORT_LINE};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
+use crate::diagram::scene::Bar;
+use crate::diagram::scene::labels::short;
+use crate::diagram::scene::signs::Sign;
+use crate::diagram::text_width::{SIZE, area};
 use crate::judge::{Ask, Ballot, Finding, Grant, IntervalKind, LockId, Testimony, TruthEnd};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
@@ -17,7 +17,7 @@ use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
 /// An interval in which one server records a client as the holder.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Kept {
+pub(crate) struct Kept {
     pub node: ProcId,
     pub lock: LockId,
     pub client: ProcId,
@@ -30,7 +30,7 @@ pub(super) struct Kept {
 
 /// A client's vote count, from its request to its decision.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Tally {
+pub(crate) struct Tally {
     pub node: ProcId,
     pub asked: EventId,
     pub from: Micros,
@@ -46,7 +46,7 @@ pub(super) struct Tally {
 }
 
 /// The lock records of all servers, in time order.
-pub(super) fn kept(run: &Run) -> Vec<Kept> {
+pub(crate) fn kept(run: &Run) -> Vec<Kept> {
     let mut open: Table<(ProcId, LockId), (Kept, Option<Micros>)> = Table::new();
     let mut all = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -91,7 +91,7 @@ pub(super) fn kept(run: &Run) -> Vec<Kept> {
 }
 
 /// All vote counts of a run, in time order.
-pub(super) fn tallies(run: &Run) -> Vec<Tally> {
+pub(crate) fn tallies(run: &Run) -> Vec<Tally> {
     let mut asked: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
     let mut all: Vec<(Tally, LockId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -143,7 +143,7 @@ fn until(run: &Run, whose: (ProcId, LockId), at: Micros, left: Micros) -> Option
 }
 
 /// The remainders of broken promises, for systems that have no validity bar to show them.
-pub(super) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
+pub(crate) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
     if run.names().counted() {
         return Vec::new();
     }
@@ -168,7 +168,7 @@ pub(super) fn broken(run: &Run, bars: &[Bar]) -> Vec<Bar> {
 
 impl Composer<'_> {
     /// Lays out the remainder of each broken promise as an empty bar after the solid one.
-    pub(super) fn broken(&mut self) {
+    pub(crate) fn broken(&mut self) {
         for bar in &self.story.broken {
             let x = self.x(bar.client) - self.story.pitch() * bar.column;
             let (top, bottom) = (self.y(bar.from), self.y(bar.to));
@@ -179,7 +179,7 @@ impl Composer<'_> {
     }
 
     /// Lays out each server's lock records as slim bars in the holder's pattern.
-    pub(super) fn kept(&mut self) {
+    pub(crate) fn kept(&mut self) {
         for kept in &self.story.kept {
             let x = self.x(kept.node) - 9 * i32::from(kept.lock.0.min(2));
             let (top, bottom) = (self.y(kept.from), self.y(kept.to));
@@ -195,7 +195,7 @@ impl Composer<'_> {
     }
 
     /// Labels each record's bar with its holder, just below its start.
-    pub(super) fn owners(&mut self) {
+    pub(crate) fn owners(&mut self) {
         for kept in &self.story.kept {
             let x = self.x(kept.node);
             let (top, bottom) = (self.y(kept.from), self.y(kept.to));
@@ -219,7 +219,7 @@ impl Composer<'_> {
     }
 
     /// Lays out each lock attempt's duration, vote count and validity time.
-    pub(super) fn tallies(&mut self) {
+    pub(crate) fn tallies(&mut self) {
         for tally in &self.story.tallies {
             let x = self.x(tally.node);
             let left = x - BARS - ASIDE + 1 - self.story.pitch() * tally.column;
@@ -264,7 +264,7 @@ impl Composer<'_> {
 
 impl Composer<'_> {
     /// A sign's label and its candidate slots.
-    pub(super) fn signed(&self, sign: &Sign, at: Point, reach: i32) -> (Face, Spots) {
+    pub(crate) fn signed(&self, sign: &Sign, at: Point, reach: i32) -> (Face, Spots) {
         if let Some(name) = self.run.names().member(sign.node) {
             // Labels do not fit between grouped lanes, so each label names its server. In a
             // consensus system, grants and their ends belong to no single server.
@@ -306,7 +306,7 @@ impl Composer<'_> {
     }
 
     /// Slots to the right of the servers only.
-    pub(super) fn right_of(&self, face: &Face, y: i32) -> Spots {
+    pub(crate) fn right_of(&self, face: &Face, y: i32) -> Spots {
         match self.outside(face, y) {
             Spots::Given(places) => {
                 let right = places.into_iter().filter(|place| place.anchor == Anchor::Start);
@@ -318,7 +318,7 @@ impl Composer<'_> {
 
     /// Slots that prefer the right of the servers, even further down. Readers expect these labels
     /// in one column.
-    pub(super) fn in_column(&self, face: &Face, y: i32) -> Spots {
+    pub(crate) fn in_column(&self, face: &Face, y: i32) -> Spots {
         let mut places = self.outside(face, y).given();
         if !self.crowd {
             let right = places.iter().find(|place| place.anchor == Anchor::Start).copied();
@@ -334,8 +334,8 @@ impl Composer<'_> {
     }
 
     /// Slots to the right of a lane group, then to its left.
-    pub(super) fn outside(&self, face: &Face, y: i32) -> Spots {
-        let servers = |lane: &&super::picture::Lane| lane.kind == NodeKind::Service;
+    pub(crate) fn outside(&self, face: &Face, y: i32) -> Spots {
+        let servers = |lane: &&crate::diagram::picture::Lane| lane.kind == NodeKind::Service;
         let grouped = || self.picture.lanes.iter().filter(servers);
         let first = grouped().next().map_or(0, |lane| lane.x - self.reach(lane.node) - 8);
         let last = grouped().next_back().map_or(0, |lane| lane.x + 14);

@@ -1,12 +1,12 @@
 //! Converts shapes to drawing primitives. Every icon is a path, never a font glyph.
 
-use super::lanes::{HEADER, name_face};
-use super::paint::{Dash, Fill, Ink, Pen, Primitive, push_tenths};
-use super::palette::Role;
-use super::picture::{
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, push_tenths};
+use crate::diagram::layout::lanes::{HEADER, name_face};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{
     Anchor, Area, Fate, Head, NOBODY, Picture, Point, SEAT, Shape, Words, more_words, seat_width,
 };
-use super::text::{SIZE, width as width_of};
+use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::judge::Standing;
 use crate::run::NodeKind;
 use crate::sim::Micros;
@@ -298,7 +298,7 @@ fn queue(at: Point, seats: &[(String, bool)], more: usize, role: Role) -> Vec<Pr
     drawn
 }
 
-pub(super) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
+pub(crate) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
     Pen { ink: Ink::Role(role), tenths, dash }
 }
 
@@ -306,11 +306,11 @@ fn upright(x: i32, top: i32, bottom: i32, pen: Pen) -> Primitive {
     Primitive::Line { from: Point { x, y: top }, to: Point { x, y: bottom }, pen }
 }
 
-pub(super) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
+pub(crate) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
     Primitive::Line { from: Point { x: left, y }, to: Point { x: right, y }, pen }
 }
 
-pub(super) fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitive {
+pub(crate) fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitive {
     Primitive::Rect {
         at: Point { x: area.left, y: area.top },
         width: area.right - area.left,
@@ -321,7 +321,7 @@ pub(super) fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> P
     }
 }
 
-pub(super) fn text(words: &Words, ink: Ink) -> Primitive {
+pub(crate) fn text(words: &Words, ink: Ink) -> Primitive {
     Primitive::Text {
         at: words.at,
         text: words.text.clone(),
@@ -335,7 +335,7 @@ pub(super) fn text(words: &Words, ink: Ink) -> Primitive {
 }
 
 /// Path data through these points, in tenths of a pixel relative to a point.
-pub(super) fn through(at: Point, points: &[(i32, i32)], closed: bool) -> String {
+pub(crate) fn through(at: Point, points: &[(i32, i32)], closed: bool) -> String {
     let mut data = String::new();
     trace(&mut data, at, points);
     if closed {
@@ -379,7 +379,7 @@ fn bracket(area: &Area, role: Role) -> Primitive {
 }
 
 /// A slim bar. Its pattern and a letter beside it identify the client.
-pub(super) fn kept(area: &Area, whose: u16, role: Role, outlined: bool) -> Primitive {
+pub(crate) fn kept(area: &Area, whose: u16, role: Role, outlined: bool) -> Primitive {
     let outline = Some(pen(role, 13, Dash::Solid)).filter(|_| outlined);
     match whose % 4 {
         0 => filled(area, None, Fill::Solid(role), 0),

@@ -1,11 +1,11 @@
 //! Marks for consensus systems: replication rounds, leader changes and session timeouts.
 
+use super::Composer;
 use super::labels::{Face, Line, Want, blocks};
-use super::layout::Composer;
-use super::palette::Role;
-use super::picture::{Area, Point, Shape};
 use super::queue::BURST;
-use super::words::short;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Area, Point, Shape};
+use crate::diagram::scene::labels::short;
 use crate::judge::{Standing, Testimony, Token};
 use crate::narrate;
 use crate::run::Run;
@@ -13,7 +13,7 @@ use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 
 /// The replication of one change: the leader's proposal, the acknowledgements and the commit.
 #[derive(Clone, Debug)]
-pub(super) struct Round {
+pub(crate) struct Round {
     pub leader: ProcId,
     /// The first send event. Its mark also represents the events in `others`.
     pub event: EventId,
@@ -27,7 +27,7 @@ pub(super) struct Round {
 
 /// A commit: a majority has logged a change.
 #[derive(Clone, Debug)]
-pub(super) struct Decision {
+pub(crate) struct Decision {
     pub event: EventId,
     pub at: Micros,
     /// The number of servers that logged the change, and the total.
@@ -36,7 +36,7 @@ pub(super) struct Decision {
 
 /// A server's role from a given time on.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Stand {
+pub(crate) struct Stand {
     pub node: ProcId,
     pub at: Micros,
     pub standing: Standing,
@@ -44,7 +44,7 @@ pub(super) struct Stand {
 
 /// A session that timed out.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Lapse {
+pub(crate) struct Lapse {
     pub event: EventId,
     pub node: ProcId,
     pub client: ProcId,
@@ -82,7 +82,7 @@ impl<'r> Ways<'r> {
 
 /// Finds the heartbeats and heartbeat replies to hide. The diagram has room only for disturbed
 /// ones.
-pub(super) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
+pub(crate) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
     let names = run.names().traffic.beats;
     let mut beats = Set::new();
     if names.is_empty() {
@@ -110,7 +110,7 @@ pub(super) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
 
 /// Finds messages lost after their receiver's program ended normally. The client no longer needs
 /// them.
-pub(super) fn late(run: &Run) -> Set<MsgId> {
+pub(crate) fn late(run: &Run) -> Set<MsgId> {
     let mut ends: Table<ProcId, EventId> = Table::new();
     for (index, event) in run.record.events.iter().enumerate() {
         if let What::End(0) = event.what {
@@ -126,7 +126,7 @@ pub(super) fn late(run: &Run) -> Set<MsgId> {
 }
 
 /// Finds the replication rounds, their commits and the messages that belong to them.
-pub(super) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set<MsgId>) {
+pub(crate) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set<MsgId>) {
     let (mut rounds, mut decisions, mut messages) = (Vec::<Round>::new(), Vec::new(), Set::new());
     let Some(names) = run.names().traffic.round.filter(|_| run.names().led()) else {
         return (rounds, decisions, messages);
@@ -172,7 +172,7 @@ pub(super) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set
 }
 
 /// The role changes of all servers, in time order.
-pub(super) fn stands(run: &Run) -> Vec<Stand> {
+pub(crate) fn stands(run: &Run) -> Vec<Stand> {
     let stands = run.record.events.iter().filter_map(|event| {
         let standing = match (event.note(), &event.what) {
             (Some(Testimony::Stand(standing)), _) => *standing,
@@ -186,7 +186,7 @@ pub(super) fn stands(run: &Run) -> Vec<Stand> {
 }
 
 /// The sessions that timed out.
-pub(super) fn lapses(run: &Run) -> Vec<Lapse> {
+pub(crate) fn lapses(run: &Run) -> Vec<Lapse> {
     let events = run.record.events.iter().enumerate();
     let lapses = events.filter_map(|(index, event)| match event.note() {
         Some(Testimony::Lapse { client, which, heard, span, .. }) => Some(Lapse {
@@ -205,7 +205,7 @@ pub(super) fn lapses(run: &Run) -> Vec<Lapse> {
 
 /// Names a session: `A’s session`. Adds an ordinal if the client had several sessions before the
 /// event.
-pub(super) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
+pub(crate) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
     let who = short(run, client);
     let before = event.0.checked_sub(1).map(EventId);
     if which > 1 || before.is_some_and(|last| run.has_had_two_sessions(client, last)) {
@@ -215,7 +215,7 @@ pub(super) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> 
 }
 
 /// Names the client's last session that timed out before the event.
-pub(super) fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
+pub(crate) fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
     let mut before = run.record.events.iter().take(event.0 as usize).rev();
     let which = before.find_map(|event| match event.note() {
         Some(Testimony::Lapse { client: of, which, .. }) if *of == client => Some(*which),
@@ -226,7 +226,7 @@ pub(super) fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
 
 impl Composer<'_> {
     /// Lays out each replication round as thin lines: proposal, acknowledgements and commit.
-    pub(super) fn rounds(&mut self) {
+    pub(crate) fn rounds(&mut self) {
         for round in &self.story.rounds {
             let point = |node: ProcId, at: Micros| Point { x: self.x(node), y: self.y(at) };
             let leg = |(from, to, sent, at): &(ProcId, ProcId, Micros, Micros)| {
@@ -262,7 +262,7 @@ impl Composer<'_> {
 
     /// Lays out the silence before a session timeout as a bar in the client's pattern. A dotted
     /// part shows the time added by rounding up the expiry.
-    pub(super) fn lapses(&mut self) {
+    pub(crate) fn lapses(&mut self) {
         for lapse in &self.story.lapses {
             let x = self.x(lapse.node);
             let (top, due, bottom) = (self.y(lapse.heard), self.y(lapse.due), self.y(lapse.at));

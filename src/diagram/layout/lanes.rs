@@ -1,26 +1,26 @@
 //! Lane layout: the x position and header of each node, and its status line over time.
 
 use super::crowd::{self, Gauge, NARROW, is_crowd};
-use super::picture::{Area, Head, Lane, Saying};
-use super::signs::seen;
-use super::story::Story;
-use super::text::{SIZE, fit, width as width_of};
-use super::words::{cut_short, value};
+use crate::diagram::picture::{Area, Head, Lane, Saying};
+use crate::diagram::scene::Story;
+use crate::diagram::scene::labels::{cut_short, value};
+use crate::diagram::scene::signs::seen;
+use crate::diagram::text_width::{SIZE, fit, width as width_of};
 use crate::judge::{Ask, Grant, Testimony, Token};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, Set, Table, What};
 
 /// The height of the header with its margins.
-pub(super) const HEADER: i32 = 60;
+pub(crate) const HEADER: i32 = 60;
 /// The size of a lane's name.
-pub(super) const NAME: i32 = 13;
+pub(crate) const NAME: i32 = 13;
 /// How far the bars of one column reach to the left of the lifeline.
-pub(super) const BARS: i32 = 32;
+pub(crate) const BARS: i32 = 32;
 /// The extra width of each additional column.
-pub(super) const COLUMN: i32 = 28;
+pub(crate) const COLUMN: i32 = 28;
 /// The extra width for the timing marks of a lock attempt.
-pub(super) const ASIDE: i32 = 10;
+pub(crate) const ASIDE: i32 = 10;
 /// The distances between grouped lanes, and the leftward extent of such a lane's marks.
 const CLOSE: i32 = 40;
 const CLOSER: i32 = 32;
@@ -45,12 +45,12 @@ const FULL_HEADER: i32 = 100;
 const SMALL_HEADER: i32 = 104;
 
 /// The size of a lane's name in a header, and whether it is strong.
-pub(super) fn name_face(header: &Area) -> (i32, bool) {
+pub(crate) fn name_face(header: &Area) -> (i32, bool) {
     if header.right - header.left < SMALL_HEADER { (SIZE, false) } else { (NAME, true) }
 }
 
 /// How far the marks of a lane reach to the left of its lifeline.
-pub(super) fn reach(run: &Run, lane: &Lane, story: &Story) -> i32 {
+pub(crate) fn reach(run: &Run, lane: &Lane, story: &Story) -> i32 {
     let gauge = Gauge::of(run);
     if lane.kind != NodeKind::Client {
         let several = (run.names().locks.len() as i32 - 1).clamp(0, 2);
@@ -145,7 +145,7 @@ fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Sprea
 
 /// Lays out the lanes between the axis and `width`. Grouped lanes sit close together under one
 /// header.
-pub(super) fn lanes(
+pub(crate) fn lanes(
     run: &Run,
     story: &Story,
     axis: i32,
@@ -229,12 +229,12 @@ fn shorten(saying: &mut Saying, most: i32) {
 }
 
 /// The width of the axis, set by its longest time label.
-pub(super) fn axis(run: &Run) -> i32 {
+pub(crate) fn axis(run: &Run) -> i32 {
     width_of(&tick(Micros(run.end.0 / 100_000 * 100_000 + 100_000)), SIZE, false, true).max(40) + 14
 }
 
 /// A moment on the axis: `3 s`, `3.5 s`.
-pub(super) fn tick(at: Micros) -> String {
+pub(crate) fn tick(at: Micros) -> String {
     match at.0 / 100_000 % 10 {
         0 => format!("{} s", at.0 / 1_000_000),
         tenth => format!("{}.{tenth} s", at.0 / 1_000_000),

@@ -2,12 +2,12 @@
 
 use std::fmt::Write;
 
-use super::draw::{filled, header, paths, pen, text};
-use super::paint::{Dash, Element, Fill, HATCHED, Ink, Primitive, defs};
-use super::palette::{DARK, LIGHT, Palette, Role};
-use super::picture::{Anchor, Area, Mark, Picture, Point, Scale, Shape, Words};
-use super::text::{SIZE, width};
-use super::words::short;
+use super::primitives::{Dash, Element, Fill, HATCHED, Ink, Primitive, defs};
+use super::shapes::{filled, header, paths, pen, text};
+use crate::diagram::palette::{DARK, LIGHT, Palette, Role};
+use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Scale, Shape, Words};
+use crate::diagram::scene::labels::short;
+use crate::diagram::text_width::{SIZE, width};
 use crate::judge::Ballot;
 use crate::narrate;
 use crate::run::{NodeKind, Run};

@@ -1,19 +1,30 @@
 //! The layout pass: turns a run into a space-time diagram of positioned marks.
 
-use super::board::{Board, Place};
-use super::crowd::{Gauge, is_crowd};
-use super::height::{Frozen, axis, knots};
-use super::labels::{Face, Line, Spots, Want, blocks, place, single};
-use super::lanes::{self, HEADER, reach};
+pub(super) mod consensus;
+pub(super) mod crowd;
+pub(super) mod label_space;
+pub(super) mod labels;
+pub(super) mod lanes;
+pub(super) mod messages;
+pub(super) mod queue;
+pub(super) mod retries;
+pub(super) mod time_axis;
+pub(super) mod votes;
+
 use super::palette::Role;
 use super::picture::{Anchor, Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
-use super::rests::apart;
-use super::signs::{Sign, signs};
-use super::story::{Bar, Fold, Story, Stretch, slow};
+use super::scene::signs::{Sign, signs};
+use super::scene::{Bar, Fold, Story, Stretch, slow};
 use crate::judge::{Finding, IntervalKind};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Set, What, sort, sort_by_key};
+use crowd::{Gauge, is_crowd};
+use label_space::{Board, Place};
+use labels::{Face, Line, Spots, Want, blocks, place, single};
+use lanes::{HEADER, reach};
+use retries::apart;
+use time_axis::{Frozen, axis, knots};
 
 /// The maximum number of layout passes. Each retry adds room for labels that did not fit.
 const ROUNDS: usize = 4;

@@ -1,18 +1,18 @@
 //! Marks for a client's retry delays, shown when they vary through jitter or backoff.
 
+use super::Composer;
 use super::labels::{Spots, Want, single};
 use super::lanes::BARS;
-use super::layout::Composer;
-use super::palette::Role;
-use super::picture::{Area, Point, Shape};
-use super::story::Stretch;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Area, Point, Shape};
+use crate::diagram::scene::Stretch;
 use crate::judge::{Ask, Testimony};
 use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
 /// The retry delays of each client whose delays vary, in time order.
-pub(super) fn rests(run: &Run) -> Vec<Stretch> {
+pub(crate) fn rests(run: &Run) -> Vec<Stretch> {
     let mut all: Table<ProcId, Vec<Stretch>> = Table::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let (id, node, to) = (EventId(index as u32), event.node, event.at);
@@ -34,12 +34,12 @@ pub(super) fn rests(run: &Run) -> Vec<Stretch> {
 }
 
 /// The length of a delay, rounded to whole milliseconds for display.
-pub(super) fn long(rest: &Stretch) -> Micros {
+pub(crate) fn long(rest: &Stretch) -> Micros {
     Micros((rest.to.since(rest.from).0 + 500) / 1_000 * 1_000)
 }
 
 /// The shortest and longest delay that end between two times, if they differ.
-pub(super) fn range(rests: &[Stretch], from: Micros, to: Micros) -> Option<(Micros, Micros)> {
+pub(crate) fn range(rests: &[Stretch], from: Micros, to: Micros) -> Option<(Micros, Micros)> {
     let inside = rests.iter().filter(|rest| from < rest.to && rest.to < to).map(long);
     let (least, most) = inside.fold((Micros(u64::MAX), Micros::ZERO), |(least, most), span| {
         (least.min(span), most.max(span))
@@ -48,7 +48,7 @@ pub(super) fn range(rests: &[Stretch], from: Micros, to: Micros) -> Option<(Micr
 }
 
 /// `90–180 ms apart`.
-pub(super) fn apart((least, most): (Micros, Micros)) -> String {
+pub(crate) fn apart((least, most): (Micros, Micros)) -> String {
     let round = |span: Micros| match span.0 {
         0..1_000_000 => span,
         long => Micros((long + 50_000) / 100_000 * 100_000),
@@ -60,7 +60,7 @@ pub(super) fn apart((least, most): (Micros, Micros)) -> String {
 
 impl Composer<'_> {
     /// Marks the end of each delay with a line, and labels its length.
-    pub(super) fn rests(&mut self) {
+    pub(crate) fn rests(&mut self) {
         let moments = &self.story.moments;
         let seen = |at: &Micros| moments.binary_search(at).is_ok();
         for rest in self.story.rests.iter().filter(|rest| seen(&rest.from) && seen(&rest.to)) {

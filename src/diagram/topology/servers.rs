@@ -1,11 +1,11 @@
 //! Topology view of a server group: server cards, expiry countdowns, vote counts and message
 //! labels.
 
-use super::palette::Role;
-use super::picture::{Anchor, Area, Point, Shape, TICK, Words};
-use super::text::{SIZE, fit, width as width_of};
-use super::topology::{Plane, Spot};
-use super::words::short;
+use super::{Plane, Spot};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Point, Shape, TICK, Words};
+use crate::diagram::scene::labels::short;
+use crate::diagram::text_width::{SIZE, fit, width as width_of};
 use crate::judge::{Ballot, Standing, Testimony};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, What};
@@ -16,7 +16,7 @@ const CARD: i32 = 64;
 const NAME: i32 = 20;
 
 /// The label of one or more equal messages in flight.
-pub(super) struct Said {
+pub(crate) struct Said {
     pub event: EventId,
     pub name: String,
     /// The formatted token that the messages carry.
@@ -46,7 +46,7 @@ impl Said {
 
 impl Plane<'_> {
     /// Draws the labels beside their messages.
-    pub(super) fn say(&mut self, said: Vec<Said>) {
+    pub(crate) fn say(&mut self, said: Vec<Said>) {
         // Messages between servers get no label. They have a line, and a sentence in the log.
         let told = said.into_iter().filter(|said| !said.among);
         for (row, said) in told.enumerate() {
@@ -66,7 +66,7 @@ impl Plane<'_> {
     }
 
     /// Places the server cards in a row at the top, right of the clients. Returns the height used.
-    pub(super) fn row(&mut self, servers: &[ProcId], left: i32, right: i32) -> i32 {
+    pub(crate) fn row(&mut self, servers: &[ProcId], left: i32, right: i32) -> i32 {
         let Some(group) = self.run.names().group.filter(|_| !servers.is_empty()) else { return 0 };
         let left = left + if right < 550 { 14 } else { 36 };
         let each = (right - left) / servers.len() as i32;
@@ -84,7 +84,7 @@ impl Plane<'_> {
     }
 
     /// Draws a server's card: its name, the holder it has recorded and the remaining time.
-    pub(super) fn card(&mut self, node: ProcId, area: Area, name: &str, event: EventId) {
+    pub(crate) fn card(&mut self, node: ProcId, area: Area, name: &str, event: EventId) {
         let middle = (area.left + area.right) / 2;
         let strong = |text: String, at: Point, anchor: Anchor| {
             let (size, strong, mono, halo) = (SIZE, true, false, false);
@@ -142,7 +142,7 @@ impl Plane<'_> {
     }
 
     /// Draws the time until a server's deadline as a countdown ring.
-    pub(super) fn rings(&mut self, node: ProcId, area: Area) {
+    pub(crate) fn rings(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Service || self.world.is_down(node) || self.last.is_none() {
             return;
         }
@@ -176,7 +176,7 @@ impl Plane<'_> {
     }
 
     /// Draws the votes that a client has received, above its box.
-    pub(super) fn ticks(&mut self, node: ProcId, area: Area) {
+    pub(crate) fn ticks(&mut self, node: ProcId, area: Area) {
         let answers = self.world.facts(node).into_iter().find_map(|fact| match fact {
             Fact::Ticks { answers, .. } => Some(answers),
             _ => None,

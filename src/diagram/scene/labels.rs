@@ -1,8 +1,8 @@
 //! Short label texts for messages, nodes, rejections and ended grants.
 
-use super::ensemble::lapsed;
-use super::story::token_words;
-use super::text::{fit, width};
+use super::token_words;
+use crate::diagram::layout::consensus::lapsed;
+use crate::diagram::text_width::{fit, width};
 use crate::judge::{CellId, Grant, Rejection, Testimony, Token, TruthEnd, Unmet};
 use crate::narrate;
 use crate::run::{NodeKind, Run, event};
@@ -10,7 +10,7 @@ use crate::sim::{EventId, MessageInfo, MsgId, ProcId, What};
 use crate::systems::Body;
 
 /// A message's label, the token on its plate, and whether it is a routine reply.
-pub(super) fn message(
+pub(crate) fn message(
     run: &Run,
     id: MsgId,
     info: &MessageInfo<Body>,
@@ -73,7 +73,7 @@ fn cell(run: &Run, verb: &str, cell: CellId) -> String {
 }
 
 /// `write 90`, or `write x = 90` where there are several cells.
-pub(super) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
+pub(crate) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
     match run.names().cells.len() {
         0 | 1 => format!("{verb}{value}"),
         _ => format!("{verb}{} = {value}", run.names().cell(cell)),
@@ -81,7 +81,7 @@ pub(super) fn value(run: &Run, verb: &str, cell: CellId, value: i64) -> String {
 }
 
 /// A client's name where there is little room: `A` for `Client A`.
-pub(super) fn short(run: &Run, node: ProcId) -> String {
+pub(crate) fn short(run: &Run, node: ProcId) -> String {
     let node = run.names().node(node);
     let short = node.label.strip_prefix("Client ").filter(|_| node.kind == NodeKind::Client);
     short.unwrap_or(&node.label).to_string()
@@ -89,7 +89,7 @@ pub(super) fn short(run: &Run, node: ProcId) -> String {
 
 /// Shortens a name to a width. Names with a common prefix keep their distinguishing end: `Paym… 1`
 /// for `Payment worker 1`.
-pub(super) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: bool) -> String {
+pub(crate) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: bool) -> String {
     let (name, nodes) = (short(run, node), run.names().nodes.len() as u16);
     let cut = fit(&name, most, size, strong);
     if cut == name {
@@ -112,7 +112,7 @@ pub(super) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: b
 }
 
 /// The two parts of a rejection's label, for one line or two.
-pub(super) fn refusal(
+pub(crate) fn refusal(
     run: &Run,
     token: Option<Token>,
     why: Rejection,
@@ -137,7 +137,7 @@ pub(super) fn refusal(
 }
 
 /// The label for the end of a grant, on the service's lane.
-pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
+pub(crate) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     let token = token_words(run, grant);
     let lock = event::lock(&run.record, grant.0, run.record.event(grant.0));
     let several = lock.filter(|_| run.names().locks.len() > 1).map(|l| run.names().lock(l));

@@ -1,6 +1,6 @@
 //! Collision index for label placement. Labels must avoid its boxes and should avoid its lines.
 
-use super::picture::{Anchor, Area, Point};
+use crate::diagram::picture::{Anchor, Area, Point};
 
 /// The height of a row of the index.
 const ROW: i32 = 64;
@@ -11,7 +11,7 @@ const DOTTED: i32 = 12;
 
 /// A candidate slot for a label.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Place {
+pub(crate) struct Place {
     pub area: Area,
     pub anchor: Anchor,
     /// The index of the label form that fits this slot.
@@ -27,7 +27,7 @@ impl Place {
 }
 
 /// The occupied areas and lines of a picture.
-pub(super) struct Board {
+pub(crate) struct Board {
     limits: Area,
     boxes: Vec<Area>,
     /// Lines with their crossing penalty.
@@ -144,7 +144,7 @@ fn crosses((from, to): (Point, Point), area: &Area) -> bool {
 }
 
 /// The y coordinate of a line at `x`.
-pub(super) fn height(from: Point, to: Point, x: i32) -> i32 {
+pub(crate) fn height(from: Point, to: Point, x: i32) -> i32 {
     let run = i64::from(to.x - from.x);
     if run == 0 {
         return from.y;

@@ -2,10 +2,10 @@
 //! folded.
 
 use super::lanes::tick;
-use super::palette::Role;
-use super::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words};
-use super::story::Story;
-use super::text::SIZE;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words};
+use crate::diagram::scene::Story;
+use crate::diagram::text_width::SIZE;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, Set};
 
@@ -90,7 +90,7 @@ fn linear(from: Micros, to: Micros) -> i32 {
 }
 
 /// The height at which a moment lies.
-pub(super) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
+pub(crate) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
     let next = knots.partition_point(|k| k.at <= at);
     let before = next.checked_sub(1).and_then(|i| knots.get(i));
     let (before, after) = match (before, knots.get(next)) {
@@ -103,7 +103,7 @@ pub(super) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
 }
 
 /// The first moment that lies at a height.
-pub(super) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
+pub(crate) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
     let next = knots.partition_point(|k| k.y < y);
     let before = next.checked_sub(1).and_then(|i| knots.get(i));
     let (before, after) = match (before, knots.get(next)) {
@@ -117,7 +117,7 @@ pub(super) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
 
 /// Computes the knots of a run. `extra` is the room that labels need after each moment. A frozen
 /// map takes precedence up to the moment paired with it.
-pub(super) fn knots(
+pub(crate) fn knots(
     story: &Story,
     top: i32,
     extra: &[i32],
@@ -142,7 +142,7 @@ pub(super) fn knots(
 }
 
 /// The axis: whole seconds first, finer moments where there is room, nothing inside of folds.
-pub(super) fn axis(run: &Run, story: &Story, picture: &Picture, right: i32, marks: &mut Vec<Mark>) {
+pub(crate) fn axis(run: &Run, story: &Story, picture: &Picture, right: i32, marks: &mut Vec<Mark>) {
     let mut taken: Set<i32> = Set::new();
     let folded: Set<Micros> = story.folds.iter().map(|f| f.from).collect();
     for (step, distance) in [(10_000_000, 18), (1_000_000, 18), (500_000, 30), (100_000, 34)] {

@@ -1,10 +1,10 @@
 //! The diagram from one node's perspective, timed by its own clock. The other lanes are shaded, and
 //! sent messages have no visible arrival.
 
-use super::lanes::{BARS, name_face};
+use super::layout::lanes::{BARS, name_face};
 use super::palette::Role;
 use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Words};
-use super::text::{SIZE, fit, width as width_of};
+use super::text_width::{SIZE, fit, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
 use crate::run::Run;

@@ -1,10 +1,10 @@
 //! Renders a cropped, static SVG of the diagram at one moment.
 
-use super::draw::{filled, header, level, paths, pen};
-use super::paint::{Dash, Element, Fill, Ink, Pen, Primitive};
-use super::palette::Role;
-use super::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
-use super::text::{SIZE, width};
+use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive};
+use super::shapes::{filled, header, level, paths, pen};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::diagram::text_width::{SIZE, width};
 use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros};
@@ -21,7 +21,7 @@ const OFF: i32 = 3;
 /// The options for a still picture.
 ///
 /// A still has no element ids, so one page can hold many. Hatched areas refer to the patterns of
-/// [`super::defs`], which the page includes once.
+/// [`crate::diagram::defs`], which the page includes once.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Still {
     /// The playhead. Later marks are not drawn. `None` draws the whole run.
