@@ -5,7 +5,7 @@
 //! reaches a page as markup. Both builds share beat anchors ([`anchor`]), assertions ([`Claim`])
 //! and run thumbnails.
 
-mod claim;
+mod assertion;
 mod debate;
 mod figures;
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,7 +15,7 @@ mod misconception;
 mod model;
 mod packed;
 
-pub use claim::{Claim, EventRef, anchor};
+pub use assertion::{Claim, EventRef, anchor};
 pub use debate::{Design, Outcome, Pin, Point, Ruling, Shown};
 pub use figures::{FIGURES, Figure, figures};
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,9 +1,9 @@
 //! Runs a lesson's assertions, and packs lessons as JSON for the page.
 
 use super::debate::MOST_PINNED;
-use super::place::Located;
+use super::source::Located;
 use crate::judge::Finding;
-use crate::lesson::claim::{Claim, EventRef, anchor};
+use crate::lesson::assertion::{Claim, EventRef, anchor};
 use crate::lesson::debate::{Design, Outcome, Pin};
 use crate::lesson::model::{Beat, Card, Class, Lesson, Level, Line, Predict, Task, Variant};
 use crate::narrate;

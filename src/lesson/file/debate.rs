@@ -1,7 +1,7 @@
 //! Parses and validates the debate, its verdict and the design challenge in the front matter.
 
-use super::compiled::{Checker, unknown_variant};
-use super::front::{Reader, Value, is_short_name, short};
+use super::front_matter::{Reader, Value, is_short_name, short};
+use super::validate::{Checker, unknown_variant};
 use crate::lesson::debate::{Pin, Point, Ruling, Shown};
 use crate::lesson::model::{Lesson, Line};
 use crate::sim::list;

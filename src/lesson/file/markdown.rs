@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-use super::front::{is_id, one_of, short};
-use super::place::Source;
+use super::front_matter::{is_id, one_of, short};
+use super::source::Source;
 use crate::lesson::model::{BASE, Beat, Block, Inline, Level, Line, Place, Target};
 
 pub const MOST_BEATS: usize = 40;

@@ -1,24 +1,24 @@
 //! Parses, checks and packs lesson files. Native builds only.
 
+mod case_report;
 mod check;
-mod compiled;
 mod debate;
-mod front;
+mod front_matter;
 mod grammar;
-mod machine;
 mod markdown;
-mod place;
-mod plain;
+mod punctuation;
 mod questions;
 mod read;
-mod report;
+mod real_server;
 mod scenario;
 mod schema;
-mod syntax;
+mod source;
 mod tasks;
-mod teach;
+mod teacher;
+mod toml_errors;
+mod validate;
 
 pub use check::{Checked, check, pack};
-pub use place::Located;
 pub use read::{Draft, ReadError, draft, parse, read};
 pub use schema::schema;
+pub use source::Located;

@@ -1,6 +1,6 @@
 //! Parses the defences, predictions, recall questions and cards in the front matter.
 
-use super::front::{Reader, Value};
+use super::front_matter::{Reader, Value};
 use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
 use crate::lesson::model::{Answer, BASE, Card, Class, Defence, Predict, Recall};
 

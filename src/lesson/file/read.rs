@@ -5,13 +5,13 @@ use std::path::Path;
 
 use toml::de::DeTable;
 
-use super::compiled::Checker;
-use super::front::{Front, front, short};
+use super::front_matter::{Front, front, short};
 use super::markdown::{Body, body, id_of_stem};
-use super::place::{Located, Source};
-use super::plain::{FENCE, Parts, Trouble, plain};
-use super::syntax::syntax_errors;
-use super::teach;
+use super::punctuation::{FENCE, Parts, Trouble, plain};
+use super::source::{Located, Source};
+use super::teacher;
+use super::toml_errors::syntax_errors;
+use super::validate::Checker;
 use crate::input;
 use crate::lesson::model::{Lesson, Place};
 
@@ -172,7 +172,7 @@ fn lesson(
     let front = front(source, &tree, from)?;
     let lesson = joined(front, &words);
     if !words.misread {
-        teach::check(source, &lesson.teach, &words);
+        teacher::check(source, &lesson.teach, &words);
     }
     Checker { source, tree: &tree, base: from }.check(&lesson, &words);
     Some(lesson)

@@ -2,7 +2,7 @@
 
 use toml::de::DeValue;
 
-use super::front::{Reader, Value, short};
+use super::front_matter::{Reader, Value, short};
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::{Micros, Table};
 

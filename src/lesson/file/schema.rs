@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::debate::{MOST_PINNED, MOST_POINTS};
-use super::front::{MOST_CHARS, MOST_FAULTS, MOST_ITEMS, MOST_MINUTES, MOST_VARIANTS};
+use super::front_matter::{MOST_CHARS, MOST_FAULTS, MOST_ITEMS, MOST_MINUTES, MOST_VARIANTS};
 use super::grammar::{ASSERTIONS, EDITS, Form, KEYS, WORDS};
 use super::markdown::{DEEPEST, MOST_BEATS};
 use super::questions::MOST_CARDS;
@@ -180,7 +180,7 @@ fn limits() -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::claim::Claim;
+    use crate::lesson::assertion::Claim;
     use crate::run::{ClientSpec, Compiled, Scenario, ScenarioError, compile};
 
     fn with(program: &[&str], edits: &[&str]) -> Result<Compiled, Vec<ScenarioError>> {

@@ -1,6 +1,6 @@
 //! Parses the tasks and evidence entries in the front matter.
 
-use super::front::{Reader, Value, one_of};
+use super::front_matter::{Reader, Value, one_of};
 use crate::lesson::model::{BASE, Evidence, Level, Step, Task};
 use crate::systems::Basis;
 

@@ -1,6 +1,6 @@
 //! Parses the front matter's `[report]` table, which names the public report behind a case study.
 
-use super::front::{Reader, Value};
+use super::front_matter::{Reader, Value};
 use crate::lesson::model::{Report, is_address};
 
 impl Reader<'_, '_> {

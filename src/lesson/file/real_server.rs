@@ -1,6 +1,6 @@
 //! Parses the front matter's exercises for real servers (`[[machine]]`).
 
-use super::front::{Reader, Value};
+use super::front_matter::{Reader, Value};
 use crate::lesson::model::{Line, Machine, Typed};
 
 /// The maximum number of commands in an exercise. A lesson is not a server manual.

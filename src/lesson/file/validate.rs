@@ -5,11 +5,11 @@ use std::rc::Rc;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::front::short;
+use super::front_matter::short;
 use super::markdown::Body;
-use super::place::Source;
 use super::scenario::copied;
-use crate::lesson::claim::{Claim, EventRef};
+use super::source::Source;
+use crate::lesson::assertion::{Claim, EventRef};
 use crate::lesson::model::{Lesson, Task, Variant};
 use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
 use crate::sim::{LineError, instead, list};

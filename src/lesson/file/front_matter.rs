@@ -5,8 +5,8 @@ use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::place::Source;
 use super::scenario::{SCENARIO, SCENARIO_NAME};
+use super::source::Source;
 use crate::lesson::debate::{Pin, Point, Ruling};
 use crate::lesson::model::{
     BASE, Card, Class, Defence, Evidence, FAULTS, Line, Machine, Predict, Recall, Report, Task,

@@ -2,9 +2,9 @@
 
 use toml::de::DeValue;
 
-use super::front::{Reader, Value, short};
+use super::front_matter::{Reader, Value, short};
 use super::markdown::Body;
-use super::place::Source;
+use super::source::Source;
 use crate::lesson::model::{Cue, Line, Teach};
 use crate::sim::list;
 
