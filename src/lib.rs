@@ -12,7 +12,7 @@
 //! - [`narrate`]: sentences, log, Mermaid, JSON, Markdown.
 //! - [`diagram`]: a run laid out as marks; geometry only.
 //! - [`lesson`]: the file format, its validation with located errors, its assertions.
-//! - [`replay`] (native only): transcripts of real servers, played with the simulated ones.
+//! - [`conformance`] (native only): transcripts of real servers, played with the simulated ones.
 //! - [`sheet`]: a lesson on paper and as a page without the program; the teacher's sheet; what real servers answered.
 //! - [`ui`]: the page; its state and addresses are plain Rust, the rest is wasm32 only.
 //! - `cli` (native only): the terminal.
@@ -24,14 +24,14 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod conformance;
 pub mod diagram;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod input;
 pub mod json;
 pub mod lesson;
 pub mod narrate;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod replay;
 pub mod sheet;
 pub mod ui;
 

@@ -11,7 +11,7 @@ use lockscope::run::event::kind;
 use lockscope::run::{NodeKind, Run, grounds};
 use lockscope::sim::{Event, EventId, What};
 use lockscope::systems::{Basis, Kind, RESOURCE_RULES, Registry, Rule};
-use lockscope::{narrate, replay};
+use lockscope::{conformance, narrate};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -32,7 +32,7 @@ fn what_is_called_recorded_is_in_a_recording_of_that_server() {
             assert!(!steps.transcript.starts_with("by-hand/"), "{named}");
             let path = root().join(format!("tests/golden/{}.jsonl", steps.transcript));
             let text = fs::read_to_string(&path).unwrap_or_else(|e| panic!("{named}: {e}"));
-            let transcript = replay::read(&text).expect("it is a transcript");
+            let transcript = conformance::read(&text).expect("it is a transcript");
             assert!(steps.first >= 1 && steps.first <= steps.last, "{named}");
             assert!(usize::from(steps.last) <= transcript.steps.len(), "{named}");
             // Ignore the packager's suffix in the version. Only the transcript needs it.

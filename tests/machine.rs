@@ -3,8 +3,8 @@
 
 mod support;
 
+use lockscope::conformance::typed;
 use lockscope::lesson::{self, Lesson};
-use lockscope::replay::typed;
 use support::{cases, lessons, released_text};
 
 const RELEASE: &str = "redis 7.0.15";

@@ -1,7 +1,7 @@
 //! Tests of the ZooKeeper conformance runner. It must report unmodelled steps and detect
 //! mismatches.
 
-use lockscope::replay::{Replayed, answered, asked, came, read, replay};
+use lockscope::conformance::{Replayed, answered, asked, came, read, replay};
 use serde_json::{Value, json};
 
 const ALONE: &str = "standalone, tickTime=500 minSessionTimeout=1000 maxSessionTimeout=10000";

@@ -5,8 +5,8 @@ use std::path::Path;
 
 use super::args::Args;
 use super::{Report, clean, draft, located};
+use crate::conformance;
 use crate::lesson::{self, Checked, Lesson, Located, Place};
-use crate::replay;
 
 /// The maximum depth of the folder search.
 const DEEPEST: usize = 8;
@@ -139,7 +139,7 @@ const RELEASE: &str = "redis 7.0.15";
 fn typed(lesson: &Lesson, checked: &mut Checked) {
     for machine in &lesson.machines {
         let lines: Vec<&str> = machine.lines.iter().map(|line| line.text.text.as_str()).collect();
-        for (line, printed) in machine.lines.iter().zip(replay::typed(RELEASE, &lines)) {
+        for (line, printed) in machine.lines.iter().zip(conformance::typed(RELEASE, &lines)) {
             let expected = line.prints.as_ref().map_or("", |prints| prints.text.as_str());
             let place = line.prints.as_ref().map_or(line.text.place, |prints| prints.place);
             let mut wrong = |place: Place, message: String| {

@@ -3,8 +3,8 @@
 
 use super::args::Args;
 use super::{Report, clean};
+use crate::conformance::{Replayed, read, replay};
 use crate::input;
-use crate::replay::{Replayed, read, replay};
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {

@@ -5,8 +5,8 @@ use super::grounds::{anchor, whereabouts};
 use super::prose::{plain, said, tag};
 use super::site::{Shell, page};
 use super::words;
+use crate::conformance::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, came, replay};
 use crate::diagram::Element;
-use crate::replay::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, came, replay};
 use crate::run::Ground;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
 

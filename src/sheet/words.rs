@@ -2,9 +2,9 @@
 //! the lesson file.
 #![cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "the page prints hand-outs only"))]
 
-use crate::lesson::{Class, Outcome};
 #[cfg(not(target_arch = "wasm32"))]
-use crate::replay::Replayed;
+use crate::conformance::Replayed;
+use crate::lesson::{Class, Outcome};
 
 pub const DONE_TO: &str = "What is done to this run: ";
 pub const NOTHING_DONE: &str = "nothing, everybody is punctual.";

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use lockscope::replay;
+use lockscope::conformance;
 use lockscope::sheet::{self, Recording, Shell};
 
 use crate::build::Files;
@@ -44,7 +44,7 @@ fn recordings() -> Result<Vec<Recording>, String> {
         .iter()
         .map(|path| {
             let text = fs::read_to_string(path).map_err(about(path))?;
-            let transcript = replay::read(&text)
+            let transcript = conformance::read(&text)
                 .map_err(|e| format!("{}:{}: {}", path.display(), e.line, e.message))?;
             let name = path.strip_prefix(&golden).unwrap_or(path).with_extension("");
             Ok(Recording::new(name.to_string_lossy().replace('\\', "/"), transcript))

@@ -3,13 +3,13 @@
 
 use serde_json::{Value, json};
 
-use super::super::args::Args;
-use super::super::compare::Did;
-use super::super::drive::{Drive, PATIENCE};
-use super::super::protocol::NotModelled;
-use super::super::transcript::{Step, Transcript};
 use super::answers::Said;
 use super::{Push, ZooKeeper, say};
+use crate::conformance::compare::Did;
+use crate::conformance::fields::Args;
+use crate::conformance::protocol::NotModelled;
+use crate::conformance::runner::{Drive, PATIENCE};
+use crate::conformance::transcript::{Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 

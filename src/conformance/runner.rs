@@ -3,11 +3,11 @@
 
 use serde_json::Value;
 
-use super::args::Args;
 use super::compare::{Did, Difference, Symbols, compare, told};
-use super::deed::{self, Deed, all_known};
+use super::environment::{self, Deed, all_known};
+use super::fields::Args;
 use super::protocol::{NotModelled, Protocol, Word};
-use super::stage::{Heard, Stage, span};
+use super::testbed::{Heard, Stage, span};
 use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 
@@ -386,8 +386,8 @@ impl<'t, P: Protocol> Drive<'t, P> {
         if let Some(did) = P::change(self, step, &args)? {
             return Ok(did);
         }
-        let deed = deed::read(self, &args)?;
-        let did = deed::does(self, &deed);
+        let deed = environment::read(self, &args)?;
+        let did = environment::does(self, &deed);
         if !matches!((&deed, &did), (Deed::Silence(..), _) | (_, Did::Failed(_))) {
             self.stage.settle();
             self.listen();

@@ -3,12 +3,12 @@
 //! A command is `redis-server`, `redis-cli` or `sleep`. The output matches `redis-cli` in a
 //! terminal.
 
-use super::super::protocol::{NotModelled, Protocol, Word};
-use super::super::shell::{Argv, commands, head, seconds};
-use super::super::stage::{Heard, Stage};
-use super::argv::parse;
-use super::scene::{persistence, stage, version};
+use super::command_parser::parse;
+use super::servers::{persistence, stage, version};
 use super::{Redis, say};
+use crate::conformance::protocol::{NotModelled, Protocol, Word};
+use crate::conformance::shell::{Argv, commands, head, seconds};
+use crate::conformance::testbed::{Heard, Stage};
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Reply, Version};
 

@@ -12,14 +12,14 @@ use std::rc::Rc;
 
 use serde_json::{Value, json};
 
-use super::super::args::Args;
-use super::super::compare::Did;
-use super::super::drive::Drive;
-use super::super::protocol::NotModelled;
-use super::super::stage::{Named, span};
-use super::super::transcript::{Step, Transcript};
 use super::answers::Said;
-use super::{Push, ZooKeeper, ops};
+use super::{Push, ZooKeeper, requests};
+use crate::conformance::compare::Did;
+use crate::conformance::fields::Args;
+use crate::conformance::protocol::NotModelled;
+use crate::conformance::runner::Drive;
+use crate::conformance::testbed::{Named, span};
+use crate::conformance::transcript::{Step, Transcript};
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Fault, Local, Micros, ProcId, TimerId,
 };
@@ -123,7 +123,7 @@ pub fn asked(
     fields.entry("data").or_insert_with(|| step.client.clone().into());
     let args = Args::new("create", &fields);
     let timeout = span(args.number("timeout_ms")?)?;
-    let request = ops::request(&args, &|_| Ok(Zxid(0)))?;
+    let request = requests::request(&args, &|_| Ok(Zxid(0)))?;
     let wish = Body::new("wish", 0, Wish::Create(timeout, request));
     drive.stage.strike(&Fault::Outside(client, wish));
     let Some(diary) = drive.protocol.diaries.get(&client).cloned() else {

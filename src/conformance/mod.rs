@@ -7,22 +7,22 @@
 //! Errors are compared by their first word. The time between two recorded steps counts as zero,
 //! because it affected no outcome.
 
-mod args;
 mod compare;
-mod deed;
-mod drive;
+mod display;
+mod environment;
+mod fields;
 mod protocol;
 mod redis;
+mod runner;
 mod shell;
-mod shown;
-mod stage;
+mod testbed;
 mod transcript;
 mod zookeeper;
 
-use drive::{Drive, Verdict};
+pub use display::{answered, asked, came};
 use protocol::Protocol;
 use redis::Redis;
-pub use shown::{answered, asked, came};
+use runner::{Drive, Verdict};
 pub use transcript::{Malformed, Step, Transcript, read};
 use zookeeper::ZooKeeper;
 
@@ -65,10 +65,10 @@ pub const DEVIATIONS: [&str; 10] = [
 /// `release`, such as `redis 7.0.15`. `zkCli.sh` lines go to a ZooKeeper server. Returns each
 /// line's output without the final line break, or names the unmodelled feature.
 pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, String>> {
-    if zookeeper::cli::is_for(lines) {
-        zookeeper::cli::typed(lines)
+    if zookeeper::zkcli::is_for(lines) {
+        zookeeper::zkcli::typed(lines)
     } else {
-        redis::typed::typed(release, lines)
+        redis::redis_cli::typed(release, lines)
     }
 }
 

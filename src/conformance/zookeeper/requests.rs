@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
-use super::super::args::Args;
-use super::super::protocol::NotModelled;
+use crate::conformance::fields::Args;
+use crate::conformance::protocol::NotModelled;
 use crate::systems::zookeeper::{AddWatch, CreateMode, Path, Request, WatchKind, Zxid};
 
 /// Operations that are not modelled, and that change neither a server nor a session.

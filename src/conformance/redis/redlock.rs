@@ -1,10 +1,10 @@
 //! Computes a Redlock library's decisions from the masters' replies.
 
-use super::super::args::Args;
-use super::super::compare::{Did, thousandths};
-use super::super::stage::span;
-use super::super::transcript::Step;
 use super::answers::{Decision, Said};
+use crate::conformance::compare::{Did, thousandths};
+use crate::conformance::fields::Args;
+use crate::conformance::testbed::span;
+use crate::conformance::transcript::Step;
 use crate::sim::Micros;
 use crate::systems::redis::redlock::{drift, quorum, validity};
 use crate::systems::redis::{Command, Only, Reply, Script};

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use super::super::drive::PATIENCE;
-use super::super::stage::Stage;
+use crate::conformance::runner::PATIENCE;
+use crate::conformance::testbed::Stage;
 use crate::sim::{Micros, ProcId};
 
 /// A server's role as `srvr` reports it. `None` while the server has no leader.

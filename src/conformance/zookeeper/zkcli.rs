@@ -8,10 +8,10 @@
 
 use std::rc::Rc;
 
-use super::super::protocol::NotModelled;
-use super::super::shell::{Argv, commands, head, seconds};
-use super::super::stage::{Heard, Stage};
-use super::scene;
+use super::servers;
+use crate::conformance::protocol::NotModelled;
+use crate::conformance::shell::{Argv, commands, head, seconds};
+use crate::conformance::testbed::{Heard, Stage};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
 use crate::systems::zookeeper::{
@@ -63,7 +63,7 @@ fn called(place: usize) -> String {
 
 impl Home {
     fn new() -> Result<Home, NotModelled> {
-        let (servers, _) = scene::servers(&scene::described(SERVER)?);
+        let (servers, _) = servers::servers(&servers::described(SERVER)?);
         let clients = (0..MOST_TERMINALS).map(called).collect();
         let stage = Stage::new(servers, clients, Vec::new());
         Ok(Home { stage, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })

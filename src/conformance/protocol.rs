@@ -4,11 +4,11 @@ use std::fmt::Debug;
 
 use serde_json::Value;
 
-use super::args::Args;
 use super::compare::{Did, Difference, Symbols};
-use super::deed::Deed;
-use super::drive::Drive;
-use super::stage::Stage;
+use super::environment::Deed;
+use super::fields::Args;
+use super::runner::Drive;
+use super::testbed::Stage;
 use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;

@@ -3,8 +3,8 @@
 
 use serde_json::{Map, Value};
 
-use super::super::shown::{pairs, plain, quoted};
-use super::super::transcript::Step;
+use crate::conformance::display::{pairs, plain, quoted};
+use crate::conformance::transcript::Step;
 
 /// Formats a client's request. `None` if the step is not a ZooKeeper request.
 pub fn asked(step: &Step) -> Option<String> {

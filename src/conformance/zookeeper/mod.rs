@@ -4,24 +4,24 @@
 //! role.
 
 mod answers;
-pub mod cli;
+pub mod display;
 mod herd;
 mod kazoo;
-mod ops;
+mod requests;
 mod roles;
-mod scene;
-pub mod shown;
+mod servers;
+pub mod zkcli;
 
 use std::rc::Rc;
 
 use serde_json::{Value, json};
 
-use super::args::Args;
 use super::compare::{Did, Difference, Symbols, any_order_after};
-use super::deed::Deed;
-use super::drive::{Drive, PATIENCE};
+use super::environment::Deed;
+use super::fields::Args;
 use super::protocol::{NotModelled, Protocol, Word};
-use super::stage::{Stage, clients, span};
+use super::runner::{Drive, PATIENCE};
+use super::testbed::{Stage, clients, span};
 use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId, Table};
 use crate::systems::Body;
@@ -75,9 +75,9 @@ impl Protocol for ZooKeeper {
     const SETTLE: Micros = Micros::from_millis(20);
 
     fn open(transcript: &Transcript, turn: usize) -> Result<(ZooKeeper, Stage), NotModelled> {
-        scene::version(&transcript.version)?;
-        let described = scene::described(&transcript.server)?;
-        let (servers, modes) = scene::servers(&described);
+        servers::version(&transcript.version)?;
+        let described = servers::described(&transcript.server)?;
+        let (servers, modes) = servers::servers(&described);
         let names: Vec<String> = servers.iter().map(|server| server.0.clone()).collect();
         let mut clients = clients(transcript, &names);
         let minded = kazoo::minds(transcript);
@@ -160,7 +160,7 @@ impl Protocol for ZooKeeper {
             return connect(drive, client, step);
         }
         let seen = |said: &Value| seen(drive, said);
-        let request = ops::request(&Args::new(&step.name, &step.args), &seen)?;
+        let request = requests::request(&Args::new(&step.name, &step.args), &seen)?;
         let Some(server) = drive.protocol.lines.get(&client).and_then(|line| line.server) else {
             return Ok(Did::ConnectionClosed);
         };
@@ -260,7 +260,7 @@ impl Protocol for ZooKeeper {
     }
 
     fn changes_nothing(&self, step: &Step) -> bool {
-        ops::changes_nothing(&step.name)
+        requests::changes_nothing(&step.name)
     }
 
     fn any_order(transcript: &Transcript, step: &Step) -> bool {

@@ -2,20 +2,20 @@
 //! replies.
 
 mod answers;
-mod argv;
-mod names;
+mod command_parser;
+mod command_table;
+pub mod redis_cli;
 mod redlock;
-mod scene;
-pub mod typed;
+mod servers;
 
 use serde_json::Value;
 
-use super::args::Args;
 use super::compare::{Did, Difference, Symbols};
-use super::deed::all_known;
-use super::drive::{Drive, PATIENCE};
+use super::environment::all_known;
+use super::fields::Args;
 use super::protocol::{NotModelled, Protocol, Word};
-use super::stage::{Stage, clients};
+use super::runner::{Drive, PATIENCE};
+use super::testbed::{Stage, clients};
 use super::transcript::{Event, Step, Transcript};
 use crate::sim::{Micros, ProcId, Set};
 use crate::systems::Body;
@@ -41,11 +41,11 @@ impl Protocol for Redis {
     const SETTLE: Micros = Micros::from_millis(150);
 
     fn open(transcript: &Transcript, _: usize) -> Result<(Redis, Stage), NotModelled> {
-        let version = scene::version(&transcript.version)?;
-        let persistence = scene::persistence(&transcript.server)?;
-        let (servers, replicas) = scene::nodes(transcript)?;
+        let version = servers::version(&transcript.version)?;
+        let persistence = servers::persistence(&transcript.server)?;
+        let (servers, replicas) = servers::nodes(transcript)?;
         let clients = clients(transcript, &servers);
-        let stage = scene::stage(version, &persistence, servers, &replicas, clients);
+        let stage = servers::stage(version, &persistence, servers, &replicas, clients);
         Ok((
             Redis { version, tries: Tries::default(), queueing: Vec::new(), lines: Set::new() },
             stage,
@@ -94,8 +94,8 @@ impl Protocol for Redis {
         }
         let argv = step.argv.as_ref().ok_or_else(|| step.name.clone())?;
         agree(step, argv)?;
-        let ports = |port: &str| scene::on_port(&drive.stage, port);
-        let command = argv::parse(argv, drive.protocol.version, &ports)?;
+        let ports = |port: &str| servers::on_port(&drive.stage, port);
+        let command = command_parser::parse(argv, drive.protocol.version, &ports)?;
         let server = drive.node(step.node.as_deref())?;
         let client = drive.stage.client(&step.client).ok_or("a client without a name")?;
         drive.protocol.tries.asks(step, &command, drive.stage.now());
@@ -137,7 +137,7 @@ impl Protocol for Redis {
 
     fn changes_nothing(&self, step: &Step) -> bool {
         let concluded = step.name.starts_with("REDLOCK_");
-        let looks = step.argv.as_deref().is_some_and(names::changes_nothing);
+        let looks = step.argv.as_deref().is_some_and(command_table::changes_nothing);
         concluded || looks && !self.queueing.contains(&(step.client.clone(), step.node.clone()))
     }
 

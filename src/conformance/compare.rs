@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::deed::all_known;
+use super::environment::all_known;
 use super::protocol::Protocol;
 use crate::sim::Table;
 

@@ -4,11 +4,11 @@
 
 use serde_json::Value;
 
-use super::args::Args;
 use super::compare::Did;
-use super::drive::Drive;
+use super::fields::Args;
 use super::protocol::{NotModelled, Protocol};
-use super::stage::span;
+use super::runner::Drive;
+use super::testbed::span;
 use crate::sim::{CrashKind, Fault, Micros, ProcId};
 
 /// A change or a check of the environment.

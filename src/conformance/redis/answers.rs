@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use super::super::compare::{Difference, Symbols, another_type, is_within};
-use super::super::deed::all_known;
 use super::Redis;
+use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
+use crate::conformance::environment::all_known;
 use crate::systems::redis::Reply;
 
 /// The value compared with the recording.

@@ -3,8 +3,8 @@
 
 use serde_json::{Map, Value, json};
 
-use super::super::compare::{Difference, Symbols, another_type, is_within};
 use super::ZooKeeper;
+use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
 
 /// A simulated result in the transcript format.

@@ -3,9 +3,9 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use super::super::protocol::NotModelled;
-use super::super::stage::Named;
 use super::roles::Sign;
+use crate::conformance::protocol::NotModelled;
+use crate::conformance::testbed::Named;
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
 use crate::systems::consensus::{Role, Timing};
 use crate::systems::zookeeper::{Server, Start};

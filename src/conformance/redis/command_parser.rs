@@ -3,7 +3,7 @@
 //! A command is valid, refused by the server, or not modelled. A refusal is an ordinary reply. The
 //! parser names unmodelled features and never guesses.
 
-use super::names::{Known, known};
+use super::command_table::{Known, known};
 use crate::sim::ProcId;
 use crate::systems::redis::{
     Bounds, Call, Command, Fsync, Life, Notify, Only, Policy, Refusal, Script, SetCommand,

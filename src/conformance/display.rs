@@ -3,13 +3,13 @@
 use serde_json::{Map, Value};
 
 use super::transcript::{Step, Transcript};
-use super::zookeeper::shown;
+use super::zookeeper::display;
 
 /// Formats a step's command or environment change.
 pub fn asked(transcript: &Transcript, step: &Step) -> String {
     if transcript.system == "zookeeper"
         && step.client != "env"
-        && let Some(asked) = shown::asked(step)
+        && let Some(asked) = display::asked(step)
     {
         return asked;
     }
@@ -24,7 +24,7 @@ pub fn asked(transcript: &Transcript, step: &Step) -> String {
 pub fn answered(reply: &Value) -> String {
     let value = reply.get("value");
     let text = || value.and_then(Value::as_str).unwrap_or_default().to_string();
-    if let Some(said) = shown::answered(reply) {
+    if let Some(said) = display::answered(reply) {
         return said;
     }
     match reply.get("type").and_then(Value::as_str).unwrap_or_default() {
@@ -57,7 +57,7 @@ pub fn came(event: &Value) -> String {
         let step = event.get("to_step").map(plain).unwrap_or_default();
         return format!("the answer to step {step}: {}", answered(reply));
     }
-    if let Some(said) = shown::came(event) {
+    if let Some(said) = display::came(event) {
         return said;
     }
     match event.get("message").and_then(Value::as_array) {

@@ -1,9 +1,9 @@
 //! Builds the simulated Redis servers from a transcript's server description.
 
-use super::super::protocol::NotModelled;
-use super::super::stage::{Named, Stage};
-use super::super::transcript::Transcript;
-use super::argv::{save_points, setting};
+use super::command_parser::{save_points, setting};
+use crate::conformance::protocol::NotModelled;
+use crate::conformance::testbed::{Named, Stage};
+use crate::conformance::transcript::Transcript;
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Server, Setting, Start, Version, default_save};
 
