@@ -13,7 +13,7 @@
 //! - [`diagram`]: a run laid out as marks; geometry only.
 //! - [`lesson`]: the file format, its validation with located errors, its assertions.
 //! - [`conformance`] (native only): transcripts of real servers, played with the simulated ones.
-//! - [`sheet`]: a lesson on paper and as a page without the program; the teacher's sheet; what real servers answered.
+//! - [`documents`]: a lesson on paper and as a page without the program; the teacher's sheet; what real servers answered.
 //! - [`ui`]: the page; its state and addresses are plain Rust, the rest is wasm32 only.
 //! - `cli` (native only): the terminal.
 //!
@@ -27,12 +27,12 @@ pub mod cli;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod conformance;
 pub mod diagram;
+pub mod documents;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod input;
 pub mod json;
 pub mod lesson;
 pub mod narrate;
-pub mod sheet;
 pub mod ui;
 
 // The lower rooms are a package of their own; here they are rooms like all others.

@@ -3,10 +3,10 @@
 
 mod support;
 
+use lockscope::documents::{self, Shell, Ways};
 use lockscope::judge::IntervalKind;
 use lockscope::lesson::{self, Lesson, Located, Outcome};
 use lockscope::run::Run;
-use lockscope::sheet::{self, Shell, Ways};
 use lockscope::sim::Micros;
 use lockscope::ui::state::{Action, Place, State};
 use support::{released, released_text};
@@ -235,7 +235,8 @@ fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
 #[test]
 fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks() {
     let lesson = lesson();
-    let page = sheet::lesson_page(&lesson, &Shell { style: "s.css", icon: "i.svg", home: "../" });
+    let page =
+        documents::lesson_page(&lesson, &Shell { style: "s.css", icon: "i.svg", home: "../" });
     for point in &lesson.debate {
         assert!(
             page.contains(&format!("<strong>{}</strong> {}", point.id, point.title)),
@@ -253,8 +254,8 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
     assert!(row(">Nothing<").contains("falls off"));
     assert!(row(">All but “The resource compares versions”<").contains("falls off"));
     assert!(row(">The resource compares versions<").contains("<strong>stays</strong>"));
-    let table = sheet::debate(&lesson, Ways::Page).expect("it has one");
-    let table = sheet::html(&table);
+    let table = documents::debate(&lesson, Ways::Page).expect("it has one");
+    let table = documents::html(&table);
     assert!(table.contains("data-run=\"asleep\"") && table.contains("data-point=\"5\""), "{table}");
-    assert!(sheet::debate(&Lesson { debate: Vec::new(), ..lesson }, Ways::Page).is_none());
+    assert!(documents::debate(&Lesson { debate: Vec::new(), ..lesson }, Ways::Page).is_none());
 }

@@ -6,9 +6,9 @@ mod support;
 use std::rc::Rc;
 
 use lockscope::diagram::{Element, Layout, layout};
+use lockscope::documents::{self, Scene, Shell, WIDTH};
 use lockscope::lesson::{self, Lesson, anchor, misconception};
 use lockscope::run::Run;
-use lockscope::sheet::{self, Scene, Shell, WIDTH};
 use lockscope::sim::EventId;
 use support::lessons;
 
@@ -85,9 +85,9 @@ fn handout(
     let edits: Vec<String> = edits.iter().map(|e| e.to_string()).collect();
     let run = Rc::new(Run::of(lesson.compile("base", &edits).expect("it compiles")));
     let picture = layout(&run, &Layout { width: WIDTH, ..Layout::default() });
-    let (frames, left) = sheet::story(lesson, &run, told, leaves);
+    let (frames, left) = documents::story(lesson, &run, told, leaves);
     let scene = Scene { title: "Mine".into(), run: &run, picture: &picture, frames, left };
-    sheet::handout(lesson, &[scene], &[Some(run.clone())])
+    documents::handout(lesson, &[scene], &[Some(run.clone())])
 }
 
 fn base_beats(lesson: &Lesson) -> Vec<(usize, EventId)> {
@@ -144,7 +144,7 @@ fn the_handout_of_the_small_lesson_reads_as_before() {
 
 #[test]
 fn the_teachers_sheet_of_the_small_lesson_is_the_same_file_as_before() {
-    let page = sheet::teacher_page(&small(), &SHELL);
+    let page = documents::teacher_page(&small(), &SHELL);
     expect_test::expect_file!["snapshots/teacher.html"].assert_eq(&page);
 }
 
@@ -152,9 +152,9 @@ fn the_teachers_sheet_of_the_small_lesson_is_the_same_file_as_before() {
 fn nothing_that_a_lesson_says_becomes_markup() {
     let lesson = small();
     for page in [
-        sheet::lesson_page(&lesson, &SHELL),
-        sheet::teacher_page(&lesson, &SHELL),
-        sheet::home(&[lesson]),
+        documents::lesson_page(&lesson, &SHELL),
+        documents::teacher_page(&lesson, &SHELL),
+        documents::home(&[lesson]),
     ] {
         for foreign in
             ["<script", "<b>", "<i>", "<u>", "<now>", "<it>", "<x>", "<here>", "<!>", "<?>"]
@@ -169,7 +169,7 @@ fn nothing_that_a_lesson_says_becomes_markup() {
 #[test]
 fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
     for lesson in lessons() {
-        let page = sheet::lesson_page(&lesson, &SHELL);
+        let page = documents::lesson_page(&lesson, &SHELL);
         for beat in &lesson.beats {
             assert!(
                 page.contains(&format!("<li id=\"{}\">", beat.id)),
@@ -192,7 +192,7 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
 #[test]
 fn the_page_of_questions_tells_no_answer() {
     for lesson in lessons() {
-        let page = sheet::lesson_page(&lesson, &SHELL);
+        let page = documents::lesson_page(&lesson, &SHELL);
         let (_, after) = page.split_once("<h2>Questions</h2>").expect("there are questions");
         let (questions, answers) =
             after.split_once("<section class=\"leaf decided\">").expect("and answers");
@@ -231,7 +231,7 @@ fn a_run_of_the_learners_own_is_told_by_what_decides_it() {
 #[test]
 fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
     for lesson in lessons() {
-        let page = sheet::teacher_page(&lesson, &SHELL);
+        let page = documents::teacher_page(&lesson, &SHELL);
         let answers = lesson.predictions.iter().flat_map(|p| &p.answers);
         for name in answers.filter_map(|a| a.misconception.as_deref()) {
             let thought = misconception(name).expect("it has words");
@@ -258,7 +258,7 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
 /// A learning path would silently omit a step that names an unknown lesson.
 #[test]
 fn the_ways_through_the_lessons_lead_to_lessons_that_are_there() {
-    let home = sheet::home(&lessons());
+    let home = documents::home(&lessons());
     let (list, paths) = home.split_once("<ul").expect("shorter ways stand below the list");
     let lines: Vec<usize> =
         paths.split("<li").skip(1).map(|l| l.matches("#/lesson/").count()).collect();

@@ -14,7 +14,7 @@ const ROOMS: &[&str] = &[
     "diagram",
     "lesson",
     "conformance",
-    "sheet",
+    "documents",
     "ui",
     "cli",
 ];
@@ -108,7 +108,7 @@ fn neither_the_judge_nor_any_picture_names_a_system() {
         .map(|s| format!("systems::{}", s.name()))
         .collect();
     systems.push("\"lease\"".into());
-    for room in ["sim", "judge", "run", "narrate", "diagram", "sheet", "ui"] {
+    for room in ["sim", "judge", "run", "narrate", "diagram", "documents", "ui"] {
         for (path, text) in files(&folder_of(room), ".rs") {
             let code = code(&text);
             for system in &systems {
@@ -120,7 +120,7 @@ fn neither_the_judge_nor_any_picture_names_a_system() {
 
 #[test]
 fn the_web_is_touched_only_by_the_page() {
-    for room in ["narrate", "diagram", "lesson", "sheet", "conformance", "cli"] {
+    for room in ["narrate", "diagram", "lesson", "documents", "conformance", "cli"] {
         for (path, text) in files(&folder_of(room), ".rs") {
             let code = code(&text);
             let found =

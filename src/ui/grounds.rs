@@ -4,8 +4,8 @@ use yew::Html;
 
 use super::strings;
 use super::tag::html;
+use crate::documents::evidence_of;
 use crate::run::{Ground, Run, grounds};
-use crate::sheet::evidence_of;
 use crate::sim::EventId;
 
 /// Lists the rules behind an event, each with a badge that links to its evidence.

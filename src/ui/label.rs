@@ -6,13 +6,12 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, UseReducerDispatcher, hook, use_effect_with};
 
 use super::page::Model;
-use super::platform;
 use super::state::{Action, State};
-use super::strings;
 use super::tag::html;
 use super::words::Props;
+use super::{platform, strings};
+use crate::documents;
 use crate::lesson::Outcome;
-use crate::sheet;
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -77,7 +76,7 @@ fn progress(state: &State, done: usize, all: usize) -> Html {
 /// Renders an attack, its outcome for this design, and a button that opens its run.
 fn attack(props: &Props, index: usize, outcome: Option<Outcome>) -> Html {
     let title = props.state.attack_title(index);
-    let word = outcome.as_ref().map_or(strings::NOT_TRIED, sheet::withstood);
+    let word = outcome.as_ref().map_or(strings::NOT_TRIED, documents::withstood);
     let harm = outcome.is_some_and(|o| o.harmed());
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -8,7 +8,7 @@ use super::state::{State, own_edits};
 use super::strings;
 use super::tag::html;
 use crate::diagram::{Layout, layout};
-use crate::sheet::{self, Scene};
+use crate::documents::{self, Scene};
 use crate::sim::EventId;
 
 /// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
@@ -43,14 +43,15 @@ pub fn use_paper(state: &State) -> Html {
 /// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
 fn paper(state: &State) -> Html {
     let (lesson, show) = (&state.lesson, &state.show);
-    let picture = layout(&show.run, &Layout { width: sheet::WIDTH, ..Layout::default() });
+    let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
     let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();
     let leaves = show.leaves.map(|(event, _)| EventId(event));
-    let (frames, left) = sheet::story(lesson, &show.run, &told, leaves);
+    let (frames, left) = documents::story(lesson, &show.run, &told, leaves);
     let written = own_edits(lesson, show.variant) == state.edits;
     let variant = lesson.variants.get(show.variant).filter(|_| written);
-    let title = variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| sheet::heading(&v.title));
+    let title =
+        variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| documents::heading(&v.title));
     let scene = Scene { title, run: &show.run, picture: &picture, frames, left };
-    node(&sheet::handout(lesson, &[scene], &state.written))
+    node(&documents::handout(lesson, &[scene], &state.written))
 }

@@ -6,13 +6,12 @@ use yew::{Callback, Html, UseReducerDispatcher};
 use super::dialogs::dialog;
 use super::draw::{Same, node};
 use super::page::Model;
-use super::platform;
 use super::state::{Action, State, own_edits};
-use super::strings;
 use super::tag::html;
 use super::words::{Props, mark, source};
+use super::{platform, strings};
+use crate::documents::{self, Ways};
 use crate::lesson::{Outcome, Point};
-use crate::sheet::{self, Ways};
 
 /// A button that opens a point and focuses its title.
 fn to_point(
@@ -97,7 +96,7 @@ fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
         let to = props.to.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Point(index, i)));
         // The metrics come from the current run, not from the lesson file.
-        let given = || sheet::figures(&Outcome::of(&state.show.run.judgement.verdict));
+        let given = || documents::figures(&Outcome::of(&state.show.run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
@@ -164,7 +163,7 @@ pub fn side_by_side(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Op
     if !state.hearing.table {
         return None;
     }
-    let table = sheet::debate(&state.lesson, Ways::Page)?;
+    let table = documents::debate(&state.lesson, Ways::Page)?;
     let lesson = state.lesson.clone();
     let sender = to.clone();
     let onclick = Callback::from(move |event: MouseEvent| {

@@ -12,18 +12,17 @@ use super::hands::{edits, runs};
 use super::label::label;
 use super::page::Model;
 use super::part::part;
-use super::platform;
 use super::points::debate;
 use super::proof::{self, Prover};
 use super::state::{Action, State, own_edits};
-use super::strings;
 use super::tag::html;
 use super::tasks::{by_hand, levels, task, yours};
 use super::trays::{back, cards};
 use super::versus::Against;
+use super::{platform, strings};
+use crate::documents::{reported, to_type};
 use crate::lesson::{Beat, Block, Inline, Lesson, Machine, Target, Variant};
 use crate::run::{Ground, Run};
-use crate::sheet::{reported, to_type};
 use crate::systems::{RESOURCE_RULES, Rules};
 
 #[derive(Clone, Properties, PartialEq)]

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use lockscope::conformance;
-use lockscope::sheet::{self, Recording, Shell};
+use lockscope::documents::{self, Recording, Shell};
 
 use crate::build::Files;
 use crate::page::versioned;
@@ -18,10 +18,11 @@ pub fn pages(files: &mut Files) -> Result<(), String> {
     let up = |levels: usize, name: &str| format!("{}{name}", "../".repeat(levels));
     let (near, far) = ((up(1, &style), up(1, &icon)), (up(2, &style), up(2, &icon)));
     let shell = Shell { style: &near.0, icon: &near.1, home: "../" };
-    files.insert("evidence/index.html".into(), sheet::evidence_page(&recordings, &shell).into());
+    files
+        .insert("evidence/index.html".into(), documents::evidence_page(&recordings, &shell).into());
     let shell = Shell { style: &far.0, icon: &far.1, home: "../../" };
     for recording in &recordings {
-        let page = sheet::recording_page(recording, &shell);
+        let page = documents::recording_page(recording, &shell);
         files.insert(format!("evidence/{}.html", recording.name), page.into());
     }
     Ok(())
@@ -73,7 +74,7 @@ mod tests {
         let all = page("evidence/index.html");
         let registry = Registry::standard();
         for ground in registry.iter().flat_map(|system| system.rules()).flat_map(Ground::each) {
-            let address = sheet::evidence_of(&ground);
+            let address = documents::evidence_of(&ground);
             let (file, id) = address.split_once('#').unwrap();
             assert!(page(file).contains(&format!("id=\"{id}\"")), "{address}");
             assert!(all.contains(ground.rule.says), "{}", ground.rule.says);

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use lockscope::documents::{self, Shell};
 use lockscope::lesson::{self, Lesson, ReadError};
-use lockscope::sheet::{self, Shell};
 
 use crate::build::{Files, content_hash};
 use crate::page::versioned;
@@ -40,11 +40,11 @@ pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
     let shell = Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../" };
     for lesson in lessons {
-        let page = sheet::lesson_page(lesson, &shell);
+        let page = documents::lesson_page(lesson, &shell);
         files.insert(format!("lessons/{}.html", lesson.id), page.into());
         // A case is read by oneself, so that it has no sheet for a teacher.
         if lesson.report.is_none() {
-            let page = sheet::teacher_page(lesson, &shell);
+            let page = documents::teacher_page(lesson, &shell);
             files.insert(format!("lessons/{}-teacher.html", lesson.id), page.into());
         }
     }

@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use lockscope::documents;
 use lockscope::lesson::Lesson;
-use lockscope::sheet;
 
 use crate::build::{Files, content_hash, read_folder};
 use crate::wasm::Program;
@@ -38,8 +38,8 @@ fn fill(
         html.push_str(before);
         html.push_str(&match name.trim() {
             // The start page needs no program.
-            "lessons" => sheet::home(lessons),
-            "cases" => sheet::cases(lessons),
+            "lessons" => documents::home(lessons),
+            "cases" => documents::cases(lessons),
             name => value(name, program, files)?,
         });
         rest = after;

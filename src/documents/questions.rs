@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::prose::{plain, said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{Claim, Lesson, Predict, anchor};
 use crate::narrate;
@@ -46,8 +46,8 @@ impl<'l> Asked<'l> {
                 .holding([
                     said("p", "question", &question.question),
                     tag("ul", "ticks", answers),
-                    tag("p", "sure", [plain(words::SURE)]).holding(sure),
-                    tag("p", "because", [plain(words::WHY), tag("span", "rule", [])]),
+                    tag("p", "sure", [plain(strings::SURE)]).holding(sure),
+                    tag("p", "because", [plain(strings::WHY), tag("span", "rule", [])]),
                 ])
                 .holding(lines(1))
         });
@@ -58,9 +58,9 @@ impl<'l> Asked<'l> {
             "div",
             "",
             [
-                said("p", "quiet", words::QUESTIONS_NOTE),
+                said("p", "quiet", strings::QUESTIONS_NOTE),
                 tag("ol", "questions", asked),
-                said("h3", "", words::MEMORY),
+                said("h3", "", strings::MEMORY),
                 tag("ol", "questions", recall),
             ],
         )
@@ -71,17 +71,17 @@ impl<'l> Asked<'l> {
         let event = anchor(run, &question.at.text).ok()?;
         let at = narrate::moment(run.record.events.get(event.0 as usize)?.at);
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        Some(said("p", "kicker", words::asked(&at, title)))
+        Some(said("p", "kicker", strings::asked(&at, title)))
     }
 
     /// The answer page: each run's result with its explanation, and the points to remember.
     pub fn answers(&self) -> Element {
         let decided = self.each().map(|(question, run)| {
             let answer = run.and_then(|run| decided(question, run));
-            let text = answer.map_or(words::NONE_OF_THESE, |i| {
+            let text = answer.map_or(strings::NONE_OF_THESE, |i| {
                 question.answers.get(i).map_or("", |a| a.text.trim_end_matches('.'))
             });
-            let words = said("strong", "", words::the_run_says(text));
+            let words = said("strong", "", strings::the_run_says(text));
             tag("li", "", [tag("p", "", [words]), said("p", "", &question.why)])
         });
         let recall = self.lesson.recall.iter().map(|r| said("li", "", &r.answer));
@@ -90,9 +90,9 @@ impl<'l> Asked<'l> {
             "",
             [
                 tag("ol", "questions", decided),
-                said("h3", "", words::MEMORY),
+                said("h3", "", strings::MEMORY),
                 tag("ol", "questions", recall),
-                said("h3", "", words::SAY),
+                said("h3", "", strings::SAY),
                 said("p", "say", &self.lesson.say),
             ],
         )

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::debate::{self, Ways};
+use super::film_strip::{self, Frame};
 use super::prose::{Prose, plain, said, tag};
 use super::questions::Asked;
-use super::strip::{self, Frame};
-use super::{cards, machine, words};
+use super::{cards, real_server, strings};
 use crate::diagram::{Element, Picture, blank, defs};
 use crate::lesson::{Lesson, Report};
 use crate::run::Run;
@@ -37,7 +37,7 @@ pub fn handout(lesson: &Lesson, scenes: &[Scene<'_>], written: &[Option<Rc<Run>>
         .holding(opening(prose))
         .holding(scenes.iter().map(|scene| shown(prose, scene)))
         .holding(scenes.first().map(|scene| logged(scene)))
-        .holding(machine::section(lesson))
+        .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding(scenes.first().map(|scene| to_draw(scene.picture)))
         .holding(cards::to_cut(lesson))
@@ -58,7 +58,7 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
     let lesson = prose.lesson;
     let intro = tag("div", "prose", prose.blocks(&lesson.intro));
     let mut opening = vec![
-        said("p", "kicker", words::kicker(lesson.minutes)),
+        said("p", "kicker", strings::kicker(lesson.minutes)),
         said("h1", "", &lesson.title),
         said("p", "hook", &lesson.hook),
     ];
@@ -79,36 +79,36 @@ pub fn reported(report: &Report) -> Element {
         "div",
         "report",
         [
-            tag("p", "", [said("strong", "", words::REPORTED), plain(&report.symptom)]),
-            tag("p", "quiet", [plain(words::THREAD), thread, plain(words::OWN_WORDS)]),
+            tag("p", "", [said("strong", "", strings::REPORTED), plain(&report.symptom)]),
+            tag("p", "quiet", [plain(strings::THREAD), thread, plain(strings::OWN_WORDS)]),
         ],
     )
 }
 
 /// The section for one run: its edits, film strip and verdict.
 pub fn shown(prose: Prose<'_>, scene: &Scene<'_>) -> Element {
-    let more = (scene.left > 0).then(|| said("p", "quiet", words::more_in_log(scene.left)));
+    let more = (scene.left > 0).then(|| said("p", "quiet", strings::more_in_log(scene.left)));
     tag(
         "section",
         "scene",
         [
             said("h2", "", &scene.title),
-            tag("div", "done-to", [plain(words::DONE_TO), strip::edits(scene.run)]),
-            strip::strip(prose, scene.run, scene.picture, &scene.frames),
+            tag("div", "done-to", [plain(strings::DONE_TO), film_strip::edits(scene.run)]),
+            film_strip::strip(prose, scene.run, scene.picture, &scene.frames),
         ],
     )
     .holding(more)
-    .holding([strip::verdict(scene.run)])
+    .holding([film_strip::verdict(scene.run)])
 }
 
 fn logged(scene: &Scene<'_>) -> Element {
-    tag("section", "", [said("h2", "", words::LOG), strip::log(scene.run)])
+    tag("section", "", [said("h2", "", strings::LOG), film_strip::log(scene.run)])
 }
 
 /// The sources for claims that no run can show.
 pub fn sources(prose: Prose<'_>) -> Option<Element> {
     let list = prose.evidence()?;
-    Some(tag("section", "", [said("h2", "", words::EVIDENCE), list]))
+    Some(tag("section", "", [said("h2", "", strings::EVIDENCE), list]))
 }
 
 /// A page to draw on.
@@ -117,9 +117,9 @@ pub fn to_draw(picture: &Picture) -> Element {
         "section",
         "leaf",
         [
-            said("h2", "", words::DRAW),
-            said("p", "quiet", words::DRAW_NOTE),
-            blank(picture, BLANK, words::BLANK),
+            said("h2", "", strings::DRAW),
+            said("p", "quiet", strings::DRAW_NOTE),
+            blank(picture, BLANK, strings::BLANK),
         ],
     )
 }
@@ -130,7 +130,7 @@ pub fn to_answer(asked: &Asked<'_>) -> Vec<Element> {
         return Vec::new();
     }
     vec![
-        tag("section", "leaf", [said("h2", "", words::QUESTIONS), asked.sheet()]),
-        tag("section", "leaf decided", [said("h2", "", words::ANSWERS), asked.answers()]),
+        tag("section", "leaf", [said("h2", "", strings::QUESTIONS), asked.sheet()]),
+        tag("section", "leaf decided", [said("h2", "", strings::ANSWERS), asked.answers()]),
     ]
 }

@@ -2,7 +2,7 @@
 //! outcomes come from running the variants.
 
 use super::prose::{Prose, plain, said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{Lesson, Outcome, Point, Shown};
 
@@ -25,13 +25,13 @@ struct Sheet<'l> {
 /// The debate and its rulings, if the lesson has a debate.
 pub fn debate(lesson: &Lesson, ways: Ways) -> Option<Element> {
     let sheet = Sheet { lesson, ways };
-    let body = tag("div", "debate", [said("p", "quiet", words::DEBATE_NOTE), sheet.claims()]);
+    let body = tag("div", "debate", [said("p", "quiet", strings::DEBATE_NOTE), sheet.claims()]);
     (!lesson.debate.is_empty()).then(|| body.holding(sheet.rulings()))
 }
 
 /// The debate on a sheet, with its heading.
 pub fn debated(lesson: &Lesson, ways: Ways) -> Option<Element> {
-    let title = || said("h2", "", words::DEBATE);
+    let title = || said("h2", "", strings::DEBATE);
     debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
 }
 
@@ -50,21 +50,21 @@ impl Sheet<'_> {
         for (index, point) in lesson.debate.iter().enumerate().filter(|(_, p)| p.by == opens) {
             let replies = lesson.replies(&point.id).into_iter().map(|(number, reply)| {
                 if told.contains(&reply.id.as_str()) {
-                    return said("p", "quiet", words::answered_above(&reply.id, &reply.title));
+                    return said("p", "quiet", strings::answered_above(&reply.id, &reply.title));
                 }
                 told.push(&reply.id);
                 self.point(number, reply)
             });
             let replies: Vec<Element> = replies.collect();
             let answer = match replies.is_empty() {
-                true => said("p", "quiet", words::NO_ANSWER),
+                true => said("p", "quiet", strings::NO_ANSWER),
                 false => tag("div", "", replies),
             };
             rows.push(tag("tr", "", [cell(self.point(index, point)), cell(answer)]));
         }
         let rest = lesson.debate.iter().enumerate().filter(|(_, p)| p.by != opens);
         for (index, point) in rest.filter(|(_, p)| !told.contains(&p.id.as_str())) {
-            let nothing = said("p", "quiet", words::NO_CLAIM);
+            let nothing = said("p", "quiet", strings::NO_CLAIM);
             rows.push(tag("tr", "", [cell(nothing), cell(self.point(index, point))]));
         }
         let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
@@ -79,7 +79,7 @@ impl Sheet<'_> {
         let mark = (self.ways != Ways::Page).then(|| prose.mark(&point.evidence));
         let runs = point.runs.iter().map(|shown| self.shown(index, shown));
         let gave_up = point.gave_up.as_ref().map(|words| {
-            let who = said("strong", "", format!("{} ", words::GAVE_UP));
+            let who = said("strong", "", format!("{} ", strings::GAVE_UP));
             tag("p", "gave-up", [who, plain(words)])
         });
         tag("div", "point", [tag("p", "named", name)])
@@ -94,7 +94,7 @@ impl Sheet<'_> {
         let figures = self
             .lesson
             .outcome_of(variant)
-            .map(|outcome| said("span", "figures-of", format!(" {}", words::figures(&outcome))));
+            .map(|outcome| said("span", "figures-of", format!(" {}", strings::figures(&outcome))));
         let way = self.way(variant, Some(point));
         // A button wraps as its own block, so the description goes below it.
         let shows = match self.ways {
@@ -126,7 +126,7 @@ impl Sheet<'_> {
     fn rulings(&self) -> Option<Element> {
         let came = |variant: &str| {
             let outcome = self.lesson.outcome_of(variant).unwrap_or_default();
-            let word = said("strong", "", words::came(&outcome));
+            let word = said("strong", "", strings::came(&outcome));
             cell(tag("div", "", [word, plain(" "), self.way(variant, None)]))
         };
         let row = |ruling: &crate::lesson::Ruling| {
@@ -134,10 +134,10 @@ impl Sheet<'_> {
             let (wrong, wasteful) = (came(&ruling.correctness.text), came(&ruling.efficiency.text));
             tag("tr", "", [when, wrong, wasteful, said("td", "", &ruling.says)])
         };
-        let head = words::RULINGS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+        let head = strings::RULINGS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
         let table = tag("table", "events rulings", [tag("thead", "", [tag("tr", "", head)])])
             .holding([tag("tbody", "", self.lesson.rulings.iter().map(row))]);
-        let title = said("h3", "", words::RULINGS);
+        let title = said("h3", "", strings::RULINGS);
         (!self.lesson.rulings.is_empty()).then(|| tag("div", "ruled", [title, table]))
     }
 }
@@ -152,13 +152,13 @@ pub fn pinned(lesson: &Lesson, ways: Ways) -> Option<Element> {
     let pin = lesson.pin.as_ref()?;
     let count = lesson.defences.len();
     let needed = lesson.defences.iter().position(|d| d.edit.text == pin.needs.text)?;
-    let mut designs = vec![(words::NO_DEFENCE.to_string(), vec![false; count])];
+    let mut designs = vec![(strings::NO_DEFENCE.to_string(), vec![false; count])];
     for (index, defence) in lesson.defences.iter().enumerate() {
         designs.push((defence.title.clone(), (0..count).map(|i| i == index).collect()));
     }
     let without = lesson.defences.get(needed).map_or("", |d| d.title.as_str());
-    designs.push((words::all_but(without), (0..count).map(|i| i != needed).collect()));
-    designs.push((words::ALL_DEFENCES.to_string(), vec![true; count]));
+    designs.push((strings::all_but(without), (0..count).map(|i| i != needed).collect()));
+    designs.push((strings::ALL_DEFENCES.to_string(), vec![true; count]));
     let row = |(name, design): &(String, Vec<bool>)| {
         let outcomes: Vec<Outcome> = pin
             .attacks
@@ -166,23 +166,23 @@ pub fn pinned(lesson: &Lesson, ways: Ways) -> Option<Element> {
             .map(|attack| lesson.outcome_of_attack(&attack.text, design).unwrap_or_default())
             .collect();
         let stays = !outcomes.iter().any(Outcome::harmed);
-        let cells = outcomes.iter().map(|o| said("td", "", words::withstood(o)));
-        let label = tag("td", "", [said("strong", "", words::label(stays))]);
+        let cells = outcomes.iter().map(|o| said("td", "", strings::withstood(o)));
+        let label = tag("td", "", [said("strong", "", strings::label(stays))]);
         tag("tr", "", [said("th", "", name).with("scope", "row")]).holding(cells).holding([label])
     };
     let title = |attack: &crate::lesson::Line| {
         let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
         said("th", "", title).with("scope", "col")
     };
-    let head = tag("tr", "", [said("th", "", words::DESIGN).with("scope", "col")])
+    let head = tag("tr", "", [said("th", "", strings::DESIGN).with("scope", "col")])
         .holding(pin.attacks.iter().map(title))
-        .holding([said("th", "", words::label_named(&pin.label)).with("scope", "col")]);
+        .holding([said("th", "", strings::label_named(&pin.label)).with("scope", "col")]);
     let table = tag("table", "events pinned", [tag("thead", "", [head])]).holding([tag(
         "tbody",
         "",
         designs.iter().map(row),
     )]);
-    let note = said("p", "quiet", words::pinned_note(pin.attacks.len()));
-    let heading = said("h2", "", words::PINNED);
+    let note = said("p", "quiet", strings::pinned_note(pin.attacks.len()));
+    let heading = said("h2", "", strings::PINNED);
     Some(tag("section", leaf(ways, "leaf decided"), [heading, note, table]))
 }

@@ -1,10 +1,10 @@
 //! The evidence pages: an index of real-server recordings and simulated rules, and one page per
 //! transcript.
 
-use super::grounds::{anchor, whereabouts};
+use super::evidence_links::{anchor, whereabouts};
+use super::pages::{Shell, page};
 use super::prose::{plain, said, tag};
-use super::site::{Shell, page};
-use super::words;
+use super::strings;
 use crate::conformance::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, came, replay};
 use crate::diagram::Element;
 use crate::run::Ground;
@@ -41,20 +41,20 @@ impl Recording {
 /// simulation matches.
 pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
     let transcript = &recording.transcript;
-    let heads = words::STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
+    let heads = strings::STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
     let rows = transcript.steps.iter().map(|step| row(transcript, step, &recording.played));
     let head = tag("thead", "", [tag("tr", "", heads)]);
     let table = tag("table", "recorded", [head, tag("tbody", "", rows)]);
-    let all = said("a", "", words::ALL_EVIDENCE).with("href", "../index.html");
+    let all = said("a", "", strings::ALL_EVIDENCE).with("href", "../index.html");
     let main = tag(
         "main",
         "handout site",
         [
-            said("p", "kicker", words::evidence_kicker(&capital(&transcript.version))),
+            said("p", "kicker", strings::evidence_kicker(&capital(&transcript.version))),
             said("h1", "", recording.title()),
             said("p", "hook", sentence(&transcript.establishes)),
-            said("p", "", words::started(&transcript.server)),
-            said("p", "", words::played(&recording.played)),
+            said("p", "", strings::started(&transcript.server)),
+            said("p", "", strings::played(&recording.played)),
             tag("p", "ways screen", [all]),
             tag("div", "wide", [table]),
         ],
@@ -66,12 +66,12 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
     let node = step.node.as_ref().map(|node| said("span", "quiet", format!(" {node}")));
     let mut answer = vec![said("pre", "", answered(&step.reply))];
     for event in &step.events {
-        let said_later = words::later(&event.client, &came(&event.what));
+        let said_later = strings::later(&event.client, &came(&event.what));
         answer.push(said("pre", "quiet", said_later));
     }
     let differs = played.differences.iter().filter(|d| d.0 == step.line);
     let differs: Vec<Element> = differs.map(|d| said("p", "", &d.1)).collect();
-    let verdict = if differs.is_empty() { vec![plain(words::SAME)] } else { differs };
+    let verdict = if differs.is_empty() { vec![plain(strings::SAME)] } else { differs };
     tag(
         "tr",
         "",
@@ -108,17 +108,17 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
         "main",
         "handout site",
         [
-            said("h1", "", words::EVIDENCE_TITLE),
-            said("p", "hook", words::EVIDENCE_HOOK),
-            said("p", "", words::all_played(recordings.len(), &all)),
-            said("h2", "", words::RECORDINGS),
+            said("h1", "", strings::EVIDENCE_TITLE),
+            said("p", "hook", strings::EVIDENCE_HOOK),
+            said("p", "", strings::all_played(recordings.len(), &all)),
+            said("h2", "", strings::RECORDINGS),
         ],
     )
     .holding(folders(recordings))
-    .holding([said("h2", "", words::DEVIATIONS), tag("ul", "plain-list", deviations)])
-    .holding([said("h2", "", words::RULES)])
+    .holding([said("h2", "", strings::DEVIATIONS), tag("ul", "plain-list", deviations)])
+    .holding([said("h2", "", strings::RULES)])
     .holding(rules.into_iter().map(|rules| rules_of(rules, recordings)));
-    page(shell, words::EVIDENCE_TITLE, words::EVIDENCE_HOOK, main)
+    page(shell, strings::EVIDENCE_TITLE, strings::EVIDENCE_HOOK, main)
 }
 
 /// One section for each folder of transcripts, in their order.
@@ -126,18 +126,18 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
     let mut names: Vec<&str> = recordings.iter().map(Recording::folder).collect();
     names.dedup();
     // Recorded transcripts precede written ones, and main folders precede supplementary ones.
-    names.sort_by_key(|name| (*name == words::BY_HAND, name.starts_with(words::MORE)));
+    names.sort_by_key(|name| (*name == strings::BY_HAND, name.starts_with(strings::MORE)));
     let section = |name: &&str| {
         let of_folder = || recordings.iter().filter(|r| r.folder() == *name);
         let versions = of_folder().next().map_or("", |r| r.transcript.version.as_str());
         let items = of_folder().map(|recording| {
             let to = format!("{}.html", recording.name);
             let link = said("a", "", recording.title()).with("href", to);
-            let told = words::told(&recording.transcript.establishes, &recording.played);
+            let told = strings::told(&recording.transcript.establishes, &recording.played);
             tag("li", "", [link, plain(told)])
         });
         let folded =
-            tag("details", "", [said("summary", "", words::folder(name, &capital(versions)))]);
+            tag("details", "", [said("summary", "", strings::folder(name, &capital(versions)))]);
         folded.holding([tag("ul", "", items)])
     };
     names.iter().map(section).collect()

@@ -9,35 +9,35 @@ mod cards;
 mod debate;
 #[cfg(not(target_arch = "wasm32"))]
 mod evidence;
-mod grounds;
+mod evidence_links;
+mod film_strip;
 mod handout;
 #[cfg(not(target_arch = "wasm32"))]
-mod home;
-#[cfg(not(target_arch = "wasm32"))]
 mod html;
-mod machine;
+#[cfg(not(target_arch = "wasm32"))]
+mod lesson_list;
+#[cfg(not(target_arch = "wasm32"))]
+mod pages;
 mod prose;
 mod questions;
-#[cfg(not(target_arch = "wasm32"))]
-mod site;
-mod strip;
+mod real_server;
+mod strings;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
-mod words;
 
 pub use debate::{Ways, debate};
 #[cfg(not(target_arch = "wasm32"))]
 pub use evidence::{Recording, evidence_page, recording_page};
-pub use grounds::{evidence_of, whereabouts};
+pub use evidence_links::{evidence_of, whereabouts};
+pub use film_strip::{Frame, WIDTH, story};
 pub use handout::{Scene, handout, reported};
 #[cfg(not(target_arch = "wasm32"))]
-pub use home::{cases, home};
-#[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
-pub use machine::lines as to_type;
 #[cfg(not(target_arch = "wasm32"))]
-pub use site::{Shell, lesson_page, teacher_page};
-pub use strip::{Frame, WIDTH, story};
+pub use lesson_list::{cases, home};
+#[cfg(not(target_arch = "wasm32"))]
+pub use pages::{Shell, lesson_page, teacher_page};
+pub use real_server::lines as to_type;
+pub use strings::{figures, the_run as heading, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::teacher;
-pub use words::{figures, the_run as heading, withstood};

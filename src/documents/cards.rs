@@ -2,7 +2,7 @@
 //! runs.
 
 use super::prose::{plain, said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::Element;
 #[cfg(not(target_arch = "wasm32"))]
 use crate::lesson::misconception;
@@ -15,7 +15,7 @@ const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 pub fn to_cut(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {
         let tick = |tray: Class| {
-            tag("span", "", [tag("span", "box", []), plain(format!(" {} ", words::tray(tray)))])
+            tag("span", "", [tag("span", "box", []), plain(format!(" {} ", strings::tray(tray)))])
         };
         tag("li", "cut", [said("p", "", &card.text), tag("p", "sure", TRAYS.map(tick))])
     };
@@ -23,8 +23,8 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
         "section",
         "leaf",
         [
-            said("h2", "", words::CARDS),
-            said("p", "quiet", words::CARDS_NOTE),
+            said("h2", "", strings::CARDS),
+            said("p", "quiet", strings::CARDS_NOTE),
             tag("ol", "cuts", lesson.cards.iter().map(card)),
         ],
     );
@@ -34,7 +34,7 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
 /// The answer page, which gives each card's tray.
 pub fn sorted(lesson: &Lesson) -> Option<Element> {
     let section =
-        |table| tag("section", "leaf decided", [said("h2", "", words::CARDS_SORTED), table]);
+        |table| tag("section", "leaf decided", [said("h2", "", strings::CARDS_SORTED), table]);
     table(lesson).map(section)
 }
 
@@ -43,11 +43,11 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
     let row = |card: &Card| {
         let title = lesson.variant(&card.variant.text).map_or("", |v| v.title.as_str());
         let why = [said("p", "", &card.text), said("p", "quiet", &card.why)];
-        let tray = said("td", "", words::tray(card.tray));
+        let tray = said("td", "", strings::tray(card.tray));
         let name = said("th", "", title).with("scope", "row");
         tag("tr", "", [name, tray, tag("td", "", why)])
     };
-    let head = words::CARDS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+    let head = strings::CARDS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
     let body = tag("tbody", "", lesson.cards.iter().map(row));
     (!lesson.cards.is_empty()).then(|| tag("table", "events trays-table", [head, body]))
@@ -62,7 +62,7 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
             beliefs.push(belief);
         }
     }
-    let lines = beliefs.iter().map(|belief| said("li", "", words::behind(belief)));
+    let lines = beliefs.iter().map(|belief| said("li", "", strings::behind(belief)));
     (!lesson.cards.is_empty()).then(|| tag("ul", "quiet", lines))
 }
 
@@ -74,15 +74,15 @@ pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
             "details",
             "",
             [
-                said("summary", "", words::SHOW_ANSWER),
-                tag("p", "", [said("strong", "", words::tray(card.tray))]),
+                said("summary", "", strings::SHOW_ANSWER),
+                tag("p", "", [said("strong", "", strings::tray(card.tray))]),
                 said("p", "", &card.why),
             ],
         );
         tag("li", "asked", [said("p", "question", &card.text), answer])
     };
     let list = tag("ol", "questions", lesson.cards.iter().map(card));
-    let note = said("p", "quiet", words::CARDS_NOTE);
-    let page = tag("section", "screen", [said("h2", "", words::CARDS), note, list]);
+    let note = said("p", "quiet", strings::CARDS_NOTE);
+    let page = tag("section", "screen", [said("h2", "", strings::CARDS), note, list]);
     (!lesson.cards.is_empty()).then_some(page)
 }

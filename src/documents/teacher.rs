@@ -3,7 +3,7 @@
 use super::debate::{self, Ways};
 use super::prose::{Prose, address, plain, said, tag};
 use super::questions::{Asked, decided};
-use super::{cards, handout, machine, words};
+use super::{cards, handout, real_server, strings};
 use crate::diagram::{Element, Picture};
 use crate::lesson::{Answer, BASE, Beat, Lesson, Predict, anchor, misconception};
 use crate::narrate;
@@ -17,33 +17,33 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
     let heading = |text: &str| said("h2", "", text);
     tag("main", "handout teacher", [])
         .holding([
-            said("p", "kicker", words::teacher_kicker(lesson.minutes)),
+            said("p", "kicker", strings::teacher_kicker(lesson.minutes)),
             said("h1", "", &lesson.title),
             said("p", "hook", &lesson.hook),
             sheet.ways(),
-            heading(words::SCRIPT),
+            heading(strings::SCRIPT),
             sheet.script(),
-            heading(words::BOARD),
+            heading(strings::BOARD),
             said("pre", "board", &lesson.teach.board).with("tabindex", 0),
-            heading(words::VOTES),
-            said("p", "quiet", words::VOTES_NOTE),
+            heading(strings::VOTES),
+            said("p", "quiet", strings::VOTES_NOTE),
             tag("ol", "questions", asked.each().map(|(q, run)| sheet.vote(q, run))),
         ])
         .holding(cards::table(lesson).map(|table| {
-            let section = tag("section", "", [heading(words::CARDS_SORTED), table]);
+            let section = tag("section", "", [heading(strings::CARDS_SORTED), table]);
             section.holding(cards::tempting(lesson))
         }))
         .holding(debate::debated(lesson, Ways::Site))
         .holding(debate::pinned(lesson, Ways::Site))
         .holding([
-            heading(words::DISCUSS),
+            heading(strings::DISCUSS),
             sheet.discussion(),
-            heading(words::TAKE_ALONG),
+            heading(strings::TAKE_ALONG),
             said("p", "say", &lesson.say),
-            heading(words::MOMENTS),
+            heading(strings::MOMENTS),
             sheet.moments(),
         ])
-        .holding(machine::section(lesson))
+        .holding(real_server::section(lesson))
         .holding(handout::sources(prose))
         .holding([handout::to_draw(picture)])
         .holding(cards::to_cut(lesson))
@@ -63,9 +63,9 @@ impl Sheet<'_> {
             "p",
             "ways",
             [
-                link(&format!("../{wall}"), words::ON_THE_WALL),
+                link(&format!("../{wall}"), strings::ON_THE_WALL),
                 plain(" · "),
-                link(&leaf, words::FOR_THE_CLASS),
+                link(&leaf, strings::FOR_THE_CLASS),
             ],
         )
     }
@@ -74,12 +74,13 @@ impl Sheet<'_> {
         let row = |cue: &crate::lesson::Cue| {
             let shown = cue.show.as_ref().and_then(|show| {
                 let beat = self.lesson.beats.iter().find(|b| b.id == show.text)?;
-                Some(tag("p", "show", [plain(words::SHOW), self.beat(beat)]))
+                Some(tag("p", "show", [plain(strings::SHOW), self.beat(beat)]))
             });
             let minute = said("td", "time", format!("{}:00", cue.minute));
             tag("tr", "", [minute, tag("td", "", [said("p", "", &cue.say)]).holding(shown)])
         };
-        let head = [words::MINUTE, words::SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
+        let head =
+            [strings::MINUTE, strings::SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
         let head = tag("thead", "", [tag("tr", "", head)]);
         let body = tag("tbody", "", self.lesson.teach.script.iter().map(row));
         tag("table", "events script", [head, body])
@@ -109,13 +110,13 @@ impl Sheet<'_> {
             tag("li", "", [plain(format!("{} ", answer.text)), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        let ask = self.moment(&words::the_run(title), &question.variant, &question.at.text);
+        let ask = self.moment(&strings::the_run(title), &question.variant, &question.at.text);
         tag(
             "li",
             "asked",
             [
                 said("p", "question", &question.question),
-                tag("p", "kicker", [plain(words::ASK_AT), ask]),
+                tag("p", "kicker", [plain(strings::ASK_AT), ask]),
                 tag("ul", "reveals", answers),
                 said("p", "", &question.why),
             ],
@@ -139,12 +140,12 @@ impl Sheet<'_> {
 }
 
 fn came_true() -> Element {
-    said("strong", "", words::CAME_TRUE)
+    said("strong", "", strings::CAME_TRUE)
 }
 
 fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().and_then(misconception).unwrap_or("");
-    said("span", "quiet", words::behind(thought))
+    said("span", "quiet", strings::behind(thought))
 }
 
 fn link(to: &str, text: &str) -> Element {

@@ -1,7 +1,7 @@
 //! Renders a lesson's real-server exercises as a document section.
 
 use super::prose::{said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{Lesson, Machine};
 
@@ -21,11 +21,11 @@ pub fn section(lesson: &Lesson) -> Option<Element> {
     let each = |machine: &Machine| {
         [
             said("h3", "", &machine.title),
-            said("p", "quiet", format!("{}{}", words::NEEDS, machine.needs)),
+            said("p", "quiet", format!("{}{}", strings::NEEDS, machine.needs)),
             lines(machine),
         ]
     };
     let all = lesson.machines.iter().flat_map(each);
-    let heading = [said("h2", "", words::MACHINE)];
+    let heading = [said("h2", "", strings::MACHINE)];
     (!lesson.machines.is_empty()).then(|| tag("section", "", heading).holding(all))
 }

@@ -1,7 +1,7 @@
 //! The film strip: a captioned diagram crop for each key moment of a run.
 
 use super::prose::{Prose, address, plain, said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::{Element, Picture, Still, still};
 use crate::lesson::{Beat, Block, Lesson};
 use crate::narrate;
@@ -81,7 +81,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         before = at;
         let mut moment = format!("{} · {}", index + 1, narrate::moment(at));
         if shown > at {
-            moment += &format!(" {} {}", words::UNTIL, narrate::moment(shown));
+            moment += &format!(" {} {}", strings::UNTIL, narrate::moment(shown));
         }
         let caption = [said("p", "kicker", moment), said("h3", "", frame.title(run))];
         let caption = tag("figcaption", "prose", caption)
@@ -111,7 +111,7 @@ fn begun(run: &Run, event: EventId) -> Option<Micros> {
 fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     let beat = frame.beat.filter(|_| prose.links)?;
     let to = address(prose.lesson, &beat.variant, Some(frame.event), false);
-    let link = said("a", "", words::see(&narrate::moment(at))).with("href", format!("../{to}"));
+    let link = said("a", "", strings::see(&narrate::moment(at))).with("href", format!("../{to}"));
     Some(tag("p", "quiet screen", [link]))
 }
 
@@ -134,7 +134,7 @@ pub fn log(run: &Run) -> Element {
         let time = said("td", "time", narrate::moment(at));
         tag("tr", "", [time, said("td", "", narrate::sentence(run, id))])
     });
-    let head = [words::TIME, words::LOG].map(|w| said("th", "", w).with("scope", "col"));
+    let head = [strings::TIME, strings::LOG].map(|w| said("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
     tag("table", "events", [head, tag("tbody", "", rows)])
 }
@@ -150,7 +150,7 @@ pub fn verdict(run: &Run) -> Element {
 pub fn edits(run: &Run) -> Element {
     let edits = &run.compiled.edits;
     if edits.is_empty() {
-        return said("p", "", words::NOTHING_DONE);
+        return said("p", "", strings::NOTHING_DONE);
     }
     tag("ul", "done", edits.iter().map(|e| tag("li", "", [said("code", "", e.to_string())])))
 }

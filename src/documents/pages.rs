@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::debate::{self, Ways};
+use super::film_strip::{self, WIDTH, story};
 use super::handout::{Scene, opening, patterns, shown, sources, to_answer, to_draw};
 use super::html::html;
 use super::prose::{Prose, plain, said, tag};
 use super::questions::{Asked, decided};
-use super::strip::{self, WIDTH, story};
-use super::{cards, machine, teacher, words};
+use super::{cards, real_server, strings, teacher};
 use crate::diagram::{Element, Layout, Picture, layout};
 use crate::lesson::{BASE, Lesson, anchor};
 use crate::run::Run;
@@ -62,10 +62,10 @@ pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
         .holding(scenes.iter().map(|scene| shown(prose, scene)))
         .holding(debate::debated(lesson, Ways::Site))
         .holding(debate::pinned(lesson, Ways::Site))
-        .holding(machine::section(lesson))
+        .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding([recall(lesson)])
-        .holding(base.map(|scene| folded(words::LOG, [strip::log(scene.run)])))
+        .holding(base.map(|scene| folded(strings::LOG, [film_strip::log(scene.run)])))
         .holding(pictures.first().map(to_draw))
         .holding(cards::to_cut(lesson))
         .holding(to_answer(&asked))
@@ -78,7 +78,7 @@ pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let runs = runs(lesson);
     let pictures = pictures(&runs);
     let picture = pictures.into_iter().next().unwrap_or_default();
-    let title = words::teacher_title(&lesson.title);
+    let title = strings::teacher_title(&lesson.title);
     page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))
 }
 
@@ -101,7 +101,7 @@ fn scenes<'l>(
         let told: Vec<(usize, EventId)> =
             beats.filter_map(|(i, b)| Some((i, anchor(run, &b.at.text).ok()?))).collect();
         let (frames, left) = story(lesson, run, &told, None);
-        let title = words::the_run(&lesson.variants.get(place)?.title);
+        let title = strings::the_run(&lesson.variants.get(place)?.title);
         Some(Scene { title, run, picture: pictures.get(place)?, frames, left })
     };
     names.iter().filter_map(scene).collect()
@@ -109,7 +109,7 @@ fn scenes<'l>(
 
 fn ways(lesson: &Lesson) -> Element {
     let link = |to: String, text: &str| said("a", "", text).with("href", to);
-    let open = link(format!("../#/lesson/{}", lesson.id), words::OPEN);
+    let open = link(format!("../#/lesson/{}", lesson.id), strings::OPEN);
     if lesson.report.is_some() {
         return tag("p", "ways screen", [open]);
     }
@@ -119,8 +119,8 @@ fn ways(lesson: &Lesson) -> Element {
         [
             open,
             plain(" · "),
-            link(format!("{}-teacher.html", lesson.id), words::TEACHER),
-            plain(format!(" · {}", words::PRINT_NOTE)),
+            link(format!("{}-teacher.html", lesson.id), strings::TEACHER),
+            plain(format!(" · {}", strings::PRINT_NOTE)),
         ],
     )
 }
@@ -131,13 +131,13 @@ fn decide(asked: &Asked<'_>) -> Element {
         let answers = question.answers.iter().map(|a| said("li", "", &a.text));
         let answer = run.and_then(|run| decided(question, run));
         let text = answer.and_then(|i| question.answers.get(i));
-        let text = text.map_or(words::NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
+        let text = text.map_or(strings::NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
         let result = tag(
             "details",
             "",
             [
-                said("summary", "", words::SHOW_ANSWER),
-                said("p", "", words::the_run_says(text)),
+                said("summary", "", strings::SHOW_ANSWER),
+                said("p", "", strings::the_run_says(text)),
                 said("p", "", &question.why),
             ],
         );
@@ -147,17 +147,17 @@ fn decide(asked: &Asked<'_>) -> Element {
             [said("p", "question", &question.question), tag("ul", "reveals", answers), result],
         )
     });
-    tag("section", "screen", [said("h2", "", words::DECIDE_FIRST), tag("ol", "questions", each)])
+    tag("section", "screen", [said("h2", "", strings::DECIDE_FIRST), tag("ol", "questions", each)])
 }
 
 fn recall(lesson: &Lesson) -> Element {
     let items = lesson.recall.iter().map(|item| {
         tag("details", "", [said("summary", "", &item.question), said("p", "", &item.answer)])
     });
-    let title = (!lesson.recall.is_empty()).then(|| said("h2", "", words::RECALL));
+    let title = (!lesson.recall.is_empty()).then(|| said("h2", "", strings::RECALL));
     tag("section", "screen", title)
         .holding(items)
-        .holding([said("h2", "", words::SAY), said("p", "say", &lesson.say)])
+        .holding([said("h2", "", strings::SAY), said("p", "say", &lesson.say)])
 }
 
 /// A section that is collapsed on screen and expanded on paper.

@@ -2,7 +2,7 @@
 
 use super::html::html;
 use super::prose::{plain, said, tag};
-use super::words;
+use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{BASE, Lesson, MarkKind, Miniature};
 use crate::run::Run;
@@ -19,7 +19,7 @@ pub fn cases(lessons: &[Lesson]) -> String {
         "ol",
         "cards cases",
         cases.map(|(lesson, report)| {
-            let more = read(lesson, "", words::READ);
+            let more = read(lesson, "", strings::READ);
             let thread = plain(format!(" · {}", report.thread));
             tag("li", "", [link(lesson, None, report.symptom.as_str())]).holding([tag(
                 "p",
@@ -36,7 +36,7 @@ pub fn cases(lessons: &[Lesson]) -> String {
 /// A lesson whose base variant does not run has no miniature. `check` reports the reason.
 pub fn home(lessons: &[Lesson]) -> String {
     let lessons: Vec<&Lesson> = lessons.iter().filter(|l| l.report.is_none()).collect();
-    let paths: Vec<Element> = words::PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
+    let paths: Vec<Element> = strings::PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
     let paths = (!paths.is_empty()).then(|| html(&tag("ul", "paths quiet", paths)));
     let list = tag("ol", "cards", lessons.iter().copied().enumerate().map(card));
     // The list comes first, to give one starting point. Shorter paths follow for learners with less
@@ -53,18 +53,18 @@ fn path_of(lessons: &[&Lesson], (name, ids): &(&str, &[&str])) -> Option<Element
         let link = said("a", "", &lesson.title).with("href", format!("#/lesson/{}", lesson.id));
         [Some(link), (i + 1 < on.len()).then(|| plain(" → "))].into_iter().flatten()
     });
-    let head = [said("strong", "", *name), plain(words::path_minutes(minutes))];
+    let head = [said("strong", "", *name), plain(strings::path_minutes(minutes))];
     (on.len() > 1).then(|| tag("li", "", head).holding(steps))
 }
 
 fn card((index, lesson): (usize, &Lesson)) -> Element {
     // Mark the first lesson as the starting point for new visitors.
     let first = index == 0;
-    let number = lesson.number.map_or(String::new(), words::lesson_number);
+    let number = lesson.number.map_or(String::new(), strings::lesson_number);
     let facts = format!("{number}{} min · {}", lesson.minutes, lesson.class.word());
     let ways =
-        [read(lesson, "", words::READ), plain(" · "), read(lesson, "-teacher", words::TEACHER)];
-    let link = link(lesson, first.then_some(words::START_HERE), &facts);
+        [read(lesson, "", strings::READ), plain(" · "), read(lesson, "-teacher", strings::TEACHER)];
+    let link = link(lesson, first.then_some(strings::START_HERE), &facts);
     tag("li", if first { "first" } else { "" }, [link, tag("p", "card-more quiet", ways)])
 }
 
