@@ -1,7 +1,7 @@
 //! `lockscope link`: prints the URL that opens a run in the page.
 
 use super::args::Args;
-use super::asked::Asked;
+use super::lesson_args::Asked;
 use super::{Report, published};
 use crate::lesson::{BASE, Lesson, Level, anchor};
 use crate::run::{Link, Run, node_ids};

@@ -8,8 +8,8 @@
 //! Results go to standard output. Errors go to standard error, in plain words.
 
 mod args;
-mod asked;
 mod check;
+mod lesson_args;
 mod link;
 mod replay;
 mod run;

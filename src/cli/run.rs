@@ -2,12 +2,11 @@
 
 use super::Report;
 use super::args::Args;
-use super::asked::Asked;
-use crate::diagram;
+use super::lesson_args::Asked;
 use crate::lesson::anchor;
-use crate::narrate;
 use crate::run::Run;
 use crate::sim::{Micros, list};
+use crate::{diagram, narrate};
 
 const OPTIONS: [&str; 7] =
     ["--variant", "--edit", "--own-edits", "--seed", "--until", "--format", "--why"];

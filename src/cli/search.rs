@@ -4,7 +4,7 @@ use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use super::args::Args;
-use super::asked::Asked;
+use super::lesson_args::Asked;
 use super::{Report, clean};
 use crate::json::Json;
 use crate::judge::Verdict;
