@@ -8,13 +8,13 @@ use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
 use lockscope::run::{Course, MOST_EDITS, Parting, Span, event};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::fault::Fault;
-use lockscope::ui::hold::Number;
-use lockscope::ui::kept::Kept;
+use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::comparison::{Against, Versus};
+use lockscope::ui::state::drag::Number;
+use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::saved_work::Kept;
 use lockscope::ui::state::{Action, Place, State};
 use lockscope::ui::strings;
-use lockscope::ui::versus::{Against, Versus};
-use lockscope::ui::voice::Wish;
 use support::released;
 
 const LENGTH: Number = Number { edit: 0, span: Span::Length };
@@ -232,7 +232,7 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     let name = |edits: &[&str]| {
         let edits = Rc::new(edits.iter().map(|e| e.to_string()).collect());
         let course = Course { edits, ..fixed.course() };
-        lockscope::ui::work::name_of(&fixed.lesson, &course)
+        lockscope::ui::state::branches::name_of(&fixed.lesson, &course)
     };
     let [one, two] = [own[0].as_str(), own[1].as_str()];
     for (edits, expected) in [

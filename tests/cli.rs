@@ -9,8 +9,8 @@ use std::process::{Command, Stdio};
 
 use lockscope::run::event;
 use lockscope::sim::EventId;
-use lockscope::ui::route::Route;
 use lockscope::ui::state::State;
+use lockscope::ui::state::address::Route;
 use support::words;
 
 const RACE: &str =

@@ -20,11 +20,10 @@ use lockscope::lesson::{self, Claim, Lesson};
 use lockscope::run::{Run, ScenarioError, compile, lengthen, parse_edit, shorten};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
-use lockscope::ui::kept::Kept;
-use lockscope::ui::memory::Memory;
-use lockscope::ui::route::Route;
-use lockscope::ui::saved;
-use lockscope::ui::state::{Action, State};
+use lockscope::ui::state::address::Route;
+use lockscope::ui::state::saved_store::Memory;
+use lockscope::ui::state::saved_work::Kept;
+use lockscope::ui::state::{Action, State, saved_format};
 use support::{Draws, RELEASED, busy, lines, race, random_edit};
 
 /// The timeout for one case: a hundred times the duration of the slowest case.
@@ -492,7 +491,8 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
     let state = open().after(Action::Defend(0)).after(Action::Add("at 5s crash client-b".into()));
     let renamed = state.after(Action::Rename(state.branch, "mine é".into()));
     let kept = [open(), renamed.clone(), renamed.after(Action::Undo)].map(|s| s.to_keep(1));
-    let text = |kept: &Kept| saved::write([(lesson.id.as_str(), kept)].into_iter()).to_string();
+    let text =
+        |kept: &Kept| saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string();
     let samples: Vec<String> = kept.iter().map(text).collect();
     fuzz("files_of_branches", 600, |draws| {
         let (file, browser) = (mutated(draws, &samples), Browser::default());

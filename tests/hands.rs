@@ -8,11 +8,11 @@ use lockscope::narrate::Tone;
 use lockscope::run::Span;
 use lockscope::search::{Goal, NoEdge};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::fault::Fault;
-use lockscope::ui::hold::{Grip, Number, in_seconds, seconds};
-use lockscope::ui::sought::Found;
+use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::drag::{Grip, Number, in_seconds, seconds};
+use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::threshold::Found;
 use lockscope::ui::state::{Action, Place, State};
-use lockscope::ui::voice::Wish;
 use support::released;
 
 const LENGTH: Number = Number { edit: 0, span: Span::Length };
@@ -64,7 +64,7 @@ trait PauseEnd {
     fn pause_end(&self) -> Micros;
 }
 
-impl PauseEnd for lockscope::ui::show::Show {
+impl PauseEnd for lockscope::ui::state::shown_run::Show {
     fn pause_end(&self) -> Micros {
         let value = |n| self.number(n).expect("the pause has both");
         value(START).plus(value(LENGTH))

@@ -5,15 +5,15 @@ mod support;
 
 use lockscope::lesson::{self, Lesson, Level, Located};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::fault::Fault;
-use lockscope::ui::keys::{Deed, Press, deed};
-use lockscope::ui::learn::{Said, Seen, Standing};
-use lockscope::ui::look::See;
-use lockscope::ui::route::Route;
-use lockscope::ui::show::Size;
+use lockscope::ui::state::address::Route;
+use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::keyboard::{Deed, Press, deed};
+use lockscope::ui::state::selection::See;
+use lockscope::ui::state::shown_run::Size;
+use lockscope::ui::state::tasks::{Said, Seen, Standing};
 use lockscope::ui::state::{Action, Place, State};
 use lockscope::ui::strings;
-use lockscope::ui::voice::Wish;
 use support::{lessons, released, released_text};
 
 fn open(file: &str) -> State {

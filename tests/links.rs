@@ -6,7 +6,7 @@ mod support;
 use lockscope::lesson::{Lesson, Level};
 use lockscope::run::link::{RULES, VERSION};
 use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
-use lockscope::ui::route::Route;
+use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, Place, State};
 use support::{Draws, random_edit, released, seeds};
 

@@ -12,12 +12,12 @@ use browser::Browser;
 use lockscope::lesson::{Class, Lesson, Level};
 use lockscope::run::{Course, MOST_EDITS, MOST_UNNAMED};
 use lockscope::sim::Micros;
-use lockscope::ui::kept::{Kept, Undo};
-use lockscope::ui::learn::{Said, Seen};
-use lockscope::ui::memory::{Came, KEY, Keeping, Memory, OLD_KEY, Shelf};
-use lockscope::ui::show::Head;
-use lockscope::ui::state::{Action, MOST_UNDO, Place, Snapshot, State};
-use lockscope::ui::{saved, strings};
+use lockscope::ui::state::saved_store::{Came, KEY, Keeping, Memory, OLD_KEY, Shelf};
+use lockscope::ui::state::saved_work::{Kept, Undo};
+use lockscope::ui::state::shown_run::Head;
+use lockscope::ui::state::tasks::{Said, Seen};
+use lockscope::ui::state::{Action, MOST_UNDO, Place, Snapshot, State, saved_format};
+use lockscope::ui::strings;
 use support::{Draws, released, seeds};
 
 fn race() -> Lesson {
@@ -499,7 +499,7 @@ fn an_hour_of_edits_takes_little_room_and_reads_back() {
     assert!(browser.letters() < 80_000, "{}", browser.letters());
     assert_eq!(found(&browser, tab.lesson), tab.kept);
     let text = browser.get(&format!("{KEY}{}", tab.lesson)).expect("it was written");
-    assert_eq!(saved::read(&text).expect("it was written here")[0].1, tab.kept);
+    assert_eq!(saved_format::read(&text).expect("it was written here")[0].1, tab.kept);
 }
 
 #[test]
@@ -518,7 +518,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     };
     let (mut memory, browser) = (Memory::default(), Browser::default());
     memory.keep(&browser, "herd", &fill(0));
-    let file = saved::write([("herd", &fill(1_000))].into_iter()).to_string();
+    let file = saved_format::write([("herd", &fill(1_000))].into_iter()).to_string();
     let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");

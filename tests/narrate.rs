@@ -15,7 +15,7 @@ use lockscope::judge::{
 use lockscope::narrate::{self, Tone};
 use lockscope::run::{Run, event};
 use lockscope::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
-use lockscope::ui::hearing::Hearing;
+use lockscope::ui::state::live_verdict::Hearing;
 use support::{Case, counters, race, random_case, seeds, transfer};
 
 const CASES: u64 = 300;

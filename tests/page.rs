@@ -9,12 +9,12 @@ use std::path::Path;
 use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
 use lockscope::lesson::Lesson;
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::class::Count;
-use lockscope::ui::keys::{Act, Deed, Part, Press, Sheet, deed};
-use lockscope::ui::learn::Said;
-use lockscope::ui::show::Size;
+use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::keyboard::{Act, Deed, Part, Press, Sheet, deed};
+use lockscope::ui::state::presenter::Count;
+use lockscope::ui::state::shown_run::Size;
+use lockscope::ui::state::tasks::Said;
 use lockscope::ui::state::{Action, Fault, Place, State};
-use lockscope::ui::voice::Wish;
 use support::{lessons, released};
 
 fn root() -> &'static Path {

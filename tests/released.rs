@@ -17,11 +17,10 @@ use lockscope::lesson::{self, Lesson};
 use lockscope::run::link::{RULES, run_mark};
 use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
 use lockscope::systems::Registry;
-use lockscope::ui::memory::{Memory, OLD_KEY};
-use lockscope::ui::route::Route;
-use lockscope::ui::saved;
-use lockscope::ui::settings::Settings;
-use lockscope::ui::state::State;
+use lockscope::ui::state::address::Route;
+use lockscope::ui::state::saved_store::{Memory, OLD_KEY};
+use lockscope::ui::state::settings::Settings;
+use lockscope::ui::state::{State, saved_format};
 use lockscope::ui::strings;
 use serde_json::Value;
 use support::{RELEASED, lessons_in, words};
@@ -199,8 +198,8 @@ fn in_full(lesson: &Value) -> Value {
 fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
     let storage = json(&text("kept/localStorage.json"));
     let work = storage[OLD_KEY].as_str().expect("it is a text");
-    for (id, kept) in saved::read(work).expect("it can be read") {
-        let again = saved::write([(id.as_str(), &kept)].into_iter()).to_string();
+    for (id, kept) in saved_format::read(work).expect("it can be read") {
+        let again = saved_format::write([(id.as_str(), &kept)].into_iter()).to_string();
         let was = in_full(&json(work)["lessons"][&id]);
         let now = in_full(&json(&again)["lessons"][&id]);
         assert_eq!(lost(&was, &now, &id), Vec::<String>::new());

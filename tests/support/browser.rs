@@ -4,7 +4,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use lockscope::ui::memory::Shelf;
+use lockscope::ui::state::saved_store::Shelf;
 
 /// The storage of one browser. It outlives the tabs.
 pub struct Browser {

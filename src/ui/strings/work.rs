@@ -1,7 +1,7 @@
 //! User interface strings for branches, saved work, comparison and exhaustive search.
 
 use crate::run::MOST_UNNAMED;
-use crate::ui::memory::Came;
+use crate::ui::state::saved_store::Came;
 
 // Branches.
 

@@ -1,0 +1,200 @@
+//! Persists a learner's work in local storage. Loads when a lesson opens, saves after changes, and
+//! merges writes from other tabs.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, Storage};
+use yew::{UseReducerDispatcher, hook, use_effect_with};
+
+use super::{Listener, window};
+use crate::ui::state::saved_store::{KEY, Keeping, Memory, OLD_KEY, Shelf};
+use crate::ui::state::{Action, State};
+use crate::ui::view::lesson_page::Model;
+use crate::ui::view::widgets::Same;
+use crate::ui::{browser, strings};
+
+/// The delay before saving a change, in milliseconds.
+const WAITS: u32 = 150;
+/// The session storage key for the tab's id.
+const TAB_KEY: &str = "lockscope.tab";
+
+type To = UseReducerDispatcher<Model>;
+
+thread_local! {
+    /// The in-memory copy of the learner's work.
+    static MEMORY: RefCell<Memory> = RefCell::default();
+    /// This tab's id, and its id before the last reload.
+    static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
+    /// The pending write.
+    static NEXT: RefCell<Option<(Timeout, Same<State>, To)>> = const { RefCell::new(None) };
+}
+
+/// Local storage. Blocked storage reads as empty and refuses writes.
+struct Local(Option<Storage>);
+
+impl Shelf for Local {
+    fn names(&self) -> Vec<String> {
+        let Some(storage) = &self.0 else { return Vec::new() };
+        let count = storage.length().unwrap_or(0);
+        (0..count).filter_map(|i| storage.key(i).ok().flatten()).collect()
+    }
+
+    fn get(&self, name: &str) -> Option<String> {
+        self.0.as_ref()?.get_item(name).ok()?
+    }
+
+    fn set(&self, name: &str, text: &str) -> bool {
+        self.0.as_ref().is_some_and(|storage| storage.set_item(name, text).is_ok())
+    }
+
+    fn remove(&self, name: &str) {
+        if let Some(storage) = &self.0 {
+            let _ = storage.remove_item(name);
+        }
+    }
+}
+
+fn with_memory<T>(call: impl FnOnce(&mut Memory, &Local) -> T) -> T {
+    let local = Local(window().and_then(|w| w.local_storage().ok().flatten()));
+    MEMORY.with_borrow_mut(|memory| call(memory, &local))
+}
+
+/// The warning about unsaved work, if any. The flag says whether discarding unreadable data would
+/// help.
+pub fn keeping() -> Option<(String, bool)> {
+    with_memory(|memory, local| match &memory.keeping {
+        Keeping::All => None,
+        Keeping::NoMore if local.0.is_none() => Some((strings::KEEPS_NOTHING.into(), false)),
+        Keeping::NoMore => Some((strings::KEEPS_NO_MORE.into(), false)),
+        Keeping::Foreign(why) => Some((strings::keeps_foreign(why), true)),
+    })
+}
+
+fn tabs() -> [u64; 2] {
+    let [now, before] = TABS.get();
+    if now != 0 {
+        return [now, before];
+    }
+    let session = window().and_then(|w| w.session_storage().ok().flatten());
+    let was = session.as_ref().and_then(|s| s.get_item(TAB_KEY).ok().flatten());
+    let was = was.and_then(|text| text.parse().ok()).unwrap_or(0);
+    // Always create a new id, so that a duplicated tab differs from its original.
+    let new = (js_sys::Math::random() * 9_007_199_254_740_991.0) as u64 + 1;
+    if let Some(session) = session {
+        let _ = session.set_item(TAB_KEY, &new.to_string());
+    }
+    TABS.set([new, was]);
+    [new, was]
+}
+
+/// Loads the lesson's saved work into the state.
+pub fn recall(state: State) -> State {
+    let kept = with_memory(|memory, local| memory.recall(local, &state.lesson.id));
+    state.recall(kept, &tabs())
+}
+
+/// Merges the state's work into storage, and passes other tabs' changes to the page.
+fn write(state: &State, to: &To) {
+    let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
+    let all = with_memory(|memory, local| memory.keep(local, &state.lesson.id, &kept));
+    // Also dispatch when the storage status changes, so that the page shows the warning.
+    if all != kept || keeping() != was {
+        to.dispatch(Action::TakeOver(Rc::new(all)));
+    }
+}
+
+fn flush() {
+    if let Some((timer, state, to)) = NEXT.take() {
+        drop(timer);
+        write(&state, &to);
+    }
+}
+
+/// Saves changes, and merges changes from other tabs.
+#[hook]
+pub fn use_store(state: &Same<State>, to: &To) {
+    let (now, sender) = (state.clone(), to.clone());
+    let due = (!state.playing && state.hold.is_none()).then_some(state.keeps);
+    use_effect_with(due, move |due| {
+        if due.is_some_and(|keeps| keeps > 0) {
+            NEXT.set(Some((Timeout::new(WAITS, flush), now, sender)));
+        }
+    });
+    let latest = state.clone();
+    let sender = to.clone();
+    use_effect_with((), move |()| {
+        let id = latest.lesson.id.clone();
+        let listeners = window().map(|window| {
+            let hear = move |event: web_sys::Event| {
+                let key =
+                    js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
+                if key.is_some_and(|key| key == OLD_KEY || key.strip_prefix(KEY) == Some(&id)) {
+                    let kept = with_memory(|memory, local| memory.recall(local, &id));
+                    sender.dispatch(Action::TakeOver(Rc::new(kept)));
+                }
+            };
+            let leave = |_: web_sys::Event| flush();
+            [Listener::new(&window, "storage", hear), Listener::new(&window, "pagehide", leave)]
+        });
+        move || {
+            flush();
+            drop(listeners);
+        }
+    });
+}
+
+/// Offers all saved work as a download. Returns whether that succeeded.
+pub fn save_file(state: &State) -> bool {
+    let kept = state.to_keep(tabs()[0]);
+    let file = with_memory(|memory, local| {
+        memory.keep(local, &state.lesson.id, &kept);
+        memory.file(local)
+    });
+    browser::save("lockscope-branches.json", "application/json", &file)
+}
+
+/// Imports the file chosen in this field and reports the result.
+pub fn load_file(
+    field: &HtmlInputElement,
+    state: Same<State>,
+    to: To,
+    tell: impl Fn(String) + 'static,
+) {
+    let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+    // The same file may be chosen again.
+    field.set_value("");
+    wasm_bindgen_futures::spawn_local(async move {
+        let read = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
+        let Ok(bytes) = read.map(|buffer| js_sys::Uint8Array::new(&buffer).to_vec()) else {
+            return tell(strings::not_imported(strings::UNREADABLE));
+        };
+        flush();
+        // The current run counts as saved work, even before its first change.
+        let (id, own) = (&state.lesson.id, state.to_keep(tabs()[0]));
+        let (came, kept) = with_memory(|memory, local| {
+            memory.keep(local, id, &own);
+            (memory.load(local, &bytes), memory.recall(local, id))
+        });
+        to.dispatch(Action::TakeOver(Rc::new(kept)));
+        tell(came.map_or_else(
+            |why| strings::not_imported(&why),
+            |came| strings::imported(&came, id, keeping().is_none()),
+        ));
+    });
+}
+
+/// Deletes unreadable stored data, then saves again.
+pub fn discard(state: &State, to: &To) {
+    with_memory(|memory, local| memory.discard(local));
+    write(state, to);
+    // Trigger a render to remove the warning.
+    to.dispatch(Action::TakeOver(Rc::default()));
+}
+
+/// The event's target as an input element.
+pub fn field(event: &yew::Event) -> Option<HtmlInputElement> {
+    event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok())
+}

@@ -1,0 +1,196 @@
+//! The announcement queue: filters and paces screen reader messages for the live region.
+//!
+//! The queue reads no clock. Callers pass the time in milliseconds.
+
+use super::settings::Telling;
+
+/// The minimum interval between announcements during playback.
+pub const PACE: u64 = 1500;
+/// The time that the playhead must rest before its position is announced.
+pub const STILL: u64 = 500;
+
+/// A request for an announcement.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Wish {
+    /// The learner went to an event.
+    Step {
+        /// The event's sentence.
+        words: String,
+        /// Whether the event is a decision.
+        decision: bool,
+    },
+    /// Playback passed a decision or stopped.
+    Passed {
+        /// The event's kind. A new request replaces a pending one of the same kind.
+        kind: &'static str,
+        /// The event's sentence.
+        words: String,
+    },
+    /// The learner is scrubbing.
+    Moving,
+    /// A learner's action has completed.
+    Done(String),
+}
+
+/// An announcement that is due.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Saying {
+    /// A fixed text.
+    Words(String),
+    /// A summary of the situation, generated at announcement time.
+    Summary,
+}
+
+/// The announcement queue.
+#[derive(Clone, Default, Debug)]
+pub struct Voice {
+    /// The text to announce immediately.
+    now: Option<String>,
+    waiting: Vec<(&'static str, String)>,
+    still: Option<u64>,
+    last: Option<u64>,
+}
+
+impl Voice {
+    /// Queues a request.
+    pub fn wish(&mut self, now: u64, telling: Telling, wish: Wish) {
+        // Pending announcements describe a position that the learner has left.
+        if !matches!(wish, Wish::Passed { .. }) {
+            self.waiting.clear();
+            self.still = None;
+            self.now = None;
+        }
+        match wish {
+            _ if telling == Telling::Off => {}
+            Wish::Step { decision: false, .. } if telling == Telling::Decisions => {}
+            Wish::Step { words, .. } | Wish::Done(words) => self.now = Some(words),
+            Wish::Moving => self.still = Some(now + STILL),
+            Wish::Passed { kind, words } => match self.waiting.iter_mut().find(|w| w.0 == kind) {
+                Some(waits) => waits.1 = words,
+                None => self.waiting.push((kind, words)),
+            },
+        }
+    }
+
+    /// Takes the next due announcement. Call until it returns `None`.
+    pub fn due(&mut self, now: u64) -> Option<Saying> {
+        if let Some(words) = self.now.take() {
+            self.last = Some(now);
+            return Some(Saying::Words(words));
+        }
+        if self.still.is_some_and(|at| at <= now) {
+            (self.still, self.last) = (None, Some(now));
+            return Some(Saying::Summary);
+        }
+        if self.waiting.is_empty() || self.free() > now {
+            return None;
+        }
+        self.last = Some(now);
+        Some(Saying::Words(self.waiting.remove(0).1))
+    }
+
+    /// The time when the next announcement is due.
+    pub fn next(&self) -> Option<u64> {
+        let free = (!self.waiting.is_empty()).then(|| self.free());
+        self.still.into_iter().chain(free).min()
+    }
+
+    fn free(&self) -> u64 {
+        self.last.map_or(0, |last| last + PACE)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Saying, Voice, Wish};
+    use crate::ui::state::settings::Telling;
+
+    fn passed(kind: &'static str, words: &str) -> Wish {
+        Wish::Passed { kind, words: words.into() }
+    }
+
+    fn step(words: &str, decision: bool) -> Wish {
+        Wish::Step { words: words.into(), decision }
+    }
+
+    /// Replays timed requests and returns timed announcements. Polls only as often as the page
+    /// does.
+    fn told(telling: Telling, script: &[(u64, Wish)]) -> Vec<String> {
+        let mut voice = Voice::default();
+        let mut said = Vec::new();
+        let mut turn = |voice: &mut Voice, at: u64| {
+            while let Some(saying) = voice.due(at) {
+                said.push(match saying {
+                    Saying::Words(words) => format!("{at} {words}"),
+                    Saying::Summary => format!("{at} (summary)"),
+                });
+            }
+        };
+        for (at, wish) in script {
+            while let Some(next) = voice.next().filter(|next| next < at) {
+                turn(&mut voice, next);
+            }
+            voice.wish(*at, telling, wish.clone());
+            turn(&mut voice, *at);
+        }
+        while let Some(next) = voice.next() {
+            turn(&mut voice, next);
+        }
+        said
+    }
+
+    #[test]
+    fn a_step_is_told_once_and_at_once() {
+        let script = [(0, step("a", false)), (10, step("b", true)), (20, step("b", true))];
+        assert_eq!(told(Telling::Events, &script), ["0 a", "10 b", "20 b"]);
+    }
+
+    #[test]
+    fn while_it_plays_the_newest_of_each_kind_is_told_and_one_in_a_second_and_a_half() {
+        let script = [
+            (100, passed("grant", "grant 41")),
+            (200, passed("expire", "41 expires")),
+            (300, passed("grant", "grant 42")),
+            (400, passed("accept", "first write")),
+            (900, passed("grant", "grant 43")),
+            (4000, passed("accept", "second write")),
+        ];
+        let said = told(Telling::Events, &script);
+        assert_eq!(
+            said,
+            ["100 grant 41", "1600 41 expires", "3100 grant 43", "4600 second write"],
+            "the first write waited when the second one came"
+        );
+    }
+
+    #[test]
+    fn a_step_makes_what_waits_untold() {
+        let script = [
+            (0, passed("grant", "grant 41")),
+            (100, passed("expire", "41 expires")),
+            (200, step("back", false)),
+        ];
+        assert_eq!(told(Telling::Events, &script), ["0 grant 41", "200 back"]);
+    }
+
+    #[test]
+    fn moving_is_silent_until_it_has_been_still_for_half_a_second() {
+        let script = [(0, Wish::Moving), (300, Wish::Moving), (700, Wish::Moving)];
+        assert_eq!(told(Telling::Events, &script), ["1200 (summary)"]);
+        let script = [(0, Wish::Moving), (300, step("there", false))];
+        assert_eq!(told(Telling::Events, &script), ["300 there"]);
+    }
+
+    #[test]
+    fn the_reader_chooses_how_much_is_told() {
+        let script = [
+            (0, step("small", false)),
+            (10, step("large", true)),
+            (20, Wish::Done("paused".into())),
+            (5000, Wish::Moving),
+        ];
+        assert!(told(Telling::Off, &script).is_empty());
+        assert_eq!(told(Telling::Decisions, &script), ["10 large", "20 paused", "5500 (summary)"]);
+        assert_eq!(told(Telling::Events, &script).len(), 4);
+    }
+}

@@ -1,0 +1,156 @@
+//! State of a comparison between two runs of a lesson: their divergence and outcomes.
+
+use std::rc::Rc;
+
+use super::State;
+use super::branches::name_of;
+use super::shown_run::Head;
+use crate::diagram::{self, Element, Layout, Still};
+use crate::narrate::{self, Count, Headline};
+use crate::run::{Course, Parting, Run};
+use crate::sim::{EventId, Micros};
+use crate::ui::strings;
+
+/// The space above the divergence, in pixels.
+const ABOVE: i32 = 120;
+
+/// The run to compare the current run with.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Against {
+    /// A branch, by its id.
+    Branch(u64),
+    /// The same run with one defence switched the other way.
+    Defence(usize),
+}
+
+/// One of the two runs.
+#[derive(Debug)]
+pub struct Side {
+    /// The display name.
+    pub name: String,
+    /// The inputs that determine the run.
+    pub course: Course,
+    /// The run, or the reason why it cannot be simulated.
+    pub run: Result<Run, String>,
+}
+
+/// A comparison of two runs.
+#[derive(Debug)]
+pub struct Versus {
+    /// The comparison's title.
+    pub title: String,
+    /// The two runs. The current run comes first, or for a defence, the run with the defence on.
+    pub sides: [Side; 2],
+    /// The names of the two runs in sentences.
+    pub called: [&'static str; 2],
+    /// The divergence. `None` if the runs are equal or one cannot be simulated.
+    pub parting: Option<Parting>,
+}
+
+impl Versus {
+    /// Compares the run on screen with another one.
+    pub fn of(state: &State, against: &Against) -> Option<Versus> {
+        let own = state.course();
+        let side = |name: String, course: Course| {
+            let run = state.run_of(&course);
+            Side { name, course, run }
+        };
+        let (title, sides, called) = match against {
+            Against::Branch(id) => {
+                let other = state.kept.branches.get(*id)?;
+                let here = state.kept.branches.get(state.branch);
+                let name = here.map_or_else(|| name_of(&state.lesson, &own), |b| state.name_of(b));
+                let (one, two) =
+                    (side(name, own), side(state.name_of(other), other.course.clone()));
+                (strings::COMPARED.into(), [one, two], strings::HERE_AND_THERE)
+            }
+            Against::Defence(index) => {
+                let defence = state.lesson.defences.get(*index)?;
+                let (mut on, mut off) = (own.clone(), own);
+                Rc::make_mut(&mut off.edits).retain(|e| *e != defence.edit.text);
+                if !on.edits.contains(&defence.edit.text) {
+                    Rc::make_mut(&mut on.edits).push(defence.edit.text.clone());
+                }
+                let both = [side(strings::ON.into(), on), side(strings::OFF.into(), off)];
+                (defence.title.clone(), both, strings::WITH_AND_WITHOUT)
+            }
+        };
+        let parting = match (&sides[0].run, &sides[1].run) {
+            (Ok(one), Ok(other)) => Parting::of(one, other),
+            _ => None,
+        };
+        Some(Versus { title, sides, called, parting })
+    }
+
+    /// Both runs, if both could be simulated.
+    pub fn runs(&self) -> Option<[&Run; 2]> {
+        match (&self.sides[0].run, &self.sides[1].run) {
+            (Ok(one), Ok(other)) => Some([one, other]),
+            _ => None,
+        }
+    }
+
+    /// Describes the divergence.
+    pub fn words(&self) -> String {
+        match self.runs() {
+            Some([one, other]) => narrate::parting(one, other, self.parting.as_ref(), self.called),
+            None => {
+                let why = self.sides.iter().find_map(|s| s.run.as_ref().err());
+                why.map_or_else(String::new, |why| strings::cannot_compare(why))
+            }
+        }
+    }
+
+    /// Both verdicts.
+    pub fn verdicts(&self) -> Option<[Headline; 2]> {
+        self.runs().map(|runs| runs.map(narrate::headline))
+    }
+
+    /// The counts that differ.
+    pub fn figures(&self) -> Vec<(Count, Count)> {
+        self.runs().map_or_else(Vec::new, |[one, other]| narrate::differing(one, other))
+    }
+
+    /// A side's first differing event.
+    pub fn place(&self, side: usize) -> Option<u32> {
+        let parting = self.parting.as_ref()?;
+        let event = if side == 0 { parting.here } else { parting.there };
+        event.map(|e| e.0)
+    }
+
+    /// Both diagrams at the same scale, starting shortly before the divergence.
+    pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
+        let runs = self.runs()?;
+        let pictures = diagram::layout_both(runs, &Layout { width, ..Layout::default() });
+        let from = self.parting.map_or(Micros::ZERO, |p| p.at);
+        let top = pictures.iter().map(|p| (p.y_of(from) - ABOVE).max(p.header_height)).min();
+        let bottom = pictures.iter().map(|p| p.height).max();
+        let marks = self.parting.map_or([None, None], |p| [p.here, p.there]);
+        let mut sides =
+            runs.into_iter().zip(&pictures).zip(marks).map(|((run, picture), event)| {
+                let highlight = event.map(|e| shown(run, e)).unwrap_or_default();
+                let rule = self.parting.map(|p| p.at);
+                diagram::still(
+                    run,
+                    picture,
+                    &Still { top, bottom, rule, highlight, ..Still::default() },
+                )
+            });
+        Some([sides.next()?, sides.next()?])
+    }
+
+    /// The initial playhead when the learner opens a side.
+    pub fn head(&self, side: usize) -> Head {
+        let run = self.sides.get(side).and_then(|s| s.run.as_ref().ok());
+        let event = self.place(side);
+        let at = run.zip(event).and_then(|(r, e)| r.record.events.get(e as usize)).map(|e| e.at);
+        Head { event: at.and(event), at: at.unwrap_or_default() }
+    }
+}
+
+/// The events to highlight: this event and the sending of its message.
+fn shown(run: &Run, event: EventId) -> Vec<EventId> {
+    let message = run.record.event(event).message();
+    let sent = message.map(|m| run.record.message(m).sent);
+    [Some(event), sent].into_iter().flatten().collect()
+}

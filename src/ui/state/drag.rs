@@ -1,0 +1,368 @@
+//! State for changing an edit's times by dragging in the diagram, nudging or typing.
+
+use std::rc::Rc;
+
+use super::shown_run::{Head, Show, picture, picture_frozen, simulated};
+use super::{Action, Snapshot, State};
+use crate::diagram::{Frozen, Point};
+use crate::narrate;
+use crate::run::{Action as Deed, Span, Whom};
+use crate::sim::{EventId, Micros, ProcId, What};
+use crate::ui::strings;
+
+/// The minimum and maximum duration. The maximum also limits start times.
+const SHORTEST: Micros = Micros::from_millis(1);
+const LONGEST: Micros = Micros::from_secs(600);
+/// Dragging snaps to this many microseconds, or to a millisecond in fine mode.
+const GRAIN: u64 = 10_000;
+const FINE: u64 = 1_000;
+
+/// Identifies one time value of an edit.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Number {
+    /// The index of the edit.
+    pub edit: usize,
+    /// The time value within that edit.
+    pub span: Span,
+}
+
+/// A drag handle on the start or end of a pause.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Grip {
+    /// The value to change: the start time for a start handle, the duration for an end handle.
+    pub number: Number,
+    /// The paused node.
+    pub node: ProcId,
+    /// The handle's position in the diagram.
+    pub point: Point,
+    /// The length of the pause.
+    pub length: Micros,
+}
+
+/// A drag in progress.
+#[derive(Clone, Debug)]
+pub struct Hold {
+    /// The value that the drag changes.
+    pub number: Number,
+    /// The current time of the dragged edge.
+    pub edge: Micros,
+    map: Rc<Frozen>,
+    /// The time that the value is measured from.
+    from: Micros,
+    show: Rc<Show>,
+    before: Snapshot,
+}
+
+impl Hold {
+    /// The playhead before the drag.
+    pub(crate) fn before_head(&self) -> Head {
+        self.before.head
+    }
+
+    /// The diagram's height before the drag. The diagram never gets shorter than this during the
+    /// drag.
+    pub fn height(&self) -> i32 {
+        self.show.picture.height
+    }
+}
+
+impl Show {
+    /// The first event, start time, node and duration of an edit's pause in this run.
+    fn pause(&self, edit: usize) -> Option<(EventId, Micros, ProcId, Micros)> {
+        let Deed::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
+            return None;
+        };
+        let id = (*self.run.edit_events.get(edit)?)?;
+        let event = self.run.record.events.get(id.0 as usize)?;
+        Some((id, event.at, event.node, *span))
+    }
+
+    /// An edit's current time values. A triggered pause reports its trigger's time, if the trigger
+    /// fires.
+    pub fn numbers(&self, edit: usize) -> Vec<(Number, Micros)> {
+        let Some(written) = self.run.compiled.edits.get(edit) else { return Vec::new() };
+        let mut spans = written.spans();
+        if !spans.iter().any(|s| s.0 == Span::Moment)
+            && let Some((_, at, ..)) = self.pause(edit)
+        {
+            spans.insert(0, (Span::Moment, at));
+        }
+        spans.into_iter().map(|(span, time)| (Number { edit, span }, time)).collect()
+    }
+
+    /// The current value of one of an edit's times.
+    pub fn number(&self, number: Number) -> Option<Micros> {
+        let found = self.numbers(number.edit).into_iter().find(|n| n.0 == number);
+        found.map(|n| n.1)
+    }
+
+    /// The drag handles of pauses up to `until`, in edit order.
+    pub fn grips(&self, until: Micros) -> Vec<Grip> {
+        let mut grips = Vec::new();
+        for edit in 0..self.run.compiled.edits.len() {
+            let Some((id, start, node, length)) = self.pause(edit) else { continue };
+            let Some(lane) = self.picture.lanes.get(usize::from(node.0)) else { continue };
+            let end = start.plus(length);
+            let rest = self.run.record.events.iter().skip(id.0 as usize);
+            let resumed = rest.filter(|e| e.node == node && matches!(e.what, What::Resume));
+            // When pauses overlap, only the one that ends last gets an end handle.
+            let ends = resumed.map(|e| e.at).next() == Some(end);
+            let edges = [(Span::Moment, start, true), (Span::Length, end, ends)];
+            for (span, at, there) in edges {
+                if there && at <= until {
+                    let point = Point { x: lane.x, y: self.picture.y_of(at) };
+                    grips.push(Grip { number: Number { edit, span }, node, point, length });
+                }
+            }
+        }
+        grips
+    }
+}
+
+impl State {
+    /// The current drag handles. The dragged handle stays under the pointer even when the run
+    /// changes.
+    pub fn grips(&self) -> Vec<Grip> {
+        let mut grips = match self.head.event {
+            Some(_) => self.show.grips(self.head.at),
+            None => Vec::new(),
+        };
+        let Some(hold) = &self.hold else { return grips };
+        let y = hold.map.y_of(hold.edge);
+        match grips.iter_mut().find(|g| g.number == hold.number) {
+            Some(grip) => grip.point.y = y,
+            None => {
+                let held = hold.show.grips(Micros(u64::MAX)).into_iter();
+                if let Some(grip) = held.into_iter().find(|g| g.number == hold.number) {
+                    grips.push(Grip { point: Point { y, ..grip.point }, ..grip });
+                }
+            }
+        }
+        grips
+    }
+
+    /// Ends a drag or a series of nudges when another action arrives.
+    pub(crate) fn settle(&mut self, action: &Action) {
+        match action {
+            Action::Width(_) | Action::Notice(_) | Action::Seen | Action::TakeOver(_) => return,
+            Action::Drag(..) | Action::Cancel => return,
+            _ => self.let_go(),
+        }
+        let goes_on = matches!(action, Action::Nudge(number, _) if self.nudged == Some(*number));
+        if !goes_on {
+            self.nudged = None;
+        }
+    }
+
+    pub(crate) fn take_hand(&mut self, action: Action) {
+        match action {
+            Action::Grab(number) => self.grab(number),
+            Action::Drag(y, fine) => self.drag(y, fine),
+            Action::Cancel => self.cancel(),
+            Action::Nudge(number, by) => self.nudge(number, by),
+            Action::Type(number, text) => self.typed = Some((number, text, false)),
+            Action::Enter(number) => self.enter(number),
+            Action::Open(edits, event) => self.open_run(edits, event),
+            other => self.take_work(other),
+        }
+    }
+
+    /// Shows the run with these edits at `event`, or at the deciding event if that is later.
+    fn open_run(&mut self, edits: Vec<String>, event: u32) {
+        self.edit(self.variant, edits, None, String::new());
+        let event = event.max(self.show.decided);
+        self.jump_and_say(self.show.head(Some(event)));
+        self.found = None;
+    }
+
+    fn grab(&mut self, number: Number) {
+        let Some((_, start, ..)) = self.show.pause(number.edit) else { return };
+        let Some(value) = self.show.number(number) else { return };
+        let Some(edit) = self.show.run.compiled.edits.get(number.edit) else { return };
+        // To map times beyond the edge, simulate the run with the edge moved out of reach.
+        let (mut edits, from) = (self.edits.clone(), self.count_from(number.span, start));
+        let Some(text) = edits.get_mut(number.edit) else { return };
+        match number.span {
+            Span::Length => *text = edit.with(Span::Length, LONGEST).to_string(),
+            _ => {
+                edits.remove(number.edit);
+            }
+        }
+        let Ok(beyond) = simulated(&self.lesson, self.variant, &edits) else { return };
+        let edge = from.plus(value);
+        let map = Rc::new(Frozen::of(&self.show.picture, edge, &beyond));
+        self.playing = false;
+        self.stopped = None;
+        self.typed = None;
+        let (show, before) = (self.show.clone(), self.snapshot());
+        self.hold = Some(Hold { number, edge, map, from, show, before });
+    }
+
+    fn count_from(&self, span: Span, start: Micros) -> Micros {
+        if span == Span::Length { start } else { Micros::ZERO }
+    }
+
+    fn drag(&mut self, y: i32, fine: bool) {
+        let Some(hold) = self.hold.clone() else { return };
+        let grain = if fine { FINE } else { GRAIN };
+        let asked = hold.map.time_of(y).0.saturating_sub(hold.from.0);
+        let value = within(hold.number.span, Micros((asked + grain / 2) / grain * grain));
+        if self.show.number(hold.number) == Some(value) {
+            return;
+        }
+        let Some(edits) = self.edits_with(hold.number, value) else { return };
+        let (edge, width) = (hold.from.plus(value), self.show.picture.room);
+        let lay_out = |run: &_| picture_frozen(run, width, &hold.map, edge);
+        let show = Show::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
+        let Ok(show) = show else { return };
+        // The playhead stays where it was before the drag, or follows the edge beyond that.
+        let head = hold.show.seen_in(&show, hold.before.head);
+        let head = if head.at < edge { show.head_at(edge) } else { head };
+        self.show = Rc::new(show);
+        self.edits = edits;
+        self.jump(head);
+        self.hold = Some(Hold { edge, ..hold });
+    }
+
+    /// Commits a drag: lays the diagram out again and records a single undo step.
+    fn let_go(&mut self) {
+        let Some(hold) = self.hold.take() else { return };
+        if self.edits == *hold.before.course.edits {
+            self.put_back(hold);
+            return;
+        }
+        let mut show = (*self.show).clone();
+        show.picture = Rc::new(picture(&show.run, show.picture.room));
+        self.show = Rc::new(show);
+        self.jumps += 1;
+        self.wrong = None;
+        self.remember(hold.before);
+        let words = self.told(hold.number);
+        self.done(words);
+    }
+
+    fn cancel(&mut self) {
+        if let Some(hold) = self.hold.take() {
+            self.put_back(hold);
+        }
+    }
+
+    fn put_back(&mut self, hold: Hold) {
+        self.show = hold.show;
+        self.edits.clone_from(&hold.before.course.edits);
+        self.head = hold.before.head;
+        self.jumps += 1;
+    }
+
+    fn edits_with(&self, number: Number, value: Micros) -> Option<Vec<String>> {
+        let edit = self.show.run.compiled.edits.get(number.edit)?;
+        let mut edits = self.edits.clone();
+        *edits.get_mut(number.edit)? = edit.with(number.span, value).to_string();
+        Some(edits)
+    }
+
+    fn set(&mut self, number: Number, value: Micros) {
+        let Some(edits) = self.edits_with(number, value) else { return };
+        self.typed = None;
+        if edits == self.edits {
+            return;
+        }
+        self.edit(self.variant, edits, None, String::new());
+        let words = self.told(number);
+        self.done(words);
+    }
+
+    fn nudge(&mut self, number: Number, by: i64) {
+        let Some(value) = self.show.number(number) else { return };
+        let value = within(number.span, Micros(value.0.saturating_add_signed(by)));
+        // Merge consecutive nudges into one undo step.
+        let first = (self.nudged == Some(number)).then(|| self.past.pop()).flatten();
+        let count = self.past.len();
+        self.set(number, value);
+        match (first, self.past.len() > count) {
+            (Some(first), true) => {
+                if let Some(last) = self.past.last_mut() {
+                    *last = first;
+                }
+            }
+            (Some(first), false) => self.past.push(first),
+            (None, _) => {}
+        }
+        self.nudged = Some(number);
+    }
+
+    fn enter(&mut self, number: Number) {
+        let Some((typed, text, _)) = self.typed.clone().filter(|t| t.0 == number) else { return };
+        match read(number, &text) {
+            Some(value) => self.set(number, value),
+            None => self.typed = Some((typed, text, true)),
+        }
+    }
+
+    /// The announcement for a changed value, with the verdict if that is already known.
+    fn told(&self, number: Number) -> String {
+        let value = self.show.number(number).map_or_else(String::new, narrate::span);
+        let label = self.label(number);
+        match self.verdict() {
+            Some(verdict) => format!("{label}: {value}. {}", verdict.word),
+            None => format!("{label}: {value}."),
+        }
+    }
+
+    /// The label of a time value: `Length of the pause of Client A`.
+    pub fn label(&self, number: Number) -> String {
+        let Some(edit) = self.show.run.compiled.edits.get(number.edit) else {
+            return String::new();
+        };
+        let names = self.show.run.names();
+        let label =
+            |id: &String| names.find(id).map_or(id.clone(), |p| names.node(p).label.clone());
+        let thing = match &edit.action {
+            Deed::Halt(whom, ..) => {
+                let node = names.find(whom.node());
+                let label = node.map_or(whom.node(), |p| &names.node(p).label);
+                match whom {
+                    Whom::Process(how, _) => strings::a_stop_of(*how, label),
+                    Whom::Task(_, task) => strings::a_pause_of(&format!("{task}, {label}")),
+                }
+            }
+            Deed::Crash(node, ..) => strings::a_crash_of(&label(node)),
+            Deed::Clock(node, ..) | Deed::Rate(node, ..) => strings::a_clock_of(&label(node)),
+            Deed::Duplicate(from, to, n, _) => strings::a_copy_of(&label(from), &label(to), *n),
+            Deed::Restart(node, _) => strings::a_restart_of(&label(node)),
+            Deed::Cut(..) => strings::A_CUT.into(),
+            Deed::Heal(..) => strings::A_HEALING.into(),
+            Deed::Delay(from, to, n, _) => strings::a_delay_of(&label(from), &label(to), *n),
+            Deed::Set(key, ..) if number.span == Span::Value => return key.clone(),
+            Deed::Set(key, ..) => strings::a_change_of(key),
+            Deed::Send(..) => strings::A_TOKEN.into(),
+            _ => String::new(),
+        };
+        strings::number(number.span, &thing)
+    }
+}
+
+/// Clamps a time value to its allowed range.
+fn within(span: Span, time: Micros) -> Micros {
+    let least = if span == Span::Moment { Micros::ZERO } else { SHORTEST };
+    time.clamp(least, LONGEST)
+}
+
+/// Parses a typed time value. Returns `None` if the text is invalid or out of range.
+pub fn read(number: Number, text: &str) -> Option<Micros> {
+    seconds(text).filter(|value| within(number.span, *value) == *value)
+}
+
+/// Parses typed seconds: `12`, `0.5`, `0,5`, `250 ms`.
+pub fn seconds(text: &str) -> Option<Micros> {
+    let text: String = text.chars().filter(|c| !c.is_whitespace()).collect();
+    let text = text.replace(',', ".");
+    Micros::parse(&text).or_else(|| Micros::parse(&format!("{text}s")))
+}
+
+/// Formats seconds for a field: `11.284`.
+pub fn in_seconds(time: Micros) -> String {
+    let (whole, rest) = (time.0 / 1_000_000, time.0 % 1_000_000);
+    let text = format!("{whole}.{rest:06}");
+    text.trim_end_matches('0').trim_end_matches('.').to_string()
+}

@@ -1,0 +1,130 @@
+//! Edit history: applies edits to the current run, with undo and redo.
+
+use std::rc::Rc;
+
+use super::State;
+use super::shown_run::{Head, Show};
+use crate::lesson::Level;
+use crate::run::Course;
+use crate::sim::Micros;
+use crate::ui::strings;
+
+/// The maximum depth of the undo stack.
+pub const MOST_UNDO: usize = 50;
+
+/// An undo or redo entry: a run and the learner's position in it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Snapshot {
+    /// The task, or `None` for the story.
+    pub level: Option<Level>,
+    /// The inputs that determine the run.
+    pub course: Course,
+    /// The playhead.
+    pub head: Head,
+}
+
+impl State {
+    /// Captures the current run and position for undo.
+    pub(crate) fn snapshot(&self) -> Snapshot {
+        Snapshot { level: self.level, course: self.course(), head: self.head }
+    }
+
+    /// Runs new edits if they are valid, and pushes the previous state onto the undo stack.
+    pub(crate) fn edit(
+        &mut self,
+        variant: usize,
+        edits: Vec<String>,
+        at: Option<Micros>,
+        words: String,
+    ) {
+        self.shown_solution = false;
+        let before = self.snapshot();
+        let width = self.show.picture.room;
+        match Show::of(&self.lesson, variant, &edits, &self.written, width) {
+            Ok(show) => {
+                let head = match at {
+                    Some(at) => show.head_at(at),
+                    None => self.show.seen_in(&show, self.head),
+                };
+                self.show = Rc::new(show);
+                self.variant = variant;
+                self.edits = edits;
+                self.jump(head);
+                self.remember(before);
+                self.wrong = None;
+                self.done(words);
+            }
+            Err((index, words)) => {
+                let text = edits.get(index).cloned().unwrap_or_default();
+                self.playing = false;
+                self.wrong = Some((text, words));
+            }
+        }
+    }
+
+    /// Pushes a snapshot onto the undo stack and clears the redo stack.
+    pub(crate) fn remember(&mut self, before: Snapshot) {
+        self.past.push(before);
+        if self.past.len() > MOST_UNDO {
+            self.past.remove(0);
+        }
+        self.future.clear();
+        self.typed = None;
+    }
+
+    pub(crate) fn undo(&mut self) {
+        let Some(back) = self.past.pop() else { return };
+        let now = self.snapshot();
+        if self.restore(back, strings::UNDONE) {
+            self.future.push(now);
+        }
+    }
+
+    pub(crate) fn redo(&mut self) {
+        let Some(back) = self.future.pop() else { return };
+        let now = self.snapshot();
+        if self.restore(back, strings::REDONE) {
+            self.past.push(now);
+        }
+    }
+
+    /// Restores a snapshot. Returns whether that succeeded.
+    pub(crate) fn restore(&mut self, back: Snapshot, words: &str) -> bool {
+        self.shown_solution = false;
+        // A stored snapshot may name a variant that the lesson no longer has.
+        let Some(variant) = self.variant_of(&back.course) else { return false };
+        let now = self.lesson.scenario.seed;
+        self.set_seed(back.course.seed.unwrap_or(self.own_seed));
+        let edits = &*back.course.edits;
+        let width = self.show.picture.room;
+        match Show::of(&self.lesson, variant, edits, &self.written, width) {
+            Ok(show) => {
+                self.variant = variant;
+                self.show = Rc::new(show);
+                self.edits.clone_from(edits);
+                // A stored snapshot may come from a lesson version with other tasks or another run
+                // length.
+                self.set_level(back.level.filter(|level| self.lesson.task(*level).is_some()));
+                let end = self.show.end();
+                self.jump(if back.head.event <= end.event { back.head } else { end });
+                self.wrong = None;
+                self.typed = None;
+                self.done(words.into());
+                true
+            }
+            Err((index, words)) => {
+                self.set_seed(now);
+                self.playing = false;
+                self.wrong = Some((edits.get(index).cloned().unwrap_or_default(), words));
+                false
+            }
+        }
+    }
+
+    /// Sets the seed for subsequent runs.
+    pub(crate) fn set_seed(&mut self, seed: u64) {
+        if self.lesson.scenario.seed != seed {
+            Rc::make_mut(&mut self.lesson).scenario.seed = seed;
+        }
+    }
+}

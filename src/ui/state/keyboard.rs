@@ -1,0 +1,170 @@
+//! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
+
+use super::selection::{See, View};
+use super::shown_run::Size;
+use super::{Action, SPEEDS, State};
+use crate::sim::ProcId;
+
+/// A key press with its modifiers.
+#[derive(Clone, Copy, Default, Debug)]
+#[allow(missing_docs, reason = "the names say it")]
+pub struct Press<'a> {
+    /// The browser's name for the key.
+    pub key: &'a str,
+    pub shift: bool,
+    pub ctrl: bool,
+    pub alt: bool,
+    pub meta: bool,
+    /// Whether this is an Apple keyboard, where the system reserves Ctrl with an arrow.
+    pub apple: bool,
+}
+
+/// A dialog.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Sheet {
+    /// The fault menu for the selected node, with an optional default fault.
+    Break(Option<Act>),
+    /// The dialog that jumps to a step by its number.
+    Go,
+}
+
+/// The fault that Enter injects in the fault menu.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Act {
+    /// Pauses the node.
+    Pause,
+    /// Crashes or restarts the node.
+    Crash,
+    /// Cuts or heals a link.
+    Cut,
+    /// Sets the node's clock.
+    Clock,
+}
+
+/// A panel that a digit key focuses, in digit order.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Part {
+    Log,
+    Diagram,
+    Program,
+    Knows,
+}
+
+/// The command that a key triggers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Deed {
+    /// Dispatches an action.
+    Do(Action),
+    /// Opens a dialog.
+    Open(Sheet),
+    /// Focuses a panel.
+    To(Part),
+    /// Focuses the first duration field in the edit list.
+    Length,
+    /// Copies the link.
+    Link,
+    /// Moves to the next or previous beat in presenter mode.
+    Turn(bool),
+    /// Blanks the screen.
+    Blank,
+    /// Leaves presenter mode.
+    Leave,
+}
+
+/// Maps a key press in a lesson to its command, if any. `letters` enables single-character
+/// shortcuts.
+pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
+    let Press { key, shift, ctrl, alt, meta, apple } = press;
+    let size = match (shift, if apple { alt } else { ctrl }) {
+        (true, _) => Size::Decision,
+        (_, true) => Size::Beat,
+        _ => Size::Event,
+    };
+    // Leave arrows with other modifiers to the browser, which uses them for history navigation.
+    let held = meta || if apple { ctrl } else { alt };
+    let act = |action| Some(Deed::Do(action));
+    match key {
+        "ArrowRight" if !held => return act(step(state, size, true)),
+        "ArrowLeft" if !held => return act(step(state, size, false)),
+        _ if ctrl || alt || meta => return None,
+        "Home" => return act(Action::Start),
+        "End" => return act(Action::End),
+        " " => return act(toggle(state)),
+        "PageDown" if state.present => return Some(Deed::Turn(true)),
+        "PageUp" if state.present => return Some(Deed::Turn(false)),
+        "Escape" if state.present => return Some(Deed::Leave),
+        "Escape" if state.look.chosen.is_some() || state.look.asked.is_some() => {
+            return act(Action::See(See::Clear));
+        }
+        "Escape" if state.look.eyes.is_some() => return act(Action::See(See::Eyes(None))),
+        _ if !letters => return None,
+        "k" | "K" => return act(toggle(state)),
+        "." | "b" | "B" if state.present => return Some(Deed::Blank),
+        _ if state.present => return None,
+        _ => {}
+    }
+    match key {
+        "," => faster(state, false),
+        "." => faster(state, true),
+        "e" | "E" => Some(Deed::Length),
+        "f" | "F" => act(Action::Defend(0)),
+        "[" => neighbour(state, false),
+        "]" => neighbour(state, true),
+        "g" | "G" => Some(Deed::Open(Sheet::Go)),
+        "i" | "I" => Some(Deed::Open(Sheet::Break(None))),
+        "p" | "P" => Some(Deed::Open(Sheet::Break(Some(Act::Pause)))),
+        "c" | "C" => Some(Deed::Open(Sheet::Break(Some(Act::Crash)))),
+        "t" | "T" => Some(Deed::Open(Sheet::Break(Some(Act::Clock)))),
+        "x" | "X" => Some(Deed::Open(Sheet::Break(Some(Act::Cut)))),
+        "1" => Some(Deed::To(Part::Log)),
+        "2" => Some(Deed::To(Part::Diagram)),
+        "3" => Some(Deed::To(Part::Program)),
+        "4" => Some(Deed::To(Part::Knows)),
+        "l" | "L" => Some(Deed::Link),
+        "w" | "W" => act(Action::See(See::Why(None))),
+        "v" | "V" if state.look.eyes.is_none() => act(Action::See(See::View(other_view(state)))),
+        "s" | "S" => act(Action::See(See::Eyes(other_eyes(state)))),
+        _ => None,
+    }
+}
+
+/// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
+/// switch runs.
+pub fn step(state: &State, size: Size, forward: bool) -> Action {
+    let told = state.level.is_none() && state.cards.sorting.is_none() && state.look.eyes.is_none();
+    match size {
+        Size::Beat if state.present => Action::Turn(forward),
+        Size::Beat if told => Action::Next(forward),
+        _ => Action::Step(size, forward),
+    }
+}
+
+fn other_view(state: &State) -> View {
+    match state.look.view {
+        View::Diagram => View::Topology,
+        View::Topology => View::Diagram,
+    }
+}
+
+/// Toggles between the selected node's perspective and the global view.
+fn other_eyes(state: &State) -> Option<ProcId> {
+    state.look.eyes.is_none().then_some(state.program)
+}
+
+fn toggle(state: &State) -> Action {
+    if state.playing { Action::Pause } else { Action::Play }
+}
+
+fn faster(state: &State, more: bool) -> Option<Deed> {
+    let now = SPEEDS.iter().position(|s| *s == state.speed)?;
+    let next = if more { now + 1 } else { now.checked_sub(1)? };
+    SPEEDS.get(next).map(|speed| Deed::Do(Action::Speed(*speed)))
+}
+
+fn neighbour(state: &State, forward: bool) -> Option<Deed> {
+    let nodes = state.nodes();
+    let now = nodes.iter().position(|n| n.0 == state.program).unwrap_or(0);
+    let next = if forward { now + 1 } else { now + nodes.len() - 1 } % nodes.len().max(1);
+    nodes.get(next).map(|n| Deed::Do(Action::Select(n.0)))
+}

@@ -1,0 +1,265 @@
+//! Builds a lesson's initial state from a link, and reports the link's unusable parts.
+
+use std::rc::Rc;
+
+use super::State;
+use super::address::nodes;
+use super::announcer::Wish;
+use super::branches::Verdicts;
+use super::cards::Cards;
+use super::debate::Hearing;
+use super::presenter::Tally;
+use super::saved_work::Kept;
+use super::selection::{Look, View};
+use super::shown_run::{Show, Size, simulated};
+use super::tasks::given;
+use crate::lesson::{Lesson, Level};
+use crate::run::link::{Mark, RULES, VERSION, run_mark};
+use crate::run::{MOST_EDITS, Run, lengthen};
+use crate::sim::ProcId;
+use crate::ui::strings;
+
+/// The diagram's width until the page has measured it.
+const FIRST_WIDTH: i32 = 640;
+
+/// A link's destination within a lesson.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Place {
+    /// The variant's name, unless it is the first variant.
+    pub variant: Option<String>,
+    /// All edits, if they differ from the variant's own.
+    pub edits: Option<Vec<String>>,
+    /// The edits in compact encoding. Decoding requires the lesson's nodes.
+    pub short: Option<String>,
+    /// The seed, if it differs from the lesson's.
+    pub seed: Option<u64>,
+    /// The last event that has happened.
+    pub event: Option<u32>,
+    /// Whether presenter mode is on.
+    pub present: bool,
+    /// The view to show.
+    pub view: View,
+    /// The node whose perspective to show.
+    pub eyes: Option<String>,
+    /// The task, or `None` for the story.
+    pub level: Option<Level>,
+    /// The result of the link's version and integrity check.
+    pub mark: Mark,
+    /// Unrecognised parts of the link.
+    pub unread: Vec<String>,
+}
+
+/// The edits that a variant begins with.
+pub fn own_edits(lesson: &Lesson, variant: usize) -> Vec<String> {
+    let found = lesson.variants.get(variant);
+    found.map(|v| v.edits.iter().map(|e| e.text.clone()).collect()).unwrap_or_default()
+}
+
+impl State {
+    /// Opens a lesson. Skips and reports the parts of the link that do not apply.
+    ///
+    /// # Errors
+    /// Explains why the lesson itself cannot run.
+    pub fn open(mut lesson: Lesson, place: &Place) -> Result<State, String> {
+        let mut notes = Vec::new();
+        let (variant, level) = wanted(&lesson, place, &mut notes);
+        let mut edits = edits_of(&lesson, variant, place, &mut notes);
+        let written = Rc::new(written(&lesson));
+        let own_seed = lesson.scenario.seed;
+        lesson.scenario.seed = place.seed.unwrap_or(own_seed);
+        let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
+        let head = show.head(place.event);
+        notes_on(place, &show, &mut notes);
+        let mut state = State {
+            said: vec![None; lesson.predictions.len()],
+            tallies: lesson.predictions.iter().map(|p| Tally::of(p.answers.len())).collect(),
+            vote: None,
+            blank: false,
+            look: Look { view: place.view, ..Look::default() },
+            present: place.present,
+            notice: None,
+            skipped: Vec::new(),
+            unopened: None,
+            looked: vec![None; lesson.predictions.len()],
+            solved: vec![false; lesson.tasks.len()],
+            toward: None,
+            shown_solution: false,
+            level,
+            cards: Cards::of(lesson.cards.len()),
+            hearing: Hearing::default(),
+            trial: None,
+            given: given(&lesson, level),
+            lesson: Rc::new(lesson),
+            variant,
+            edits,
+            written,
+            show: Rc::new(show),
+            head,
+            jumps: 0,
+            elsewhere: false,
+            seen: head.at,
+            playing: false,
+            size: Size::Event,
+            speed: 4,
+            stop_at_beats: true,
+            stopped: None,
+            turned: None,
+            told: None,
+            program: ProcId(0),
+            own_seed,
+            kept: Rc::default(),
+            branch: 0,
+            fresh: None,
+            deleted: None,
+            verdicts: Verdicts::default(),
+            keeps: 0,
+            versus: None,
+            notes,
+            wrong,
+            found: None,
+            hold: None,
+            nudged: None,
+            typed: None,
+            past: Vec::new(),
+            future: Vec::new(),
+            spoken: (0, Wish::Moving),
+        };
+        state.branch = state.course().id();
+        if let Some(id) = &place.eyes {
+            state.look_through(id);
+        }
+        Ok(state.recall(Kept::default(), &[]))
+    }
+
+    /// Switches to the perspective of the node with this id, if it exists.
+    fn look_through(&mut self, id: &str) {
+        match self.show.run.names().nodes.iter().position(|n| n.id == id) {
+            Some(node) => self.see_as(Some(ProcId(node as u16))),
+            None => self.notes.push(strings::no_node(id)),
+        }
+    }
+}
+
+type Written = [Option<Rc<Run>>];
+
+/// The runs that the beats are written for, by variant.
+fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
+    let has_beats = |name: &str| lesson.beats.iter().any(|b| b.variant == name);
+    let written = lesson.variants.iter().enumerate().map(|(i, v)| {
+        let run = || simulated(lesson, i, &own_edits(lesson, i)).ok().map(Rc::new);
+        has_beats(&v.name).then(run).flatten()
+    });
+    written.collect()
+}
+
+/// Runs a variant and drops invalid edits. Also returns the last invalid edit with its error.
+fn ran(
+    lesson: &Lesson,
+    variant: usize,
+    edits: &mut Vec<String>,
+    written: &Written,
+    notes: &mut Vec<String>,
+) -> Result<(Show, Option<(String, String)>), String> {
+    let mut wrong = None;
+    let mut own = false;
+    loop {
+        match Show::of(lesson, variant, edits, written, FIRST_WIDTH) {
+            Ok(show) => return Ok((show, wrong)),
+            Err((index, words)) if index < edits.len() => {
+                let edit = edits.remove(index);
+                notes.push(strings::edit_left_out(&edit, &words));
+                wrong = Some((edit, words));
+                // If no edit is valid, fall back to the lesson's own. Do so only once, so that
+                // invalid lesson edits stay dropped.
+                if edits.is_empty() && !std::mem::replace(&mut own, true) {
+                    *edits = own_edits(lesson, variant);
+                }
+            }
+            Err((_, words)) => return Err(words),
+        }
+    }
+}
+
+/// The variant and the task that a link asks for.
+fn wanted(lesson: &Lesson, place: &Place, notes: &mut Vec<String>) -> (usize, Option<Level>) {
+    let level = place.level.filter(|level| lesson.task(*level).is_some());
+    if let (Some(missing), None) = (place.level, level) {
+        notes.push(strings::no_task(missing));
+    }
+    let find = |name: &String| lesson.variants.iter().position(|v| v.name == *name);
+    let named = place.variant.as_ref().map(|name| (name, find(name)));
+    if let Some((name, None)) = named {
+        let known = crate::sim::list(lesson.variants.iter().map(|v| v.name.as_str()));
+        notes.push(strings::no_run(name, &known));
+    }
+    let task = level.and_then(|l| lesson.task(l)).and_then(|(_, task)| find(&task.variant));
+    (named.and_then(|n| n.1).or(task).unwrap_or(0), level)
+}
+
+/// Decodes a link's edits and skips the undecodable ones.
+fn edits_of(
+    lesson: &Lesson,
+    variant: usize,
+    place: &Place,
+    notes: &mut Vec<String>,
+) -> Vec<String> {
+    let own = || own_edits(lesson, variant);
+    if let Some(edits) = &place.edits {
+        return within(edits.clone(), notes);
+    }
+    let Some(short) = &place.short else { return own() };
+    if matches!(place.mark, Mark::Version(_)) {
+        // Another version may use a different encoding.
+        notes.push(strings::EDITS_OF_OTHER_VERSION.into());
+        return own();
+    }
+    let read = lengthen(short, &nodes(lesson, variant));
+    let all = read.len();
+    let mut edits = Vec::new();
+    for (index, edit) in read.into_iter().enumerate() {
+        match edit {
+            Ok(edit) => edits.push(edit),
+            Err(why) => notes.push(strings::edit_unread(index + 1, all, &why)),
+        }
+    }
+    let edits = within(edits, notes);
+    // If no edit decodes, fall back to the lesson's own.
+    if edits.is_empty() && all > 0 { own() } else { edits }
+}
+
+/// Truncates the edits to the limit per run.
+fn within(mut edits: Vec<String>, notes: &mut Vec<String>) -> Vec<String> {
+    if edits.len() > MOST_EDITS {
+        edits.truncate(MOST_EDITS);
+        notes.push(strings::too_many_edits(MOST_EDITS));
+    }
+    edits
+}
+
+/// Adds the link warnings that do not concern edits, most important first.
+fn notes_on(place: &Place, show: &Show, notes: &mut Vec<String>) {
+    let same = |run: [u8; 4]| run == run_mark(show.hash());
+    let first = match place.mark {
+        Mark::Unmarked => None,
+        Mark::Damaged => Some(strings::LINK_DAMAGED.to_string()),
+        Mark::Version(version) if version > VERSION => Some(strings::newer_link(version, VERSION)),
+        Mark::Version(version) => Some(strings::older_link(version, VERSION)),
+        Mark::Whole { rules, run } if rules != RULES => {
+            Some(strings::other_rules(rules, RULES, same(run)))
+        }
+        // An earlier note about skipped parts already explains a different run.
+        Mark::Whole { run, .. } if !same(run) && notes.is_empty() => {
+            Some(strings::LESSON_CHANGED.into())
+        }
+        Mark::Whole { .. } => None,
+    };
+    if place.event.is_some_and(|e| Some(e) > show.last()) {
+        notes.push(strings::BEYOND_THE_END.into());
+    }
+    if !place.unread.is_empty() {
+        notes.push(strings::parts_unread(&place.unread));
+    }
+    if let Some(words) = first {
+        notes.insert(0, words);
+    }
+}

@@ -1,0 +1,329 @@
+//! State of presenter mode, and beat-by-beat story navigation.
+//!
+//! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
+//! page.
+
+use super::shown_run::Head;
+use super::{Action, State, own_edits};
+use crate::ui::strings;
+
+/// The maximum number of votes for one answer.
+const MOST: u32 = 9_999;
+
+/// The vote counts for one question.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Tally {
+    /// Each answer's counts in the first and second round.
+    pub hands: Vec<[u32; 2]>,
+    /// The class has discussed and votes again.
+    pub again: bool,
+    /// The class voted or skipped the question, so playback can continue.
+    pub over: bool,
+}
+
+/// A change to a tally.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Count {
+    /// Sets the count for an answer.
+    Set(usize, u32),
+    /// Starts the second round, after the discussion.
+    Again,
+    /// Closes the vote.
+    Over,
+}
+
+impl Tally {
+    /// A tally for a question with that many answers.
+    pub fn of(answers: usize) -> Tally {
+        Tally { hands: vec![[0; 2]; answers], ..Tally::default() }
+    }
+
+    /// Applies a change.
+    pub fn take(&mut self, count: Count) {
+        let round = usize::from(self.again);
+        match count {
+            Count::Set(answer, hands) => {
+                if let Some(place) = self.hands.get_mut(answer).and_then(|h| h.get_mut(round)) {
+                    *place = hands.min(MOST);
+                }
+            }
+            Count::Again => self.again = true,
+            Count::Over => self.over = true,
+        }
+    }
+
+    /// The total number of votes in a round.
+    pub fn all(&self, round: usize) -> u32 {
+        self.hands.iter().filter_map(|h| h.get(round)).sum()
+    }
+}
+
+impl State {
+    /// Leaves the open vote, or else presenter mode.
+    pub(crate) fn leave(&mut self) {
+        if self.vote.take().is_none() {
+            self.on_projector(false);
+        }
+    }
+
+    /// The last question that has votes and that the run has answered.
+    pub fn voted(&self) -> Option<usize> {
+        let counted = |i: usize| self.tallies.get(i).is_some_and(|t| t.all(0) > 0);
+        (0..self.tallies.len()).rev().find(|i| counted(*i) && self.answered(*i))
+    }
+
+    pub(crate) fn on_projector(&mut self, on: bool) {
+        self.present = on;
+        if on {
+            // The class sees the whole run, so reset the selection and the perspective.
+            self.look = super::selection::Look::default();
+        }
+        self.vote = None;
+        self.playing = false;
+        self.jumps += 1;
+    }
+
+    /// Opens a vote if the action would skip a question. Returns whether a vote opened.
+    pub(crate) fn asks_first(&mut self, action: &Action) -> bool {
+        let target = match action {
+            // Playback stops at every later question anyway, so only a question at the playhead
+            // counts.
+            Action::Play => self.head.event,
+            Action::Step(size, true) => self.show.stepped(self.head, *size, true).event,
+            Action::End => self.show.last(),
+            _ => return false,
+        };
+        let playing = *action == Action::Play;
+        let Some(question) = self.passed(self.head.event, target, playing) else { return false };
+        self.put(question);
+        true
+    }
+
+    /// The first unanswered question that a move from `from` to `target` passes.
+    fn passed(&self, from: Option<u32>, target: Option<u32>, arriving: bool) -> Option<usize> {
+        let mut questions = self.show.questions.iter().enumerate();
+        questions.find_map(|(i, question)| {
+            let (asked, shown) = (*question)?;
+            let open = self.said.get(i).is_some_and(Option::is_none)
+                && self.tallies.get(i).is_some_and(|t| !t.over);
+            let reached = if arriving { Some(asked) <= target } else { Some(asked) < target };
+            (open && reached && from < Some(shown)).then_some(i)
+        })
+    }
+
+    /// Moves the playhead to a question and opens its vote.
+    fn put(&mut self, question: usize) {
+        let place = self.show.questions.get(question).copied().flatten();
+        let Some((asked, shown)) = place else { return };
+        // After a switch of runs, the answer may already be visible.
+        if self.head.event < Some(asked) || self.head.event >= Some(shown) {
+            let head: Head = self.show.head(Some(asked));
+            self.jump_and_say(head);
+        }
+        self.playing = false;
+        self.vote = Some(question);
+    }
+
+    /// Opens the vote when playback reaches a question in presenter mode.
+    pub(crate) fn ask_class(&mut self, event: u32) {
+        if self.present {
+            self.vote = self.passed(self.head.event, Some(event), true);
+        }
+    }
+
+    pub(crate) fn count(&mut self, count: Count) {
+        let Some(tally) = self.vote.and_then(|v| self.tallies.get_mut(v)) else { return };
+        tally.take(count);
+        if tally.over {
+            self.vote = None;
+        }
+    }
+
+    /// The variant to switch to for a beat, if a switch is needed. The beat's text may fit the
+    /// current run too. However, only the beat's own run asks its questions.
+    fn run_for(&self, beat: usize) -> Option<usize> {
+        let name = &self.lesson.beats.get(beat)?.variant;
+        let variant = self.lesson.variants.iter().position(|v| v.name == *name)?;
+        let untouched = own_edits(&self.lesson, self.variant) == self.edits;
+        let other = untouched && self.variant != variant;
+        (other || !self.show.story.contains(&beat)).then_some(variant)
+    }
+
+    /// Moves to the next or previous beat, and switches runs if needed.
+    pub(crate) fn turn_class(&mut self, forward: bool) {
+        if self.vote.is_some() {
+            if forward {
+                self.count(Count::Over);
+            }
+            self.vote = None;
+            return;
+        }
+        if self.turn_cards(forward) || self.turn_points(forward) {
+            return;
+        }
+        let toward = self.toward.filter(|_| forward);
+        let Some(beat) = toward.or_else(|| self.neighbour(forward)) else {
+            let target = if forward { self.show.end() } else { Head::default() };
+            let last = self.lesson.beats.len().checked_sub(1).filter(|_| forward);
+            match self.passed(self.head.event, target.event, false).filter(|_| forward) {
+                Some(question) => self.put(question),
+                None => self.jump_and_say(target),
+            }
+            // Other beats may occur later in this run. Keep showing the story's last beat.
+            self.told = last.filter(|l| self.show.story.contains(l));
+            return;
+        };
+        let mut from = self.head.event;
+        if let Some(variant) = self.run_for(beat) {
+            self.take_edit(Action::Variant(variant));
+            // The class has not seen this run yet, regardless of the playhead's position.
+            from = None;
+        }
+        let event = self.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied());
+        match self.passed(from, event, false).filter(|_| forward) {
+            Some(question) => {
+                self.put(question);
+                self.toward = Some(beat);
+            }
+            None => self.turn(beat),
+        }
+    }
+}
+
+impl State {
+    /// Steps through the cards, which follow the last beat in presenter mode. Returns whether the
+    /// cards handled the step.
+    fn turn_cards(&mut self, forward: bool) -> bool {
+        let (top, all) = (self.cards.top, self.lesson.cards.len());
+        let next = if self.cards.sorting.is_some() && self.heard().is_none() {
+            if forward { Some(top + 1) } else { top.checked_sub(1) }
+        } else if forward && all > 0 && self.at_end() && self.neighbour(true).is_none() {
+            Some(0)
+        } else {
+            return false;
+        };
+        match next.filter(|card| *card < all) {
+            Some(card) => self.deal(card),
+            None => self.settle_cards(&Action::Story),
+        }
+        true
+    }
+
+    /// Steps through the debate points, which follow the cards.
+    fn turn_points(&mut self, forward: bool) -> bool {
+        let all = self.lesson.debate.len();
+        let next = match self.heard() {
+            Some((point, _, _)) if forward => Some(point + 1),
+            Some((point, _, _)) => point.checked_sub(1),
+            None if forward && all > 0 && self.at_end() && self.neighbour(true).is_none() => {
+                Some(0)
+            }
+            None => return false,
+        };
+        match next.filter(|point| *point < all) {
+            Some(point) => self.hear(point, 0),
+            // After the last point, jump to the end of its run instead of starting over.
+            None if forward => self.jump_and_say(self.show.end()),
+            None => self.settle_cards(&Action::Story),
+        }
+        true
+    }
+}
+
+/// Story navigation for a single learner.
+impl State {
+    /// Moves forward or back in the story. Stops to reveal the result of an answered question, or
+    /// to ask an unanswered one.
+    pub(crate) fn turn_story(&mut self, forward: bool) {
+        if forward && let Some(question) = self.looking() {
+            // The learner skips the observation question, so reveal the result.
+            self.skip_look(question);
+            return;
+        }
+        let decides = self.question().filter(|q| {
+            forward && self.said.get(*q).is_some_and(Option::is_some) && !self.answered(*q)
+        });
+        let place = |state: &State, q: usize| state.show.questions.get(q).copied().flatten();
+        let toward = self.toward.filter(|_| forward);
+        let beat = toward.or_else(|| self.neighbour(forward));
+        let event_of = |state: &State, beat: usize| {
+            state.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied())
+        };
+        // If this run has a beat before the result, show that beat first.
+        let here = beat.filter(|b| self.show.story.contains(b)).and_then(|b| event_of(self, b));
+        let shown = decides.and_then(|q| place(self, q)).map(|p| p.1);
+        if let Some(shown) = shown.filter(|s| here.is_none_or(|h| h > *s)) {
+            self.jump_and_say(self.show.head(Some(shown)));
+            self.toward = toward;
+            return;
+        }
+        let before = self.head.event;
+        let mut since = before;
+        if let Some(name) = beat.and_then(|b| self.lesson.beats.get(b)).map(|b| b.variant.clone())
+            && beat.is_some_and(|b| !self.show.story.contains(&b))
+        {
+            // Keep a run that the learner has edited. The text then names the run it describes.
+            let untouched = own_edits(&self.lesson, self.variant) == self.edits;
+            let variant = self.lesson.variants.iter().position(|v| v.name == name);
+            if let Some(variant) = variant.filter(|_| untouched) {
+                self.take_edit(Action::Variant(variant));
+                since = None;
+            }
+        }
+        let target = match beat {
+            Some(beat) => event_of(self, beat),
+            None if forward => self.show.last(),
+            None => None,
+        };
+        // Each question belongs to one part of the story. Do not repeat a skipped question when a
+        // later beat returns to the same run.
+        let told = |other: &usize| beat.is_some_and(|b| *other < b);
+        let told = self.show.story.iter().filter(|b| told(b)).filter_map(|b| event_of(self, *b));
+        let since = since.max(told.max());
+        let asked = self.show.questions.iter().enumerate().find_map(|(i, place)| {
+            let (asked, _) = (*place)?;
+            let open = self.said.get(i).is_some_and(Option::is_none);
+            (open && since < Some(asked) && Some(asked) < target).then_some(asked)
+        });
+        match (asked.filter(|_| forward && self.level.is_none()), beat) {
+            (Some(asked), _) => {
+                self.jump_and_say(self.show.head(Some(asked)));
+                self.stopped = Some(strings::STOPPED_TO_ASK);
+                self.toward = beat;
+            }
+            (None, Some(beat)) => self.turn(beat),
+            (None, None) if forward => {
+                let last = self.beat();
+                self.jump_and_say(self.show.end());
+                // Other beats may occur later in this run. Keep showing the story's last beat.
+                self.told = last.filter(|l| self.show.story.contains(l));
+            }
+            (None, None) => self.jump_and_say(Head::default()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Count, Tally};
+
+    #[test]
+    fn hands_are_counted_twice() {
+        let mut tally = Tally::of(2);
+        for count in [
+            Count::Set(0, 1),
+            Count::Set(0, 11),
+            Count::Set(1, 3),
+            Count::Set(7, 1),
+            Count::Again,
+            Count::Set(1, 14),
+        ] {
+            tally.take(count);
+        }
+        assert_eq!(tally.hands, [[11, 0], [3, 14]]);
+        assert_eq!([tally.all(0), tally.all(1)], [14, 14]);
+        assert!(!tally.over);
+        tally.take(Count::Over);
+        assert!(tally.over);
+    }
+}

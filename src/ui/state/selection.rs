@@ -1,0 +1,318 @@
+//! Selection state: the selected event, the open “why?” query, the view and the perspective.
+
+use std::rc::Rc;
+
+use super::State;
+use super::announcer::Wish;
+use super::shown_run::Head;
+use crate::narrate::{self, Why};
+use crate::run::event;
+use crate::run::perspective::{Eyes, Seen};
+use crate::sim::{EventId, Micros, MsgId, ProcId, TaskState, What, sort};
+use crate::ui::strings;
+
+/// The kind of picture that shows the run.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum View {
+    /// The space-time diagram, with time running down.
+    #[default]
+    Diagram,
+    /// A map of the nodes at one moment.
+    Topology,
+}
+
+/// An open “why?” query.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Asked {
+    /// The causes of an event.
+    Event(Rc<Why>),
+    /// A node's obstacles and the beliefs it relies on.
+    Node(ProcId),
+}
+
+/// The learner's selection, view and perspective.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Look {
+    /// The event that is selected.
+    pub chosen: Option<u32>,
+    /// The query whose answer is on screen.
+    pub asked: Option<Asked>,
+    /// The current view.
+    pub view: View,
+    /// One node's observations, while the page shows that node's perspective.
+    pub eyes: Option<Rc<Eyes>>,
+}
+
+/// An action that changes the selection, view or perspective.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum See {
+    /// Selects an event.
+    Event(u32),
+    /// Selects the latest event of a line of a program: node, task, line.
+    Line(ProcId, usize, usize),
+    /// Clears the selection and the query.
+    Clear,
+    /// Asks why this event happened, by default the selected one. Asking again closes the answer.
+    Why(Option<u32>),
+    /// Asks what a node waits for and relies on.
+    WhyNode(ProcId),
+    /// Switches the view.
+    View(View),
+    /// Switches to a node's perspective, or to the global view with `None`.
+    Eyes(Option<ProcId>),
+}
+
+impl View {
+    /// The view's name in a URL.
+    pub const fn word(self) -> &'static str {
+        match self {
+            View::Diagram => "diagram",
+            View::Topology => "topology",
+        }
+    }
+}
+
+/// The prefix that marks a view name in a URL as a node's perspective.
+pub const AS: &str = "as-";
+
+impl State {
+    /// The URL name of the current view or perspective. `None` for the global diagram.
+    pub(crate) fn view_word(&self) -> Option<String> {
+        if let Some(eyes) = &self.look.eyes {
+            return Some(format!("{AS}{}", self.show.run.names().node(eyes.node).id));
+        }
+        let view = self.look.view;
+        (view != View::Diagram).then(|| view.word().into())
+    }
+
+    pub(crate) fn see(&mut self, see: See) {
+        match see {
+            See::Event(event) => self.choose(event),
+            See::Line(node, task, line) => match self.event_of(node, task, line) {
+                Some(event) => self.choose(event),
+                None => self.done(strings::NOT_YET_EXECUTED.into()),
+            },
+            See::Clear => {
+                (self.look.chosen, self.look.asked) = (None, None);
+                self.done(strings::NOTHING_SELECTED.into());
+            }
+            See::Why(event) => self.ask_why(event),
+            See::WhyNode(node) => {
+                self.look.asked = Some(Asked::Node(node));
+                let words = self.obstacles(node).into_iter().map(|m| m.words);
+                self.done(words.collect::<Vec<_>>().join(" "));
+            }
+            See::View(view) => {
+                self.look.view = view;
+                self.done(strings::view_is(view));
+            }
+            See::Eyes(node) => self.see_as(node),
+        }
+    }
+
+    /// Selects an event, and jumps to it if it lies after the playhead.
+    fn choose(&mut self, event: u32) {
+        if Some(event) > self.head.event {
+            self.jump(self.show.head(Some(event)));
+        }
+        self.look.chosen = Some(event);
+        if let Some(event) = self.show.run.record.events.get(event as usize)
+            && self.look.eyes.is_none()
+        {
+            self.program = event.node;
+        }
+        let words = self.event_told(event).unwrap_or_default();
+        self.say(Wish::Step { words: strings::selected_event(&words), decision: true });
+    }
+
+    fn ask_why(&mut self, event: Option<u32>) {
+        let wanted = event.or(self.look.chosen).or(self.head.event);
+        let shown = match &self.look.asked {
+            Some(Asked::Event(why)) => Some(why.event.0),
+            _ => None,
+        };
+        let Some(wanted) = wanted.filter(|w| Some(*w) != shown) else {
+            self.look.asked = None;
+            return;
+        };
+        if self.look.eyes.is_some() {
+            return self.done(strings::WHY_IS_FOG.into());
+        }
+        self.playing = false;
+        let why = narrate::why(&self.show.run, EventId(wanted));
+        let count = why.steps.len();
+        let missing = why.missing.as_ref().map_or("", |m| m.words.as_str());
+        self.look.chosen = Some(wanted);
+        self.done(strings::why_told(count, missing));
+        self.look.asked = Some(Asked::Event(Rc::new(why)));
+    }
+
+    pub(crate) fn see_as(&mut self, node: Option<ProcId>) {
+        (self.look.chosen, self.look.asked) = (None, None);
+        match node {
+            Some(node) => {
+                self.playing = false;
+                self.look.view = View::Diagram;
+                self.program = node;
+                self.look.eyes = Some(Rc::new(Eyes::of(&self.show.run, node)));
+                let label = self.show.run.names().node(node).label.clone();
+                self.done(strings::sees_as(&label));
+            }
+            None => {
+                self.look.eyes = None;
+                self.done(strings::FOG_LIFTED.into());
+            }
+        }
+    }
+
+    /// Clears the selection after the run changes. The perspective stays with the same node.
+    pub(crate) fn look_anew(&mut self) {
+        (self.look.chosen, self.look.asked) = (None, None);
+        let nodes = self.show.run.names().nodes.len();
+        let node = self.look.eyes.as_ref().map(|e| e.node);
+        let node = node.filter(|n| usize::from(n.0) < nodes);
+        self.look.eyes = node.map(|node| Rc::new(Eyes::of(&self.show.run, node)));
+    }
+
+    /// A node's obstacles and the beliefs it relies on, at the playhead.
+    pub fn obstacles(&self, node: ProcId) -> Vec<narrate::Missing> {
+        let (run, world) = (&self.show.run, self.show.world(self.head));
+        let mut answers: Vec<_> = narrate::waits(run, &world, node).into_iter().collect();
+        if self.head.event.is_some() {
+            answers.extend(narrate::beliefs(run, &world, node));
+        }
+        answers
+    }
+
+    /// The node's observations up to the playhead, while a perspective is active.
+    pub fn seen_so_far(&self) -> Option<&[Seen]> {
+        let eyes = self.look.eyes.as_ref()?;
+        Some(eyes.until(&self.show.run, self.head.event.map(EventId)))
+    }
+
+    /// Describes an event from the current perspective. In a node's perspective, describes its
+    /// latest observation up to that event, if any.
+    pub fn event_told(&self, event: u32) -> Option<String> {
+        let run = &self.show.run;
+        let Some(eyes) = &self.look.eyes else {
+            return Some(narrate::sentence_then(run, EventId(event)));
+        };
+        let seen = eyes.seen.iter().rev().find(|s| s.since <= EventId(event))?;
+        let words = narrate::seen_sentence(run, eyes.node, seen);
+        Some(format!("{}. {words}", narrate::reading(seen.local)))
+    }
+
+    /// Whether an event is visible from the current perspective.
+    pub fn sees(&self, event: u32) -> bool {
+        let Some(eyes) = &self.look.eyes else { return true };
+        eyes.seen.iter().any(|s| s.since.0 == event)
+    }
+
+    /// The position of the node's next or previous observation, while a perspective is active.
+    pub(crate) fn stepped_with_eyes(&self, forward: bool) -> Option<Head> {
+        let (run, eyes) = (&self.show.run, self.look.eyes.as_ref()?);
+        let mut stops: Vec<u32> = eyes
+            .seen
+            .iter()
+            .filter(|s| narrate::worth_telling(run, s))
+            .map(|s| s.since.0)
+            .collect();
+        stops.dedup();
+        let next = if forward {
+            stops.iter().copied().find(|s| Some(*s) > self.head.event)
+        } else {
+            stops.iter().rev().copied().find(|s| Some(*s) < self.head.event)
+        };
+        Some(match (next, forward) {
+            (Some(event), _) => self.show.head(Some(event)),
+            (None, true) => self.head,
+            (None, false) => Head::default(),
+        })
+    }
+
+    /// The events to highlight: the causal chain of a query, or the selection and its related
+    /// events.
+    pub fn lit(&self) -> Vec<u32> {
+        if let Some(Asked::Event(why)) = &self.look.asked {
+            return why.thread.iter().map(|id| id.0).collect();
+        }
+        let Some(chosen) = self.look.chosen else { return Vec::new() };
+        let record = &self.show.run.record;
+        let message = record.events.get(chosen as usize).and_then(|e| e.message());
+        let mut lit = vec![chosen];
+        if let Some(id) = message {
+            lit.extend(self.of_message(id));
+        }
+        // A reply has no log entry, so highlight its cause too.
+        let mut near = chosen;
+        while let Some(event) = record.events.get(near as usize)
+            && event::weight(event) == event::Weight::Detail
+            && let Some(cause) = event.causes.iter().next()
+        {
+            near = cause.0;
+            lit.push(near);
+        }
+        let picture = &self.show.picture;
+        let shared: Vec<u32> = lit.iter().map(|event| picture.shows(EventId(*event)).0).collect();
+        lit.extend(shared);
+        sort(&mut lit);
+        lit.dedup();
+        lit
+    }
+
+    fn of_message(&self, id: MsgId) -> Vec<u32> {
+        let record = &self.show.run.record;
+        let info = record.message(id);
+        let held = record.events.iter().position(|e| e.what == What::Hold(id));
+        let ends = [Some(info.sent), info.delivered, info.lost];
+        let ends = ends.into_iter().flatten().map(|e| e.0);
+        ends.chain(held.map(|h| h as u32)).collect()
+    }
+
+    /// The task and program line that produced an event.
+    pub fn line_of(&self, event: u32) -> Option<(usize, usize)> {
+        let run = &self.show.run;
+        let happened = run.record.events.get(event as usize)?;
+        let word = event::kind(happened);
+        let world = run.world_at(EventId(event));
+        let programs = run.names().programs.get(usize::from(happened.node.0))?;
+        programs.iter().enumerate().find_map(|(task, lines)| {
+            let (state, next) = world.task(happened.node, task)?;
+            let waits = matches!(
+                state,
+                TaskState::Waiting(_) | TaskState::Working(..) | TaskState::Sleeping(_)
+            );
+            let line = if waits { next.checked_sub(1)? } else { next };
+            let says = lines.get(line).is_some_and(|l| l.trim_start().starts_with(word));
+            says.then_some((task, line))
+        })
+    }
+
+    /// The latest event that a program line produced, up to the playhead.
+    fn event_of(&self, node: ProcId, task: usize, line: usize) -> Option<u32> {
+        let run = &self.show.run;
+        let text = run.names().programs.get(usize::from(node.0))?.get(task)?.get(line)?;
+        let word = text.split_whitespace().next()?;
+        let last = self.head.event?;
+        let events = run.record.events.iter().enumerate().take(last as usize + 1).rev();
+        let mut own = events.filter(|(_, e)| e.node == node && event::kind(e) == word);
+        // Limit the candidates, because each one requires rebuilding its world.
+        let found = own.by_ref().take(40).find(|(index, _)| {
+            let place = self.line_of(*index as u32);
+            place.is_none() || place == Some((task, line))
+        });
+        found.map(|(index, _)| index as u32)
+    }
+
+    /// Formats the displayed time. A node's perspective uses that node's clock.
+    pub fn shown_moment(&self, at: Micros) -> String {
+        match &self.look.eyes {
+            None => narrate::moment(at),
+            Some(eyes) => {
+                let last = self.head.event.map(EventId);
+                let time = narrate::own_time(&self.show.run, eyes, last);
+                time.map_or_else(String::new, narrate::reading)
+            }
+        }
+    }
+}

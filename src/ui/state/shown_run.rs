@@ -1,0 +1,382 @@
+//! The shown run and its derived display data: stops, beats, questions and the diagram.
+
+use std::borrow::Cow;
+use std::cell::{OnceCell, RefCell};
+use std::rc::Rc;
+
+use super::live_verdict::Hearing;
+use super::moment_cache::Moments;
+use crate::diagram::{self, Frozen, Layout, Picture};
+use crate::judge::Finding;
+use crate::lesson::{Claim, Lesson, Predict, anchor};
+use crate::narrate;
+use crate::run::event::{self, Weight};
+use crate::run::{self, Run};
+use crate::sim::{EventId, Micros, ProcId, World, sort, sort_by_key};
+use crate::systems::{Locks, Registry};
+use crate::ui::strings;
+
+/// The step size.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Size {
+    /// To the next beat of the story.
+    Beat,
+    /// To the next event.
+    Event,
+    /// To the next decision.
+    Decision,
+}
+
+/// The playhead: the learner's position in a run. Everything up to `event` has happened.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct Head {
+    /// The last event that has happened; none at the very start.
+    pub event: Option<u32>,
+    /// The time: at or after that event, and before the next one.
+    pub at: Micros,
+}
+
+/// A run with its derived display data.
+#[derive(Clone, Debug)]
+pub struct Show {
+    /// The run.
+    pub run: Rc<Run>,
+    /// The run's diagram.
+    pub picture: Rc<Picture>,
+    /// Events that a step stops at.
+    pub stops: Vec<u32>,
+    /// The events that count as decisions.
+    pub decisions: Vec<u32>,
+    /// Each beat's event in this run, or the reason why it has none.
+    pub beats: Vec<Result<u32, String>>,
+    /// The beats whose text applies to this run, in event order.
+    pub story: Vec<usize>,
+    /// The event where this run diverges from the longest-matching story run, and that run's
+    /// variant.
+    pub leaves: Option<(u32, usize)>,
+    /// The question and answer events of each prediction that belongs to this run.
+    pub questions: Vec<Option<(u32, u32)>>,
+    /// The index of the lesson variant closest to this run.
+    pub variant: usize,
+    /// The verdict on the whole run in one sentence.
+    pub headline: Rc<narrate::Headline>,
+    /// The event that decides the verdict: the first harm, or else the nearest miss.
+    pub decided: u32,
+    hash: OnceCell<u64>,
+    moments: Moments,
+    hearing: RefCell<Hearing>,
+}
+
+impl Show {
+    /// Runs a lesson variant with these edits and derives the display data.
+    ///
+    /// # Errors
+    /// Describes the problem in the lesson or an edit. An edit's error includes its index.
+    pub fn of(
+        lesson: &Lesson,
+        variant: usize,
+        edits: &[String],
+        written: &[Option<Rc<Run>>],
+        width: i32,
+    ) -> Result<Show, (usize, String)> {
+        Show::laid_out(lesson, variant, edits, written, &|run| picture(run, width))
+    }
+
+    /// Like [`Show::of`], with a custom diagram layout.
+    ///
+    /// # Errors
+    /// Describes the problem in the lesson or an edit. An edit's error includes its index.
+    pub fn laid_out(
+        lesson: &Lesson,
+        variant: usize,
+        edits: &[String],
+        written: &[Option<Rc<Run>>],
+        lay_out: &dyn Fn(&Run) -> Picture,
+    ) -> Result<Show, (usize, String)> {
+        let run = Rc::new(simulated(lesson, variant, edits)?);
+        let picture = Rc::new(lay_out(&run));
+        let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
+        let heavier = |least: Weight| {
+            events().filter(|(_, e)| event::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()
+        };
+        let (stops, mut decisions) = (heavier(Weight::Step), heavier(Weight::Decision));
+        decisions.extend(run.judgement.findings.iter().map(|f| f.event().0));
+        sort(&mut decisions);
+        decisions.dedup();
+        let nearest = nearest(lesson, variant, edits);
+        let name = lesson.variants.get(nearest).map_or("", |v| v.name.as_str());
+        let find = |line: &str| anchor(&run, line).map(|id| id.0);
+        let beats: Vec<_> = lesson.beats.iter().map(|b| find(&b.at.text)).collect();
+        let told = |i: &usize| match (lesson.beats.get(*i), beats.get(*i)) {
+            (Some(beat), Some(Ok(event))) => {
+                let place = lesson.variants.iter().position(|v| v.name == beat.variant);
+                let other = place.and_then(|p| written.get(p)).and_then(Option::as_ref);
+                other.is_some_and(|o| *event < same_until(o, &run))
+            }
+            _ => false,
+        };
+        let mut story: Vec<usize> = (0..beats.len()).filter(told).collect();
+        sort_by_key(&mut story, |i| beats.get(*i).and_then(|b| b.as_ref().ok().copied()));
+        let asked = |p: &Predict| {
+            let place = (find(&p.at.text).ok()?, find(&p.shown.text).ok()?);
+            (p.variant == name).then_some(place)
+        };
+        let questions = lesson.predictions.iter().map(asked).collect();
+        let headline = Rc::new(narrate::headline(&run));
+        let decided = decided(&run, headline.tone);
+        let leaves = leaves(&run, written);
+        Ok(Show {
+            picture,
+            stops,
+            decisions,
+            beats,
+            story,
+            leaves,
+            questions,
+            variant: nearest,
+            headline,
+            decided,
+            run,
+            hash: OnceCell::new(),
+            moments: Moments::default(),
+            hearing: RefCell::default(),
+        })
+    }
+
+    /// The run's hash, computed on first use.
+    pub fn hash(&self) -> u64 {
+        *self.hash.get_or_init(|| self.run.hash())
+    }
+
+    /// The index of the last event.
+    pub fn last(&self) -> Option<u32> {
+        (self.run.record.events.len() as u32).checked_sub(1)
+    }
+
+    /// An event's time.
+    pub fn time(&self, event: u32) -> Micros {
+        self.run.record.events.get(event as usize).map_or(self.run.end, |e| e.at)
+    }
+
+    /// The playhead at an event.
+    pub fn head(&self, event: Option<u32>) -> Head {
+        let event = event.and_then(|e| Some(e.min(self.last()?)));
+        Head { event, at: event.map_or(Micros::ZERO, |e| self.time(e)) }
+    }
+
+    /// The playhead at a time.
+    pub fn head_at(&self, at: Micros) -> Head {
+        let at = at.min(self.run.end);
+        let count = self.run.record.events.partition_point(|e| e.at <= at) as u32;
+        // The start position precedes all events, even those at 0 s.
+        let event = if at == Micros::ZERO { None } else { count.checked_sub(1) };
+        Head { event, at }
+    }
+
+    /// The events where playback stops: questions, and beats if enabled.
+    pub fn halts(&self, beats: bool) -> Vec<u32> {
+        let mut halts = if beats { self.beat_events() } else { Vec::new() };
+        halts.extend(self.questions.iter().flatten().map(|q| q.0));
+        sort(&mut halts);
+        halts.dedup();
+        halts
+    }
+
+    fn beat_events(&self) -> Vec<u32> {
+        let event = |i: &usize| self.beats.get(*i).and_then(|b| b.as_ref().ok().copied());
+        let mut events: Vec<u32> = self.story.iter().filter_map(event).collect();
+        events.dedup();
+        events
+    }
+
+    /// The step number: the count of stops at or before the playhead.
+    pub fn step(&self, head: Head) -> usize {
+        head.event.map_or(0, |e| self.stops.partition_point(|s| *s <= e))
+    }
+
+    /// The world at the playhead.
+    pub fn world(&self, head: Head) -> Rc<World<Locks>> {
+        self.moments.world(&self.run, head)
+    }
+
+    /// A node's knowledge at the playhead.
+    pub fn knows(&self, head: Head, node: ProcId) -> Rc<narrate::Knows> {
+        self.moments.knows(&self.run, head, node)
+    }
+
+    /// A one-sentence summary of the situation at the playhead.
+    pub fn summary(&self, head: Head) -> Rc<str> {
+        self.moments.summary(&self.run, head)
+    }
+
+    /// The verdict up to the playhead, or `None` before the deciding event. At the end, returns the
+    /// verdict on the whole run.
+    pub fn verdict(&self, head: Head) -> Option<Rc<narrate::Headline>> {
+        let event = head.event.filter(|e| *e >= self.decided)?;
+        if Some(event) == self.last() {
+            return Some(self.headline.clone());
+        }
+        Some(self.hearing.borrow_mut().verdict(&self.run, EventId(event), head.at))
+    }
+
+    fn list(&self, size: Size) -> Cow<'_, [u32]> {
+        match size {
+            Size::Beat => self.beat_events().into(),
+            Size::Event => self.stops.as_slice().into(),
+            Size::Decision => self.decisions.as_slice().into(),
+        }
+    }
+
+    /// The playhead after one step.
+    pub fn stepped(&self, head: Head, size: Size, forward: bool) -> Head {
+        let list = self.list(size);
+        if forward {
+            let next = match head.event {
+                None => list.first(),
+                Some(e) => list.get(list.partition_point(|s| *s <= e)),
+            };
+            return next.map_or_else(|| self.end(), |e| self.head(Some(*e)));
+        }
+        let Some(event) = head.event else { return Head::default() };
+        // Between two stops, a step back goes to the stop just passed.
+        let count = list.partition_point(|s| *s <= event);
+        let at = |count: usize| count.checked_sub(1).and_then(|i| list.get(i)).copied();
+        match at(count) {
+            Some(last) if self.time(last) < head.at => self.head(Some(last)),
+            Some(_) => self.head(at(count - 1)),
+            None => Head::default(),
+        }
+    }
+
+    /// The end of the run.
+    pub fn end(&self) -> Head {
+        Head { event: self.last(), at: self.run.end }
+    }
+
+    /// The index of the prediction's answer that is correct for this run.
+    pub fn answer(&self, question: &Predict) -> Option<usize> {
+        question.answers.iter().position(|answer| {
+            Claim::parse(&answer.when.text, self.run.names())
+                .is_ok_and(|claim| claim.test(&self.run).is_ok())
+        })
+    }
+}
+
+/// Lays a run out.
+pub(crate) fn picture(run: &Run, width: i32) -> Picture {
+    diagram::layout(run, &Layout { width, ..Layout::default() })
+}
+
+/// Lays a run out with a frozen time axis, during a drag.
+pub(crate) fn picture_frozen(run: &Run, width: i32, map: &Frozen, edge: Micros) -> Picture {
+    diagram::layout_frozen(run, &Layout { width, ..Layout::default() }, map, edge)
+}
+
+fn first(errors: &[run::ScenarioError], edits: &[String]) -> (usize, String) {
+    let Some(error) = errors.first() else { return (0, String::new()) };
+    let index = match error.place.path.as_slice() {
+        [key, index, ..] if key == "edits" => index.parse().unwrap_or(usize::MAX),
+        _ => usize::MAX,
+    };
+    let known = index < edits.len();
+    let words = if known {
+        strings::at_character(error.place.at + 1, &error.message)
+    } else {
+        error.to_string()
+    };
+    (index, words)
+}
+
+/// Runs a variant with these edits.
+pub(crate) fn simulated(
+    lesson: &Lesson,
+    variant: usize,
+    edits: &[String],
+) -> Result<Run, (usize, String)> {
+    let none = || (usize::MAX, strings::NO_VARIANT.to_string());
+    let scenario = lesson.scenario_of(lesson.variants.get(variant).ok_or_else(none)?);
+    let compiled = run::compile(&scenario, edits, &Registry::standard());
+    compiled.map(Run::of).map_err(|errors| first(&errors, edits))
+}
+
+/// The variant with the same clients whose edits form the largest subset of `edits`.
+fn nearest(lesson: &Lesson, variant: usize, edits: &[String]) -> usize {
+    let from = lesson.variants.get(variant);
+    let mut best = (variant, None);
+    for (index, other) in lesson.variants.iter().enumerate() {
+        let fits = from.is_some_and(|f| f.same_scene(other))
+            && other.edits.iter().all(|e| edits.contains(&e.text));
+        if fits && best.1 < Some(other.edits.len()) {
+            best = (index, Some(other.edits.len()));
+        }
+    }
+    best.0
+}
+
+/// The number of leading events that two runs share. Story text applies to both up to there.
+fn same_until(one: &Run, other: &Run) -> u32 {
+    // Compare event contents too: a grant with another token needs different text.
+    let pairs = one.record.events.iter().zip(&other.record.events);
+    pairs.take_while(|(a, b)| a == b).count() as u32
+}
+
+/// The event where a run has diverged from all story runs, and the variant that matched longest.
+fn leaves(run: &Run, written: &[Option<Rc<Run>>]) -> Option<(u32, usize)> {
+    let known = written.iter().enumerate().filter_map(|(i, w)| Some((i, w.as_ref()?)));
+    let mut last = None;
+    for (variant, other) in known {
+        let event = same_until(run, other);
+        if last.is_none_or(|(e, _)| e < event) {
+            last = Some((event, variant));
+        }
+    }
+    last.filter(|(event, _)| (*event as usize) < run.record.events.len())
+}
+
+/// The event that decides the verdict on a run.
+fn decided(run: &Run, tone: narrate::Tone) -> u32 {
+    let harm = |f: &&Finding| f.is_harm();
+    let decides = |f: &&Finding| match f {
+        Finding::StaleAccepted { .. }
+        | Finding::StaleRejected { .. }
+        | Finding::LegitRejected { .. } => true,
+        _ => harm(f),
+    };
+    let findings = &run.judgement.findings;
+    let last = (run.record.events.len() as u32).saturating_sub(1);
+    let first = match tone {
+        narrate::Tone::Calm => return last,
+        // Where there is harm, an earlier near miss decides nothing.
+        narrate::Tone::Harm => findings.iter().find(harm),
+        _ => findings.iter().find(decides),
+    };
+    let over = |finding: &Finding| match finding {
+        Finding::Overlap { to, .. } => run.record.events.partition_point(|e| e.at < *to) as u32,
+        other => other.event().0,
+    };
+    let known = first.map(|f| f.event().0).or_else(|| findings.iter().map(over).max());
+    known.map_or(last, |event| event.min(last))
+}
+
+impl Show {
+    /// Maps a playhead in this run to another run. Keeps the event if both runs share it, otherwise
+    /// the time. If the learner has seen this run's end or verdict, shows the same point of the
+    /// other run.
+    pub fn seen_in(&self, other: &Show, head: Head) -> Head {
+        let Some(event) = head.event else { return head };
+        if head.event == self.last() {
+            return other.end();
+        }
+        let same = |show: &Show| {
+            let event = show.run.record.events.get(event as usize)?;
+            Some((event.at, event.node, event::kind(event)))
+        };
+        let next = other.run.record.events.get(event as usize + 1).map_or(other.run.end, |e| e.at);
+        let stays = same(self) == same(other) && head.at <= next;
+        let there = if stays { head } else { other.head_at(head.at) };
+        if event >= self.decided && there.event < Some(other.decided) {
+            return other.head(Some(other.decided));
+        }
+        there
+    }
+}

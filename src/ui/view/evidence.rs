@@ -1,0 +1,37 @@
+//! Evidence badges: links from the rules behind an event to their sources.
+
+use yew::Html;
+
+use crate::documents::evidence_of;
+use crate::run::{Ground, Run, grounds};
+use crate::sim::EventId;
+use crate::ui::browser::html::html;
+use crate::ui::strings;
+
+/// Lists the rules behind an event, each with a badge that links to its evidence.
+pub fn behind(run: &Run, event: EventId) -> Html {
+    html! { <ul class="grounds" aria-label={strings::GROUNDS}>{ for grounds(run, event).iter().map(rule) }</ul> }
+}
+
+/// A rule with its badge.
+pub fn rule(ground: &Ground) -> Html {
+    html! { <li>{ badge(ground) }{ " " }{ ground.rule.says }</li> }
+}
+
+/// A link that names a rule's kind of evidence. The link opens a new window, so the lesson stays on
+/// screen.
+fn badge(ground: &Ground) -> Html {
+    let basis = ground.rule.basis;
+    html! {
+        <a class="badge" href={evidence_of(ground)} target="_blank" rel="noopener" title={strings::basis(basis)}>
+            { basis.word() }<span class="aloud">{ strings::EVIDENCE_OPENS }</span>
+        </a>
+    }
+}
+
+/// Renders only the badges, for tight spaces.
+pub fn badges(run: &Run, event: EventId) -> Html {
+    let mut kinds: Vec<Ground> = grounds(run, event);
+    kinds.truncate(2);
+    html! { <span class="badges">{ for kinds.iter().map(badge) }</span> }
+}

@@ -1,0 +1,310 @@
+//! The exhaustive search panel. The search tries every pause placement, in time slices between
+//! frames.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use web_sys::MouseEvent;
+use yew::{
+    Callback, Html, Properties, UseReducerDispatcher, component, hook, use_effect_with, use_memo,
+    use_state,
+};
+
+use super::lesson_page::Model;
+use super::widgets::Same;
+use crate::narrate;
+use crate::run::{self, Run};
+use crate::search::{Aim, Proof, Row};
+use crate::systems::Registry;
+use crate::ui::browser::component::part;
+use crate::ui::browser::html::html;
+use crate::ui::state::{Action, State};
+use crate::ui::{browser, strings};
+
+/// The length of a slice, in milliseconds. A frame must fit one slice and all other work.
+const SLICE: u64 = 6;
+/// The interval between progress renders, in milliseconds.
+const FOLLOW: u64 = 120;
+
+/// A background search. The search survives while its panel is hidden.
+#[derive(Default)]
+pub struct Prover {
+    proof: RefCell<Option<Proof>>,
+    /// The timer for the next slice, or `None` while stopped.
+    next: RefCell<Option<Timeout>>,
+    /// The callback that renders the panel again.
+    drawn: RefCell<Option<Callback<()>>>,
+    shown: RefCell<u64>,
+}
+
+impl Prover {
+    /// Starts a new search from the current run.
+    fn start(self: &Rc<Self>, state: &State) {
+        let given = &state.show.run.compiled;
+        let registry = Registry::standard();
+        let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
+        let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
+        // The current run compiles, with or without its pauses.
+        *self.proof.borrow_mut() = Proof::new(&compile, &edits, Aim::Harm).ok();
+        self.go_on();
+        self.draw();
+    }
+
+    fn go_on(self: &Rc<Self>) {
+        let me = self.clone();
+        *self.next.borrow_mut() = Some(Timeout::new(0, move || me.slice()));
+    }
+
+    fn slice(self: &Rc<Self>) {
+        let begun = browser::now();
+        let mut more = false;
+        if let Some(proof) = self.proof.borrow_mut().as_mut() {
+            more = proof.step();
+            while more && browser::now().saturating_sub(begun) < SLICE {
+                more = proof.step();
+            }
+        }
+        if more {
+            self.go_on();
+        } else {
+            *self.next.borrow_mut() = None;
+        }
+        if !more || begun.saturating_sub(*self.shown.borrow()) >= FOLLOW {
+            *self.shown.borrow_mut() = begun;
+            self.draw();
+        }
+    }
+
+    /// Stops the search and keeps the results so far.
+    pub fn stop(&self) {
+        *self.next.borrow_mut() = None;
+        self.draw();
+    }
+
+    fn draw(&self) {
+        if let Some(drawn) = &*self.drawn.borrow() {
+            drawn.emit(());
+        }
+    }
+}
+
+/// The lesson page's search. The search stops when the page unmounts, because other lessons cannot
+/// use it.
+#[hook]
+pub fn use_prover() -> Same<Prover> {
+    let prover = Same(use_memo((), |()| Prover::default()));
+    let leaving = prover.clone();
+    use_effect_with((), move |()| move || leaving.stop());
+    prover
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    state: Same<State>,
+    to: UseReducerDispatcher<Model>,
+    prover: Same<Prover>,
+}
+
+/// The panel, in the story of a lesson that offers pauses.
+pub fn section(
+    state: &Same<State>,
+    to: &UseReducerDispatcher<Model>,
+    prover: &Same<Prover>,
+) -> Html {
+    if state.level.is_some() || !state.offers("pause") {
+        return html! {};
+    }
+    let (state, to, prover) = (state.clone(), to.clone(), prover.clone());
+    part::<Prove>("prove", Props { state, to, prover })
+}
+
+#[component]
+fn Prove(props: &Props) -> Html {
+    let prover = &props.prover;
+    let frame = use_state(|| 0_u32);
+    {
+        // Each render installs a callback with its own counter value.
+        let (setter, number) = (frame.setter(), *frame);
+        let drawn = Callback::from(move |()| setter.set(number.wrapping_add(1)));
+        *prover.drawn.borrow_mut() = Some(drawn);
+        let prover = prover.clone();
+        use_effect_with((), move |()| move || *prover.drawn.borrow_mut() = None);
+    }
+    let held = prover.proof.borrow();
+    let proof = held.as_ref().filter(|p| p.counts(&props.state.show.run.compiled));
+    let going = prover.next.borrow().is_some() && proof.is_some();
+    if !going && prover.next.borrow().is_some() {
+        // The run has changed, so cancel the obsolete search.
+        *prover.next.borrow_mut() = None;
+    }
+    let press = {
+        let (prover, state) = (prover.clone(), props.state.clone());
+        Callback::from(
+            move |_: MouseEvent| if going { prover.stop() } else { prover.0.start(&state) },
+        )
+    };
+    // A stopped search can resume. The resume button then disappears, so focus its neighbour.
+    let stopped = proof.is_some_and(|p| !going && !p.is_done());
+    let on = stopped.then(|| {
+        let prover = prover.clone();
+        Callback::from(move |_: MouseEvent| {
+            prover.0.go_on();
+            prover.draw();
+            browser::focus("prove");
+        })
+    });
+    let word = match proof {
+        None => strings::PROVE,
+        Some(_) if going => strings::PROVE_STOP,
+        Some(_) => strings::PROVE_AGAIN,
+    };
+    html! {
+        // Keep the panel expanded after a search, even across tab switches.
+        <details class="prove" id="pauses" open={held.is_some()}>
+            <summary><h2>{ strings::PROVE_TITLE }</h2></summary>
+            <p class="quiet">{ strings::PROVE_ABOUT }</p>
+            <p class="pair">
+                <button type="button" class="plain" id="prove" onclick={press}>{ word }</button>
+                <>if let Some(on) = on { <button type="button" class="plain" onclick={on}>{ strings::PROVE_ON }</button> }</>
+            </p>
+            // Separate fragments preserve the identity and focus of the button above.
+            <>{ for proof.map(|proof| progress(proof, going)) }</>
+            <p role="status" class="aloud">{ proof.map(|proof| told(proof, going)) }</p>
+            <>{ for proof.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
+            <>{ for proof.filter(|p| p.tried > 0).map(|proof| table(props, proof)) }</>
+            <>{ for proof.filter(|_| !going).map(bounds) }</>
+        </details>
+    }
+}
+
+/// The visible progress indicator.
+fn progress(proof: &Proof, going: bool) -> Html {
+    let (done, all) = if proof.counted() {
+        (proof.tried, proof.schedules.len())
+    } else {
+        (proof.counted_places(), proof.places.len())
+    };
+    let words = if proof.is_done() {
+        strings::all_tried(all, proof.runs)
+    } else {
+        match (proof.counted(), going) {
+            (false, true) => strings::counting(done, all),
+            (false, false) => strings::stopped_counting(done, all),
+            (true, true) => strings::trying(done, all),
+            (true, false) => strings::stopped_trying(done, all),
+        }
+    };
+    html! {
+        <>
+            if going {
+                <progress aria-label={strings::PROVE} value={done.to_string()} max={all.max(1).to_string()}></progress>
+            }
+            <p class="so-far">{ words }</p>
+        </>
+    }
+}
+
+/// The progress text for screen readers: at the start, at each quarter, and with the result.
+fn told(proof: &Proof, going: bool) -> String {
+    let all = proof.schedules.len();
+    if going {
+        if !proof.counted() {
+            return strings::counting(0, proof.places.len());
+        }
+        let quarter = (proof.tried * 4).checked_div(all).unwrap_or(0);
+        return strings::trying(all * quarter / 4, all);
+    }
+    if !proof.counted() {
+        return strings::stopped_counting(proof.counted_places(), proof.places.len());
+    }
+    let rows = proof.rows.iter().map(|row| {
+        let count = strings::of(row.harmful, proof.tried);
+        format!("{}: {count}", strings::check_word(&row.check))
+    });
+    let rows: Vec<String> = rows.collect();
+    let plain = narrate::without_pause(proof).unwrap_or_default();
+    let mut words = format!("{plain} {}. {}.", strings::PROVE_CAPTION, rows.join(", "));
+    if !proof.is_done() {
+        words = format!("{} {words}", strings::stopped_trying(proof.tried, all));
+    }
+    words
+}
+
+/// The results by check. Each kind of harm links to an example run.
+fn table(props: &Props, proof: &Proof) -> Html {
+    let rows = proof.rows.iter().enumerate().map(|(index, row)| {
+        let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, proof, (index, row), kind));
+        html! {
+            <tr key={index} data-check={row.check.clone()}>
+                <th scope="row">{ strings::check_word(&row.check) }</th>
+                <td>
+                    <p class={(row.harmful > 0).then_some("harm")}>{ strings::of(row.harmful, proof.tried) }</p>
+                    <ul>{ for kinds }</ul>
+                </td>
+            </tr>
+        }
+    });
+    let all = |row: &Row| row.check == "token" && row.harmful > 0;
+    html! {
+        <>
+            <>if proof.rows.iter().any(all) { <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p> }</>
+            <table>
+                <caption class="aloud">{ strings::PROVE_CAPTION }</caption>
+                <thead><tr>
+                    <th scope="col">{ strings::CHECKED }</th>
+                    <th scope="col">{ strings::DO_HARM }</th>
+                </tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+        </>
+    }
+}
+
+/// A button that opens the first run with this kind of harm under this check.
+fn way(props: &Props, proof: &Proof, (index, row): (usize, &Row), kind: usize) -> Option<Html> {
+    let first = (*row.firsts.get(kind)?)?;
+    let (count, word) = (*row.kinds.get(kind)?, *strings::KINDS_OF_HARM.get(kind)?);
+    let (edits, label) = if row.plain.is_some_and(|plain| plain.harm.get(kind) == Some(&true)) {
+        (proof.plain_edits(index), strings::open_without_pause(word, count))
+    } else {
+        let edits = proof.edits(first, index);
+        let label = strings::open_harm(word, count, &edits);
+        (edits, label)
+    };
+    let (to, state) = (props.to.clone(), props.state.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let at = first_harm(&state, &edits);
+        to.dispatch(Action::Open(edits.clone(), at));
+        to.dispatch(Action::Notice(strings::HARM_OPENED));
+        // Scroll the diagram into view.
+        browser::focus("stage");
+        browser::reveal("lesson");
+    });
+    Some(html! {
+        <li key={kind}>
+            <button type="button" class="link" aria-label={label.clone()} title={label} {onclick}>{ word }</button>{ ": " }{ count }
+        </li>
+    })
+}
+
+/// The event of the first harm in the run with these edits.
+fn first_harm(state: &State, edits: &[String]) -> u32 {
+    let scenario = &state.show.run.compiled.scenario;
+    let compiled = run::compile(scenario, edits, &Registry::standard());
+    let run = compiled.ok().map(Run::of);
+    let found =
+        run.and_then(|r| Some(r.judgement.findings.iter().find(|f| f.is_harm())?.event().0));
+    found.unwrap_or(0)
+}
+
+/// Lists the bounds of the search.
+fn bounds(proof: &Proof) -> Html {
+    let said = narrate::bounds(proof).into_iter().map(|words| html! { <li>{ words }</li> });
+    html! {
+        <>
+            <h3>{ strings::PROVE_BOUNDS }</h3>
+            <ul class="bounds">{ for said }</ul>
+        </>
+    }
+}

@@ -1,0 +1,57 @@
+//! The printable hand-out of the current run. Its DOM nodes exist only while the browser prints.
+
+use yew::{Html, hook, use_effect_with, use_state_eq};
+
+use super::widgets::node;
+use crate::diagram::{Layout, layout};
+use crate::documents::{self, Scene};
+use crate::sim::EventId;
+use crate::ui::browser::html::html;
+use crate::ui::browser::{self, Listener, use_media};
+use crate::ui::state::{State, own_edits};
+use crate::ui::strings;
+
+/// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
+/// diagrams use its own SVG patterns. Patterns in hidden elements do not render.
+///
+/// Some browsers signal printing through the media query, others through the event.
+#[hook]
+pub fn use_paper(state: &State) -> Html {
+    let media = use_media("print");
+    let asked = use_state_eq(|| false);
+    let setter = asked.setter();
+    use_effect_with((), move |()| {
+        let listeners = browser::window().map(|window| {
+            [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
+                let setter = setter.clone();
+                Listener::new(&window, name, move |_| {
+                    setter.set(now);
+                    // The browser prints the DOM as it is when this handler returns.
+                    browser::finish_drawing();
+                })
+            })
+        });
+        move || drop(listeners)
+    });
+    if media || *asked {
+        paper(state)
+    } else {
+        html! {}
+    }
+}
+
+/// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
+fn paper(state: &State) -> Html {
+    let (lesson, show) = (&state.lesson, &state.show);
+    let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
+    let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
+    let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();
+    let leaves = show.leaves.map(|(event, _)| EventId(event));
+    let (frames, left) = documents::story(lesson, &show.run, &told, leaves);
+    let written = own_edits(lesson, show.variant) == state.edits;
+    let variant = lesson.variants.get(show.variant).filter(|_| written);
+    let title =
+        variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| documents::heading(&v.title));
+    let scene = Scene { title, run: &show.run, picture: &picture, frames, left };
+    node(&documents::handout(lesson, &[scene], &state.written))
+}

@@ -1,0 +1,511 @@
+//! The lesson page: owns the state, lays out the panels and handles the keyboard.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{KeyboardEvent, MouseEvent};
+use yew::{
+    Callback, Html, Properties, Reducible, UseReducerDispatcher, UseStateHandle, UseStateSetter,
+    component, hook, use_callback, use_effect, use_effect_with, use_memo, use_mut_ref,
+    use_node_ref, use_reducer, use_state, use_state_eq,
+};
+
+use super::app::{Header, HeaderProps};
+use super::branches::Unkept;
+use super::comparison::beside;
+use super::debate::side_by_side;
+use super::debate_label::use_trial;
+use super::diagram::{Stage, lead};
+use super::dialogs::{Take, TakeProps, go};
+use super::exhaustive::{Prover, use_prover};
+use super::fault_menu::{Break, BreakProps};
+use super::handout::use_paper;
+use super::inspector::{self, Log, Program};
+use super::side_panels::{self, Side};
+use super::story::{self, words};
+use super::widgets::Same;
+use super::{presenter, selection, threshold, transport};
+use crate::sim::ProcId;
+use crate::ui::browser::animation::{Nodes, Player};
+use crate::ui::browser::component::part;
+use crate::ui::browser::html::html;
+use crate::ui::browser::live_region::Speaker;
+use crate::ui::browser::storage::{keeping, use_store};
+use crate::ui::browser::{self, Listener, use_media};
+use crate::ui::state::address::Route;
+use crate::ui::state::keyboard::{Deed, Part, Press, Sheet, deed};
+use crate::ui::state::selection::View;
+use crate::ui::state::{Action, State};
+use crate::ui::strings;
+
+/// The state, wrapped for Yew's reducer.
+#[derive(Clone)]
+pub struct Model(pub Rc<State>);
+
+impl Reducible for Model {
+    type Action = Action;
+
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        Rc::new(Model(Rc::new(self.0.after(action))))
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub state: Same<State>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Open {
+    Sheet(Sheet),
+    Take,
+}
+
+#[component]
+pub fn LessonPage(props: &Props) -> Html {
+    let first = props.state.clone();
+    let model = use_reducer(move || Model(first.0));
+    let to = model.dispatcher();
+    let state = Same(model.0.clone());
+    let nodes = (*use_memo((), |()| Nodes::default())).clone();
+    let open = use_state_eq(|| None::<Open>);
+    let narrow = use_media("(max-width: 71.24rem)");
+
+    let player = {
+        let (nodes, to, state) = (nodes.clone(), to.clone(), state.clone());
+        use_state(move || Player::new(nodes, to, state))
+    };
+    {
+        let (player, state) = ((*player).clone(), state.clone());
+        use_effect(move || player.sync(&state));
+    }
+    let said = use_speaker(&state, &to);
+    let tab = use_state_eq(|| 0_usize);
+    use_surroundings(&state, &to);
+    use_trial(&state, &to);
+    use_sight_of_story(&state, *tab == 0);
+    use_sight_of_picture(state.playing && narrow);
+    use_answer(state.look.asked.is_some() && narrow, &tab);
+    use_keys(&state, &to, &open, &tab);
+    let close = {
+        let setter = open.setter();
+        Callback::from(move |()| setter.set(None))
+    };
+    let opening = |what: Open| {
+        let setter = open.setter();
+        Callback::from(move |_: MouseEvent| setter.set(Some(what)))
+    };
+    // Keep the callback stable across steps, so that its consumers need not render again.
+    let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
+        to.dispatch(Action::Program(node));
+        setter.set(Some(Open::Sheet(Sheet::Break(None))));
+    });
+    let dialog = dialog(*open, &state, &to, close);
+    let controls = transport::Props {
+        state: state.clone(),
+        to: to.clone(),
+        nodes: nodes.clone(),
+        narrow,
+        on_break: opening(Open::Sheet(Sheet::Break(None))),
+    };
+    let class = if state.present { "lesson present" } else { "page lesson" };
+    let (paper, prover) = (use_paper(&state), use_prover());
+    html! {
+        <div {class}>
+            { paper }
+            if state.present {
+                { presenter::view(&controls) }
+            } else {
+                { part::<Head>("head", HeadProps { to: to.clone(), open: open.setter() }) }
+                { notes(&state, &to) }
+                if keeping().is_some() {
+                    { part::<Unkept>("unkept", story::Props { state: state.clone(), to: to.clone() }) }
+                }
+                { body(&controls, &break_node, &tab, Same((*player).clone()), &prover) }
+            }
+            <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
+            if let Some(words) = state.notice { <p class="notice" aria-hidden="true">{ words }</p> }
+            { dialog }
+        </div>
+    }
+}
+
+/// Connects the announcer to the live region, and returns the region's node reference.
+#[hook]
+fn use_speaker(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> yew::NodeRef {
+    let said = use_node_ref();
+    let speaker = {
+        let said = said.clone();
+        use_state(move || Speaker::new(said))
+    };
+    let (speaker, state, to) = ((*speaker).clone(), state.clone(), to.clone());
+    use_effect(move || speaker.hear(&state, &to));
+    said
+}
+
+/// Scrolls to the top of the story when the beat or the question changes.
+#[hook]
+fn use_sight_of_story(state: &State, in_front: bool) {
+    let told = (state.beat(), state.question(), state.looking(), state.strayed(), state.toward);
+    let first = use_mut_ref(|| true);
+    use_effect_with(told, move |_| {
+        if !first.replace(false) && in_front {
+            browser::to_top_of_story();
+        }
+    });
+}
+
+/// Scrolls the diagram back into view when playback starts.
+#[hook]
+fn use_sight_of_picture(plays: bool) {
+    use_effect_with(plays, move |plays| {
+        if *plays {
+            browser::picture_in_sight();
+        }
+    });
+}
+
+/// In the tabbed layout, opens the log tab to show the answer to “why?”.
+#[hook]
+fn use_answer(asks: bool, tab: &UseStateHandle<usize>) {
+    let tab = tab.setter();
+    use_effect_with(asks, move |asks| {
+        if *asks {
+            tab.set(TABS.len() - 1);
+            browser::reveal("why");
+        }
+    });
+}
+
+#[derive(Properties, PartialEq)]
+struct HeadProps {
+    to: UseReducerDispatcher<Model>,
+    open: UseStateSetter<Option<Open>>,
+}
+
+/// The header with the lesson's buttons. As a separate component, it skips rendering during
+/// playback.
+#[component]
+fn Head(props: &HeadProps) -> Html {
+    let (to, open) = (&props.to, props.open.clone());
+    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(Open::Take)));
+    let sender = to.clone();
+    let on_change =
+        Callback::from(move |()| sender.dispatch(Action::StopAtBeats(browser::settings().stops)));
+    let to = to.clone();
+    let present = Callback::from(move |_: MouseEvent| to.dispatch(Action::Present));
+    let more = html! {
+        <>
+            <button type="button" class="quietly" aria-haspopup="dialog" onclick={on_take}>{ strings::TAKE }</button>
+            <button type="button" class="quietly to-wall" onclick={present}>{ strings::PRESENT }</button>
+        </>
+    };
+    part::<Header>("header", HeaderProps { more, on_change })
+}
+
+/// Lists the problems with the opened link until the learner dismisses them.
+fn notes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    if state.notes.is_empty() {
+        return html! {};
+    }
+    let to = to.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Heard);
+        browser::focus("lesson");
+    });
+    html! {
+        <section class="note about-link" role="alert" aria-labelledby="about-link">
+            <h2 id="about-link">{ strings::LINK_TITLE }</h2>
+            <ul>{ for state.notes.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
+            <button type="button" class="plain" {onclick}>{ strings::CLOSE }</button>
+        </section>
+    }
+}
+
+/// Syncs storage, URL, title, focus and scroll position with the state.
+#[hook]
+fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
+    use_store(state, to);
+    {
+        // The URL tracks the state, so that a reload or a copied link restores it.
+        let at_rest = (!state.playing && state.hold.is_none()).then(|| Route::of(state));
+        use_effect_with(at_rest, |hash| {
+            if let Some(hash) = hash {
+                browser::replace_hash_soon(hash.clone());
+            }
+        });
+        use_effect_with((), |()| browser::forget_address);
+    }
+    // The title also updates only when paused. Setting it takes as long as rendering a step.
+    let step = (!state.playing).then(|| state.show.step(state.head));
+    use_effect_with((Same(state.lesson.clone()), step), |(lesson, step)| {
+        if let Some(step) = step {
+            browser::set_title_soon(strings::page_title(&lesson.title, *step));
+        }
+    });
+
+    {
+        // Focus the lesson on opening, so that shortcuts work at once.
+        let to = to.clone();
+        use_effect_with((), move |()| {
+            browser::focus("lesson");
+            to.dispatch(Action::StopAtBeats(browser::settings().stops));
+        });
+    }
+    // In presenter mode, focus the element that should receive the next key.
+    use_effect_with((state.present, state.vote), move |(_, vote)| {
+        browser::focus_soon(if vote.is_some() { "vote-title" } else { "lesson" });
+    });
+    // Another run can show different text at the same event.
+    let words = (state.head.event, state.beat(), state.show.variant);
+    let event = (state.present, state.vote, words, state.show.picture.width);
+    use_effect_with(event, |event| {
+        if event.0 {
+            browser::fit("fits");
+        }
+    });
+    // Scroll a question into view when playback stops for it.
+    let asked = state.stopped.is_some_and(|why| why != strings::STOPPED_TO_TELL);
+    // If the story text is hidden, also reveal the navigation buttons above the question.
+    let place = if state.tells_story() { "predict" } else { "told" };
+    use_effect_with((asked, state.jumps), move |(asked, _)| {
+        if *asked {
+            browser::reveal(place);
+        }
+    });
+}
+
+/// Listens for keys on the window, because undo must work with any focus or none.
+#[hook]
+fn use_keys(
+    state: &Same<State>,
+    to: &UseReducerDispatcher<Model>,
+    open: &UseStateHandle<Option<Open>>,
+    tab: &UseStateHandle<usize>,
+) {
+    let hands = Hands { to: to.clone(), open: open.setter(), tab: tab.setter() };
+    use_effect_with(state.clone(), move |state| {
+        let state = state.clone();
+        let listener = browser::window().map(|window| {
+            Listener::new(&window, "keydown", move |event| {
+                if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                    hands.press(event, &state);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+fn dialog(
+    open: Option<Open>,
+    state: &Same<State>,
+    to: &UseReducerDispatcher<Model>,
+    on_close: Callback<()>,
+) -> Html {
+    let (state, to) = (state.clone(), to.clone());
+    match open {
+        None => beside(&state, &to)
+            .or_else(|| side_by_side(&state, &to))
+            .unwrap_or_else(|| threshold::found(&state, &to)),
+        Some(Open::Sheet(Sheet::Break(act))) => {
+            let node = state.program;
+            part::<Break>("break", BreakProps { state, to, node, act, on_close })
+        }
+        Some(Open::Sheet(Sheet::Go)) => go(&state, &to, on_close),
+        Some(Open::Take) => part::<Take>("take", TakeProps { state, on_close }),
+    }
+}
+
+fn body(
+    controls: &transport::Props,
+    on_break: &Callback<ProcId>,
+    tab: &UseStateHandle<usize>,
+    player: Same<Player>,
+    prover: &Same<Prover>,
+) -> Html {
+    let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
+    let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
+    let foggy = state.look.eyes.is_some();
+    let at_rest = (!state.playing).then(|| state.clone());
+    let side = side_panels::Props { at_rest, player: player.clone(), to: to.clone() };
+    let stage = if foggy || state.look.view != View::Diagram {
+        selection::other(selection::Props { state: shown, to: sender, on_break })
+    } else {
+        let (nodes, player) = (nodes.clone(), Some(player));
+        let props = super::diagram::Props { state: shown, to: sender, nodes, on_break, player };
+        part::<Stage>("stage", props)
+    };
+    if controls.narrow {
+        let beside = inspector::Props { state: state.clone(), to: to.clone() };
+        return html! {
+            <main class="work narrow" id="lesson" tabindex="-1">
+                { lead(state) }
+                { stage }
+                { transport::transport(controls) }
+                { transport::verdict(state) }
+                { tabs(&beside, tab, prover) }
+            </main>
+        };
+    }
+    html! {
+        <main class="work" id="lesson" tabindex="-1">
+            <div class="words" id="words" tabindex="-1">
+                if foggy {
+                    { selection::eyes_card(state, to) }
+                } else {
+                    { words(&story::Props { state: state.clone(), to: to.clone() }, prover) }
+                }
+            </div>
+            { stage }
+            { transport::transport(controls) }
+            { part::<Side>("side", side) }
+        </main>
+    }
+}
+
+const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
+
+/// Renders the side panels as tabs on a narrow page.
+fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Same<Prover>) -> Html {
+    let now = **chosen;
+    let setter = chosen.setter();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let next = match event.key().as_str() {
+            "ArrowRight" => (now + 1) % TABS.len(),
+            "ArrowLeft" => (now + TABS.len() - 1) % TABS.len(),
+            _ => return,
+        };
+        event.prevent_default();
+        setter.set(next);
+        browser::focus(&format!("tab-{next}"));
+    });
+    let tabs = TABS.iter().enumerate().map(|(i, word)| {
+        let setter = chosen.setter();
+        let onclick = Callback::from(move |_: MouseEvent| setter.set(i));
+        html! {
+            <button type="button" key={i} role="tab" id={format!("tab-{i}")} aria-selected={(now == i).to_string()}
+                aria-controls="tab-panel" tabindex={if now == i { "0" } else { "-1" }} {onclick}>{ *word }</button>
+        }
+    });
+    let (state, to) = (props.state.clone(), props.to.clone());
+    let panel = match now {
+        0 if state.look.eyes.is_some() => selection::eyes_card(&state, &to),
+        0 => words(&story::Props { state, to }, prover),
+        1 => inspector::knowledge(props),
+        2 => part::<Program>("program", inspector::Props { state, to }),
+        _ => part::<Log>("log", inspector::Props { state, to }),
+    };
+    let title = &props.state.lesson.title;
+    html! {
+        <div class="tabs">
+            <div role="tablist" class="tablist" {onkeydown}>{ for tabs }</div>
+            <div role="tabpanel" id="tab-panel" tabindex="0" aria-labelledby={format!("tab-{now}")} class="tabpanel">
+                // The story has a heading of its own.
+                <>if now > 0 { <h1 class="aloud">{ title }</h1> }</>
+                { panel }
+            </div>
+        </div>
+    }
+}
+
+/// The target of a digit key: an element id, and a tab index for narrow pages.
+const fn place_of(part: Part) -> (&'static str, usize) {
+    match part {
+        Part::Log => ("log", 3),
+        Part::Diagram => ("stage", usize::MAX),
+        Part::Program => ("program", 2),
+        Part::Knows => ("knows", 1),
+    }
+}
+
+/// The state handles that keyboard commands use.
+struct Hands {
+    to: UseReducerDispatcher<Model>,
+    open: UseStateSetter<Option<Open>>,
+    tab: UseStateSetter<usize>,
+}
+
+impl Hands {
+    fn press(&self, event: &KeyboardEvent, state: &Same<State>) {
+        let (key, target) = (event.key(), browser::belongs_to(event));
+        if state.blank {
+            self.to.dispatch(Action::Blank(false));
+            return;
+        }
+        let control = event.ctrl_key() || event.meta_key();
+        if browser::in_dialog(target.clone()) {
+            return;
+        }
+        if control && key.eq_ignore_ascii_case("z") && !browser::is_text_field(target.clone()) {
+            event.prevent_default();
+            self.to.dispatch(if event.shift_key() { Action::Redo } else { Action::Undo });
+            return;
+        }
+        let press = Press {
+            key: &key,
+            shift: event.shift_key(),
+            ctrl: event.ctrl_key(),
+            alt: event.alt_key(),
+            meta: event.meta_key(),
+            apple: browser::apple(),
+        };
+        let Some(deed) = deed(press, state, browser::settings().letters) else { return };
+        // Shortcuts work with any focus, but never override a control's own keys.
+        let everywhere = match deed {
+            Deed::Turn(_) | Deed::Leave => true,
+            Deed::Blank => !browser::is_text_field(target.clone()),
+            _ => false,
+        };
+        if !everywhere && browser::takes_key(target, &key) {
+            return;
+        }
+        event.prevent_default();
+        if deed == Deed::Do(Action::Next(true)) && state.neighbour(true).is_none() {
+            browser::reveal("closing");
+        }
+        if deed == Deed::Length {
+            self.tab.set(0);
+            if let Some(id) = super::edits::first_length(state) {
+                // Select an existing field at once, so that it receives a quickly typed next key.
+                if !browser::select(&id) {
+                    browser::select_soon(id);
+                }
+            }
+            return;
+        }
+        self.act(deed, state);
+    }
+
+    fn act(&self, deed: Deed, state: &State) {
+        match deed {
+            Deed::Do(action @ Action::See(_)) => {
+                self.to.dispatch(action);
+                // The focused element may disappear with the closed panel.
+                browser::keep_focus("stage");
+            }
+            Deed::Do(action) => self.to.dispatch(action),
+            Deed::Turn(forward) => self.to.dispatch(Action::Turn(forward)),
+            Deed::Leave => self.to.dispatch(Action::Leave),
+            Deed::Blank => self.to.dispatch(Action::Blank(true)),
+            Deed::Open(sheet) => self.open.set(Some(Open::Sheet(sheet))),
+            Deed::To(what) => {
+                let (id, tab) = place_of(what);
+                if tab < TABS.len() {
+                    self.tab.set(tab);
+                }
+                browser::focus_soon(id);
+            }
+            Deed::Length => {}
+            Deed::Link => {
+                let (to, link) = (self.to.clone(), browser::address(&Route::of(state)));
+                wasm_bindgen_futures::spawn_local(async move {
+                    let copied = browser::copy(link).await;
+                    let words =
+                        if copied { strings::LINK_COPIED } else { strings::LINK_NOT_COPIED };
+                    to.dispatch(Action::Notice(words));
+                });
+            }
+        }
+    }
+}

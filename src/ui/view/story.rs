@@ -1,0 +1,472 @@
+//! The story column on the left of the page: lesson prose, beat navigation, evidence and defence
+//! switches.
+
+use web_sys::MouseEvent;
+use yew::{Callback, Html, Properties, UseReducerDispatcher, component};
+
+use super::branches::Branches;
+use super::cards::{back, cards};
+use super::debate::debate;
+use super::debate_label::label;
+use super::edits::{edits, runs};
+use super::evidence::rule;
+use super::exhaustive::{self, Prover};
+use super::lesson_page::Model;
+use super::prediction::prediction;
+use super::tasks::{by_hand, levels, task, yours};
+use super::widgets::{Same, node};
+use crate::documents::{reported, to_type};
+use crate::lesson::{Beat, Block, Inline, Lesson, Machine, Target, Variant};
+use crate::run::{Ground, Run};
+use crate::systems::{RESOURCE_RULES, Rules};
+use crate::ui::browser::component::part;
+use crate::ui::browser::html::html;
+use crate::ui::state::comparison::Against;
+use crate::ui::state::{Action, State, own_edits};
+use crate::ui::{browser, strings};
+
+#[derive(Clone, Properties, PartialEq)]
+pub struct Props {
+    pub state: Same<State>,
+    pub to: UseReducerDispatcher<Model>,
+}
+
+/// Renders the whole column. Stateless parts are plain functions, because each component adds to
+/// the download.
+pub fn words(props: &Props, prover: &Same<Prover>) -> Html {
+    let state = &props.state;
+    // During an observation question, the learner should see the diagram without its explanation.
+    let sorting = state.level.is_none() && state.cards.sorting.is_some();
+    let story_told = state.level.is_none() && !sorting;
+    let grounds = GroundsProps {
+        lesson: Same(state.lesson.clone()),
+        run: Same(state.show.run.clone()),
+        to: props.to.clone(),
+    };
+    html! {
+        <>
+            { levels(props) }
+            { task(props) }
+            if state.level.is_some() { { by_hand(props) } }
+            if sorting { { back(props) } }
+            if story_told { { story(props) } }
+            { prediction(props) }
+            if state.question().is_none() { { cards(props) } { debate(props) } }
+            if !sorting { { closing(props) } }
+            { defences(props) }
+            { label(props) }
+            { edits(props) }
+            if state.level.is_none() { { by_hand(props) } }
+            <div class="folds">
+                <details id="runs">
+                    <summary><h2>{ strings::RUNS }{ strings::made(state.made()) }</h2></summary>
+                    { runs(props) }
+                    { part::<Branches>("branches", props.clone()) }
+                </details>
+                { exhaustive::section(&props.state, &props.to, prover) }
+                { part::<Grounds>("grounds", grounds) }
+            </div>
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct GroundsProps {
+    lesson: Same<Lesson>,
+    run: Same<Run>,
+    to: UseReducerDispatcher<Model>,
+}
+
+/// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
+/// change this component.
+#[component]
+fn Grounds(props: &GroundsProps) -> Html {
+    html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
+}
+
+/// Commands to try on the learner's own machine, with copy buttons.
+fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
+    if lesson.machines.is_empty() {
+        return html! {};
+    }
+    let each = |machine: &Machine| {
+        let (to, text) = (to.clone(), machine.script());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let (to, text) = (to.clone(), text.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                let copied = browser::copy(text).await;
+                let words = if copied { strings::LINES_COPIED } else { strings::NOT_ALLOWED };
+                to.dispatch(Action::Notice(words));
+            });
+        });
+        html! {
+            <>
+                <h3>{ &machine.title }</h3>
+                <p>{ &machine.needs }</p>
+                { node(&to_type(machine)) }
+                <button type="button" class="plain" {onclick}>{ strings::COPY_LINES }</button>
+            </>
+        }
+    };
+    html! {
+        <details class="rules">
+            <summary><h2>{ strings::MACHINE }</h2></summary>
+            { for lesson.machines.iter().map(each) }
+        </details>
+    }
+}
+
+/// The rules of the lock service and the resource, each with a badge that links to its evidence.
+fn rules(run: &Run) -> Html {
+    let list = |rules: &'static Rules| {
+        html! { <><h3>{ rules.title }</h3><ul>{ for Ground::each(rules).map(|g| rule(&g)) }</ul></> }
+    };
+    let of_system = run.names().rules.iter();
+    html! {
+        <details class="rules">
+            <summary><h2>{ strings::RULES }</h2></summary>
+            <p class="quiet"><a href="evidence/index.html" target="_blank" rel="noopener">{ strings::ALL_EVIDENCE }</a></p>
+            { for of_system.chain([&RESOURCE_RULES]).map(list) }
+        </details>
+    }
+}
+
+/// The current beat's text, or the lesson's introduction before the first beat.
+fn story(props: &Props) -> Html {
+    let (state, to) = (&props.state, &props.to);
+    let lesson = &state.lesson;
+    let beat = state.beat();
+    let told = beat.and_then(|i| lesson.beats.get(i));
+    let opening = || {
+        html! {
+            <>
+                <p class="hook">{ &lesson.hook }</p>
+                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
+                <>{ blocks(&lesson.intro, state, to) }</>
+                { evidence(&lesson.intro, state) }
+            </>
+        }
+    };
+    let elsewhere_told = |i: usize| !state.show.story.contains(&i) && !state.speaks_of_this_run(i);
+    if state.toward.is_some() || state.looking().is_some() {
+        // A question is pending. The text would describe another beat or reveal the answer.
+        return html! {
+            <section class="story" id="told" aria-label={strings::STORY}>
+                <p class="kicker">{ kicker(state, true) }</p>
+                { turns(state, to) }
+            </section>
+        };
+    }
+    if let Some(variant) = state.strayed() {
+        return strayed(state, to, variant);
+    }
+    if let (Some(variant), Some(beat)) = (state.followed(), told) {
+        return followed(state, to, variant, beat);
+    }
+    let other = state.turned.is_some_and(elsewhere_told);
+    html! {
+        <section class="story" aria-label={strings::STORY}>
+            <p class="kicker">{ kicker(state, told.is_some()) }</p>
+            { turns(state, to) }
+            <h1>{ told.map_or(&lesson.title, |b| &b.title) }</h1>
+            { elsewhere(state, to) }
+            <div class={if other { "prose other" } else { "prose" }}>
+                { told.map_or_else(opening, |b: &Beat| html! {
+                    <>
+                        { blocks(&b.blocks, state, to) }
+                        { evidence(&b.blocks, state) }
+                    </>
+                }) }
+            </div>
+        </section>
+    }
+}
+
+/// The story section for a linked variant: its description, the sibling links and a back button.
+fn followed(
+    state: &State,
+    to: &UseReducerDispatcher<Model>,
+    variant: &Variant,
+    beat: &Beat,
+) -> Html {
+    let own = state.lesson.variants.iter().position(|v| v.name == beat.variant);
+    let to_own = to.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        own.iter().for_each(|own| to_own.dispatch(Action::Follow(*own)));
+        // The button disappears on click, so move the focus.
+        browser::focus("words");
+    });
+    html! {
+        <section class="story" aria-label={strings::STORY}>
+            <p class="kicker">{ kicker(state, true) }</p>
+            { turns(state, to) }
+            <h1>{ &variant.title }</h1>
+            <div class="prose">
+                { shown_there(variant, beat, state, to) }
+                <p><button type="button" class="link" {onclick}>{ strings::back_to(&beat.title) }</button></p>
+            </div>
+        </section>
+    }
+}
+
+/// A linked variant's description, and the beat's sibling links.
+pub fn shown_there(
+    variant: &Variant,
+    beat: &Beat,
+    state: &State,
+    to: &UseReducerDispatcher<Model>,
+) -> Html {
+    let rows: Vec<Block> = beat.blocks.iter().filter(|b| b.is_row()).cloned().collect();
+    html! {
+        <>
+            <p>{ variant.shows.as_deref().unwrap_or_default() }</p>
+            { blocks(&rows, state, to) }
+        </>
+    }
+}
+
+/// The line above the heading: the lesson's number, title and duration. Omits the title if the
+/// heading shows it.
+pub fn kicker(state: &State, titled: bool) -> String {
+    let lesson = &state.lesson;
+    let case = lesson.report.is_some();
+    strings::kicker(case, lesson.number, titled.then_some(&lesson.title), lesson.minutes)
+}
+
+/// The note that replaces outdated story text after the run diverges.
+fn strayed(state: &State, to: &UseReducerDispatcher<Model>, variant: usize) -> Html {
+    let lesson = &state.lesson;
+    let title = |i: usize| lesson.variants.get(i).map_or("", |v| v.title.as_str());
+    let exact = own_edits(lesson, state.show.variant) == state.edits;
+    let own = if exact { title(state.show.variant) } else { strings::YOUR_OWN_RUN };
+    let to_other = to.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to_other.dispatch(Action::Variant(variant));
+        // The button disappears on click, so move the focus.
+        browser::focus("lesson");
+    });
+    html! {
+        <section class="story" aria-label={strings::STORY}>
+            <p class="kicker">{ kicker(state, true) }</p>
+            { turns(state, to) }
+            <h1>{ own }</h1>
+            <div class="prose">
+                <p>{ strings::strayed(title(variant)) }</p>
+                <p><button type="button" class="link" {onclick}>{ strings::SWITCH_RUN }</button></p>
+            </div>
+        </section>
+    }
+}
+
+/// The takeaways, shown at the end of the run.
+fn closing(props: &Props) -> Html {
+    let state = &props.state;
+    if !state.at_end() || state.level.is_some() {
+        return html! {};
+    }
+    let questions = state.lesson.recall.iter().enumerate().map(|(i, recall)| {
+        html! {
+            <details key={i}>
+                <summary class="question">{ &recall.question }</summary>
+                <p>{ &recall.answer }</p>
+            </details>
+        }
+    });
+    html! {
+        <section class="card closing" id="closing" aria-label={strings::TAKE_ALONG}>
+            if !state.lesson.predictions.is_empty() {
+                { yours(props) }
+            }
+            if !state.lesson.recall.is_empty() {
+                <h2>{ strings::RECALL }</h2>
+            }
+            { for questions }
+            <h2>{ strings::SAY }</h2>
+            <p class="say">{ &state.lesson.say }</p>
+            <p><a href="#/">{ strings::ALL_LESSONS }</a></p>
+        </section>
+    }
+}
+
+/// Explains that this run does not reach the beat, and offers the run that does.
+fn elsewhere(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    let Some(beat) = state.turned.filter(|b| !state.speaks_of_this_run(*b)) else {
+        return html! {};
+    };
+    let lesson = &state.lesson;
+    let Some(told) = lesson.beats.get(beat) else { return html! {} };
+    let variant = lesson.variants.iter().position(|v| v.name == told.variant);
+    let Some(index) = variant else { return html! {} };
+    let title = lesson.variants.get(index).map_or("", |v| v.title.as_str());
+    let to = to.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Variant(index));
+        to.dispatch(Action::Beat(beat));
+        browser::focus("words");
+    });
+    html! {
+        <p class="note">
+            { strings::about_run(title) }{ " " }
+            <button type="button" class="link" {onclick}>{ strings::SWITCH_RUN }</button>
+        </p>
+    }
+}
+
+fn turns(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    let turn = |forward: bool, word: &'static str| {
+        let beat = state.neighbour(forward);
+        let begins = !forward && beat.is_none() && state.beat().is_some();
+        let ends = forward && beat.is_none();
+        let to = to.clone();
+        let able = beat.is_some() || begins || ends;
+        let onclick = Callback::from(move |_: MouseEvent| {
+            if able {
+                to.dispatch(Action::Next(forward));
+            }
+            if ends {
+                browser::reveal("closing");
+            }
+        });
+        // Use `aria-disabled`, because a disabled button would lose the focus.
+        let off = (!able).then_some("true");
+        html! { <button type="button" class="plain" aria-disabled={off} {onclick}>{ word }</button> }
+    };
+    let all = state.lesson.beats.len();
+    if all == 0 {
+        return html! {};
+    }
+    let (first, place) = match state.toward.map_or(state.beat(), |b| b.checked_sub(1)) {
+        Some(beat) if beat + 1 == all => {
+            let word = if state.at_end() { strings::TAKE_ALONG } else { strings::TO_END };
+            (word, strings::beat_of(all, all))
+        }
+        Some(beat) => (strings::NEXT, strings::beat_of(beat + 1, all)),
+        None => (strings::BEGIN, strings::beat_of(0, all)),
+    };
+    html! {
+        <div class="turns" role="group" aria-label={strings::STORY}>
+            { turn(false, strings::PREVIOUS) }
+            <span class="quiet">{ place }</span>
+            { turn(true, first) }
+        </div>
+    }
+}
+
+/// The popovers for all evidence badges in these blocks.
+fn evidence(list: &[Block], state: &State) -> Html {
+    let all = state.lesson.evidence.iter();
+    all.filter(|e| list.iter().any(|b| b.refers_to(&e.id))).map(|e| source(&e.id, state)).collect()
+}
+
+/// The popover for one piece of evidence.
+pub fn source(id: &str, state: &State) -> Html {
+    let Some(e) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
+    html! {
+        <div key={e.id.clone()} popover="auto" class="evidence" id={format!("evidence-{}", e.id)}>
+            <p><strong>{ e.kind.word() }</strong>{ ": " }{ strings::basis(e.kind) }</p>
+            <p>{ &e.says }</p>
+            <p class="quiet">{ &e.place }</p>
+        </div>
+    }
+}
+
+pub fn blocks(list: &[Block], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    let block = |block: &Block| match block {
+        Block::Paragraph(line) if block.is_row() => {
+            html! { <p class="run-row">{ inlines(line, state, to) }</p> }
+        }
+        Block::Paragraph(line) => html! { <p>{ inlines(line, state, to) }</p> },
+        Block::List(items) => html! { <ul>{ list_items(items, state, to) }</ul> },
+        Block::Steps(items) => html! { <ol>{ list_items(items, state, to) }</ol> },
+        Block::Code(text) => html! { <pre tabindex="0"><code>{ text }</code></pre> },
+        Block::Quote(inner) => html! { <blockquote>{ blocks(inner, state, to) }</blockquote> },
+    };
+    list.iter().map(block).collect()
+}
+
+fn list_items(items: &[Vec<Block>], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    items.iter().map(|item| html! { <li>{ blocks(item, state, to) }</li> }).collect()
+}
+
+/// The badge after a claim. The badge names the kind of evidence and opens its popover.
+pub fn mark(id: &str, state: &State) -> Html {
+    let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
+    let word = evidence.kind.word();
+    html! {
+        <button type="button" class="badge" popovertarget={format!("evidence-{id}")}
+            aria-label={strings::where_from(word)}>{ word }</button>
+    }
+}
+
+fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+    let inline = |inline: &Inline| match inline {
+        Inline::Text(text) => html! { text },
+        Inline::Emphasis(inner) => html! { <em>{ inlines(inner, state, to) }</em> },
+        Inline::Strong(inner) => html! { <strong>{ inlines(inner, state, to) }</strong> },
+        Inline::Code(text) => html! { <code>{ text }</code> },
+        Inline::Link(Target::Lesson(id), inner) => {
+            html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
+        }
+        Inline::Link(target, inner) => {
+            let lesson = &state.lesson;
+            let (action, pressed) = match target {
+                Target::Beat(id) => {
+                    (lesson.beats.iter().position(|b| b.id == *id).map(Action::Beat), None)
+                }
+                Target::Run(name) => {
+                    let variant = lesson.variants.iter().position(|v| v.name == *name);
+                    let now = variant.is_some_and(|v| own_edits(lesson, v) == state.edits)
+                        && variant == Some(state.show.variant);
+                    (variant.map(Action::Follow), Some(now.to_string()))
+                }
+                Target::Level(level) => (Some(Action::Level(Some(*level))), None),
+                Target::Lesson(_) => (None, None),
+            };
+            let sender = to.clone();
+            let onclick = Callback::from(move |_: MouseEvent| {
+                action.iter().for_each(|action| sender.dispatch(action.clone()));
+                if matches!(action, Some(Action::Level(_))) {
+                    // The task replaces this text, so focus its title.
+                    browser::focus_soon("task-title");
+                }
+            });
+            let words = inlines(inner, state, to);
+            html! { <button type="button" class="link" aria-pressed={pressed} {onclick}>{ words }</button> }
+        }
+        Inline::Evidence(id) => mark(id, state),
+    };
+    line.iter().map(inline).collect()
+}
+
+/// Switches: each adds or removes one edit, and the same schedule runs again.
+fn defences(props: &Props) -> Html {
+    let state = &props.state;
+    if state.lesson.defences.is_empty() {
+        return html! {};
+    }
+    let switches = state.lesson.defences.iter().enumerate().map(|(i, defence)| {
+        let on = state.edits.contains(&defence.edit.text);
+        let to = props.to.clone();
+        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Defend(i)));
+        let to = props.to.clone();
+        let compare = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Compare(Some(Against::Defence(i))));
+        });
+        html! {
+            <div key={i} class="defence">
+                <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
+                    <span>{ &defence.title }</span>
+                    <span class="knob" aria-hidden="true"></span>
+                </button>
+                <button type="button" class="link versus-link" aria-haspopup="dialog" onclick={compare}
+                    aria-label={strings::compare_on_and_off(&defence.title)}>{ strings::COMPARE }</button>
+            </div>
+        }
+    });
+    html! {
+        <section class="defences" aria-labelledby="defences-title">
+            <h2 id="defences-title">{ strings::DEFENCES }<span class="quiet">{ " · " }{ strings::DEFENCES_NOTE }</span></h2>
+            <div>{ for switches }</div>
+        </section>
+    }
+}
