@@ -1,0 +1,146 @@
+//! Tests of liveness verdicts: deadlock, livelock, ignored refusals and orphaned locks.
+
+use crate::support::Case;
+use lockscope::narrate::headline;
+use lockscope::run::Run;
+use lockscope::sim::Table;
+
+fn word(run: &Run) -> String {
+    headline(run).word
+}
+
+#[test]
+fn two_clients_that_make_way_for_each_other_do_not_get_on_whenever_one_looks() {
+    let program = |one: &str, other: &str| {
+        format!(
+            "again:; acquire {one}; work 1s; acquire {other} within 1s; if ok goto both; release {one}; \
+             sleep 1s; goto again; both:"
+        )
+    };
+    for until in 20..41 {
+        let mut case = Case::new(&[])
+            .set("lease.ttl", "10m")
+            .set("acquire.wait", "retry")
+            .until(&format!("{until}s"))
+            .client("client-a", "0s", &program("lock", "other"))
+            .client("client-b", "0s", &program("other", "lock"));
+        case.scenario.locks.push("other".into());
+        let run = case.run();
+        assert_eq!(
+            (run.judgement.verdict.stalled, word(&run)),
+            (2, "No progress.".into()),
+            "{until} s"
+        );
+    }
+}
+
+#[test]
+fn two_clients_that_wait_for_each_other_are_deadlocked() {
+    let program = |one: &str, other: &str| format!("acquire {one}; work 1s; acquire {other}");
+    let mut case = Case::new(&[])
+        .set("lease.ttl", "10m")
+        .client("client-a", "0s", &program("lock", "other"))
+        .client("client-b", "0s", &program("other", "lock"))
+        .client("client-c", "5s", "acquire");
+    case.scenario.locks.push("other".into());
+    let run = case.run();
+    assert_eq!((run.judgement.verdict.stalled, word(&run)), (3, "No progress.".into()));
+}
+
+#[test]
+fn a_client_that_waits_for_one_at_work_gets_on() {
+    let tries =
+        "repeat 8; acquire within 100ms; if ok goto in; sleep 500ms; end; stop; in:; release";
+    let case = Case::new(&[])
+        .client("client-a", "0s", "acquire; work 9s; release")
+        .client("client-b", "1s", tries);
+    assert_eq!(case.run().judgement.verdict.stalled, 0);
+    // B counts as waiting at every cut-off time, even between two retries.
+    for until in 30..60 {
+        let mut case = Case::new(&[]).until(&format!("{until}00ms"));
+        case.scenario.clients = Table::new();
+        let case = case
+            .client("client-a", "0s", "acquire; work 9s; release")
+            .client("client-b", "1s", tries);
+        let run = case.run();
+        assert_eq!(
+            (run.judgement.verdict.stalled, word(&run)),
+            (1, "Safe so far.".into()),
+            "{until}"
+        );
+    }
+    // A dead holder makes no progress, so the waiter counts as stalled.
+    let run = Case::new(&[])
+        .set("lease.ttl", "10m")
+        .client("client-a", "0s", "acquire; work 9s; release")
+        .client("client-b", "1s", tries)
+        .edits("at 500ms power-off client-a")
+        .run();
+    assert_eq!(run.judgement.verdict.stalled, 1);
+}
+
+#[test]
+fn nobody_got_the_lock_is_a_verdict() {
+    let run = Case::new(&[])
+        .client("client-a", "0s", "repeat 2; acquire within 1s; end")
+        .edits("at 0s power-off lock-service")
+        .run();
+    assert_eq!((run.judgement.verdict.stalled, word(&run)), (1, "Nobody got the lock.".into()));
+}
+
+#[test]
+fn a_holder_that_does_not_heed_a_refused_renewal_acts_on() {
+    let overlap = |a: &str| {
+        let case = Case::new(&[("x", 0)]).client("client-a", "0s", a).client(
+            "client-b",
+            "1s",
+            "acquire; work 8s; write x = 2; release",
+        );
+        let v = case.verdict();
+        (v.overlap_us / 1_000_000, v.loss_unreported)
+    };
+    assert_eq!(overlap("acquire; sleep 11s; renew; work 20s; release"), (8, 1));
+    // This client checks the renewal's outcome and stops.
+    assert_eq!(overlap("acquire; sleep 11s; renew; if refused goto out; work 20s; out:"), (1, 0));
+}
+
+#[test]
+fn a_lock_is_kept_for_nobody_where_no_program_works_or_waits_under_its_grant() {
+    // The client's own orphan blocks it. Either the grant's reply or the release was lost.
+    let redis = |program: &str, edit: &str| {
+        let mut case = Case::new(&[]).client("client-a", "0s", program);
+        case.scenario.system = "redis".into();
+        case.scenario.settings = Table::new();
+        let case = case.set("lock.unknown", "leave").set("request.timeout", "500ms");
+        case.set("lock.ttl", "20s").edits(edit).verdict().orphan_us
+    };
+    assert!(redis("acquire; work 1s; release", "drop redis-a>client-a#1") > 15_000_000);
+    let again = "acquire; release; sleep 1s; acquire; release";
+    assert!(redis(again, "drop client-a>redis-a#2") > 15_000_000);
+    // A queue entry that its client gave up is an orphan too.
+    let mut case = Case::new(&[]).client("client-a", "0s", "enter; give-up; sleep 30s");
+    case.scenario.system = "zookeeper".into();
+    case.scenario.settings = Table::new();
+    assert!(case.verdict().orphan_us > 28_000_000);
+}
+
+#[test]
+fn a_client_that_asks_for_its_own_lock_again_waits_for_itself() {
+    let twice = |program: &str| {
+        let mut case = Case::new(&[("x", 0)]).client("client-a", "0s", program);
+        case.scenario.system = "redis".into();
+        case.scenario.settings = Table::new();
+        case.task("client-a", "heartbeat", "loop; sleep 3s; renew; end").run()
+    };
+    let run = twice("acquire; acquire; release");
+    let said = headline(&run);
+    assert_eq!(said.word, "No progress.");
+    assert!(said.rest.contains("Client A waits for itself"), "{}", said.rest);
+    // A failed attempt and its cleanup do not affect the lock that the client already holds.
+    let mut case = Case::new(&[("x", 0)]);
+    case.scenario.system = "redlock".into();
+    case.scenario.settings = Table::new();
+    let program = "acquire; acquire within 500ms; write x = 1; release";
+    let v = case.client("client-a", "0s", program).verdict();
+    assert_eq!((v.outlived, v.broken_promises), (0, 0), "{v:?}");
+}

@@ -1,0 +1,77 @@
+//! All native tests, in one folder for each room. They form one program, so cargo links them once.
+
+mod sim {
+    mod clocks;
+    mod faults;
+}
+mod judge {
+    mod progress;
+    mod promises;
+    mod sections;
+    mod verdicts;
+}
+mod systems {
+    mod consensus;
+    mod consensus_orders;
+    mod evidence;
+    mod pretend_system;
+    mod redis;
+    mod redis_failover;
+    mod redlock;
+    mod redlock_validity;
+    mod refusals;
+    mod renewal;
+    mod resource;
+    mod sent_tokens;
+    mod zookeeper;
+    mod zookeeper_lock;
+    mod zookeeper_places;
+}
+mod run {
+    mod language;
+    mod links;
+    mod perspective;
+    mod properties;
+    mod random_scripts;
+}
+mod search {
+    mod exhaustive;
+    mod threshold;
+}
+mod narrate {
+    mod headline;
+    mod phases;
+    mod sentences;
+    mod why;
+}
+mod diagram {
+    mod consensus;
+    mod crop;
+    mod layout;
+    mod topology;
+}
+mod lesson {
+    mod claims;
+    mod files;
+}
+mod conformance {
+    mod real_server;
+    mod redis;
+    mod zookeeper;
+}
+mod ui {
+    mod branches;
+    mod cards;
+    mod debate;
+    mod drag;
+    mod page;
+    mod saved_work;
+    mod tasks;
+}
+
+mod architecture;
+mod cli;
+mod documents;
+mod fuzz;
+mod released;
+mod support;

@@ -1,0 +1,278 @@
+//! Tests of refused requests on each system: the deciding node, the program's outcome, and the
+//! narrated reason.
+
+use crate::support::{Case, when};
+use lockscope::judge::{Ask, IntervalKind, Reason, Testimony};
+use lockscope::narrate::{headline, log, waits, why_text};
+use lockscope::run::{NodeKind, Run, event};
+use lockscope::sim::{Event, EventId, Micros, Outcome};
+
+const SYSTEMS: [&str; 4] = ["lease", "redis", "redlock", "zookeeper"];
+
+fn on(system: &str) -> Case {
+    let mut case = Case::new(&[]);
+    case.scenario.system = system.into();
+    case.scenario.settings = Default::default();
+    case
+}
+
+/// A worker holds the lock. A reaper, which never held it, renews and releases it. The reaper
+/// sleeps 1 s for each OK, which reveals the outcomes it saw.
+fn reaper(system: &str) -> Case {
+    let program = "sleep 1s; renew; if not ok goto no; sleep 1s; no:; release; if not ok goto out; \
+                   sleep 1s; out:";
+    on(system).client("worker", "0s", "acquire; work 5s; release").client("reaper", "0s", program)
+}
+
+fn count(run: &Run, what: &str, node: &str) -> usize {
+    let node = run.names().find(node).expect("the node exists");
+    run.record.events.iter().filter(|e| event::kind(e) == what && e.node == node).count()
+}
+
+/// How often a program has slept.
+fn slept(run: &Run, node: &str) -> usize {
+    count(run, "sleep", node)
+}
+
+fn last(run: &Run, what: &str, node: &str) -> EventId {
+    let node = run.names().find(node).expect("the node exists");
+    let is = |e: &Event<Testimony>| event::kind(e) == what && e.node == node;
+    EventId(run.record.events.iter().rposition(is).expect("there is one") as u32)
+}
+
+#[test]
+fn a_release_without_a_grant_is_sent_and_the_service_or_the_key_decides() {
+    for (system, settings, ended) in [
+        ("lease", &[][..], 0),
+        ("lease", &[("release.rule", "careless")], 1),
+        ("lease", &[("release.rule", "get-then-del")], 0),
+        ("redis", &[], 0),
+        ("redis", &[("lock.release", "del")], 1),
+        ("redis", &[("lock.release", "get-then-del")], 0),
+        ("redlock", &[], 0),
+    ] {
+        let case = settings.iter().fold(reaper(system), |case, (key, value)| case.set(key, value));
+        let run = case.run();
+        let asked = count(&run, "release", "reaper") + count(&run, "ask-holder", "reaper");
+        assert_eq!(asked, 1, "{system} {settings:?}");
+        assert_eq!(run.judgement.verdict.foreign_release, ended, "{system} {settings:?}");
+        // The reaper held no lock, so its release never reports OK, even if it removed the worker's
+        // lock.
+        assert_eq!(slept(&run, "reaper"), 1, "{system} {settings:?}");
+    }
+    let told = log(&reaper("redis").run());
+    assert!(told.contains(
+        "Redis refuses Reaper's release: Reaper was never granted the lock, and Worker holds it"
+    ));
+}
+
+#[test]
+fn a_renewal_without_a_grant_is_sent_and_lengthens_whatever_a_careless_one_finds() {
+    for system in ["lease", "redis", "redlock"] {
+        let run = reaper(system).run();
+        assert_eq!(count(&run, "renew", "reaper"), 1, "{system}");
+        assert_eq!(run.judgement.verdict.renewal_failures, Some(1), "{system}");
+    }
+    // PEXPIRE extends the key for any client. The holder's promise stays the same.
+    let run = reaper("redis").set("lock.extend", "pexpire").set("lock.ttl", "3s").run();
+    assert!(log(&run).contains("Redis renews Worker's lease, as Reaper asked: 3 s from now."));
+    assert_eq!(slept(&run, "reaper"), 2);
+    let lease = |kind| {
+        let intervals = run.judgement.intervals.iter();
+        intervals.filter(|i| i.kind == kind).map(|i| i.to.0 / 1_000).collect::<Vec<_>>()
+    };
+    assert_eq!(lease(IntervalKind::Promise), [3_050]);
+    assert_eq!(lease(IntervalKind::Truth), [4_051]);
+    // If PEXPIRE shortens the TTL instead, the promise is broken.
+    let short = "at 1100ms set lock.ttl 1s";
+    let case = reaper("redis").set("lock.extend", "pexpire").edits(short);
+    let case = case.client("reaper", "0s", "sleep 1200ms; renew");
+    assert_eq!(case.verdict().broken_promises, 1);
+    // A careless renewal creates a lease for a client that had none.
+    let case = on("lease").set("renew.rule", "careless").client("reaper", "0s", "renew; release");
+    let v = case.verdict();
+    assert_eq!((v.grants, v.silent_reacquire, v.foreign_release), (1, 1, 0));
+}
+
+#[test]
+fn a_library_that_has_nothing_to_give_back_sends_nothing_and_says_why() {
+    let run = reaper("zookeeper").run();
+    assert_eq!((count(&run, "renew", "reaper"), count(&run, "release", "reaper")), (0, 0));
+    assert_eq!(slept(&run, "reaper"), 1);
+    let told = log(&run);
+    assert!(
+        told.contains("Reaper asks for no more time: it has no place in the queue for the lock.")
+    );
+    assert!(told.contains("Reaper releases nothing: it has no place in the queue for the lock."));
+    // node-redlock releases through a lock object, which only a successful acquire returns.
+    let run = reaper("redlock").set("redlock.profile", "node-redlock").run();
+    assert_eq!((count(&run, "renew", "reaper"), count(&run, "release", "reaper")), (0, 0));
+    assert!(
+        log(&run)
+            .contains("Reaper releases nothing: it was granted nothing that its library takes.")
+    );
+    let often = on("redlock").client("a", "0s", "acquire; repeat 4; renew; end; release").run();
+    assert_eq!(count(&often, "renew", "a"), 3);
+    let told = log(&often);
+    assert!(
+        told.contains("A does not ask for more time: its library extends a lock 3 times, no more.")
+    );
+}
+
+/// Three clients in order of arrival: `holder` keeps the lock for a second, then `waiter` and
+/// `next` queue.
+fn queue(waiter: &str) -> Case {
+    on("lease")
+        .client("holder", "0s", "acquire; work 1s; release")
+        .client("next", "700ms", "acquire; work 1s; release")
+        .client("waiter", "300ms", waiter)
+}
+
+#[test]
+fn who_waits_no_longer_is_passed_over() {
+    let ms = |run: &Run| when(run, "believe", "next", 1).0 / 1_000;
+    let killed = "at 600ms kill waiter";
+    for (waiter, edits) in [
+        ("acquire within 200ms", ""),
+        // The waiter times out while its grant is in flight, and gives the grant back.
+        ("acquire within 870ms", ""),
+        ("acquire", killed),
+        ("acquire; release", "at 600ms kill waiter; at 650ms restart waiter"),
+    ] {
+        let run = queue(waiter).edits(edits).run();
+        let v = &run.judgement.verdict;
+        assert!(ms(&run) <= 1_300, "{waiter}, {edits}: {}", log(&run));
+        assert!(v.orphan_us <= 100_000, "{waiter}, {edits}");
+    }
+    // The process exits while one of its tasks waits, or the program stops that task.
+    let ended = queue("sleep 200ms").task("waiter", "other", "acquire").run();
+    assert_eq!(ms(&ended), 1_200);
+    let stopped =
+        queue("sleep 200ms; stop other; sleep 5s").task("waiter", "other", "acquire").run();
+    assert_eq!(ms(&stopped), 1_300);
+}
+
+#[test]
+fn who_falls_silent_costs_a_lease_and_that_is_said() {
+    let at_the_cut = "at 400ms cut waiter>lock-service";
+    for (waiter, edits) in
+        [("acquire", "at 600ms power-off waiter"), ("acquire within 200ms", at_the_cut)]
+    {
+        let run = queue(waiter).edits(edits).run();
+        assert_eq!(when(&run, "grant", "lock-service", 3), Micros(11_150_000), "{edits}");
+        let told = log(&run);
+        assert!(
+            told.contains("Lock service has not heard that nobody waits there any more."),
+            "{told}"
+        );
+        assert!(headline(&run).rest.contains("for 10 s Lock service kept the lock for Waiter"));
+    }
+}
+
+/// The log sentence and the explanation of a failed acquire.
+fn end(run: &Run) -> (String, String) {
+    let told = log(run);
+    let own = |l: &&str| l.contains("Tries gives up") || l.contains("Tries waits no longer");
+    let line = told.lines().rfind(own);
+    let line = line.expect("it says something").split("  ").last().unwrap_or("").trim().to_string();
+    let over = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Answer(_, Ask::Acquire, how)) if *how != Outcome::Ok);
+    let over = run.record.events.iter().position(over).expect("it is over");
+    (line, why_text(run, EventId(over as u32)))
+}
+
+#[test]
+fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out() {
+    // The program sleeps only if the outcome is a timeout.
+    let program = "acquire within 1500ms; if not timeout goto out; sleep 1s; out:";
+    for system in SYSTEMS {
+        let case = || {
+            let case = on(system).client("holder", "0s", "acquire; work 5s; release");
+            case.client("tries", "1s", program)
+        };
+        let run = case().run();
+        assert_eq!(slept(&run, "tries"), 1, "{system}");
+        let (told, why) = end(&run);
+        let right = match system {
+            "redlock" => "too few of the servers said yes to its last try",
+            "redis" => "Tries gives up: its last request for the lock was refused.",
+            _ => "Tries waits no longer for the lock: its time is over.",
+        };
+        assert!(told.contains(right), "{system}: {told}");
+        assert!(!why.contains("answer"), "{system}: {why}");
+        assert!(why.contains("holds the lock: it must release it"), "{system}: {why}");
+        // Now the request reaches no server.
+        let names = run.names();
+        let servers = names.of_kind(NodeKind::Service).map(|node| names.node(node).id.as_str());
+        let servers: Vec<&str> = servers.collect();
+        let cut = format!("at 500ms cut {{tries}}|{{{}}}", servers.join(" "));
+        let run = case().edits(&cut).run();
+        assert_eq!(slept(&run, "tries"), 1, "{system}");
+        let (told, _) = end(&run);
+        let right = if system == "redlock" { "answered its last try" } else { "is unknown" };
+        assert!(told.contains(right), "{system}: {told}");
+    }
+    let refused =
+        on("lease").set("acquire.wait", "retry").client("holder", "0s", "acquire; work 5s");
+    let (told, why) = end(&refused.client("tries", "1s", program).run());
+    assert_eq!(told, "Tries gives up: its last request for the lock was refused.");
+    assert!(why.contains("holds the lock: it must release it, or its lease must end."), "{why}");
+}
+
+/// A's lease expires after ten seconds. The service then grants nothing for another fifteen.
+fn delayed(wait: &str) -> Case {
+    on("lease")
+        .set("lock.delay", "15s")
+        .set("acquire.wait", wait)
+        .client("client-a", "0s", "acquire; sleep 30s")
+        .client("client-b", "11s", "acquire; release")
+}
+
+#[test]
+fn a_wait_for_the_delay_after_an_expiry_has_its_reason_wherever_it_is_told() {
+    let reason = "before 25.05 s, because a lease expired (lock.delay = 15s)";
+    for (wait, what) in [("queue", "queue"), ("retry", "refuse")] {
+        let run = delayed(wait).run();
+        assert!(log(&run).contains(&format!("nobody is granted it {reason}")), "{}", log(&run));
+        let why = why_text(&run, last(&run, what, "lock-service"));
+        assert!(why.contains("The lease of Client A (generation 1) expires."), "{why}");
+        assert!(why.contains(reason), "{why}");
+        // The reason also appears in B's wait explanation, and in the headline of a run cut off
+        // meanwhile.
+        let client = run.names().find("client-b").expect("it is there");
+        let world = run.world_at(last(&run, what, "lock-service"));
+        let told = waits(&run, &world, client).map(|m| m.words).unwrap_or_default();
+        assert!(told.contains("on its way") || told.contains(reason), "{told}");
+        let told = headline(&run).rest;
+        let waited = "Client B waited for 14.05 s because a lease had expired (lock.delay = 15s)";
+        assert!(told.contains(waited) || wait == "retry", "{told}");
+        let cut_off = delayed(wait).until("20s").run();
+        assert!(headline(&cut_off).rest.contains(reason), "{}", headline(&cut_off).rest);
+    }
+}
+
+#[test]
+fn every_refusal_has_a_reason() {
+    for system in SYSTEMS {
+        let run = on(system)
+            .client("holder", "0s", "acquire; work 3s; release")
+            .client("tries", "1s", "acquire; release; release")
+            .run();
+        let reasons = run.record.events.iter().filter_map(|e| match e.note() {
+            Some(Testimony::Refuse(_, _, _, why) | Testimony::Queue(_, _, why)) => Some(*why),
+            _ => None,
+        });
+        let holder = run.names().find("holder").expect("it is there");
+        let reasons: Vec<Reason> = reasons.collect();
+        // A single Redlock master does not refuse the lock. The client decides by counting votes.
+        assert_eq!(reasons.contains(&Reason::Held(holder)), system != "redlock", "{reasons:?}");
+    }
+}
+
+#[test]
+fn a_lock_that_is_called_lock_is_not_named_twice() {
+    let mut case = on("lease").client("a", "0s", "acquire lock; acquire other; release lock");
+    case.scenario.locks = vec!["lock".into(), "other".into()];
+    let told = log(&case.run());
+    assert!(told.contains("A asks for the lock “lock”."), "{told}");
+    assert!(told.contains("A asks for the lock other."), "{told}");
+}

@@ -1,0 +1,249 @@
+//! Tests of branches and run comparison. A learner's runs survive edits and undo.
+
+use std::rc::Rc;
+
+use crate::support::released;
+use lockscope::lesson::Lesson;
+use lockscope::narrate::Tone;
+use lockscope::run::{Course, MOST_EDITS, Parting, Span, event};
+use lockscope::sim::{Micros, ProcId};
+use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::comparison::{Against, Versus};
+use lockscope::ui::state::drag::Number;
+use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::saved_work::Kept;
+use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::strings;
+
+const LENGTH: Number = Number { edit: 0, span: Span::Length };
+
+fn race() -> Lesson {
+    released("05-lease-expiration")
+}
+
+fn open() -> State {
+    State::open(race(), &Place::default()).expect("it runs")
+}
+
+fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
+    actions.into_iter().fold(state, |state, action| state.after(action))
+}
+
+fn names(state: &State) -> Vec<String> {
+    state.kept.branches.list().iter().map(|b| state.name_of(b)).collect()
+}
+
+#[test]
+fn an_edit_keeps_the_old_future_as_a_branch() {
+    let state = open().after(Action::Seek(Micros::from_secs(5)));
+    let pause = Fault::Pause(ProcId(1), Micros::from_secs(4));
+    let broken = state.after(Action::Break(pause));
+    assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
+    let old = broken.kept.branches.list()[0].clone();
+    assert_eq!((old.course, old.at), (state.course(), state.head.at));
+    assert_eq!(broken.branch, broken.course().id());
+    // The branch reopens at its saved playhead. Undo returns to the run shown before.
+    let back = broken.after(Action::Branch(old.id));
+    assert_eq!((&back.edits, back.head), (&state.edits, state.head));
+    assert_eq!(back.after(Action::Undo).edits, broken.edits);
+    // Repeating the same edits reuses the branch.
+    let again = after(back, [Action::Add(broken.edits[1].clone())]);
+    assert_eq!(again.kept.branches.list().len(), 2);
+}
+
+#[test]
+fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
+    let many = (0..MOST_EDITS - 1).map(|n| format!("at {}ms send resource 1", 100 + n));
+    let own = open().edits.clone();
+    let edits = own.into_iter().chain(many).collect();
+    let full =
+        State::open((*open().lesson).clone(), &Place { edits: Some(edits), ..Place::default() });
+    let full = full.expect("it runs");
+    assert_eq!(full.edits.len(), MOST_EDITS);
+    assert!(strings::EDITS_FULL.contains(&MOST_EDITS.to_string()));
+    for action in [Action::Defend(0), Action::Break(Fault::Crash(ProcId(0))), Action::Send(7)] {
+        let tried = full.after(action);
+        assert_eq!((tried.notice, tried.edits.len()), (Some(strings::EDITS_FULL), MOST_EDITS));
+        assert_eq!(tried.spoken.1, Wish::Done(strings::EDITS_FULL.into()));
+    }
+}
+
+#[test]
+fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends() {
+    let all = open().lesson.beats.len() + 12;
+    let read = after(open(), (0..all).map(|_| Action::Next(true)));
+    assert!(read.variant > 0, "the story turned to other runs");
+    assert_eq!((read.kept.branches.list().len(), read.made()), (0, 0));
+    let made = after(open(), [Action::Add("at 5s crash client-b".into())]);
+    assert_eq!((names(&made).len(), made.made()), (2, 1));
+    let other = made.kept.branches.list()[0].id;
+    assert_eq!(made.verdict_of(made.kept.branches.list()[0]), None);
+    let compared = made.after(Action::Compare(Some(Against::Branch(other))));
+    let list = compared.kept.branches.list();
+    assert!(list.iter().all(|b| compared.verdict_of(b).is_some()), "both ends were on screen");
+}
+
+#[test]
+fn steps_of_one_number_and_one_drag_are_one_branch() {
+    let state = open().after(Action::End);
+    let nudged = after(state.clone(), (0..5).map(|_| Action::Nudge(LENGTH, 100_000)));
+    assert_eq!(nudged.kept.branches.list().len(), 2);
+    // Nudging another number starts a new branch. So does a nudge after any other action.
+    let start = Number { edit: 0, span: Span::Moment };
+    let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
+    assert_eq!(other.kept.branches.list().len(), 3);
+    let grip = state.grips().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
+    let drag = (1..9).map(|n| Action::Drag(grip.point.y - 5 * n, false));
+    let dragged = after(state, [Action::Grab(LENGTH)].into_iter().chain(drag));
+    assert!(dragged.kept.branches.list().is_empty(), "as long as the hand holds it");
+    assert_eq!(dragged.after(Action::LetGo).kept.branches.list().len(), 2);
+}
+
+#[test]
+fn branches_are_renamed_deleted_and_brought_back() {
+    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let ids: Vec<u64> = state.kept.branches.list().iter().map(|b| b.id).collect();
+    let named = state.after(Action::Rename(ids[0], " the  worked example ".into()));
+    assert_eq!(names(&named)[0], "the worked example");
+    let deleted = named.after(Action::Delete(ids[0]));
+    assert_eq!((names(&deleted).len(), deleted.edits.len()), (2, state.edits.len()));
+    assert_eq!(names(&deleted.after(Action::Revive)), names(&named));
+    // The branch on screen cannot be deleted.
+    assert_eq!(names(&named.after(Action::Delete(named.branch))).len(), 3);
+    let nameless = named.after(Action::Rename(ids[0], "  ".into()));
+    assert_eq!(names(&nameless)[0], "A long pause");
+}
+
+#[test]
+fn a_verdict_is_told_only_of_what_was_seen() {
+    let state = open().after(Action::Defend(0));
+    let first = |s: &State| s.verdict_of(s.kept.branches.list()[0]).map(|v| v.0);
+    assert_eq!(first(&state), None);
+    let seen = after(open(), [Action::End, Action::Defend(0)]);
+    assert_eq!(first(&seen), Some(Tone::Harm));
+    let second = seen.verdict_of(seen.kept.branches.list()[1]).map(|v| v.0);
+    assert_eq!(second, Some(Tone::Fenced), "whoever has seen a verdict sees the next one's");
+}
+
+#[test]
+fn a_branch_whose_run_is_gone_says_so_and_stays() {
+    let mut kept = Kept::default();
+    let gone = Course { variant: "no-such".into(), ..Course::default() };
+    let bad = Course {
+        variant: "base".into(),
+        edits: Rc::new(vec!["at 3s crush client-a".into()]),
+        seed: None,
+    };
+    for course in [&gone, &bad] {
+        kept.branches.visit(course, None, Micros::ZERO);
+    }
+    let state = open().recall(kept, &[]);
+    for (course, why) in [(gone, "no such run"), (bad, "character 7")] {
+        let tried = state.after(Action::Branch(course.id()));
+        let (id, told) = tried.unopened.clone().expect("it is said");
+        assert_eq!(id, course.id(), "where the button is");
+        assert!(told.contains(why), "{told}");
+        assert_eq!(tried.spoken.1, Wish::Done(told), "nothing else is said");
+        assert_eq!(tried.wrong, None, "nothing that was typed is wrong");
+        assert_eq!((&tried.edits, tried.past.len()), (&state.edits, 0));
+        assert_eq!(tried.kept.branches.list().len(), 2);
+    }
+}
+
+#[test]
+fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
+    for state in [open(), open().after(Action::Defend(0))] {
+        let versus = Versus::of(&state, &Against::Defence(0)).expect("there is a defence");
+        let [on, off] = versus.runs().expect("both run");
+        let parting = versus.parting.expect("they part");
+        let kinds = [(on, parting.here), (off, parting.there)]
+            .map(|(run, event)| event::kind(run.record.event(event.expect("both go on"))));
+        assert_eq!(kinds, ["reject", "accept"]);
+        assert_eq!(parting.at, Micros::from_millis(13_250));
+        let words = versus.words();
+        assert!(
+            words.starts_with(
+                "Until 13.25 s both runs are the same. Then with it: Resource rejects"
+            ),
+            "{words}"
+        );
+        assert!(words.contains(" Without it: Resource accepts"), "{words}");
+        let tones = versus.verdicts().expect("both run").map(|v| v.tone);
+        assert_eq!(tones, [Tone::Fenced, Tone::Harm]);
+        let figures: Vec<&str> = versus.figures().iter().map(|f| f.0.key).collect();
+        assert!(figures.contains(&"stale_accepted") && !figures.contains(&"grants"), "{figures:?}");
+        let [one, other] = versus.pictures(460).expect("both are drawn");
+        let text = |e: &lockscope::diagram::Element| {
+            e.attributes.iter().find(|a| a.0 == "height").map(|a| a.1.clone())
+        };
+        assert_eq!(text(&one), text(&other), "one scale");
+        // Opening one side puts the playhead at the divergence.
+        let opened = state.after(Action::Compare(Some(Against::Defence(0)))).after(Action::Side(1));
+        assert_eq!(opened.head.at, parting.at);
+        assert!(opened.versus.is_none());
+    }
+}
+
+#[test]
+fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
+    let state = after(open(), [Action::Add("at 5s crash client-b".into())]);
+    let first = state.kept.branches.list()[0].id;
+    let versus = Versus::of(&state, &Against::Branch(first)).expect("it is there");
+    let parting = versus.parting.expect("they part");
+    assert_eq!(parting.at, Micros::from_secs(5));
+    assert!(
+        versus.words().contains("Then here, at 5.00 s: Client B crashes"),
+        "{}",
+        versus.words()
+    );
+    let [one, other] = versus.runs().expect("both run");
+    let count = parting.here.expect("something happens").0 as usize;
+    assert_eq!(one.record.events[..count], other.record.events[..count]);
+    let itself = Versus::of(&state, &Against::Branch(state.branch)).expect("it is there");
+    assert_eq!((itself.parting, itself.figures().len()), (None, 0));
+    assert!(itself.words().contains("the same from the first event to the last"));
+    // Runs with the same nodes but different programs also diverge.
+    let other = after(open(), [Action::Variant(2)]);
+    let mine = open();
+    assert!(Parting::of(&mine.show.run, &other.show.run).is_some());
+}
+
+#[test]
+fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
+    let lesson = released("06-fencing-tokens");
+    let state = State::open(lesson, &Place::default()).expect("it runs");
+    let versus = Versus::of(&state, &Against::Defence(1)).expect("there is a second defence");
+    let words = versus.words();
+    assert!(
+        words.contains("Then with it: Client A sends a read of seats with token 41."),
+        "{words}"
+    );
+    assert!(words.contains("Without it: Client A sends a read of seats."), "{words}");
+}
+
+#[test]
+fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
+    let fixed = open().after(Action::Variant(1));
+    let pause = "pause client-a before write#1 for 12s";
+    assert_eq!(fixed.edits, [pause, "set resource.check token"]);
+    let own = fixed.edits.clone();
+    let name = |edits: &[&str]| {
+        let edits = Rc::new(edits.iter().map(|e| e.to_string()).collect());
+        let course = Course { edits, ..fixed.course() };
+        lockscope::ui::state::branches::name_of(&fixed.lesson, &course)
+    };
+    let [one, two] = [own[0].as_str(), own[1].as_str()];
+    for (edits, expected) in [
+        (vec![one, two], ""),
+        (vec![one], ", without: set resource.check token"),
+        (vec![], ", with nothing done to it"),
+        (
+            vec!["pause client-a before write#1 for 8s", two],
+            ", with: pause client-a before write#1 for 8s, changed",
+        ),
+        (vec!["at 1s crash client-b"], ", with: at 1s crash client-b, without 2 of its edits"),
+        (vec![one, two, one], &format!(", with: {one}")),
+    ] {
+        assert_eq!(name(&edits), format!("The resource checks{expected}"), "{edits:?}");
+    }
+}

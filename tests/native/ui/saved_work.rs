@@ -1,0 +1,523 @@
+//! Tests of saved work. It must survive reloads, other tabs, full storage, a change of browser, and
+//! older page versions.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use crate::support::storage::Browser;
+use crate::support::{Draws, released, seeds};
+use lockscope::lesson::{Class, Lesson, Level};
+use lockscope::run::{Course, MOST_EDITS, MOST_UNNAMED};
+use lockscope::sim::Micros;
+use lockscope::ui::state::saved_store::{Came, KEY, Keeping, Memory, OLD_KEY, Shelf};
+use lockscope::ui::state::saved_work::{Kept, Undo};
+use lockscope::ui::state::shown_run::Head;
+use lockscope::ui::state::tasks::{Said, Seen};
+use lockscope::ui::state::{Action, MOST_UNDO, Place, Snapshot, State, saved_format};
+use lockscope::ui::strings;
+
+fn race() -> Lesson {
+    released("05-lease-expiration")
+}
+
+fn open() -> State {
+    State::open(race(), &Place::default()).expect("it runs")
+}
+
+fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
+    actions.into_iter().fold(state, |state, action| state.after(action))
+}
+
+/// The saved work that a freshly opened page finds for a lesson.
+fn found(browser: &Browser, lesson: &str) -> Kept {
+    let mut memory = Memory::default();
+    let kept = memory.recall(browser, lesson);
+    assert!(!matches!(memory.keeping, Keeping::Foreign(_)), "{:?}", memory.keeping);
+    kept
+}
+
+/// Reopens the lesson, as a page reload does.
+fn reload(state: &State, browser: &Browser, tab: u64) -> State {
+    let place = Place {
+        variant: Some(state.course().variant),
+        edits: Some(state.edits.clone()),
+        event: state.head.event,
+        level: state.level,
+        ..Place::default()
+    };
+    let kept = found(browser, &state.lesson.id);
+    State::open(race(), &place).expect("it runs").recall(kept, &[tab])
+}
+
+/// Saves the page's work. Returns it merged with the work already stored.
+fn keep(state: &State, browser: &Browser, tab: u64) -> Kept {
+    Memory::default().keep(browser, &state.lesson.id, &state.to_keep(tab))
+}
+
+#[test]
+fn everything_survives_a_reload() {
+    let said = Said { answer: 1, sure: 90, why: "“because”\n".into() };
+    let acts = (0..MOST_UNDO + 8).map(|n| Action::Add(format!("at {}ms send resource 1", 100 + n)));
+    let mut state =
+        after(open(), [Action::Commit(0, said.clone()), Action::Look(0, Seen::Rejected)]);
+    state = after(state, acts.chain([Action::Undo, Action::Undo]));
+    let level = [Action::Level(Some(Level::Help)), Action::Solve, Action::End];
+    let solved = after(state.clone(), level);
+    for state in [state, solved] {
+        let browser = Browser::default();
+        keep(&state, &browser, 7);
+        let again = reload(&state, &browser, 7);
+        assert_eq!(again.kept.branches.list(), state.kept.branches.list());
+        assert_eq!(again.said[0], Some(said.clone()));
+        assert_eq!(again.looked[0], Some(Seen::Rejected));
+        assert_eq!(again.solved, state.solved);
+        assert_eq!((again.past.len(), again.future.len()), (state.past.len(), state.future.len()));
+        let (mut one, mut two) = (state, again);
+        while !one.past.is_empty() {
+            (one, two) = (one.after(Action::Undo), two.after(Action::Undo));
+            assert_eq!((&one.edits, one.head, one.level), (&two.edits, two.head, two.level));
+        }
+        assert!(two.past.is_empty() && one.future.len() == two.future.len());
+        assert_eq!(one.after(Action::Redo).edits, two.after(Action::Redo).edits);
+    }
+}
+
+#[test]
+fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
+    let said = Said { answer: 1, sure: 50, why: String::new() };
+    let state = open().after(Action::Commit(0, said));
+    let browser = Browser::default();
+    keep(&state, &browser, 1);
+    let forgot = state.after(Action::Forget);
+    keep(&forgot, &browser, 1);
+    assert_eq!(reload(&forgot, &browser, 1).said[0], None);
+}
+
+#[test]
+fn cards_stay_sorted_and_their_runs_are_no_branches() {
+    let lesson = released("03-efficiency-or-correctness");
+    let first = State::open(lesson.clone(), &Place::default()).expect("it runs");
+    let acts = [
+        Action::Deal(0),
+        Action::Sort(Class::Correctness),
+        Action::Deal(3),
+        Action::Sort(Class::Efficiency),
+    ];
+    let sorted = after(first, acts);
+    assert!(sorted.kept.branches.list().is_empty());
+    let browser = Browser::default();
+    keep(&sorted, &browser, 1);
+    let kept = found(&browser, &lesson.id);
+    let again = State::open(lesson, &Place::default()).expect("it runs").recall(kept, &[1]);
+    assert_eq!(again.cards.said, sorted.cards.said);
+    assert!(again.cards.said[0].is_some() && again.cards.said[3].is_some());
+}
+
+#[test]
+fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
+    let made = after(open(), [Action::Add("at 5s crash client-b".into()), Action::Defend(0)]);
+    let browser = Browser::default();
+    keep(&made, &browser, 1);
+    let mut state = made;
+    // Save after each action, as the page does when the learner pauses between actions.
+    let steps = [
+        (Action::Undo, [1, 1]),
+        (Action::Redo, [2, 0]),
+        (Action::Undo, [1, 1]),
+        (Action::Undo, [0, 2]),
+    ];
+    for (step, lists) in steps {
+        let keeps = state.keeps;
+        state = state.after(step);
+        assert!(state.keeps > keeps);
+        keep(&state, &browser, 1);
+        let again = reload(&state, &browser, 1);
+        assert_eq!([again.past.len(), again.future.len()], lists);
+    }
+}
+
+#[test]
+fn two_tabs_on_one_storage_lose_nothing() {
+    let said = |answer| Said { answer, sure: 70, why: String::new() };
+    let one = after(open(), [Action::Defend(0), Action::Commit(0, said(0))]);
+    let two = after(
+        open(),
+        [
+            Action::Add("at 5s crash client-b".into()),
+            Action::Level(Some(Level::Help)),
+            Action::Solve,
+            Action::End,
+        ],
+    );
+    // Both tabs read before either wrote. The second writer merges the stored work into its own.
+    let browser = Browser::default();
+    keep(&one, &browser, 1);
+    let merged = keep(&two, &browser, 2);
+    let two = two.after(Action::TakeOver(Rc::new(merged)));
+    let hear = |state: &State, browser: &Browser| {
+        state.after(Action::TakeOver(Rc::new(found(browser, &state.lesson.id))))
+    };
+    let (keeps, one) = (one.keeps, hear(&one, &browser));
+    assert_eq!(
+        one.keeps, keeps,
+        "what was heard need not be written again, or two tabs would never rest"
+    );
+    assert_eq!(one.kept.branches, two.kept.branches);
+    assert!(one.kept.branches.list().len() >= 4);
+    assert_eq!((&one.said, &one.solved), (&two.said, &two.solved));
+    assert!(one.said[0].is_some() && one.solved.contains(&true));
+    // Each tab has its own undo list.
+    let (again_one, again_two) = (reload(&one, &browser, 1), reload(&two, &browser, 2));
+    assert_eq!((again_one.past.len(), again_two.past.len()), (one.past.len(), two.past.len()));
+    // A tab whose work was overwritten saves again.
+    let over = Browser::default();
+    keep(&open().after(Action::Defend(1)), &over, 3);
+    assert_eq!(hear(&one, &over).keeps, keeps + 1);
+}
+
+/// A page and a fresh browser storage that hold the work of these states.
+fn page(works: &[&State]) -> (Memory, Browser) {
+    let (mut memory, browser) = (Memory::default(), Browser::default());
+    for state in works {
+        memory.keep(&browser, &state.lesson.id, &state.to_keep(1));
+    }
+    (memory, browser)
+}
+
+fn came(state: &State, new: usize) -> Came {
+    Came { lesson: state.lesson.id.clone(), new, gone: 0 }
+}
+
+#[test]
+fn branches_go_into_a_file_and_come_back_elsewhere() {
+    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let state = state.after(Action::Rename(state.branch, "mine".into()));
+    let (mut memory, browser) = page(&[&state]);
+    let file = memory.file(&browser);
+    assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
+    let other = open().after(Action::Add("at 9s crash client-a".into()));
+    let (mut memory, browser) = page(&[&other]);
+    let load = |memory: &mut Memory, file: &str| memory.load(&browser, file.as_bytes());
+    let loaded = load(&mut memory, &file);
+    assert_eq!(loaded, Ok(vec![came(&state, 2)]), "the run that both began with is one");
+    let all = reload(&other, &browser, 1);
+    assert_eq!(all.kept.branches.list().len(), 4);
+    assert_eq!(load(&mut memory, &format!("\u{feff}{file}")), Ok(vec![]), "nothing is new");
+    assert_eq!(found(&browser, &state.lesson.id), *all.kept);
+    assert_eq!(all.past.len(), other.past.len(), "a file says nothing of what a tab can undo");
+}
+
+#[test]
+fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
+    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let gone = state.kept.branches.list()[1].id;
+    let state = state.after(Action::Rename(gone, "mine".into()));
+    let (mut memory, browser) = page(&[&state]);
+    let file = memory.file(&browser);
+    let deleted = state.after(Action::Delete(gone));
+    assert!(deleted.kept.branches.get(gone).is_none());
+    memory.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
+    let later = memory.file(&browser);
+    assert_eq!(memory.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
+    // The import restores the deleted branch, even in a tab that knows of the deletion.
+    let all = memory.recall(&browser, &state.lesson.id);
+    let taken = deleted.after(Action::TakeOver(Rc::new(all.clone())));
+    assert_eq!(taken.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(), Some("mine"));
+    keep(&taken, &browser, 1);
+    assert_eq!(reload(&taken, &browser, 1).kept.branches.list().len(), 3);
+    // Importing a file exported after the deletion deletes nothing.
+    assert_eq!(memory.load(&browser, later.as_bytes()), Ok(vec![]));
+    assert_eq!(memory.recall(&browser, &state.lesson.id).branches, all.branches);
+}
+
+#[test]
+fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
+    let state = after(open(), [Action::Defend(0)]);
+    let (mut memory, browser) = page(&[&state]);
+    let name = format!("{KEY}{}", state.lesson.id);
+    let text = browser.get(&name).expect("it was written");
+    for (from, to, why) in [
+        ("{", "", "it is no JSON, character 12: expected the end"),
+        ("\"lockscope\":2", "\"lockscope\":3", "it is of version 3, and this page reads 2"),
+        ("\"lockscope\":2", "\"other\":1", "`lockscope`: expected a version"),
+        ("\"lessons\":{", "\"lesson\":{", "`lessons`: expected lessons by their ids"),
+        ("\"lease-expiration\":{", "\"<b>\":{", "“<b>” is no id of a lesson"),
+        ("\"run\":\"base\"", "\"run\":7", "branches.1.run`: expected a text"),
+        ("\"run\":\"base\"", "\"ran\":7", "branches.1`: expected a field `run`"),
+        ("\"edits\":1,", "\"edits\":[null],", ".edits.1`: expected a text"),
+        ("\"edits\":1,", "\"edits\":9,", ".edits`: expected the number of a list"),
+        (
+            "\"edits\":1,",
+            "\"edits\":9000000000000000000,",
+            ".edits`: expected the number of a list",
+        ),
+        ("\"lists\":[0,", "\"lists\":[1,", "edits`: expected a list of edits that can be followed"),
+        ("\"made\":1,", "\"made\":18446744073709551615,", ".made`: expected a whole number"),
+        ("\"undo\":[", "\"undo\":{},\"x\":[", "undo`: expected a list"),
+    ] {
+        let spoilt = text.replacen(from, to, 1);
+        assert_ne!(spoilt, text, "{from}");
+        let refused = memory.load(&browser, spoilt.as_bytes()).expect_err(why);
+        assert!(refused.contains(why), "{refused}");
+        // The page leaves unreadable stored text alone until the learner discards it. Work
+        // continues without that text.
+        let foreign = Browser::with(&name, &spoilt);
+        let mut page = Memory::default();
+        assert_eq!(page.recall(&foreign, &state.lesson.id), Kept::default());
+        assert!(
+            matches!(&page.keeping, Keeping::Foreign(told) if told.contains(why)),
+            "{:?}",
+            page.keeping
+        );
+        page.keep(&foreign, &state.lesson.id, &state.to_keep(1));
+        assert_eq!(foreign.get(&name).as_ref(), Some(&spoilt));
+        assert_eq!(page.recall(&foreign, &state.lesson.id).branches, state.kept.branches);
+        page.discard(&foreign);
+        assert_eq!(
+            (&page.keeping, found(&foreign, &state.lesson.id).branches),
+            (&Keeping::All, state.kept.branches.clone())
+        );
+    }
+    for cut in (0..text.len()).step_by(7) {
+        assert!(memory.load(&browser, text.get(..cut).unwrap_or_default().as_bytes()).is_err());
+    }
+    // Notepad's "ANSI" encoding has one byte per character.
+    let ansi: Vec<u8> = text.replace("base", "bäse").chars().map(|c| c as u8).collect();
+    assert!(memory.load(&browser, &ansi).expect_err("no text").contains("UTF-8"));
+    assert_eq!(browser.get(&name), Some(text));
+}
+
+/// Saved work in format version 1: each run with its full edit list, and optionally one removed
+/// branch.
+fn old_text(lesson: &str, runs: &[Vec<String>], gone: Option<u64>) -> String {
+    let branch = |(n, edits): (usize, &Vec<String>)| serde_json::json!({ "run": "base", "edits": edits, "at_us": 5, "made": n + 1, "changed": n + 1 });
+    let mut branches: Vec<_> = runs.iter().enumerate().map(branch).collect();
+    branches.extend(
+        gone.map(|id| serde_json::json!({ "gone": format!("{id:016x}"), "made": 1, "changed": 1 })),
+    );
+    let past =
+        runs.iter().map(|edits| serde_json::json!({ "run": "base", "edits": edits, "at_us": 5 }));
+    let undo = serde_json::json!({ "tab": 7, "now": "0", "past": past.collect::<Vec<_>>(), "future": [], "changed": 9 });
+    serde_json::json!({ "lockscope": 1, "lessons": { lesson: { "branches": branches, "undo": [undo] } } }).to_string()
+}
+
+#[test]
+fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_takes_nothing_away() {
+    let edit = |n: usize| {
+        format!("at {n}ms cut {{{}}}|{{lock-service}}", "a-client-with-a-long-name ".repeat(90))
+    };
+    let runs: Vec<Vec<String>> = (1..45).map(|n| (0..n).map(edit).collect()).collect();
+    let text = old_text("herd", &runs, None);
+    assert!(text.len() > 4_300_000, "{}", text.len());
+    let browser = Browser::with(OLD_KEY, &text);
+    browser.room.set(text.len() + 500_000);
+    let kept = found(&browser, "herd");
+    assert_eq!(browser.names(), [format!("{KEY}herd")], "it is where this page keeps it");
+    assert!(browser.letters() < 200_000, "{}", browser.letters());
+    let edits = |kept: &Kept| {
+        kept.branches.list().iter().map(|b| b.course.edits.to_vec()).collect::<Vec<_>>()
+    };
+    assert_eq!((edits(&kept), kept.undo[0].past.len()), (runs.clone(), runs.len()));
+    assert_eq!(found(&browser, "herd"), kept);
+    // A tab with the older page drops its oldest run and adds another. A run deleted in the current
+    // page stays deleted.
+    let mut memory = Memory::default();
+    let mut here = memory.recall(&browser, "herd");
+    let (first, second) = (here.branches.list()[0].id, here.branches.list()[1].id);
+    here.branches.delete(second);
+    memory.keep(&browser, "herd", &here);
+    let newer = vec!["at 9s crash client-a".to_string()];
+    browser.set(OLD_KEY, &old_text("herd", &[runs[1].clone(), newer.clone()], Some(first)));
+    let all = memory.recall(&browser, "herd");
+    assert_eq!(all.branches.list().len(), runs.len());
+    assert!(all.branches.get(first).is_some() && all.branches.get(second).is_none());
+    assert!(edits(&all).contains(&newer) && browser.get(OLD_KEY).is_none());
+}
+
+/// A browser tab and its open lesson.
+struct Tab {
+    number: u64,
+    memory: Memory,
+    lesson: &'static str,
+    kept: Kept,
+    edits: Vec<String>,
+    past: Vec<Snapshot>,
+    /// Every branch that this tab has ever listed, by lesson.
+    seen: BTreeMap<&'static str, BTreeSet<u64>>,
+}
+
+const LESSONS: [&str; 3] = ["herd", "clocks", "renewal"];
+
+impl Tab {
+    fn open(number: u64, browser: &Browser, lesson: &'static str) -> Tab {
+        let memory = Memory::default();
+        let (kept, edits, past, seen) = Default::default();
+        let mut tab = Tab { number, memory, lesson, kept, edits, past, seen };
+        tab.turn(browser, lesson);
+        tab
+    }
+
+    /// Opens a lesson.
+    fn turn(&mut self, browser: &Browser, lesson: &'static str) {
+        self.lesson = lesson;
+        self.kept = self.memory.recall(browser, lesson);
+        self.past.clear();
+        self.note();
+    }
+
+    fn note(&mut self) {
+        let ids = self.kept.branches.list().into_iter().map(|b| b.id);
+        self.seen.entry(self.lesson).or_default().extend(ids);
+    }
+
+    fn course(&self) -> Course {
+        Course { variant: "base".into(), seed: None, edits: Rc::new(self.edits.clone()) }
+    }
+
+    /// Changes the edits, as a learner does.
+    fn edit(&mut self, draws: &mut Draws) {
+        self.past.drain(..self.past.len().saturating_sub(MOST_UNDO));
+        self.past.push(Snapshot { level: None, course: self.course(), head: Head::default() });
+        let place = draws.up_to(self.edits.len() as u64) as usize;
+        if self.edits.len() == MOST_EDITS {
+            self.edits.clear();
+        } else if draws.up_to(3) == 0 && place < self.edits.len() {
+            self.edits.remove(place);
+        } else {
+            self.edits.push(format!(
+                "at {}ms pause client-{} for 3s",
+                draws.up_to(9_999),
+                draws.up_to(50)
+            ));
+        }
+        self.kept.branches.visit(&self.course(), None, Micros(5));
+    }
+
+    /// Saves this tab's work and merges in the work of other tabs.
+    fn write(&mut self, browser: &Browser) {
+        let (past, now, changed) = (self.past.clone(), self.course().id(), self.kept.tick());
+        self.kept.keep_undo(Undo { tab: self.number, now, past, future: Vec::new(), changed });
+        self.kept = self.memory.keep(browser, self.lesson, &self.kept);
+        self.note();
+    }
+
+    /// The branches that this tab once listed and that are wrongly missing from `kept`.
+    fn lost(&self, kept: &Kept, lesson: &str, past: &Past) -> Vec<u64> {
+        let missing = |id: &&u64| kept.branches.get(**id).is_none();
+        let seen = self.seen.get(lesson).into_iter().flatten().filter(missing);
+        // The oldest unnamed branches may be dropped only after their limit was exceeded.
+        let many = past.made.get(lesson).is_some_and(|made| made.len() > MOST_UNNAMED);
+        let may_go = |id| past.deleted.contains(id) || many && !past.named.contains(id);
+        seen.filter(|id| !may_go(*id)).copied().collect()
+    }
+}
+
+/// The branches created, named and deleted across all tabs.
+#[derive(Default)]
+struct Past {
+    made: BTreeMap<&'static str, BTreeSet<u64>>,
+    named: BTreeSet<u64>,
+    deleted: BTreeSet<u64>,
+}
+
+#[test]
+fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the_page_says() {
+    for seed in seeds(6) {
+        let mut draws = Draws::new(seed);
+        let browser = Browser::default();
+        let mut tabs: Vec<Tab> = (1..=2).map(|n| Tab::open(n, &browser, LESSONS[0])).collect();
+        let mut past = Past::default();
+        for _ in 0..60 {
+            let tab = &mut tabs[draws.up_to(1) as usize];
+            let ids: Vec<u64> = tab.kept.branches.list().iter().map(|b| b.id).collect();
+            let one = ids.get(draws.up_to(ids.len() as u64) as usize).copied();
+            match (draws.up_to(11), one) {
+                (0, _) => tab.turn(&browser, LESSONS[draws.up_to(2) as usize]),
+                (1, Some(id)) => {
+                    tab.kept.branches.rename(id, "mine");
+                    past.named.insert(id);
+                    tab.write(&browser);
+                }
+                (2, Some(id)) => {
+                    tab.kept.branches.delete(id);
+                    past.deleted.insert(id);
+                    tab.write(&browser);
+                }
+                // Other data fills the storage, or frees space.
+                (3, _) => browser.room.set(browser.letters() + draws.up_to(2_000) as usize),
+                (4 | 5, _) => browser.room.set(5_000_000),
+                (6, _) => {
+                    // Close the page. Unsaved work may be lost only if the page has warned about
+                    // it.
+                    let whole = tab.memory.keeping == Keeping::All;
+                    found(&browser, tab.lesson);
+                    let new = Tab::open(tab.number + 2, &browser, tab.lesson);
+                    let old = std::mem::replace(tab, new);
+                    for lesson in LESSONS.iter().filter(|_| whole) {
+                        let kept = tab.memory.recall(&browser, lesson);
+                        assert!(old.lost(&kept, lesson, &past).is_empty(), "{lesson}");
+                    }
+                }
+                // For every second seed, create enough branches to evict the oldest.
+                (7, _) if seed % 2 == 1 => {
+                    (0..draws.up_to(100)).for_each(|_| tab.edit(&mut draws));
+                    tab.write(&browser);
+                }
+                _ => {
+                    tab.edit(&mut draws);
+                    tab.write(&browser);
+                }
+            }
+            for (lesson, seen) in &tab.seen {
+                past.made.entry(lesson).or_default().extend(seen);
+            }
+            // An open page never loses a branch that it has listed.
+            let (lesson, kept) = (tab.lesson, tab.memory.recall(&browser, tab.lesson));
+            assert!(tab.lost(&kept, lesson, &past).is_empty(), "{lesson}");
+        }
+        for tab in &mut tabs {
+            let (file, elsewhere) = (tab.memory.file(&browser), Browser::default());
+            assert!(Memory::default().load(&elsewhere, file.as_bytes()).is_ok());
+            for lesson in LESSONS {
+                assert!(tab.lost(&found(&elsewhere, lesson), lesson, &past).is_empty(), "{lesson}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_hour_of_edits_takes_little_room_and_reads_back() {
+    let (browser, mut draws) = (Browser::default(), Draws::new(1));
+    let mut tab = Tab::open(1, &browser, LESSONS[0]);
+    (0..290).for_each(|_| tab.edit(&mut draws));
+    tab.write(&browser);
+    assert!(tab.edits.len() > 100);
+    assert!(browser.letters() < 80_000, "{}", browser.letters());
+    assert_eq!(found(&browser, tab.lesson), tab.kept);
+    let text = browser.get(&format!("{KEY}{}", tab.lesson)).expect("it was written");
+    assert_eq!(saved_format::read(&text).expect("it was written here")[0].1, tab.kept);
+}
+
+#[test]
+fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
+    let fill = |from: usize| {
+        let mut kept = Kept::default();
+        for n in from..from + MOST_UNNAMED - 10 {
+            let edits = Rc::new(vec![format!("at {n}s crash client-a")]);
+            kept.branches.visit(
+                &Course { variant: "base".into(), seed: None, edits },
+                None,
+                Micros::ZERO,
+            );
+        }
+        kept
+    };
+    let (mut memory, browser) = (Memory::default(), Browser::default());
+    memory.keep(&browser, "herd", &fill(0));
+    let file = saved_format::write([("herd", &fill(1_000))].into_iter()).to_string();
+    let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
+    assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
+    assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
+    let words = strings::imported(&came, "herd", true);
+    assert!(words.contains("280 older ones are not here. A name keeps a branch."), "{words}");
+}
