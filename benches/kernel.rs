@@ -11,7 +11,7 @@ use std::rc::Rc;
 use std::time::Instant;
 
 use lockscope::run::{ClientSpec, Compiled, Run, Scenario, compile};
-use lockscope::search::{Aim, Proof};
+use lockscope::search::{ExhaustiveSearch, SearchGoal};
 use lockscope::sim::{EventId, Record, World};
 use lockscope::systems::{Locks, Registry};
 
@@ -142,7 +142,8 @@ fn searched() {
     let (mut whole, mut tries, mut found) = (f64::MAX, f64::MAX, (0, 0));
     for _ in 0..ROUNDS * 3 {
         let start = Instant::now();
-        let mut proof = Proof::new(&compile, &[], Aim::Harm).expect("the scenario is right");
+        let mut proof =
+            ExhaustiveSearch::new(&compile, &[], SearchGoal::Harm).expect("the scenario is right");
         while !proof.counted() {
             proof.step();
         }

@@ -11,7 +11,7 @@ use crate::judge::Verdict;
 use crate::lesson::{BASE, Lesson};
 use crate::narrate;
 use crate::run::{self, ScenarioError};
-use crate::search::{Aim, MOST_WORK, Proof, Row};
+use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
 use crate::sim::list;
 use crate::systems::Registry;
 
@@ -28,7 +28,7 @@ const MOST_HERE: u32 = 5 * MOST_WORK;
 struct Wanted<'a> {
     asked: Asked<'a>,
     goal: &'a str,
-    aim: Aim,
+    aim: SearchGoal,
     json: bool,
 }
 
@@ -64,8 +64,8 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
         text => return Err(format!("Found `{text}` for --max-faults, expected 1.")),
     }
     let goal = args.one("--goal")?.unwrap_or("harm");
-    let known = || list(Aim::ALL.iter().map(|(word, _)| *word));
-    let found = Aim::ALL.into_iter().find(|(word, _)| *word == goal);
+    let known = || list(SearchGoal::ALL.iter().map(|(word, _)| *word));
+    let found = SearchGoal::ALL.into_iter().find(|(word, _)| *word == goal);
     let (goal, aim) =
         found.ok_or_else(|| format!("There is no goal `{goal}`; the goals are {}.", known()))?;
     Ok(Wanted { asked, goal, aim, json: format == "json" })
@@ -98,13 +98,13 @@ fn carry_out(wanted: &Wanted<'_>) -> Report {
     }
 }
 
-fn searched(lesson: &Lesson, wanted: &Wanted<'_>) -> Result<Proof, Vec<ScenarioError>> {
+fn searched(lesson: &Lesson, wanted: &Wanted<'_>) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
     // Compiling first reports a bad variant name or a bad edit.
     let given = lesson.compile(wanted.asked.variant, &wanted.asked.edits)?;
     let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
     let registry = Registry::standard();
     let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
-    let mut proof = Proof::new(&compile, &edits, wanted.aim)?;
+    let mut proof = ExhaustiveSearch::new(&compile, &edits, wanted.aim)?;
     proof.most = MOST_HERE;
     let mut meter = Meter::new();
     while proof.step() {
@@ -127,7 +127,7 @@ impl Meter {
         Meter { terminal: std::io::stderr().is_terminal(), said: Instant::now(), lines: 0 }
     }
 
-    fn show(&mut self, proof: &Proof) {
+    fn show(&mut self, proof: &ExhaustiveSearch) {
         let every = if self.terminal { 200 } else { 10_000 };
         if self.said.elapsed() < Duration::from_millis(every) {
             return;
@@ -174,7 +174,7 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-fn text(wanted: &Wanted<'_>, proof: &Proof) -> String {
+fn text(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> String {
     let mut out = String::new();
     for sentence in narrate::without_pause(proof).into_iter().chain(narrate::bounds(proof)) {
         out += &(clean(&sentence)
@@ -206,7 +206,7 @@ fn text(wanted: &Wanted<'_>, proof: &Proof) -> String {
     out
 }
 
-fn json(wanted: &Wanted<'_>, proof: &Proof) -> Json {
+fn json(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> Json {
     let rows = proof.rows.iter().enumerate();
     let rows = rows.map(|(index, row)| check(wanted, proof, index, row)).collect();
     let some = |value: Json| Some(value);
@@ -226,7 +226,7 @@ fn json(wanted: &Wanted<'_>, proof: &Proof) -> Json {
     ])
 }
 
-fn check(wanted: &Wanted<'_>, proof: &Proof, index: usize, row: &Row) -> Json {
+fn check(wanted: &Wanted<'_>, proof: &ExhaustiveSearch, index: usize, row: &CheckResult) -> Json {
     let number = |n: usize| Json::Number(n as u64);
     let kinds = Verdict::HARMS.into_iter().zip(row.kinds).map(|(key, n)| (key, Some(number(n))));
     let replays = |edits: Vec<String>| {

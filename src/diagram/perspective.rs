@@ -8,7 +8,7 @@ use super::text_width::{SIZE, fit, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
 use crate::run::Run;
-use crate::run::perspective::{Seen, Sight};
+use crate::run::perspective::{Observation, ObservationKind};
 use crate::sim::{EventId, Local, Micros, MsgId, ProcId};
 
 /// The height of the header with its margins.
@@ -27,7 +27,7 @@ const SLANT: i32 = 10;
 
 /// Lays out a node's observations. The marks' event ids are indices into `seen`, from 0. Two runs
 /// with the same local history therefore give the same picture.
-pub fn through_eyes(run: &Run, node: ProcId, seen: &[Seen], width: i32) -> Picture {
+pub fn through_eyes(run: &Run, node: ProcId, seen: &[Observation], width: i32) -> Picture {
     let (lanes, width) = lanes(run, width);
     let own = lanes.iter().find(|l| l.node == node).map_or(AXIS, |l| l.x);
     let mut drawn = Drawn { run, node, lanes, own, width, marks: Vec::new(), y: HEADER + 20 };
@@ -35,8 +35,9 @@ pub fn through_eyes(run: &Run, node: ProcId, seen: &[Seen], width: i32) -> Pictu
     let mut belief: Option<(i32, usize)> = None;
     for (index, seen) in seen.iter().enumerate() {
         let words = narrate::seen_words(run, seen);
-        let note = run.record.event(seen.event).note().filter(|_| seen.what == Sight::Did);
-        let draws = words.is_some() || !matches!(seen.what, Sight::Did);
+        let note =
+            run.record.event(seen.event).note().filter(|_| seen.what == ObservationKind::Did);
+        let draws = words.is_some() || !matches!(seen.what, ObservationKind::Did);
         if !draws {
             if let Some(Testimony::Doubt(..)) = note {
                 drawn.believed(belief.take());
@@ -51,9 +52,9 @@ pub fn through_eyes(run: &Run, node: ProcId, seen: &[Seen], width: i32) -> Pictu
             _ => {}
         }
         match seen.what {
-            Sight::Sent(msg) => drawn.message(index, msg, true),
-            Sight::Got(msg) => drawn.message(index, msg, false),
-            Sight::Did | Sight::Gone(_) => {}
+            ObservationKind::Sent(msg) => drawn.message(index, msg, true),
+            ObservationKind::Got(msg) => drawn.message(index, msg, false),
+            ObservationKind::Did | ObservationKind::Gone(_) => {}
         }
         if let Some(words) = words {
             drawn.say(index, note, &words);

@@ -3,7 +3,7 @@
 use super::layout::time_axis;
 use super::palette::Role;
 use super::text_width;
-use crate::judge::{Ballot, Standing};
+use crate::judge::{Ballot, ServerRole};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId};
 
@@ -112,7 +112,7 @@ pub struct Lane {
     /// The status lines, in time order.
     pub sayings: Vec<Saying>,
     /// The server's consensus roles, each with its start time.
-    pub stands: Vec<(Micros, Standing)>,
+    pub stands: Vec<(Micros, ServerRole)>,
 }
 
 impl Lane {
@@ -133,7 +133,7 @@ impl Lane {
     }
 
     /// The server's consensus role at that time.
-    pub fn stand(&self, at: Micros) -> Option<Standing> {
+    pub fn stand(&self, at: Micros) -> Option<ServerRole> {
         let next = self.stands.partition_point(|s| s.0 <= at);
         next.checked_sub(1).and_then(|i| self.stands.get(i)).map(|s| s.1)
     }

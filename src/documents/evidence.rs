@@ -7,7 +7,7 @@ use super::prose::{plain, said, tag};
 use super::strings;
 use crate::conformance::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, came, replay};
 use crate::diagram::Element;
-use crate::run::Ground;
+use crate::run::RuleRef;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
 
 /// A transcript and its replay result.
@@ -144,7 +144,7 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
 }
 
 fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
-    let item = |ground: Ground| {
+    let item = |ground: RuleRef| {
         let rule = ground.rule;
         let badge = said("strong", "badge", rule.basis.word());
         let place = said("span", "quiet", rule.place);
@@ -158,7 +158,7 @@ fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
         }
         tag("li", "", item).with("id", anchor(&ground))
     };
-    let list = tag("ul", "rules-list", Ground::each(rules).map(item));
+    let list = tag("ul", "rules-list", RuleRef::each(rules).map(item));
     tag("section", "", [said("h3", "", rules.title), list])
 }
 

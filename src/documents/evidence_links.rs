@@ -1,10 +1,10 @@
 //! Builds links from a rule to its evidence pages.
 
-use crate::run::Ground;
+use crate::run::RuleRef;
 use crate::systems::Steps;
 
 /// A rule's anchor on the evidence index: the rule set's name and the rule's number.
-pub fn anchor(ground: &Ground) -> String {
+pub fn anchor(ground: &RuleRef) -> String {
     format!("{}-{}", ground.rules.name, ground.place + 1)
 }
 
@@ -18,7 +18,7 @@ pub fn whereabouts(steps: &Steps) -> String {
 }
 
 /// The URL of a rule's evidence: its first recorded step, or else its entry in the evidence index.
-pub fn evidence_of(ground: &Ground) -> String {
+pub fn evidence_of(ground: &RuleRef) -> String {
     match ground.rule.steps.first() {
         Some(steps) => format!("evidence/{}.html#step-{}", steps.transcript, steps.first),
         None => format!("evidence/index.html#{}", anchor(ground)),

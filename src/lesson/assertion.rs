@@ -14,7 +14,7 @@ use std::fmt;
 
 use super::figures::{FIGURES, figures};
 use crate::judge::Testimony;
-use crate::run::{Action, Names, Run, event};
+use crate::run::{EditKind, Names, Run, event};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
 
 /// A reference to an event by kind, node and occurrence number.
@@ -409,7 +409,7 @@ fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {
         return Err(format!("{key} is {then}"));
     }
     let later = run.compiled.edits.iter().find_map(|edit| match &edit.action {
-        Action::Set(other, new, Some(at)) if other == key && new != value => Some((new, at)),
+        EditKind::Set(other, new, Some(at)) if other == key && new != value => Some((new, at)),
         _ => None,
     });
     later.map_or(Ok(()), |(new, at)| Err(format!("{key} becomes {new} at {at}")))

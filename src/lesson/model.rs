@@ -597,7 +597,7 @@ impl Lesson {
             let names = self.variants.iter().map(|v| v.name.as_str());
             let known = crate::sim::instead(variant, "variants", names);
             let message = format!("no variant `{variant}`{known}");
-            let place = run::Place { path: vec!["variants".into()], at: 0 };
+            let place = run::ErrorPath { path: vec!["variants".into()], at: 0 };
             return Err(vec![ScenarioError { place, message }]);
         };
         let mut edits: Vec<String> = found.edits.iter().map(|e| e.text.clone()).collect();

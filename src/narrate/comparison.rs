@@ -3,12 +3,12 @@
 use super::format::moment;
 use super::sentence::sentence;
 use super::verdict_counts::{Count, counts};
-use crate::run::{Parting, Run};
+use crate::run::{Divergence, Run};
 use crate::sim::EventId;
 
 /// `Until 13.25 s both runs are the same. Then here: Resource accepts … There: Resource rejects …`
 /// `sides` are the words for the two: `here` and `There`.
-pub fn parting(here: &Run, there: &Run, parting: Option<&Parting>, sides: [&str; 2]) -> String {
+pub fn parting(here: &Run, there: &Run, parting: Option<&Divergence>, sides: [&str; 2]) -> String {
     let Some(parting) = parting else {
         return "Both runs are the same from the first event to the last.".into();
     };

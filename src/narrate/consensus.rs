@@ -2,7 +2,7 @@
 
 use super::format::{change, ordinal, span};
 use super::narrator::Teller;
-use crate::judge::{LockId, Seat, Standing, Testimony};
+use crate::judge::{LockId, Seat, ServerRole, Testimony};
 use crate::sim::{EventId, Micros, ProcId};
 
 /// The maximum number of waiting clients that a sentence names.
@@ -13,14 +13,14 @@ impl Teller<'_> {
     pub fn one_of_an_ensemble(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {
-            Testimony::Stand(Standing::Leads(term)) => {
+            Testimony::Stand(ServerRole::Leads(term)) => {
                 let word = self.run.names().term();
                 format!("{me} leads from now on, in {word} {term}.")
             }
-            Testimony::Stand(Standing::Follows(leader)) => {
+            Testimony::Stand(ServerRole::Follows(leader)) => {
                 format!("{me} follows {} from now on.", self.label(*leader))
             }
-            Testimony::Stand(Standing::Seeks) => {
+            Testimony::Stand(ServerRole::Seeks) => {
                 format!("{me} knows of nobody who leads, and looks for a leader.")
             }
             Testimony::Decide(number, ballot) => {

@@ -2,18 +2,18 @@
 
 use super::format::{and, span, thousands};
 use crate::run::NodeKind;
-use crate::search::{Aim, Proof};
+use crate::search::{ExhaustiveSearch, SearchGoal};
 
 /// Says whether the search goal occurs even without a pause. No pause is to blame then. `None`
 /// until the baseline runs have finished.
-pub fn without_pause(proof: &Proof) -> Option<String> {
+pub fn without_pause(proof: &ExhaustiveSearch) -> Option<String> {
     let (comes, comes_not) = match proof.aim() {
-        Aim::Harm => ("harm is done", "no harm is done"),
-        Aim::Corruption => ("the resource is corrupted", "the resource is not corrupted"),
-        Aim::Overlap => {
+        SearchGoal::Harm => ("harm is done", "no harm is done"),
+        SearchGoal::Corruption => ("the resource is corrupted", "the resource is not corrupted"),
+        SearchGoal::Overlap => {
             ("two clients believe against each other", "no two clients believe against each other")
         }
-        Aim::Stall => ("a client is left waiting", "no client is left waiting"),
+        SearchGoal::Stall => ("a client is left waiting", "no client is left waiting"),
     };
     let mut there = Vec::new();
     for row in &proof.rows {
@@ -35,7 +35,7 @@ pub fn without_pause(proof: &Proof) -> Option<String> {
 }
 
 /// Sentences that list the cases that the search covered and skipped.
-pub fn bounds(proof: &Proof) -> Vec<String> {
+pub fn bounds(proof: &ExhaustiveSearch) -> Vec<String> {
     let mut said = vec![where_it_begins(proof)];
     if proof.untried_places > 0 {
         let left = proof.untried_places;
@@ -82,11 +82,11 @@ pub fn bounds(proof: &Proof) -> Vec<String> {
 }
 
 /// The clause that explains why a search stopped early.
-fn worked(proof: &Proof) -> String {
+fn worked(proof: &ExhaustiveSearch) -> String {
     format!(": the search ends after {} events", thousands(proof.most))
 }
 
-fn where_it_begins(proof: &Proof) -> String {
+fn where_it_begins(proof: &ExhaustiveSearch) -> String {
     let clients = proof.names.of_kind(NodeKind::Client).filter_map(|client| {
         let count = proof.places.iter().filter(|p| p.0 == client).count();
         (count > 0).then(|| format!("{} {count}", proof.names.node(client).label))
@@ -107,7 +107,7 @@ fn where_it_begins(proof: &Proof) -> String {
     format!("One pause, right before {which} instruction{s} that the clients execute: {clients}.")
 }
 
-fn how_long_it_is(proof: &Proof) -> String {
+fn how_long_it_is(proof: &ExhaustiveSearch) -> String {
     let longest = proof.schedules.iter().map(|s| s.length).max().unwrap_or_default();
     let turned = proof.schedules.iter().filter(|s| s.turned).count();
     let turned = match turned {

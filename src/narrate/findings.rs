@@ -3,7 +3,7 @@
 use super::format::{and, capital, count, one_line, span};
 use super::narrator::Teller;
 use crate::judge::{
-    Bench, Finding, Grant, IntervalKind, LockId, Section, SectionEnd, Testimony, Token,
+    Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
 };
 use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId};
@@ -254,7 +254,7 @@ impl Teller<'_> {
     /// Describes the invariant and the cell values at the event that broke it.
     fn invariant_broken(&self, event: EventId) -> String {
         let text = one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""));
-        let mut bench = Bench::new(self.run.compiled.setup.clone());
+        let mut bench = Judge::new(self.run.compiled.setup.clone());
         for (index, heard) in self.run.record.events.iter().enumerate().take(event.0 as usize + 1) {
             bench.hear(EventId(index as u32), heard);
         }

@@ -8,7 +8,7 @@ impl Teller<'_> {
     /// A trailing clause on why a client assumed a lock that another client holds. Empty if the
     /// client has not listed a queue.
     pub fn misled(&self, id: EventId) -> String {
-        let Some(causes::Look { own, first, .. }) = causes::look(self.run, id) else {
+        let Some(causes::MisreadQueue { own, first, .. }) = causes::look(self.run, id) else {
             return String::new();
         };
         let (other, mine, before) = (self.label(first.client), own.number, first.number);

@@ -5,7 +5,7 @@ use super::format::{capital, carried, moment, one_line, span};
 use super::inspector::{Knows, last_of};
 use super::narrator::Teller;
 use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
-use crate::run::perspective::{Eyes, Seen, Sight};
+use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
 use crate::systems::{Fact, Locks};
@@ -17,24 +17,24 @@ pub fn reading(at: Local) -> String {
 }
 
 /// The sentence for an event that a node has seen, without the time.
-pub fn seen_sentence(run: &Run, node: ProcId, seen: &Seen) -> String {
+pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
     let teller = Teller::of(run);
     capital(&match seen.what {
-        Sight::Got(msg) => teller.arrives(msg),
-        Sight::Gone(peer) => {
+        ObservationKind::Got(msg) => teller.arrives(msg),
+        ObservationKind::Gone(peer) => {
             format!("{} finds its connection to {} gone.", teller.label(node), teller.label(peer))
         }
-        Sight::Sent(_) | Sight::Did => teller.own(seen.event, node),
+        ObservationKind::Sent(_) | ObservationKind::Did => teller.own(seen.event, node),
     })
 }
 
 /// A short label for a seen event, if it deserves a mark beside the node's lane.
-pub fn seen_words(run: &Run, seen: &Seen) -> Option<String> {
+pub fn seen_words(run: &Run, seen: &Observation) -> Option<String> {
     let teller = Teller::of(run);
     match seen.what {
-        Sight::Got(_) | Sight::Sent(_) => None,
-        Sight::Gone(peer) => Some(format!("connection to {} gone", teller.label(peer))),
-        Sight::Did => teller.glance(seen.event),
+        ObservationKind::Got(_) | ObservationKind::Sent(_) => None,
+        ObservationKind::Gone(peer) => Some(format!("connection to {} gone", teller.label(peer))),
+        ObservationKind::Did => teller.glance(seen.event),
     }
 }
 
@@ -48,16 +48,16 @@ pub fn message_words(run: &Run, msg: MsgId) -> String {
 }
 
 /// Whether an event belongs in the node's own log. Bookkeeping events do not.
-pub fn worth_telling(run: &Run, seen: &Seen) -> bool {
+pub fn worth_telling(run: &Run, seen: &Observation) -> bool {
     match seen.what {
-        Sight::Got(_) | Sight::Gone(_) => true,
-        Sight::Sent(_) => true,
-        Sight::Did => event::weight(run.record.event(seen.event)) > event::Weight::Detail,
+        ObservationKind::Got(_) | ObservationKind::Gone(_) => true,
+        ObservationKind::Sent(_) => true,
+        ObservationKind::Did => event::weight(run.record.event(seen.event)) > event::Weight::Detail,
     }
 }
 
 /// A node's knowledge when it last ran, in its local time. Empty if the node is down.
-pub fn knows_itself(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Knows {
+pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Knows {
     let teller = Teller::of(run);
     let node = eyes.node;
     let title = format!("{} knows", teller.label(node));
@@ -74,20 +74,25 @@ pub fn knows_itself(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Knows {
 }
 
 /// The node's clock reading when it last ran.
-pub fn own_time(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Option<Local> {
+pub fn own_time(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Option<Local> {
     let seen = eyes.until(run, last).last()?;
     Some(as_it_was(run, eyes, seen, last).1)
 }
 
 /// The world when the node last ran. `None` if the node is down.
-pub fn own_world(run: &Run, eyes: &Eyes, last: Option<EventId>) -> Option<World<Locks>> {
+pub fn own_world(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Option<World<Locks>> {
     let seen = eyes.until(run, last).last()?;
     Some(as_it_was(run, eyes, seen, last).0)
 }
 
 /// The world as the node last saw it. A stopped node observes nothing, so its time does not
 /// advance.
-fn as_it_was(run: &Run, eyes: &Eyes, seen: &Seen, last: Option<EventId>) -> (World<Locks>, Local) {
+fn as_it_was(
+    run: &Run,
+    eyes: &Perspective,
+    seen: &Observation,
+    last: Option<EventId>,
+) -> (World<Locks>, Local) {
     let now = last.unwrap_or(seen.since).max(seen.since);
     let mut world = run.world_at(now);
     if world.halt(eyes.node).is_some() {

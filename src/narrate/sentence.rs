@@ -6,7 +6,7 @@ use crate::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, Operation, Rejection, SectionEnd,
     SessionState, Testimony, Token, TruthEnd,
 };
-use crate::run::{Action, NodeKind, Run, event};
+use crate::run::{EditKind, NodeKind, Run, event};
 use crate::sim::{
     CrashKind, Event, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Micros, MsgId,
     Outcome, ProcId, What,
@@ -638,26 +638,26 @@ impl Teller<'_> {
 
     fn set(&self, index: usize) -> String {
         match self.run.compiled.edits.get(index).map(|e| &e.action) {
-            Some(Action::Set(key, value, _)) => format!("The setting {key} becomes {value}."),
+            Some(EditKind::Set(key, value, _)) => format!("The setting {key} becomes {value}."),
             _ => "A setting changes.".into(),
         }
     }
 
     fn by_hand(&self, index: usize, me: &str) -> String {
         let edit = self.run.compiled.edits.get(index).map(|e| &e.action);
-        if let Some(Action::FailOver(from, ..)) = edit {
+        if let Some(EditKind::FailOver(from, ..)) = edit {
             let names = self.run.names();
             let after = names.find(from).map_or_else(|| from.clone(), |p| self.label(p));
             return format!("The order to take the place of {after} reaches {me}.");
         }
-        if let Some(Action::Evict(_, lock, _)) = edit {
+        if let Some(EditKind::Evict(_, lock, _)) = edit {
             let locks = &self.run.names().locks;
             let lock = locks.iter().position(|l| l == lock).unwrap_or(0);
             let lock = self.lock(LockId(lock as u16));
             return format!("{me} finds its memory short, and picks {lock} to throw out.");
         }
         let token = match edit {
-            Some(Action::Send(_, token, _)) => format!("The token {token}"),
+            Some(EditKind::Send(_, token, _)) => format!("The token {token}"),
             _ => "A token".into(),
         };
         format!("{token} that somebody sends by hand reaches {me}.")

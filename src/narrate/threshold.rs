@@ -3,11 +3,11 @@
 use super::narrator::Teller;
 use crate::judge::Testimony;
 use crate::run::Run;
-use crate::search::Edge;
+use crate::search::Threshold;
 use crate::sim::EventId;
 
 /// `One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it.`
-pub fn turned(edge: &Edge) -> Option<String> {
+pub fn turned(edge: &Threshold) -> Option<String> {
     let swap = edge.swap?;
     let first = thing(&edge.safe_run, swap.first.0)?;
     let second = thing(&edge.safe_run, swap.second.0)?;

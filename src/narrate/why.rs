@@ -40,7 +40,7 @@ pub struct Missing {
 /// Why an event happened.
 pub fn why(run: &Run, event: EventId) -> Why {
     let thread = causes::thread(run, event);
-    let causes::Steps { events: steps, left_out } = causes::steps(run, &thread);
+    let causes::CauseChain { events: steps, left_out } = causes::steps(run, &thread);
     Why { event, steps, left_out, thread, missing: missing(run, event) }
 }
 

@@ -55,7 +55,7 @@ fn recordings() -> Result<Vec<Recording>, String> {
 
 #[cfg(test)]
 mod tests {
-    use lockscope::run::Ground;
+    use lockscope::run::RuleRef;
     use lockscope::systems::Registry;
 
     use super::*;
@@ -73,7 +73,7 @@ mod tests {
         };
         let all = page("evidence/index.html");
         let registry = Registry::standard();
-        for ground in registry.iter().flat_map(|system| system.rules()).flat_map(Ground::each) {
+        for ground in registry.iter().flat_map(|system| system.rules()).flat_map(RuleRef::each) {
             let address = documents::evidence_of(&ground);
             let (file, id) = address.split_once('#').unwrap();
             assert!(page(file).contains(&format!("id=\"{id}\"")), "{address}");

@@ -22,7 +22,7 @@ pub enum Effect {
 
 /// The harm that one operation caused.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Ruling {
+pub struct Harm {
     /// The cycle through an edge that the operation added. The operation's own section comes first.
     pub cycle: Option<Vec<Section>>,
     /// The event of the unread or newer write that this write replaced.
@@ -30,7 +30,7 @@ pub struct Ruling {
 }
 
 #[derive(Clone, Debug)]
-struct Version {
+struct CellVersion {
     section: usize,
     number: u32,
     ordinal: u32,
@@ -41,21 +41,21 @@ struct Version {
 }
 
 #[derive(Clone, Default, Debug)]
-struct Cell {
+struct CellHistory {
     /// The writes that made versions 1, 2, and so on.
-    writes: Vec<Version>,
+    writes: Vec<CellVersion>,
     /// Consumed reads, as (section, version).
     reads: Set<(usize, u32)>,
     /// All sections that wrote, and all that wrote or read.
-    writers: Bits,
-    touchers: Bits,
+    writers: SectionSet,
+    touchers: SectionSet,
 }
 
 /// A set of sections, by index.
 #[derive(Clone, Default, Debug)]
-struct Bits(Vec<u64>);
+struct SectionSet(Vec<u64>);
 
-impl Bits {
+impl SectionSet {
     fn set(&mut self, index: usize) {
         if self.0.len() <= index / 64 {
             self.0.resize(index / 64 + 1, 0);
@@ -75,36 +75,30 @@ impl Bits {
     }
 
     /// The members of this set that are not in `other`, and not `but`.
-    fn without(&self, other: &Bits, but: usize) -> Vec<usize> {
+    fn without(&self, other: &SectionSet, but: usize) -> Vec<usize> {
         let words = self.0.iter().enumerate();
         let left = words.map(|(n, w)| w & !other.0.get(n).copied().unwrap_or(0)).collect();
-        Bits(left).iter().filter(|index| *index != but).collect()
+        SectionSet(left).iter().filter(|index| *index != but).collect()
     }
 }
 
 /// The history so far.
 #[derive(Clone, Default, Debug)]
 pub struct History {
-    cells: Table<CellId, Cell>,
+    cells: Table<CellId, CellHistory>,
     sections: Table<Section, usize>,
     names: Vec<Section>,
     /// If b precedes a in a conflict, `before[a]` contains b and `after[b]` contains a.
-    before: Vec<Bits>,
-    after: Vec<Bits>,
+    before: Vec<SectionSet>,
+    after: Vec<SectionSet>,
 }
 
 impl History {
     /// Adds an accepted operation, in the order of acceptance (of consumption, for a read).
-    pub fn add(
-        &mut self,
-        section: Section,
-        cell: CellId,
-        effect: Effect,
-        event: EventId,
-    ) -> Ruling {
+    pub fn add(&mut self, section: Section, cell: CellId, effect: Effect, event: EventId) -> Harm {
         let me = self.index(section);
         let record = self.cells.entry(cell).or_default();
-        let mut ruling = Ruling::default();
+        let mut ruling = Harm::default();
         let (mut earlier, mut later) = (Vec::new(), Vec::new());
         match effect {
             Effect::Read(version) if version as usize >= record.writes.len() => {
@@ -121,13 +115,20 @@ impl History {
             Effect::Write { number, ordinal, value } => {
                 // A duplicate that overwrites its own original changes nothing. Any read in between
                 // saw the same write.
-                let same = |w: &Version| (w.section, w.number, w.value) == (me, number, value);
+                let same = |w: &CellVersion| (w.section, w.number, w.value) == (me, number, value);
                 let again = record.writes.last().is_some_and(same);
                 if !again {
                     ruling.lost = record.replaces_unread(me, number, ordinal);
                     earlier = record.touchers.without(&self.before[me], me);
                 }
-                record.writes.push(Version { section: me, number, ordinal, value, event, again });
+                record.writes.push(CellVersion {
+                    section: me,
+                    number,
+                    ordinal,
+                    value,
+                    event,
+                    again,
+                });
                 record.writers.set(me);
             }
         }
@@ -172,8 +173,8 @@ impl History {
     fn index(&mut self, section: Section) -> usize {
         *self.sections.entry(section).or_insert_with(|| {
             self.names.push(section);
-            self.before.push(Bits::default());
-            self.after.push(Bits::default());
+            self.before.push(SectionSet::default());
+            self.after.push(SectionSet::default());
             self.names.len() - 1
         })
     }
@@ -216,7 +217,7 @@ impl History {
     }
 }
 
-impl Cell {
+impl CellHistory {
     /// The update that a new write would lose, if any. Another section's unread write is lost if
     /// the writer accessed the cell before or holds an older grant. The writer's own newer write is
     /// lost too.
@@ -379,9 +380,9 @@ mod tests {
         let write = |number| Effect::Write { number, ordinal: 1, value: 0 };
         let mut history = History::default();
         let (s, x) = (section(0), CellId(0));
-        assert_eq!(history.add(s, x, write(0), EventId(0)), Ruling::default());
-        assert_eq!(history.add(s, x, write(0), EventId(1)), Ruling::default());
-        assert_eq!(history.add(s, x, write(1), EventId(2)), Ruling::default());
+        assert_eq!(history.add(s, x, write(0), EventId(0)), Harm::default());
+        assert_eq!(history.add(s, x, write(0), EventId(1)), Harm::default());
+        assert_eq!(history.add(s, x, write(1), EventId(2)), Harm::default());
         assert_eq!(history.add(s, x, write(0), EventId(3)).lost, Some(EventId(2)));
     }
 }

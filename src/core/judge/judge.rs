@@ -6,7 +6,7 @@ mod resource;
 use super::grants::Grants;
 use super::history::History;
 use super::progress::Progress;
-use super::read_sets::Memory;
+use super::read_sets::ReadSets;
 use super::sections::Sections;
 use super::spans::Span;
 use super::testimony::{
@@ -36,7 +36,7 @@ pub struct Setup {
 
 /// Judges a whole run that ended at `end`.
 pub fn judge(events: &[Event<Testimony>], setup: &Setup, end: Micros) -> Judgement {
-    let mut bench = Bench::new(setup.clone());
+    let mut bench = Judge::new(setup.clone());
     for (index, event) in events.iter().enumerate() {
         bench.hear(EventId(index as u32), event);
     }
@@ -54,14 +54,14 @@ struct Belief {
 }
 
 #[derive(Clone, Debug)]
-struct Request {
+struct LockRequest {
     from: Micros,
     within: Option<Micros>,
 }
 
 /// The judge's state during a run.
 #[derive(Clone, Default, Debug)]
-pub struct Bench {
+pub struct Judge {
     setup: Setup,
     out: Judgement,
     grants: Grants,
@@ -69,7 +69,7 @@ pub struct Bench {
     overlaps: Table<LockId, (Micros, EventId, Vec<ProcId>)>,
     sections: Sections,
     history: History,
-    memory: Memory,
+    memory: ReadSets,
     /// For each write in flight, the cell versions that it depends on but its section did not read.
     behind: Table<(Section, u32), Vec<(CellId, u32)>>,
     /// The only cell that a section has read so far. Reading a single cell never does harm.
@@ -79,7 +79,7 @@ pub struct Bench {
     /// Accepted writes that were stale, or came from a non-holder while another client held the
     /// lock.
     intruders: Vec<EventId>,
-    requests: Table<(LockId, ProcId, Ask), Request>,
+    requests: Table<(LockId, ProcId, Ask), LockRequest>,
     request_spans: Table<(LockId, ProcId), Vec<Span>>,
     acquires: Table<LockId, Vec<(ProcId, Span)>>,
     belief_spans: Table<Grant, Vec<Span>>,
@@ -97,10 +97,10 @@ pub struct Bench {
     grant_moments: Vec<(Micros, LockId)>,
 }
 
-impl Bench {
+impl Judge {
     /// Creates a judge that has seen no events.
-    pub fn new(setup: Setup) -> Bench {
-        Bench { sections: Sections::new(setup.cells.clone()), setup, ..Bench::default() }
+    pub fn new(setup: Setup) -> Judge {
+        Judge { sections: Sections::new(setup.cells.clone()), setup, ..Judge::default() }
     }
 
     /// The value of each cell after the writes accepted so far.
@@ -197,7 +197,12 @@ impl Bench {
             Testimony::Wake(..) => self.out.metrics.wakeups += 1,
             Testimony::Free(grant, why) => self.free(id, at, *grant, *why),
             Testimony::Ask { lock, ask, first, within } => {
-                self.ask(id, (*lock, node, *ask), *first, Request { from: at, within: *within });
+                self.ask(
+                    id,
+                    (*lock, node, *ask),
+                    *first,
+                    LockRequest { from: at, within: *within },
+                );
             }
             Testimony::Answer(lock, ask, outcome) => self.answer(at, node, *lock, *ask, *outcome),
             Testimony::Believe(lock, grant, mode) => {
@@ -324,7 +329,7 @@ impl Bench {
         id: EventId,
         (lock, client, ask): (LockId, ProcId, Ask),
         first: bool,
-        request: Request,
+        request: LockRequest,
     ) {
         match ask {
             Ask::Acquire => {
@@ -403,7 +408,7 @@ impl Bench {
         lock: LockId,
         client: ProcId,
         ask: Ask,
-        request: &Request,
+        request: &LockRequest,
         at: Micros,
     ) {
         let span = (request.from, at);

@@ -14,11 +14,11 @@ mod spans;
 mod testimony;
 mod verdict;
 
-pub use history::{Effect, History, Ruling};
-pub use judge::{Bench, Setup, judge};
+pub use history::{Effect, Harm, History};
+pub use judge::{Judge, Setup, judge};
 pub use spans::{Span, total, union, without};
 pub use testimony::{
     Ask, Ballot, BeliefEnd, CellId, Cells, Grant, LockId, Mode, Operation, Reason, Rejection, Seat,
-    Section, SectionEnd, SessionState, Standing, Testimony, Token, TruthEnd, Unmet, Write,
+    Section, SectionEnd, ServerRole, SessionState, Testimony, Token, TruthEnd, Unmet, Write,
 };
 pub use verdict::{Finding, Interval, IntervalKind, Judgement, Metrics, Orphaned, Stall, Verdict};

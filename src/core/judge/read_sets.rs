@@ -6,7 +6,7 @@ use crate::sim::{ProcId, Table};
 
 /// A task's latest knowledge of a cell.
 #[derive(Clone, Copy, Debug)]
-struct Known {
+struct LastRead {
     task: u16,
     cell: CellId,
     version: u32,
@@ -18,9 +18,9 @@ struct Known {
 
 /// The knowledge of one client's tasks.
 #[derive(Clone, Default, Debug)]
-struct Client {
+struct ClientReads {
     /// Ordered from oldest to newest.
-    known: Vec<Known>,
+    known: Vec<LastRead>,
     /// The cells that influence a task's next write: those behind a rejection, and those the
     /// rejected section read.
     decided: Vec<(u16, Cells)>,
@@ -28,14 +28,14 @@ struct Client {
 
 /// The knowledge of all tasks.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Memory {
-    clients: Table<ProcId, Client>,
+pub(super) struct ReadSets {
+    clients: Table<ProcId, ClientReads>,
     /// The cell versions that caused a rejection, kept for when the writer learns of it.
     met: Table<Section, Vec<(CellId, u32)>>,
 }
 
-impl Memory {
-    fn keep(&mut self, client: ProcId, known: Known) {
+impl ReadSets {
+    fn keep(&mut self, client: ProcId, known: LastRead) {
         let all = &mut self.clients.entry(client).or_default().known;
         all.retain(|k| (k.task, k.cell) != (known.task, known.cell));
         all.push(known);
@@ -44,7 +44,7 @@ impl Memory {
     /// Records that a task read a version.
     pub fn read(&mut self, op: &Operation, version: u32) {
         let Section { client, number, task } = op.section;
-        let known = Known { task, cell: op.cell, version, section: number, written: false };
+        let known = LastRead { task, cell: op.cell, version, section: number, written: false };
         self.keep(client, known);
     }
 
@@ -54,7 +54,7 @@ impl Memory {
         let Section { client, number, task } = op.section;
         let known = self.clients.get(&client).into_iter().flat_map(|c| &c.known);
         if known.into_iter().any(|k| (k.task, k.cell) == (task, op.cell)) {
-            let known = Known { task, cell: op.cell, version, section: number, written: true };
+            let known = LastRead { task, cell: op.cell, version, section: number, written: true };
             self.keep(client, known);
         }
     }
@@ -71,9 +71,9 @@ impl Memory {
         let mut decided = Cells::default();
         for (cell, version) in self.met.get(&section).cloned().unwrap_or_default() {
             let state = self.clients.entry(client).or_default();
-            let own = |k: &&Known| (k.task, k.cell, k.section) == (task, cell, number);
+            let own = |k: &&LastRead| (k.task, k.cell, k.section) == (task, cell, number);
             if over || !state.known.iter().any(|k| own(&k)) {
-                self.keep(client, Known { task, cell, version, section: 0, written: false });
+                self.keep(client, LastRead { task, cell, version, section: 0, written: false });
             }
             decided.join(Cells::one(cell));
         }
@@ -98,7 +98,7 @@ impl Memory {
             from.join(std::mem::take(cells));
         }
         let latest = |cell: CellId| {
-            let of = |k: &&Known| k.cell == cell;
+            let of = |k: &&LastRead| k.cell == cell;
             let own = state.known.iter().find(|k| of(k) && k.task == task);
             // Another task may have read the cell on behalf of this one.
             own.or_else(|| state.known.iter().rev().find(|k| of(k) && from.has(cell)))

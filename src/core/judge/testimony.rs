@@ -327,7 +327,7 @@ impl Ballot {
 
 /// A server's role in a group with a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Standing {
+pub enum ServerRole {
     /// The server is the leader in this term.
     Leads(u32),
     /// The server follows this leader.
@@ -456,7 +456,7 @@ pub enum Testimony {
     /// A client consumes the answer to a write or a claim, or a refusal, or gives up waiting.
     Told(Section, Outcome),
     /// A server takes a new role.
-    Stand(Standing),
+    Stand(ServerRole),
     /// A majority of servers has logged the entry with this number, which commits it. The ballot
     /// lists the servers that acknowledged.
     Decide(Token, Ballot),

@@ -19,7 +19,7 @@ pub const LONGEST_NAME: usize = 80;
 
 /// The inputs that determine a run of a lesson.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
-pub struct Course {
+pub struct RunKey {
     /// The variant's name. The variant determines the clients.
     pub variant: String,
     /// The seed, if it differs from the lesson's.
@@ -28,7 +28,7 @@ pub struct Course {
     pub edits: Rc<Vec<String>>,
 }
 
-impl Course {
+impl RunKey {
     /// A hash of the inputs. Equal inputs have the same id in every tab and on every machine.
     pub fn id(&self) -> u64 {
         let mut hash = Fnv::new();
@@ -56,7 +56,7 @@ pub struct Branch {
     /// The name that the learner gave the branch.
     pub name: Option<String>,
     /// The inputs of the run.
-    pub course: Course,
+    pub course: RunKey,
     /// The last event before the playhead when the learner left the branch.
     pub event: Option<u32>,
     /// The playhead's time when the learner left the branch.
@@ -122,7 +122,7 @@ impl Branches {
     }
 
     /// Records that a run is on screen. Returns whether this created a branch.
-    pub fn visit(&mut self, course: &Course, event: Option<u32>, at: Micros) -> bool {
+    pub fn visit(&mut self, course: &RunKey, event: Option<u32>, at: Micros) -> bool {
         let id = course.id();
         let place = self.place(id);
         if place.is_ok_and(|i| self.all.get(i).is_some_and(|b| !b.gone)) {
@@ -265,7 +265,7 @@ fn bury(branch: &mut Branch) {
         id: branch.id,
         made: branch.made,
         name: None,
-        course: Course::default(),
+        course: RunKey::default(),
         event: None,
         at: Micros::ZERO,
         told: false,
@@ -284,11 +284,11 @@ pub fn tidy(name: &str) -> Option<String> {
 mod tests {
     use std::rc::Rc;
 
-    use super::{Branches, Course, MOST_UNNAMED};
+    use super::{Branches, MOST_UNNAMED, RunKey};
     use crate::sim::{Micros, Purpose, keyed, up_to};
 
-    fn course(number: u64) -> Course {
-        Course {
+    fn course(number: u64) -> RunKey {
+        RunKey {
             variant: "base".into(),
             seed: None,
             edits: Rc::new(vec![format!("at {number}s crash client-a")]),
@@ -399,10 +399,10 @@ mod tests {
     fn different_courses_have_different_ids() {
         let base = course(1);
         let others = [
-            Course { seed: Some(0), ..base.clone() },
-            Course { variant: "fixed".into(), ..base.clone() },
-            Course { edits: Rc::default(), ..base.clone() },
-            Course { edits: Rc::new(vec![base.edits[0].clone(), String::new()]), ..base.clone() },
+            RunKey { seed: Some(0), ..base.clone() },
+            RunKey { variant: "fixed".into(), ..base.clone() },
+            RunKey { edits: Rc::default(), ..base.clone() },
+            RunKey { edits: Rc::new(vec![base.edits[0].clone(), String::new()]), ..base.clone() },
         ];
         assert!(others.iter().all(|o| o.id() != base.id()));
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::edit::{Action, Edit, MOST_EDITS, When, Whom, parse_edit};
+use super::edit::{Edit, EditKind, MOST_EDITS, StopTarget, When, parse_edit};
 use super::names::{Names, Node, NodeKind};
 use super::scenario::Scenario;
 use crate::judge::{CellId, LockId, Setup, Token};
@@ -17,7 +17,7 @@ use crate::systems::{
 
 /// The position of an error in a scenario: a key path and an offset in that value.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Place {
+pub struct ErrorPath {
     /// Keys from the scenario down: `clients`, `client-a`, `program`, `3`. Edits are under `edits`.
     pub path: Vec<String>,
     /// The offset in the value, in Unicode scalar values.
@@ -28,7 +28,7 @@ pub struct Place {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScenarioError {
     /// The position of the error.
-    pub place: Place,
+    pub place: ErrorPath,
     /// The message, which names the found and the expected value.
     pub message: String,
 }
@@ -129,12 +129,12 @@ pub(super) struct Builder<'s> {
     pub(super) scenario: &'s Scenario,
 }
 
-pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::Names)>;
+pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
 
 impl Builder<'_> {
     pub(super) fn wrong(&mut self, path: &[&str], at: usize, message: impl Into<String>) {
         let path = path.iter().map(|p| p.to_string()).collect();
-        self.errors.push(ScenarioError { place: Place { path, at }, message: message.into() });
+        self.errors.push(ScenarioError { place: ErrorPath { path, at }, message: message.into() });
     }
 
     fn build(&mut self, edits: &[String], registry: &Registry) -> Option<Compiled> {
@@ -434,13 +434,13 @@ impl Builder<'_> {
     /// instruction needs a program.
     fn check_edit(&mut self, edit: &Edit, index: usize, text: &str, names: &Names) {
         let index = index.to_string();
-        if let Action::Halt(whom, when, _) = &edit.action {
+        if let EditKind::Halt(whom, when, _) = &edit.action {
             let (node, task) = (whom.node(), whom.task());
             let lane = names.find(node).map_or(usize::MAX, |p| usize::from(p.0));
             let found = names.task(node, task);
             let lines = found.and_then(|t| names.programs.get(lane)?.get(t));
             match (when, whom) {
-                (_, Whom::Task(..)) if found.is_none() => {
+                (_, StopTarget::Task(..)) if found.is_none() => {
                     let tasks = names.tasks.get(lane).map_or(&[][..], |t| t);
                     let known = list(tasks.iter().map(|t| t.as_str()));
                     let message = match tasks {
@@ -460,7 +460,7 @@ impl Builder<'_> {
                 (When::At(_), _) => {}
             }
         }
-        if let Action::Send(node, ..) = &edit.action {
+        if let EditKind::Send(node, ..) = &edit.action {
             let lane = names.find(node).map(|p| names.node(p).kind);
             let checks = |kind| matches!(kind, NodeKind::Resource | NodeKind::Gateway);
             if !lane.is_some_and(checks) {
@@ -494,7 +494,7 @@ impl Builder<'_> {
             return Err((place_of(text, word), format!("no `{word}` under `{system}`: {why}")));
         }
         match &edit.action {
-            Action::Evict(_, lock, _) if !names.locks.contains(lock) => {
+            EditKind::Evict(_, lock, _) if !names.locks.contains(lock) => {
                 let locks = list(names.locks.iter().map(String::as_str));
                 Err((place_of(text, lock), format!("no lock `{lock}`; the locks are {locks}")))
             }
@@ -511,7 +511,7 @@ impl Builder<'_> {
     ) -> Vec<(Micros, usize, Settings)> {
         let mut later = Vec::new();
         for (index, edit) in edits.iter().enumerate() {
-            let Action::Set(key, value, at) = &edit.action else { continue };
+            let EditKind::Set(key, value, at) = &edit.action else { continue };
             let path = ["edits".to_string(), index.to_string()];
             let path = [path[0].as_str(), path[1].as_str()];
             let text = texts.get(index).map_or("", String::as_str);
@@ -606,10 +606,10 @@ type Cannot<'a> = dyn Fn(Order) -> Option<&'static str> + 'a;
 fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(Order, Vec<&'e str>)> {
     let id = |name: &str| names.find(name).unwrap_or(ProcId(0));
     match &edit.action {
-        Action::FailOver(from, to, _) => {
+        EditKind::FailOver(from, to, _) => {
             Some((Order::Lead { after: id(from), number }, vec![from, to]))
         }
-        Action::Evict(node, lock, _) => {
+        EditKind::Evict(node, lock, _) => {
             let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
             Some((Order::Evict(LockId(lock as u16)), vec![node]))
         }
@@ -620,7 +620,7 @@ fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(Order, Vec<&
 /// The sequence number of a fail-over command, in time order and from 1.
 fn rank(edits: &[Edit], index: usize, at: Micros) -> u32 {
     let earlier = edits.iter().enumerate().filter(|(other, edit)| {
-        matches!(&edit.action, Action::FailOver(_, _, when) if (*when, *other) <= (at, index))
+        matches!(&edit.action, EditKind::FailOver(_, _, when) if (*when, *other) <= (at, index))
     });
     earlier.count() as u32
 }
@@ -707,37 +707,37 @@ fn place_edits(
     for (index, edit) in edits.iter().enumerate() {
         let mut fault = |at: &Micros, fault| plan.faults.push((*at, fault, index));
         match &edit.action {
-            Action::Halt(Whom::Process(how, node), When::At(at), span) => {
+            EditKind::Halt(StopTarget::Process(how, node), When::At(at), span) => {
                 fault(at, Fault::Halt(id(node), *how, *span));
             }
-            Action::Halt(Whom::Task(node, task), When::At(at), span) => {
+            EditKind::Halt(StopTarget::Task(node, task), When::At(at), span) => {
                 let task = names.task(node, task).unwrap_or(0);
                 fault(at, Fault::PauseTask(id(node), task, *span));
             }
-            Action::Halt(whom, When::Before(word, number), span) => {
-                let halt = if let Whom::Process(how, _) = whom { Some(*how) } else { None };
+            EditKind::Halt(whom, When::Before(word, number), span) => {
+                let halt = if let StopTarget::Process(how, _) = whom { Some(*how) } else { None };
                 let task = names.task(whom.node(), whom.task()).unwrap_or(0);
                 let (proc, word, number) = (id(whom.node()), word.clone(), *number);
                 let (span, edit) = (*span, index);
                 plan.stops.push(Stop { proc, task, word, number, halt, span, edit });
             }
-            Action::Cut(ways, at, span) => fault(at, Fault::Cut(both(ways.pairs()), *span)),
-            Action::Heal(ways, at) => fault(at, Fault::Heal(both(ways.pairs()))),
-            Action::Crash(node, how, at) => fault(at, Fault::Crash(id(node), *how)),
-            Action::Clock(node, by, at) => fault(at, Fault::ClockStep(id(node), *by)),
-            Action::Rate(node, rate, at) => fault(at, Fault::ClockRate(id(node), *rate)),
-            Action::Restart(node, at) => fault(at, Fault::Restart(id(node))),
-            Action::Drop(from, to, n) => {
+            EditKind::Cut(ways, at, span) => fault(at, Fault::Cut(both(ways.pairs()), *span)),
+            EditKind::Heal(ways, at) => fault(at, Fault::Heal(both(ways.pairs()))),
+            EditKind::Crash(node, how, at) => fault(at, Fault::Crash(id(node), *how)),
+            EditKind::Clock(node, by, at) => fault(at, Fault::ClockStep(id(node), *by)),
+            EditKind::Rate(node, rate, at) => fault(at, Fault::ClockRate(id(node), *rate)),
+            EditKind::Restart(node, at) => fault(at, Fault::Restart(id(node))),
+            EditKind::Drop(from, to, n) => {
                 plan.message_faults.push((id(from), id(to), *n, MessageFault::Drop, index));
             }
-            Action::Delay(from, to, n, span) => {
+            EditKind::Delay(from, to, n, span) => {
                 plan.message_faults.push((id(from), id(to), *n, MessageFault::Delay(*span), index));
             }
-            Action::Duplicate(from, to, n, later) => {
+            EditKind::Duplicate(from, to, n, later) => {
                 let copy = MessageFault::Duplicate(*later);
                 plan.message_faults.push((id(from), id(to), *n, copy, index));
             }
-            Action::Send(node, token, at) => {
+            EditKind::Send(node, token, at) => {
                 let node = id(node);
                 // One lock guards all cells of a resource. A resource without cells uses the first
                 // lock.
@@ -746,13 +746,13 @@ fn place_edits(
                 let body = by_hand(lock, Token(*token));
                 fault(&at.unwrap_or_default(), Fault::Outside(node, body));
             }
-            Action::FailOver(_, _, at) | Action::Evict(_, _, at) => {
+            EditKind::FailOver(_, _, at) | EditKind::Evict(_, _, at) => {
                 if let Some((order, nodes)) = order(edit, names, rank(edits, index, *at)) {
                     let to = nodes.last().map_or(ProcId(0), |node| id(node));
                     fault(at, Fault::Outside(to, order.body()));
                 }
             }
-            Action::Set(..) => {}
+            EditKind::Set(..) => {}
         }
     }
     for (at, index, settings) in settings {

@@ -25,7 +25,7 @@ impl Builder<'_> {
             names.tasks.push(Vec::new());
             names.programs.push(Vec::new());
             names.locals.push(Vec::new());
-            programs.push((Rc::new(Vec::new()), sim::Names::default()));
+            programs.push((Rc::new(Vec::new()), sim::LocalNames::default()));
         }
         if self.errors.is_empty() {
             self.check_claims(&programs, vocabulary);
@@ -62,7 +62,7 @@ impl Builder<'_> {
         id: &str,
         client: &ClientSpec,
         vocabulary: &mut Vocabulary,
-    ) -> (Vec<Task<Op>>, sim::Names) {
+    ) -> (Vec<Task<Op>>, sim::LocalNames) {
         let mut sources =
             vec![("main".to_string(), Trigger::Start, &client.program, vec!["program"])];
         for (name, lines) in &client.tasks {
@@ -80,10 +80,11 @@ impl Builder<'_> {
             }
         }
         let tasks = sources.iter().map(|s| s.0.clone()).collect();
-        let mut locals = sim::Names { tasks, ..sim::Names::default() };
+        let mut locals = sim::LocalNames { tasks, ..sim::LocalNames::default() };
         let mut tasks = Vec::new();
         for (name, trigger, lines, tail) in sources {
-            let mut word = |s: &mut Scanner<'_>, n: &mut sim::Names| parse_word(s, n, vocabulary);
+            let mut word =
+                |s: &mut Scanner<'_>, n: &mut sim::LocalNames| parse_word(s, n, vocabulary);
             let (written, mut lines) = (lines, lines.clone());
             // Replace a faulty line with a placeholder, so that errors in later lines are reported
             // too.

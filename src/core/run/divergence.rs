@@ -7,7 +7,7 @@ use crate::sim::{Event, EventId, Micros};
 
 /// The divergence of two runs: the first differing event on each side.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Parting {
+pub struct Divergence {
     /// The first differing event of the first run. `None` if that run has no more events.
     pub here: Option<EventId>,
     /// The first differing event of the second run, if any.
@@ -16,11 +16,11 @@ pub struct Parting {
     pub at: Micros,
 }
 
-impl Parting {
+impl Divergence {
     /// Compares two runs event by event. Returns `None` if they are equal.
     ///
     /// Only events count. A different setting alone is not a divergence.
-    pub fn of(here: &Run, there: &Run) -> Option<Parting> {
+    pub fn of(here: &Run, there: &Run) -> Option<Divergence> {
         let (own, other) = (&here.record.events, &there.record.events);
         let known = here.names().nodes == there.names().nodes;
         let same = |(a, b): &(&Event<Testimony>, &Event<Testimony>)| {
@@ -37,7 +37,7 @@ impl Parting {
             (one, two) => one.or(two)?,
         };
         let event = |run: &Run| at(run).map(|_| EventId(count as u32));
-        Some(Parting { here: event(here), there: event(there), at: first })
+        Some(Divergence { here: event(here), there: event(there), at: first })
     }
 }
 

@@ -16,26 +16,26 @@ pub type EditError = LineError;
 
 /// The target of a stop: a process or one task.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Whom {
+pub enum StopTarget {
     /// A whole process.
     Process(Halt, String),
     /// One task of a process; the others go on.
     Task(String, String),
 }
 
-impl Whom {
+impl StopTarget {
     /// The id of the target node.
     pub fn node(&self) -> &str {
         match self {
-            Whom::Process(_, node) | Whom::Task(node, _) => node,
+            StopTarget::Process(_, node) | StopTarget::Task(node, _) => node,
         }
     }
 
     /// The name of the task whose instruction triggers a `before` edit.
     pub fn task(&self) -> &str {
         match self {
-            Whom::Process(..) => "main",
-            Whom::Task(_, task) => task,
+            StopTarget::Process(..) => "main",
+            StopTarget::Task(_, task) => task,
         }
     }
 }
@@ -54,14 +54,14 @@ pub enum When {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Edit {
     /// The edit's effect.
-    pub action: Action,
+    pub action: EditKind,
 }
 
 /// The kinds of edit. Edits refer to nodes by id, so they apply to any run with those nodes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Action {
+pub enum EditKind {
     /// A process, or one task of it, stops for that long.
-    Halt(Whom, When, Micros),
+    Halt(StopTarget, When, Micros),
     /// Cuts these network links, for a duration or until healed.
     Cut(Ways, Micros, Option<Micros>),
     /// Heals these network links.
@@ -93,7 +93,7 @@ pub enum Action {
 
 /// The role of a time value in an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Span {
+pub enum EditNumber {
     /// The time at which the edit applies.
     Moment,
     /// The duration of a fault, or a message's delay.
@@ -105,68 +105,68 @@ pub enum Span {
 impl Edit {
     /// Whether the edit is a fault. `heal`, `restart`, `set` and `send` are not.
     pub fn is_fault(&self) -> bool {
-        use Action::{Heal, Restart, Send, Set};
+        use EditKind::{Heal, Restart, Send, Set};
         !matches!(self.action, Heal(..) | Restart(..) | Set(..) | Send(..))
     }
 
     /// The edit's time values, in written order. An edit triggered by an instruction or a message
     /// has no start time.
-    pub fn spans(&self) -> Vec<(Span, Micros)> {
-        let moment = |at: &Micros| (Span::Moment, *at);
-        let length = |span: &Micros| (Span::Length, *span);
+    pub fn spans(&self) -> Vec<(EditNumber, Micros)> {
+        let moment = |at: &Micros| (EditNumber::Moment, *at);
+        let length = |span: &Micros| (EditNumber::Length, *span);
         match &self.action {
-            Action::Halt(_, When::At(at), span) | Action::Cut(_, at, Some(span)) => {
+            EditKind::Halt(_, When::At(at), span) | EditKind::Cut(_, at, Some(span)) => {
                 vec![moment(at), length(span)]
             }
-            Action::Halt(_, When::Before(..), span)
-            | Action::Delay(_, _, _, span)
-            | Action::Duplicate(_, _, _, Some(span)) => vec![length(span)],
+            EditKind::Halt(_, When::Before(..), span)
+            | EditKind::Delay(_, _, _, span)
+            | EditKind::Duplicate(_, _, _, Some(span)) => vec![length(span)],
             // A clock step is signed, so it does not count as a duration.
-            Action::Cut(_, at, None)
-            | Action::Heal(_, at)
-            | Action::Crash(_, _, at)
-            | Action::Clock(_, _, at)
-            | Action::Rate(_, _, at)
-            | Action::FailOver(_, _, at)
-            | Action::Evict(_, _, at)
-            | Action::Restart(_, at) => vec![moment(at)],
-            Action::Drop(..) | Action::Duplicate(_, _, _, None) => Vec::new(),
-            Action::Set(_, value, at) => {
-                let value = Micros::parse(value).map(|v| (Span::Value, v));
+            EditKind::Cut(_, at, None)
+            | EditKind::Heal(_, at)
+            | EditKind::Crash(_, _, at)
+            | EditKind::Clock(_, _, at)
+            | EditKind::Rate(_, _, at)
+            | EditKind::FailOver(_, _, at)
+            | EditKind::Evict(_, _, at)
+            | EditKind::Restart(_, at) => vec![moment(at)],
+            EditKind::Drop(..) | EditKind::Duplicate(_, _, _, None) => Vec::new(),
+            EditKind::Set(_, value, at) => {
+                let value = Micros::parse(value).map(|v| (EditNumber::Value, v));
                 at.iter().map(moment).chain(value).collect()
             }
-            Action::Send(_, _, at) => at.iter().map(moment).collect(),
+            EditKind::Send(_, _, at) => at.iter().map(moment).collect(),
         }
     }
 
     /// Returns the edit with one time value replaced. Setting the start time of a `before` pause
     /// replaces its trigger. An edit without such a value stays unchanged.
     #[must_use]
-    pub fn with(&self, which: Span, time: Micros) -> Edit {
+    pub fn with(&self, which: EditNumber, time: Micros) -> Edit {
         let mut edit = self.clone();
         match (&mut edit.action, which) {
-            (Action::Halt(_, when, _), Span::Moment) => *when = When::At(time),
+            (EditKind::Halt(_, when, _), EditNumber::Moment) => *when = When::At(time),
             (
-                Action::Cut(_, at, _)
-                | Action::Heal(_, at)
-                | Action::Crash(_, _, at)
-                | Action::Clock(_, _, at)
-                | Action::Rate(_, _, at)
-                | Action::Restart(_, at)
-                | Action::FailOver(_, _, at)
-                | Action::Evict(_, _, at)
-                | Action::Set(_, _, Some(at))
-                | Action::Send(_, _, Some(at)),
-                Span::Moment,
+                EditKind::Cut(_, at, _)
+                | EditKind::Heal(_, at)
+                | EditKind::Crash(_, _, at)
+                | EditKind::Clock(_, _, at)
+                | EditKind::Rate(_, _, at)
+                | EditKind::Restart(_, at)
+                | EditKind::FailOver(_, _, at)
+                | EditKind::Evict(_, _, at)
+                | EditKind::Set(_, _, Some(at))
+                | EditKind::Send(_, _, Some(at)),
+                EditNumber::Moment,
             ) => *at = time,
             (
-                Action::Halt(_, _, span)
-                | Action::Cut(_, _, Some(span))
-                | Action::Duplicate(_, _, _, Some(span))
-                | Action::Delay(_, _, _, span),
-                Span::Length,
+                EditKind::Halt(_, _, span)
+                | EditKind::Cut(_, _, Some(span))
+                | EditKind::Duplicate(_, _, _, Some(span))
+                | EditKind::Delay(_, _, _, span),
+                EditNumber::Length,
             ) => *span = time,
-            (Action::Set(_, value, _), Span::Value) => *value = time.to_string(),
+            (EditKind::Set(_, value, _), EditNumber::Value) => *value = time.to_string(),
             _ => {}
         }
         edit
@@ -239,19 +239,19 @@ fn death(word: &str) -> Option<CrashKind> {
 /// Reports the found and the expected text. For an unknown name, the error lists the valid names.
 pub fn parse_edit(text: &str, nodes: &[&str]) -> Result<Edit, EditError> {
     let mut s = Scanner::new(text);
-    let mut reader = Reader { s: &mut s, nodes };
+    let mut reader = EditParser { s: &mut s, nodes };
     let action = reader.action()?;
     s.end()?;
     Ok(Edit { action })
 }
 
-struct Reader<'r, 'a> {
+struct EditParser<'r, 'a> {
     s: &'r mut Scanner<'a>,
     nodes: &'r [&'r str],
 }
 
-impl Reader<'_, '_> {
-    fn action(&mut self) -> Result<Action, EditError> {
+impl EditParser<'_, '_> {
+    fn action(&mut self) -> Result<EditKind, EditError> {
         match self.s.peek_text() {
             "at" => {
                 self.s.demand("at")?;
@@ -274,26 +274,26 @@ impl Reader<'_, '_> {
                     return Err(self.s.expected("when, such as `at 3s` or `before write#1`"));
                 };
                 self.s.demand("for")?;
-                Ok(Action::Halt(whom, when, self.s.duration()?))
+                Ok(EditKind::Halt(whom, when, self.s.duration()?))
             }
             "set" => self.set(None),
             "send" => self.send(None),
             "drop" => {
                 self.s.demand("drop")?;
                 let (from, to, n) = self.message()?;
-                Ok(Action::Drop(from, to, n))
+                Ok(EditKind::Drop(from, to, n))
             }
             "delay" => {
                 self.s.demand("delay")?;
                 let (from, to, n) = self.message()?;
                 self.s.demand("by")?;
-                Ok(Action::Delay(from, to, n, self.s.duration()?))
+                Ok(EditKind::Delay(from, to, n, self.s.duration()?))
             }
             "duplicate" => {
                 self.s.demand("duplicate")?;
                 let (from, to, n) = self.message()?;
                 let later = if self.s.accept("by") { Some(self.s.duration()?) } else { None };
-                Ok(Action::Duplicate(from, to, n, later))
+                Ok(EditKind::Duplicate(from, to, n, later))
             }
             word if TIMED.contains(&word) => {
                 Err(self.s.expected(&format!("a moment before it, such as `at 3s {word} …`")))
@@ -306,7 +306,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    fn timed(&mut self, at: Micros) -> Result<Action, EditError> {
+    fn timed(&mut self, at: Micros) -> Result<EditKind, EditError> {
         let word = self.s.peek_text();
         if word == "set" {
             return self.set(Some(at));
@@ -317,7 +317,7 @@ impl Reader<'_, '_> {
         if halt(word).is_some() {
             let whom = self.whom()?;
             self.s.demand("for")?;
-            return Ok(Action::Halt(whom, When::At(at), self.s.duration()?));
+            return Ok(EditKind::Halt(whom, When::At(at), self.s.duration()?));
         }
         let others = ["cut", "heal", "restart", "clock", "rate", "fail-over", "evict"];
         if !others.contains(&word) && death(word).is_none() {
@@ -325,22 +325,22 @@ impl Reader<'_, '_> {
         }
         self.s.take("an action")?;
         if let Some(how) = death(word) {
-            return Ok(Action::Crash(self.node()?, how, at));
+            return Ok(EditKind::Crash(self.node()?, how, at));
         }
         match word {
             "cut" => {
                 let ways = self.ways()?;
                 let span = if self.s.accept("for") { Some(self.s.duration()?) } else { None };
-                Ok(Action::Cut(ways, at, span))
+                Ok(EditKind::Cut(ways, at, span))
             }
-            "heal" => Ok(Action::Heal(self.ways()?, at)),
+            "heal" => Ok(EditKind::Heal(self.ways()?, at)),
             "clock" => {
                 let node = self.node()?;
-                Ok(Action::Clock(node, self.step()?, at))
+                Ok(EditKind::Clock(node, self.step()?, at))
             }
             "rate" => {
                 let node = self.node()?;
-                Ok(Action::Rate(node, self.rate()?, at))
+                Ok(EditKind::Rate(node, self.rate()?, at))
             }
             "fail-over" => {
                 let from = self.node()?;
@@ -351,19 +351,19 @@ impl Reader<'_, '_> {
                     Some(token) if from == to => {
                         Err(self.s.wrong(token, "found the same node twice, expected two".into()))
                     }
-                    _ => Ok(Action::FailOver(from, to, at)),
+                    _ => Ok(EditKind::FailOver(from, to, at)),
                 }
             }
             "evict" => {
                 let node = self.node()?;
-                Ok(Action::Evict(node, self.s.take("the name of a lock")?.text.into(), at))
+                Ok(EditKind::Evict(node, self.s.take("the name of a lock")?.text.into(), at))
             }
-            _ => Ok(Action::Restart(self.node()?, at)),
+            _ => Ok(EditKind::Restart(self.node()?, at)),
         }
     }
 
     /// Parses a stop keyword and its target: `pause client-a`, `pause client-a.heartbeat`.
-    fn whom(&mut self) -> Result<Whom, EditError> {
+    fn whom(&mut self) -> Result<StopTarget, EditError> {
         let word = self.s.take("a stop")?;
         let how = halt(word.text).unwrap_or(Halt::Pause);
         let whole = |text: &str| self.nodes.contains(&text);
@@ -371,13 +371,13 @@ impl Reader<'_, '_> {
         match token.and_then(|t| t.text.split_once('.')) {
             Some((node, task)) if whole(node) && how == Halt::Pause => {
                 self.s.take("a task")?;
-                Ok(Whom::Task(node.into(), task.into()))
+                Ok(StopTarget::Task(node.into(), task.into()))
             }
             Some((node, _)) if whole(node) => {
                 let what = format!("`{node}`: only `pause` can stop one task of a process");
                 Err(self.s.expected(&what))
             }
-            _ => Ok(Whom::Process(how, self.node()?)),
+            _ => Ok(StopTarget::Process(how, self.node()?)),
         }
     }
 
@@ -425,7 +425,7 @@ impl Reader<'_, '_> {
         Ok(Ratio { num, den })
     }
 
-    fn set(&mut self, at: Option<Micros>) -> Result<Action, EditError> {
+    fn set(&mut self, at: Option<Micros>) -> Result<EditKind, EditError> {
         self.s.demand("set")?;
         let key = self.s.take("a setting such as `resource.check`")?.text.to_string();
         // A client may be called `to`.
@@ -437,14 +437,14 @@ impl Reader<'_, '_> {
             return Err(self.s.expected(&format!("its value: `set {key} {value}`")));
         }
         let value = self.s.take("a value")?.text.to_string();
-        Ok(Action::Set(key, value, at))
+        Ok(EditKind::Set(key, value, at))
     }
 
-    fn send(&mut self, at: Option<Micros>) -> Result<Action, EditError> {
+    fn send(&mut self, at: Option<Micros>) -> Result<EditKind, EditError> {
         self.s.demand("send")?;
         let node = self.node()?;
         let token = self.s.whole("a token, a whole number")?;
-        Ok(Action::Send(node, token, at))
+        Ok(EditKind::Send(node, token, at))
     }
 
     fn node(&mut self) -> Result<String, EditError> {
@@ -521,11 +521,11 @@ impl fmt::Display for Ways {
     }
 }
 
-impl fmt::Display for Whom {
+impl fmt::Display for StopTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Whom::Process(how, node) => write!(f, "{} {node}", how.word()),
-            Whom::Task(node, task) => write!(f, "pause {node}.{task}"),
+            StopTarget::Process(how, node) => write!(f, "{} {node}", how.word()),
+            StopTarget::Task(node, task) => write!(f, "pause {node}.{task}"),
         }
     }
 }
@@ -543,32 +543,32 @@ fn death_word(how: CrashKind) -> &'static str {
 impl fmt::Display for Edit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.action {
-            Action::Halt(whom, When::At(at), span) => write!(f, "at {at} {whom} for {span}"),
-            Action::Halt(whom, When::Before(word, n), span) => {
+            EditKind::Halt(whom, When::At(at), span) => write!(f, "at {at} {whom} for {span}"),
+            EditKind::Halt(whom, When::Before(word, n), span) => {
                 write!(f, "{whom} before {word}#{n} for {span}")
             }
-            Action::Cut(ways, at, None) => write!(f, "at {at} cut {ways}"),
-            Action::Cut(ways, at, Some(span)) => write!(f, "at {at} cut {ways} for {span}"),
-            Action::Heal(ways, at) => write!(f, "at {at} heal {ways}"),
-            Action::Crash(node, how, at) => write!(f, "at {at} {} {node}", death_word(*how)),
-            Action::Clock(node, by, at) => {
+            EditKind::Cut(ways, at, None) => write!(f, "at {at} cut {ways}"),
+            EditKind::Cut(ways, at, Some(span)) => write!(f, "at {at} cut {ways} for {span}"),
+            EditKind::Heal(ways, at) => write!(f, "at {at} heal {ways}"),
+            EditKind::Crash(node, how, at) => write!(f, "at {at} {} {node}", death_word(*how)),
+            EditKind::Clock(node, by, at) => {
                 let sign = if *by < 0 { '-' } else { '+' };
                 write!(f, "at {at} clock {node} {sign}{}", Micros(by.unsigned_abs()))
             }
-            Action::Rate(node, rate, at) => write!(f, "at {at} rate {node} {rate}"),
-            Action::Restart(node, at) => write!(f, "at {at} restart {node}"),
-            Action::Drop(from, to, n) => write!(f, "drop {from}>{to}#{n}"),
-            Action::Delay(from, to, n, span) => write!(f, "delay {from}>{to}#{n} by {span}"),
-            Action::Duplicate(from, to, n, None) => write!(f, "duplicate {from}>{to}#{n}"),
-            Action::Duplicate(from, to, n, Some(later)) => {
+            EditKind::Rate(node, rate, at) => write!(f, "at {at} rate {node} {rate}"),
+            EditKind::Restart(node, at) => write!(f, "at {at} restart {node}"),
+            EditKind::Drop(from, to, n) => write!(f, "drop {from}>{to}#{n}"),
+            EditKind::Delay(from, to, n, span) => write!(f, "delay {from}>{to}#{n} by {span}"),
+            EditKind::Duplicate(from, to, n, None) => write!(f, "duplicate {from}>{to}#{n}"),
+            EditKind::Duplicate(from, to, n, Some(later)) => {
                 write!(f, "duplicate {from}>{to}#{n} by {later}")
             }
-            Action::Set(key, value, None) => write!(f, "set {key} {value}"),
-            Action::Set(key, value, Some(at)) => write!(f, "at {at} set {key} {value}"),
-            Action::Send(node, token, None) => write!(f, "send {node} {token}"),
-            Action::Send(node, token, Some(at)) => write!(f, "at {at} send {node} {token}"),
-            Action::FailOver(from, to, at) => write!(f, "at {at} fail-over {from} to {to}"),
-            Action::Evict(node, lock, at) => write!(f, "at {at} evict {node} {lock}"),
+            EditKind::Set(key, value, None) => write!(f, "set {key} {value}"),
+            EditKind::Set(key, value, Some(at)) => write!(f, "at {at} set {key} {value}"),
+            EditKind::Send(node, token, None) => write!(f, "send {node} {token}"),
+            EditKind::Send(node, token, Some(at)) => write!(f, "at {at} send {node} {token}"),
+            EditKind::FailOver(from, to, at) => write!(f, "at {at} fail-over {from} to {to}"),
+            EditKind::Evict(node, lock, at) => write!(f, "at {at} evict {node} {lock}"),
         }
     }
 }

@@ -294,7 +294,7 @@ fn spell(text: &str, out: &mut String) -> usize {
 }
 
 fn lengthen_one(short: &str, nodes: &[String]) -> Result<String, String> {
-    let mut reader = Reader { letters: short.as_bytes(), at: 0, out: Vec::new() };
+    let mut reader = EditDecoder { letters: short.as_bytes(), at: 0, out: Vec::new() };
     while reader.at < reader.letters.len() {
         reader.piece(nodes)?;
     }
@@ -304,13 +304,13 @@ fn lengthen_one(short: &str, nodes: &[String]) -> Result<String, String> {
     String::from_utf8(reader.out).map_err(|_| "its letters make no text".into())
 }
 
-struct Reader<'s> {
+struct EditDecoder<'s> {
     letters: &'s [u8],
     at: usize,
     out: Vec<u8>,
 }
 
-impl Reader<'_> {
+impl EditDecoder<'_> {
     fn letter(&mut self) -> Result<usize, String> {
         let Some(letter) = self.letters.get(self.at) else {
             return Err("its end is missing".into());

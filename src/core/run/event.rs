@@ -3,7 +3,7 @@
 
 use super::run::Run;
 use crate::judge::{
-    Ask, BeliefEnd, Grant, LockId, Operation, SessionState, Standing, Testimony, Token, TruthEnd,
+    Ask, BeliefEnd, Grant, LockId, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd,
 };
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
@@ -388,7 +388,7 @@ pub fn weight(event: &Event<Testimony>) -> Weight {
             | Testimony::Check(..)
             | Testimony::Hand(..)
             | Testimony::Lead(_)
-            | Testimony::Stand(Standing::Leads(_))
+            | Testimony::Stand(ServerRole::Leads(_))
             | Testimony::Lapse { .. }
             | Testimony::Evict(_)
             | Testimony::Session(SessionState::Unsure | SessionState::Over)

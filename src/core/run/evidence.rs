@@ -8,7 +8,7 @@ use crate::systems::{Body, RESOURCE_RULES, Rule, Rules};
 
 /// A reference to one rule in the rule set of one kind of node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Ground {
+pub struct RuleRef {
     /// The rule set.
     pub rules: &'static Rules,
     /// The rule's index in the set, from 0.
@@ -19,7 +19,7 @@ pub struct Ground {
 
 /// The rules behind an event, in the system's order. A reply without its own rules inherits those
 /// of the decision or forwarded message that caused it.
-pub fn grounds(run: &Run, id: EventId) -> Vec<Ground> {
+pub fn grounds(run: &Run, id: EventId) -> Vec<RuleRef> {
     let own = rules_of(run, id);
     if !own.is_empty() {
         return own;
@@ -39,18 +39,18 @@ pub fn grounds(run: &Run, id: EventId) -> Vec<Ground> {
         .unwrap_or(own)
 }
 
-impl Ground {
+impl RuleRef {
     /// Iterates over the rules of a set.
-    pub fn each(rules: &'static Rules) -> impl Iterator<Item = Ground> {
+    pub fn each(rules: &'static Rules) -> impl Iterator<Item = RuleRef> {
         let list = rules.list.iter().enumerate();
-        list.map(move |(place, rule)| Ground { rules, place, rule })
+        list.map(move |(place, rule)| RuleRef { rules, place, rule })
     }
 }
 
-fn rules_of(run: &Run, id: EventId) -> Vec<Ground> {
+fn rules_of(run: &Run, id: EventId) -> Vec<RuleRef> {
     let Some(event) = run.record.events.get(id.0 as usize) else { return Vec::new() };
     let (kind, answer) = (kind(event), answer(run, event));
-    let rests = |ground: &Ground| {
+    let rests = |ground: &RuleRef| {
         ground.rule.of.iter().any(|of| match of.rsplit_once(' ') {
             Some((of, condition)) if condition.contains('=') => {
                 is(of, kind, answer) && holds(run, condition, id)
@@ -59,7 +59,7 @@ fn rules_of(run: &Run, id: EventId) -> Vec<Ground> {
         })
     };
     let all = run.names().rules.iter().chain([&RESOURCE_RULES]);
-    all.flat_map(Ground::each).filter(rests).collect()
+    all.flat_map(RuleRef::each).filter(rests).collect()
 }
 
 /// Whether a rule's pattern matches this event kind or this reply.

@@ -46,7 +46,7 @@ pub struct Link {
 
 /// The result of a link's integrity check.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Mark {
+pub enum Integrity {
     /// The link is hand-written and has no version or checksum.
     #[default]
     Unmarked,
@@ -65,13 +65,13 @@ pub enum Mark {
 
 /// A link, parsed as far as possible without its lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Reading {
+pub struct ParsedLink {
     /// The parsed content. Only plain-text edits are included.
     pub link: Link,
     /// The encoded edits. Decode them with [`super::lengthen`] and the lesson's nodes.
     pub short: Option<String>,
     /// The result of the integrity check.
-    pub mark: Mark,
+    pub mark: Integrity,
     /// The parameters that the parser could not use.
     pub unread: Vec<String>,
 }
@@ -101,7 +101,7 @@ impl Link {
     }
 
     /// Parses a fragment, with or without its `#`. Returns `None` if it is not a lesson link.
-    pub fn read(fragment: &str) -> Option<Reading> {
+    pub fn read(fragment: &str) -> Option<ParsedLink> {
         let text = fragment.strip_prefix('#').unwrap_or(fragment).strip_prefix("/lesson/")?;
         let text = without_what_follows(text);
         let (id, query) = text.split_once('?').unwrap_or((text, ""));
@@ -109,7 +109,7 @@ impl Link {
         if id.is_empty() || !id.chars().all(good) {
             return None;
         }
-        let mut reading = Reading::default();
+        let mut reading = ParsedLink::default();
         reading.link.lesson = id.into();
         let (mut version, mut marked) = (None, Vec::new());
         for pair in query.split('&').filter(|p| !p.is_empty()) {
@@ -141,8 +141,8 @@ impl Link {
         reading.mark = match version {
             Some(version) => trust(version, &checked(id, &marked.join("&"))),
             // Encoded edits are never hand-written, so a missing `v` means damage.
-            None if reading.short.is_some() => Mark::Damaged,
-            None => Mark::Unmarked,
+            None if reading.short.is_some() => Integrity::Damaged,
+            None => Integrity::Unmarked,
         };
         Some(reading)
     }
@@ -169,7 +169,7 @@ fn without_what_follows(mut text: &str) -> &str {
     }
 }
 
-impl Reading {
+impl ParsedLink {
     fn take(&mut self, key: &str, value: &str, pair: &str) {
         let link = &mut self.link;
         match key {
@@ -212,19 +212,19 @@ pub fn run_mark(hash: u64) -> [u8; 4] {
 }
 
 /// Parses `v` and verifies it against `check`, the checksum of the rest of the link.
-fn trust(version: &str, check: &str) -> Mark {
+fn trust(version: &str, check: &str) -> Integrity {
     let mut parts = version.split('.');
     let mut next = || parts.next().unwrap_or_default();
-    let Ok(version) = next().parse::<u32>() else { return Mark::Damaged };
+    let Ok(version) = next().parse::<u32>() else { return Integrity::Damaged };
     if version != VERSION {
-        return Mark::Version(version);
+        return Integrity::Version(version);
     }
     let (rules, found, run) = (next().parse::<u32>(), next(), next().as_bytes().try_into());
     match (rules, run) {
         (Ok(rules), Ok(run)) if found == check && parts.next().is_none() => {
-            Mark::Whole { rules, run }
+            Integrity::Whole { rules, run }
         }
-        _ => Mark::Damaged,
+        _ => Integrity::Damaged,
     }
 }
 
@@ -266,7 +266,7 @@ pub fn decode(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Link, Mark, RULES, Reading, VERSION, decode, encode, run_mark};
+    use super::{Integrity, Link, ParsedLink, RULES, VERSION, decode, encode, run_mark};
     use crate::run::lengthen;
 
     fn link() -> Link {
@@ -290,7 +290,7 @@ mod tests {
     fn a_link_reads_back_as_it_was_written() {
         let text = link().write(&nodes(), 0xDEAD_BEEF);
         let read = Link::read(&text).unwrap();
-        assert_eq!(read.mark, Mark::Whole { rules: RULES, run: run_mark(0xDEAD_BEEF) });
+        assert_eq!(read.mark, Integrity::Whole { rules: RULES, run: run_mark(0xDEAD_BEEF) });
         let edits = lengthen(&read.short.unwrap(), &nodes()).into_iter().collect::<Result<_, _>>();
         assert_eq!(Link { edits: Some(edits.unwrap()), ..read.link }, link());
         assert_eq!(read.unread, Vec::<String>::new());
@@ -306,13 +306,13 @@ mod tests {
         let from = text.find("?v=").unwrap();
         for cut in from + 2..text.len() {
             let read = Link::read(&text[..cut]).unwrap();
-            assert!(!matches!(read.mark, Mark::Whole { .. }), "{}", &text[..cut]);
+            assert!(!matches!(read.mark, Integrity::Whole { .. }), "{}", &text[..cut]);
         }
         for place in text.find("&run").unwrap()..text.len() {
             let mut bytes = text.clone().into_bytes();
             bytes[place] = if bytes[place] == b'x' { b'y' } else { b'x' };
             let read = Link::read(std::str::from_utf8(&bytes).unwrap()).unwrap();
-            assert_eq!(read.mark, Mark::Damaged, "{place}");
+            assert_eq!(read.mark, Integrity::Damaged, "{place}");
         }
         // User-added parameters and trailing punctuation do not count as damage.
         for kind in [
@@ -324,7 +324,7 @@ mod tests {
             format!("{text}%E2%80%9D."),
             format!("{text}%22)%e2%80%99"),
         ] {
-            assert!(matches!(Link::read(&kind).unwrap().mark, Mark::Whole { .. }), "{kind}");
+            assert!(matches!(Link::read(&kind).unwrap().mark, Integrity::Whole { .. }), "{kind}");
         }
     }
 
@@ -332,12 +332,15 @@ mod tests {
     fn other_versions_are_told_apart_and_read_as_far_as_they_go() {
         let text = link().write(&nodes(), 1).replace(&format!("v={VERSION}."), "v=7.") + "&tempo=3";
         let read = Link::read(&text).unwrap();
-        assert_eq!((read.mark, read.link.event), (Mark::Version(7), Some(7)));
+        assert_eq!((read.mark, read.link.event), (Integrity::Version(7), Some(7)));
         assert_eq!(read.unread, ["tempo=3"]);
-        assert_eq!(Link::read("#/lesson/x?v=0&edits=set+a+b").unwrap().mark, Mark::Version(0));
+        assert_eq!(Link::read("#/lesson/x?v=0&edits=set+a+b").unwrap().mark, Integrity::Version(0));
         let other_rules =
             link().write(&nodes(), 1).replace(&format!("v={VERSION}.{RULES}."), "v=1.9.");
-        assert!(matches!(Link::read(&other_rules).unwrap().mark, Mark::Whole { rules: 9, .. }));
+        assert!(matches!(
+            Link::read(&other_rules).unwrap().mark,
+            Integrity::Whole { rules: 9, .. }
+        ));
     }
 
     #[test]
@@ -349,7 +352,7 @@ mod tests {
             "#/lesson/a-b?run=c&edits=set+x+y;drop+a%3Eb%231&level=help&event=7&new=1&present=1";
         assert_eq!(
             Link::read(address),
-            Some(Reading { link: expected, unread, ..Reading::default() })
+            Some(ParsedLink { link: expected, unread, ..ParsedLink::default() })
         );
         let encoded = address.replace(';', "%3B") + "%3E";
         assert_eq!(Link::read(&encoded), Link::read(address));

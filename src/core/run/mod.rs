@@ -16,16 +16,17 @@ mod run;
 mod scenario;
 pub mod why;
 
-pub use branch::{Branch, Branches, Course, LONGEST_NAME, MOST_UNNAMED, tidy};
+pub use branch::{Branch, Branches, LONGEST_NAME, MOST_UNNAMED, RunKey, tidy};
 pub use compile::{
-    Compiled, LONGEST, MOST_CELLS, MOST_NODES, Place, ScenarioError, compile, node_ids,
+    Compiled, ErrorPath, LONGEST, MOST_CELLS, MOST_NODES, ScenarioError, compile, node_ids,
 };
-pub use divergence::Parting;
+pub use divergence::Divergence;
 pub use edit::{
-    Action, Edit, EditError, MOST_EDITS, MOST_STEP, Span, Ways, When, Whom, parse_edit,
+    Edit, EditError, EditKind, EditNumber, MOST_EDITS, MOST_STEP, StopTarget, Ways, When,
+    parse_edit,
 };
 pub use edit_codec::{lengthen, shorten};
-pub use evidence::{Ground, grounds};
+pub use evidence::{RuleRef, grounds};
 pub use link::Link;
 pub use names::{Names, Node, NodeKind};
 pub use run::{Firsts, KEYFRAME_EVERY, Run};

@@ -7,12 +7,12 @@
 
 use super::event;
 use super::run::Run;
-use crate::judge::{Operation, Standing, Testimony};
+use crate::judge::{Operation, ServerRole, Testimony};
 use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, Outcome, ProcId, What, World};
 
 /// One event that a node has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Seen {
+pub struct Observation {
     /// The event.
     pub event: EventId,
     /// The event at which the node learns of `event`. A paused process reads its messages later.
@@ -22,12 +22,12 @@ pub struct Seen {
     /// The readings of the node's wall clock and boot clock.
     pub others: [Local; 2],
     /// The node's part in the event.
-    pub what: Sight,
+    pub what: ObservationKind,
 }
 
 /// A node's part in an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sight {
+pub enum ObservationKind {
     /// The node acted, or reported its own state.
     Did,
     /// The node sent this message.
@@ -40,17 +40,18 @@ pub enum Sight {
 
 /// A node's perspective: every event that it has seen in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Eyes {
+pub struct Perspective {
     /// The observing node.
     pub node: ProcId,
     /// The events seen, in order.
-    pub seen: Vec<Seen>,
+    pub seen: Vec<Observation>,
 }
 
-impl Eyes {
+impl Perspective {
     /// Computes a node's perspective on a run.
-    pub fn of(run: &Run, node: ProcId) -> Eyes {
-        let mut watch = Watch { run, node, seen: Vec::new(), unread: Vec::new(), alive: true };
+    pub fn of(run: &Run, node: ProcId) -> Perspective {
+        let mut watch =
+            PerspectiveSink { run, node, seen: Vec::new(), unread: Vec::new(), alive: true };
         let mut world = World::new(run.compiled.plan.clone());
         loop {
             let first = world.events();
@@ -63,15 +64,15 @@ impl Eyes {
             let now = (local, [wall, boot]);
             watch.step(first..world.events(), now, stood, world.halt(node).is_some());
         }
-        Eyes { node, seen: watch.seen }
+        Perspective { node, seen: watch.seen }
     }
 
     /// The events that the node has seen between its latest start and `last`.
-    pub fn until(&self, run: &Run, last: Option<EventId>) -> &[Seen] {
+    pub fn until(&self, run: &Run, last: Option<EventId>) -> &[Observation] {
         let Some(last) = last else { return &[] };
         let seen = &self.seen[..self.seen.partition_point(|s| s.since <= last)];
         let starts =
-            |s: &Seen| matches!(run.record.event(s.event).what, What::Start | What::Restart);
+            |s: &Observation| matches!(run.record.event(s.event).what, What::Start | What::Restart);
         let dies = |e: &Event<Testimony>| e.node == self.node && matches!(e.what, What::Crash(_));
         let events = &run.record.events;
         let past = events.get(..=last.0 as usize).unwrap_or(events);
@@ -86,20 +87,26 @@ impl Eyes {
 }
 
 /// A node's clock readings: monotonic, then wall and boot.
-type Now = (Local, [Local; 2]);
+type ClockReadings = (Local, [Local; 2]);
 
-struct Watch<'r> {
+struct PerspectiveSink<'r> {
     run: &'r Run,
     node: ProcId,
-    seen: Vec<Seen>,
+    seen: Vec<Observation>,
     /// Messages and connection resets that the node has not read yet.
-    unread: Vec<(EventId, Sight)>,
+    unread: Vec<(EventId, ObservationKind)>,
     alive: bool,
 }
 
-impl Watch<'_> {
+impl PerspectiveSink<'_> {
     /// Processes the events of one simulation step.
-    fn step(&mut self, events: std::ops::Range<u32>, now: Now, stood: bool, stands: bool) {
+    fn step(
+        &mut self,
+        events: std::ops::Range<u32>,
+        now: ClockReadings,
+        stood: bool,
+        stands: bool,
+    ) {
         let mut stood = stood;
         for id in events.clone().map(EventId) {
             let event = self.run.record.event(id);
@@ -116,7 +123,7 @@ impl Watch<'_> {
                 _ => {}
             }
             let Some(what) = sight(event).filter(|_| self.alive) else { continue };
-            if matches!(what, Sight::Got(_) | Sight::Gone(_)) {
+            if matches!(what, ObservationKind::Got(_) | ObservationKind::Gone(_)) {
                 if stood {
                     self.unread.push((id, what));
                     continue;
@@ -125,7 +132,7 @@ impl Watch<'_> {
                 self.read(event, id, now);
             }
             let (local, others) = now;
-            self.seen.push(Seen { event: id, since: id, local, others, what });
+            self.seen.push(Observation { event: id, since: id, local, others, what });
         }
         if !stood
             && !stands
@@ -136,44 +143,44 @@ impl Watch<'_> {
     }
 
     /// Marks a message as read before any event that it causes.
-    fn read(&mut self, event: &Event<Testimony>, id: EventId, now: Now) {
-        let letter = |u: &(EventId, Sight)| event.causes.iter().any(|c| c == u.0);
+    fn read(&mut self, event: &Event<Testimony>, id: EventId, now: ClockReadings) {
+        let letter = |u: &(EventId, ObservationKind)| event.causes.iter().any(|c| c == u.0);
         if let Some(place) = self.unread.iter().position(letter) {
             self.read_all(place + 1, id, now);
         }
     }
 
-    fn read_all(&mut self, count: usize, since: EventId, now: Now) {
+    fn read_all(&mut self, count: usize, since: EventId, now: ClockReadings) {
         let count = count.min(self.unread.len());
         for (event, what) in self.unread.drain(..count) {
             let (local, others) = now;
-            self.seen.push(Seen { event, since, local, others, what });
+            self.seen.push(Observation { event, since, local, others, what });
         }
     }
 }
 
 /// A node's part in an event on its lane. `None` if only an observer can see the event.
-fn sight(event: &Event<Testimony>) -> Option<Sight> {
+fn sight(event: &Event<Testimony>) -> Option<ObservationKind> {
     match event.what {
-        What::Send(msg, _) => Some(Sight::Sent(msg)),
-        What::Deliver(msg) => Some(Sight::Got(msg)),
-        What::Reset(peer) => Some(Sight::Gone(peer)),
+        What::Send(msg, _) => Some(ObservationKind::Sent(msg)),
+        What::Deliver(msg) => Some(ObservationKind::Got(msg)),
+        What::Reset(peer) => Some(ObservationKind::Gone(peer)),
         What::Start
         | What::Restart
         | What::Work(_)
         | What::Sleep(_)
         | What::Handle(_)
-        | What::End(_) => Some(Sight::Did),
+        | What::End(_) => Some(ObservationKind::Did),
         // Only the judge knows when a truth will end in true time.
         What::Note(Testimony::Expires(..) | Testimony::Moves(..)) => None,
-        What::Note(_) => Some(Sight::Did),
+        What::Note(_) => Some(ObservationKind::Did),
         _ => None,
     }
 }
 
 /// The length of the common prefix of two perspectives. Both the events and the local clock
 /// readings must match.
-pub fn alike(one: (&Run, &Eyes), other: (&Run, &Eyes)) -> usize {
+pub fn alike(one: (&Run, &Perspective), other: (&Run, &Perspective)) -> usize {
     let pairs = one.1.seen.iter().zip(&other.1.seen);
     pairs
         .take_while(|(a, b)| {
@@ -182,17 +189,18 @@ pub fn alike(one: (&Run, &Eyes), other: (&Run, &Eyes)) -> usize {
         .count()
 }
 
-fn same(one: &Run, a: &Seen, other: &Run, b: &Seen) -> bool {
+fn same(one: &Run, a: &Observation, other: &Run, b: &Observation) -> bool {
     let message = |run: &Run, id: MsgId| {
         let info = run.record.message(id);
         (info.from, info.to, info.body.name, info.body.request, info.body.token)
     };
     let alike = match (a.what, b.what) {
-        (Sight::Did, Sight::Did) => true,
-        (Sight::Sent(a), Sight::Sent(b)) | (Sight::Got(a), Sight::Got(b)) => {
+        (ObservationKind::Did, ObservationKind::Did) => true,
+        (ObservationKind::Sent(a), ObservationKind::Sent(b))
+        | (ObservationKind::Got(a), ObservationKind::Got(b)) => {
             message(one, a) == message(other, b)
         }
-        (Sight::Gone(a), Sight::Gone(b)) => a == b,
+        (ObservationKind::Gone(a), ObservationKind::Gone(b)) => a == b,
         _ => false,
     };
     alike && gist(one, a.event) == gist(other, b.event)
@@ -245,9 +253,9 @@ fn said(run: &Run, note: &Testimony) -> [i64; 3] {
         Testimony::Grant { term, mode, woken, .. } => {
             [term.map_or(0, |t| t.0 as i64), *mode as i64, i64::from(*woken)]
         }
-        Testimony::Stand(Standing::Leads(term)) => [0, i64::from(*term), 0],
-        Testimony::Stand(Standing::Follows(whom)) => [1, i64::from(whom.0), 0],
-        Testimony::Stand(Standing::Seeks) => [2, 0, 0],
+        Testimony::Stand(ServerRole::Leads(term)) => [0, i64::from(*term), 0],
+        Testimony::Stand(ServerRole::Follows(whom)) => [1, i64::from(whom.0), 0],
+        Testimony::Stand(ServerRole::Seeks) => [2, 0, 0],
         Testimony::Decide(_, ballot) => [ballot.bits(), 0, 0],
         Testimony::Line(_, seats) => {
             let last = seats.last().map_or(0, |seat| seat.number);

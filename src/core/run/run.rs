@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::compile::Compiled;
-use super::edit::Action;
+use super::edit::EditKind;
 use super::event;
 use super::names::Names;
 use crate::judge::{Judgement, SessionState, Testimony, judge};
@@ -95,7 +95,7 @@ impl Run {
         let end = world.now();
         let judgement = judge(&record.events, &compiled.setup, end);
         let edit_events = world.used_edits().to_vec();
-        let is_set = |i: usize| matches!(compiled.edits[i].action, Action::Set(_, _, None));
+        let is_set = |i: usize| matches!(compiled.edits[i].action, EditKind::Set(_, _, None));
         let unused_edits =
             (0..edit_events.len()).filter(|i| edit_events[*i].is_none() && !is_set(*i)).collect();
         let cut_off = world.unfinished();
@@ -131,7 +131,7 @@ impl Run {
     /// The value of a setting at a given time, edits included.
     pub fn setting_at(&self, key: &str, at: Micros) -> String {
         let changes = self.compiled.edits.iter().filter_map(|e| match &e.action {
-            Action::Set(k, value, Some(when)) if k == key && *when <= at => Some((*when, value)),
+            EditKind::Set(k, value, Some(when)) if k == key && *when <= at => Some((*when, value)),
             _ => None,
         });
         match changes.max_by_key(|c| c.0) {

@@ -11,12 +11,12 @@
 
 use std::rc::Rc;
 
-use super::fingerprint::Ear;
-use super::reorderings::{Still, Sweep};
+use super::fingerprint::Fingerprint;
+use super::reorderings::{PausedWorld, Sweep};
 use super::threshold::Compile;
 use crate::judge::Verdict;
-use crate::run::{Action, Compiled, Names, Scenario, ScenarioError};
-use crate::sim::{Discard, Micros, Set, Step, World, sort};
+use crate::run::{Compiled, EditKind, Names, Scenario, ScenarioError};
+use crate::sim::{Discard, Execution, Micros, Set, World, sort};
 
 /// The resource checks to compare. The search adds the scenario's own check if it is not listed.
 pub const CHECKS: [&str; 3] = ["none", "token", "version"];
@@ -32,7 +32,7 @@ const ORDERS: [&str; 2] = ["program-first", "timers-first"];
 
 /// The outcome that the search looks for in each run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Aim {
+pub enum SearchGoal {
     /// Harm of any kind.
     Harm,
     /// An accepted history that no order of sections explains.
@@ -43,22 +43,22 @@ pub enum Aim {
     Stall,
 }
 
-impl Aim {
+impl SearchGoal {
     /// All aims with their names.
-    pub const ALL: [(&'static str, Aim); 4] = [
-        ("harm", Aim::Harm),
-        ("corruption", Aim::Corruption),
-        ("overlap", Aim::Overlap),
-        ("stall", Aim::Stall),
+    pub const ALL: [(&'static str, SearchGoal); 4] = [
+        ("harm", SearchGoal::Harm),
+        ("corruption", SearchGoal::Corruption),
+        ("overlap", SearchGoal::Overlap),
+        ("stall", SearchGoal::Stall),
     ];
 
-    fn is_met(self, harm: [bool; 5], ear: Ear, end: Micros) -> bool {
+    fn is_met(self, harm: [bool; 5], ear: Fingerprint, end: Micros) -> bool {
         let told = |figure: fn(&Verdict) -> u64| figure(&ear.close(end).verdict) > 0;
         match self {
-            Aim::Harm => harm.contains(&true),
-            Aim::Corruption => harm[0],
-            Aim::Overlap => told(|v| v.overlap_us),
-            Aim::Stall => told(|v| v.stalled),
+            SearchGoal::Harm => harm.contains(&true),
+            SearchGoal::Corruption => harm[0],
+            SearchGoal::Overlap => told(|v| v.overlap_us),
+            SearchGoal::Stall => told(|v| v.stalled),
         }
     }
 }
@@ -67,7 +67,7 @@ impl Aim {
 /// order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Schedule {
-    /// Which instruction: an index into [`Proof::places`].
+    /// Which instruction: an index into [`ExhaustiveSearch::places`].
     pub place: usize,
     /// Whether the resume order is the opposite of the scenario's.
     pub turned: bool,
@@ -79,11 +79,11 @@ pub struct Schedule {
 
 /// The results under one resource check.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Row {
+pub struct CheckResult {
     /// The check.
     pub check: String,
     /// The outcome of the run without a pause. `None` until that run is judged.
-    pub plain: Option<Plain>,
+    pub plain: Option<Baseline>,
     /// How many schedules did harm.
     pub harmful: usize,
     /// How many schedules caused each of [`Verdict::HARMS`].
@@ -100,22 +100,22 @@ pub struct Row {
 
 /// The outcome of the run without a pause.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Plain {
+pub struct Baseline {
     /// Whether the run causes each of [`Verdict::HARMS`].
     pub harm: [bool; 5],
     /// Whether the run meets the aim.
     pub met: bool,
 }
 
-/// An incremental exhaustive search. Each [`Proof::step`] does a small part of the work.
+/// An incremental exhaustive search. Each [`ExhaustiveSearch::step`] does a small part of the work.
 #[derive(Debug)]
-pub struct Proof {
+pub struct ExhaustiveSearch {
     /// The rows of the result, by check.
-    pub rows: Vec<Row>,
+    pub rows: Vec<CheckResult>,
     /// The row of the scenario's own check.
     pub own: usize,
     /// The instructions before which a pause is placed, in the order of the run.
-    pub places: Vec<Step>,
+    pub places: Vec<Execution>,
     /// How many further instructions the search skips.
     pub untried_places: usize,
     /// All schedules, once they are known.
@@ -143,7 +143,7 @@ pub struct Proof {
     pub seed: u64,
     /// The time limit of the runs.
     pub until: Micros,
-    aim: Aim,
+    aim: SearchGoal,
     scenario: Rc<Scenario>,
     kept: Vec<String>,
     /// For each resume order and check: the edits that select them, and the compiled scenario.
@@ -152,11 +152,11 @@ pub struct Proof {
     sweeps: Vec<Option<Sweep>>,
     /// The next placement to be swept.
     next: usize,
-    stills: Vec<Option<Still>>,
+    stills: Vec<Option<PausedWorld>>,
     stills_of: Option<(usize, bool)>,
 }
 
-impl Proof {
+impl ExhaustiveSearch {
     /// Prepares the search for a scenario with these edits. Leaves out edits that stop a process.
     ///
     /// # Errors
@@ -164,8 +164,8 @@ impl Proof {
     pub fn new(
         compile: &Compile<'_>,
         edits: &[String],
-        aim: Aim,
-    ) -> Result<Proof, Vec<ScenarioError>> {
+        aim: SearchGoal,
+    ) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
         let given = compile(edits)?;
         let (own, order) = (given.settings.word(CHECK), given.settings.word(ORDER));
         let mut checks: Vec<&str> = CHECKS.to_vec();
@@ -188,9 +188,12 @@ impl Proof {
                 worlds.push((set, compiled));
             }
         }
-        let mut proof = Proof {
+        let mut proof = ExhaustiveSearch {
             own: checks.iter().position(|c| *c == own).unwrap_or(0),
-            rows: checks.iter().map(|c| Row { check: (*c).into(), ..Row::default() }).collect(),
+            rows: checks
+                .iter()
+                .map(|c| CheckResult { check: (*c).into(), ..CheckResult::default() })
+                .collect(),
             places: executed(&worlds[0].1),
             untried_places: 0,
             schedules: Vec::new(),
@@ -246,7 +249,7 @@ impl Proof {
     }
 
     /// The outcome that the search looks for.
-    pub fn aim(&self) -> Aim {
+    pub fn aim(&self) -> SearchGoal {
         self.aim
     }
 
@@ -289,7 +292,7 @@ impl Proof {
     fn judge_plain(&mut self, row: usize) {
         let (ear, end) = heard(&self.worlds[row].1);
         let harm = ear.harm();
-        self.rows[row].plain = Some(Plain { harm, met: self.aim.is_met(harm, ear, end) });
+        self.rows[row].plain = Some(Baseline { harm, met: self.aim.is_met(harm, ear, end) });
         self.runs += 1;
     }
 
@@ -310,7 +313,7 @@ impl Proof {
         edits
     }
 
-    fn pause(&self, (who, word, number): Step, length: Micros) -> String {
+    fn pause(&self, (who, word, number): Execution, length: Micros) -> String {
         format!("pause {} before {word}#{number} for {length}", self.names.node(who).id)
     }
 
@@ -375,7 +378,7 @@ impl Proof {
         if self.stills_of != Some((place, turned)) {
             let worlds = self.worlds.iter().skip(usize::from(turned) * checks).take(checks);
             let step = self.places[place];
-            let still = |w: &(_, Compiled)| Still::before(&w.1, step, Some(&w.1.setup));
+            let still = |w: &(_, Compiled)| PausedWorld::before(&w.1, step, Some(&w.1.setup));
             self.stills = worlds.map(still).collect();
             self.stills_of = Some((place, turned));
         }
@@ -400,7 +403,7 @@ impl Proof {
     }
 }
 
-impl Row {
+impl CheckResult {
     fn count(&mut self, index: usize, harm: [bool; 5], met: bool) {
         let each = self.kinds.iter_mut().zip(&mut self.firsts).zip(harm);
         for ((count, first), _) in each.filter(|(_, harmed)| *harmed) {
@@ -419,22 +422,22 @@ impl Row {
 }
 
 /// Runs and judges the scenario without a pause.
-fn heard(compiled: &Compiled) -> (Ear, Micros) {
+fn heard(compiled: &Compiled) -> (Fingerprint, Micros) {
     let mut world = World::new(compiled.plan.clone());
-    let mut ear = Ear::new(compiled.plan.procs.len(), Some(&compiled.setup));
+    let mut ear = Fingerprint::new(compiled.plan.procs.len(), Some(&compiled.setup));
     world.run(&mut ear);
     (ear, world.now())
 }
 
 /// Whether an edit stops a process.
-fn stops(action: &Action) -> bool {
-    matches!(action, Action::Halt(..))
+fn stops(action: &EditKind) -> bool {
+    matches!(action, EditKind::Halt(..))
 }
 
 /// The edits that stay: all but those that stop a process or set what the search sets.
 fn kept(compiled: &Compiled) -> Vec<String> {
-    let sets = |action: &Action| match action {
-        Action::Set(key, ..) => [CHECK, ORDER].contains(&key.as_str()),
+    let sets = |action: &EditKind| match action {
+        EditKind::Set(key, ..) => [CHECK, ORDER].contains(&key.as_str()),
         _ => false,
     };
     let stay = compiled.edits.iter().filter(|e| !stops(&e.action) && !sets(&e.action));
@@ -442,7 +445,7 @@ fn kept(compiled: &Compiled) -> Vec<String> {
 }
 
 /// The instructions that main programs execute in the run without a pause, in order.
-fn executed(compiled: &Compiled) -> Vec<Step> {
+fn executed(compiled: &Compiled) -> Vec<Execution> {
     let mut world = World::new(compiled.plan.clone());
     world.call_roll();
     world.run(&mut Discard);

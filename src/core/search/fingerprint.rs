@@ -1,7 +1,7 @@
 //! An event sink for searches. It keeps a fingerprint of the event order instead of the full
 //! record.
 
-use crate::judge::{Bench, Judgement, Setup, Testimony};
+use crate::judge::{Judge, Judgement, Setup, Testimony};
 use crate::run::event;
 use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, Sink, What};
 use crate::systems::{Body, Locks};
@@ -40,7 +40,7 @@ const START: Mix = Mix(0xCBF2_9CE4_8422_2325);
 /// A sink that fingerprints the event order at each node and at the judge. It can also judge the
 /// run.
 #[derive(Clone, Debug)]
-pub(super) struct Ear {
+pub(super) struct Fingerprint {
     /// One hash per node, over that node's events in order.
     lanes: Vec<Mix>,
     /// The hash of the events that affect the verdict, in global order.
@@ -50,19 +50,19 @@ pub(super) struct Ear {
     /// The address of each message: from, to, number.
     addresses: Vec<u64>,
     next: u32,
-    bench: Option<Bench>,
+    bench: Option<Judge>,
 }
 
-impl Ear {
+impl Fingerprint {
     /// Creates a sink for `nodes` nodes. With a `setup`, the sink also judges the run.
-    pub fn new(nodes: usize, setup: Option<&Setup>) -> Ear {
-        Ear {
+    pub fn new(nodes: usize, setup: Option<&Setup>) -> Fingerprint {
+        Fingerprint {
             lanes: vec![START; nodes],
             weighed: START,
             weighings: 0,
             addresses: Vec::with_capacity(32),
             next: 0,
-            bench: setup.map(|s| Bench::new(s.clone())),
+            bench: setup.map(|s| Judge::new(s.clone())),
         }
     }
 
@@ -117,7 +117,7 @@ fn is_weighed(note: &Testimony) -> bool {
     )
 }
 
-impl Sink<Locks> for Ear {
+impl Sink<Locks> for Fingerprint {
     fn event(&mut self, event: Event<Testimony>) {
         let mut word = START;
         word.word(event::kind(&event));

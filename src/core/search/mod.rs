@@ -7,5 +7,7 @@ mod periodicity;
 mod reorderings;
 mod threshold;
 
-pub use exhaustive::{Aim, CHECKS, MOST_WORK, Plain, Proof, Row, Schedule};
-pub use threshold::{Compile, Edge, Goal, NoEdge, Swap, knife_edge, knife_edge_between};
+pub use exhaustive::{
+    Baseline, CHECKS, CheckResult, ExhaustiveSearch, MOST_WORK, Schedule, SearchGoal,
+};
+pub use threshold::{Compile, Goal, NoThreshold, Swap, Threshold, knife_edge, knife_edge_between};

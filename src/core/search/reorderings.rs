@@ -13,11 +13,11 @@
 //! example. So the search also runs the far end of each stretch. If that run contradicts the
 //! prediction, bisection finds the change, and a new stretch begins there.
 
-use super::fingerprint::Ear;
+use super::fingerprint::Fingerprint;
 use super::periodicity::{Repeat, Tape, repeat};
 use crate::judge::Setup;
 use crate::run::Compiled;
-use crate::sim::{Halt, Micros, Plan, ProcId, Step, Stop, World, sort_by_key};
+use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Stop, World, sort_by_key};
 use crate::systems::{Fact, Locks};
 
 use std::rc::Rc;
@@ -29,18 +29,22 @@ const TICK: Micros = Micros(1);
 
 /// A world with one process paused before an instruction, and the fingerprint so far.
 #[derive(Clone, Debug)]
-pub(super) struct Still {
+pub(super) struct PausedWorld {
     world: World<Locks>,
-    ear: Ear,
+    ear: Fingerprint,
     who: ProcId,
     /// When the pause began.
     pub from: Micros,
 }
 
-impl Still {
+impl PausedWorld {
     /// Runs the scenario and pauses the process just before `step`. Returns `None` if the process
     /// never reaches it.
-    pub fn before(compiled: &Compiled, step: Step, setup: Option<&Setup>) -> Option<Still> {
+    pub fn before(
+        compiled: &Compiled,
+        step: Execution,
+        setup: Option<&Setup>,
+    ) -> Option<PausedWorld> {
         let (who, word, number) = step;
         let mut plan: Plan<Locks> = (*compiled.plan).clone();
         plan.stops.push(Stop {
@@ -55,14 +59,14 @@ impl Still {
         plan.edits += 1;
         let nodes = plan.procs.len();
         let mut world = World::new(Rc::new(plan));
-        let mut ear = Ear::new(nodes, setup);
+        let mut ear = Fingerprint::new(nodes, setup);
         while world.halt(who).map(|h| h.1) != Some(FOREVER) {
             if !world.step(&mut ear) {
                 return None;
             }
         }
         let from = world.now();
-        Some(Still { world, ear, who, from })
+        Some(PausedWorld { world, ear, who, from })
     }
 
     /// Advances to just before `at`, with the process still paused.
@@ -79,7 +83,7 @@ impl Still {
 
     /// Runs a copy that resumes at `back`, and returns its sink and end time. `back` must not
     /// precede the time passed to `go_to`.
-    pub fn hear(&self, back: Micros) -> (Ear, Micros) {
+    pub fn hear(&self, back: Micros) -> (Fingerprint, Micros) {
         let (mut world, mut ear) =
             (self.world.clone().resuming_at(self.who, back), self.ear.clone());
         world.run(&mut ear);
@@ -98,7 +102,7 @@ impl Still {
             if !world.step(&mut ear) {
                 break;
             }
-            let entry = Entry { at: due.at, what: due.what, address };
+            let entry = TraceEntry { at: due.at, what: due.what, address };
             trace.last = due.at;
             trace.add(due.whom.map(|p| p.0), entry);
             if ear.weighings > before {
@@ -107,7 +111,7 @@ impl Still {
         }
         for due in world.all_due() {
             let address = due.message.map_or(0, |m| ear.address(m));
-            trace.add(due.whom.map(|p| p.0), Entry { at: due.at, what: due.what, address });
+            trace.add(due.whom.map(|p| p.0), TraceEntry { at: due.at, what: due.what, address });
         }
         trace.end(until);
         (ear.order(), trace)
@@ -150,7 +154,7 @@ const JUDGE: u16 = u16::MAX;
 const ALL: u16 = u16::MAX - 1;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-struct Entry {
+struct TraceEntry {
     at: Micros,
     what: (u32, u32),
     address: u64,
@@ -159,22 +163,22 @@ struct Entry {
 /// The queue entries handled in a run, each with its node.
 #[derive(Clone, Default, Debug)]
 struct Trace {
-    entries: Vec<(u16, Entry)>,
+    entries: Vec<(u16, TraceEntry)>,
     /// When the last entry was handled.
     last: Micros,
 }
 
 impl Trace {
-    fn add(&mut self, whom: Option<u16>, entry: Entry) {
+    fn add(&mut self, whom: Option<u16>, entry: TraceEntry) {
         self.entries.push((whom.unwrap_or(ALL), entry));
     }
 
     /// Adds the end of the run for every node, and groups the entries by node.
     fn end(&mut self, until: Micros) {
         let place = self.entries.iter().position(|e| e.1.at > until).unwrap_or(self.entries.len());
-        let end = Entry { at: until, what: (u32::MAX - 4, 0), address: 0 };
+        let end = TraceEntry { at: until, what: (u32::MAX - 4, 0), address: 0 };
         self.entries.insert(place, (ALL, end));
-        let mut lists: Vec<(u16, Vec<Entry>)> = Vec::new();
+        let mut lists: Vec<(u16, Vec<TraceEntry>)> = Vec::new();
         for (node, _) in &self.entries {
             if *node != ALL && !lists.iter().any(|list| list.0 == *node) {
                 lists.push((*node, Vec::new()));
@@ -186,7 +190,7 @@ impl Trace {
             let whose = lists.iter_mut().filter(|list| node == ALL || list.0 == node);
             whose.for_each(|list| list.1.push(entry));
         }
-        let each = |(node, list): (u16, Vec<Entry>)| list.into_iter().map(move |e| (node, e));
+        let each = |(node, list): (u16, Vec<TraceEntry>)| list.into_iter().map(move |e| (node, e));
         self.entries = lists.into_iter().flat_map(each).collect();
     }
 
@@ -230,7 +234,7 @@ impl Trace {
 
 /// A range of pause durations that give the same event order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Stretch {
+pub(super) struct DurationRange {
     /// The shortest duration in the range.
     pub from: Micros,
     /// The fingerprint of the order.
@@ -251,10 +255,10 @@ pub(super) struct Skipped {
 /// Scans the resume times of a pause from earliest to latest.
 #[derive(Clone, Debug)]
 pub(super) struct Sweep {
-    still: Still,
+    still: PausedWorld,
     /// The initial state, and how many stretches of the lead sweep matched here. `None` once this
     /// sweep has diverged.
-    behind: Option<(Box<Still>, usize)>,
+    behind: Option<(Box<PausedWorld>, usize)>,
     /// The next resume time to try.
     at: Micros,
     last: Micros,
@@ -265,7 +269,7 @@ pub(super) struct Sweep {
     /// The durations that behave like durations a whole number of periods shorter.
     pub skipped: Option<Skipped>,
     /// The stretches found, in order. Adjacent stretches have different event orders.
-    pub found: Vec<Stretch>,
+    pub found: Vec<DurationRange>,
     /// The number of runs so far.
     pub runs: u64,
     /// The number of entries handled in all those runs.
@@ -274,8 +278,8 @@ pub(super) struct Sweep {
 
 impl Sweep {
     /// Prepares to vary the length of a pause before an instruction.
-    pub fn new(compiled: &Compiled, step: Step) -> Option<Sweep> {
-        let still = Still::before(compiled, step, None)?;
+    pub fn new(compiled: &Compiled, step: Execution) -> Option<Sweep> {
+        let still = PausedWorld::before(compiled, step, None)?;
         let at = still.from.plus(TICK);
         let (last, repeat) = still.last();
         Some(Sweep {
@@ -342,7 +346,7 @@ impl Sweep {
         self.still.go_to(from);
         let (order, trace) = self.still.trace(from);
         if self.found.last().is_none_or(|s| s.order != order) {
-            self.found.push(Stretch { from: from.since(self.still.from), order });
+            self.found.push(DurationRange { from: from.since(self.still.from), order });
         }
         let (_, later) = self.still.trace(from.plus(TICK));
         self.runs += 2;

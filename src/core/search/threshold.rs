@@ -2,7 +2,7 @@
 //! bisects to the millisecond.
 
 use crate::judge::{CellId, Section, Testimony};
-use crate::run::{Compiled, Edit, Run, ScenarioError, Span};
+use crate::run::{Compiled, Edit, EditNumber, Run, ScenarioError};
 use crate::sim::{EventId, Micros, MsgId, ProcId, sort};
 
 /// The resolution of the threshold.
@@ -42,7 +42,7 @@ impl Goal {
 /// A threshold: two runs whose fault durations differ by one millisecond. Only the longer fault
 /// reaches the goal.
 #[derive(Debug)]
-pub struct Edge {
+pub struct Threshold {
     /// The goal of the search.
     pub goal: Goal,
     /// The longest duration below the threshold.
@@ -75,7 +75,7 @@ pub struct Swap {
 
 /// Why the search found no threshold.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum NoEdge {
+pub enum NoThreshold {
     /// The chosen edit has no duration.
     NoLength,
     /// Even a duration of zero reaches the goal.
@@ -101,11 +101,11 @@ pub fn knife_edge(
     edits: &[String],
     index: usize,
     goal: Goal,
-) -> Result<Edge, NoEdge> {
-    let mut search = Search { compile, edits, index, runs: 0 };
+) -> Result<Threshold, NoThreshold> {
+    let mut search = Bisection { compile, edits, index, runs: 0 };
     let (_, zero) = search.run(Micros::ZERO)?;
     if goal.is_met(&zero) {
-        return Err(NoEdge::Always);
+        return Err(NoThreshold::Always);
     }
     let mut safe = Micros::ZERO;
     for length in search.lengths(&zero) {
@@ -114,7 +114,7 @@ pub fn knife_edge(
         }
         safe = length;
     }
-    Err(NoEdge::Never(LONGEST))
+    Err(NoThreshold::Never(LONGEST))
 }
 
 /// Bisects between a duration that misses the goal and a longer one that reaches it. Use this when
@@ -128,11 +128,11 @@ pub fn knife_edge_between(
     index: usize,
     goal: Goal,
     (safe, harmful): (Micros, Micros),
-) -> Result<Edge, NoEdge> {
-    Search { compile, edits, index, runs: 0 }.bisect(goal, safe, harmful)
+) -> Result<Threshold, NoThreshold> {
+    Bisection { compile, edits, index, runs: 0 }.bisect(goal, safe, harmful)
 }
 
-impl Search<'_> {
+impl Bisection<'_> {
     /// The durations to try, in ascending order. All durations that outlast the run are equivalent.
     fn lengths(&self, run: &Run) -> Vec<Micros> {
         let plan = &run.compiled.plan;
@@ -142,7 +142,7 @@ impl Search<'_> {
             (1..=GRAINS).map(|n| Micros(grain.0 * n)).filter(|l| *l <= LONGEST).collect();
         let now = (self.compile)(self.edits).ok();
         let now = now.and_then(|c| c.edits.get(self.index).map(Edit::spans));
-        let now = now.and_then(|spans| Some(spans.iter().find(|s| s.0 == Span::Length)?.1));
+        let now = now.and_then(|spans| Some(spans.iter().find(|s| s.0 == EditNumber::Length)?.1));
         lengths.extend(now.map(|now| whole(now.0).min(LONGEST)));
         lengths.push(LONGEST);
         sort(&mut lengths);
@@ -150,7 +150,12 @@ impl Search<'_> {
         lengths
     }
 
-    fn bisect(mut self, goal: Goal, mut safe: Micros, mut harmful: Micros) -> Result<Edge, NoEdge> {
+    fn bisect(
+        mut self,
+        goal: Goal,
+        mut safe: Micros,
+        mut harmful: Micros,
+    ) -> Result<Threshold, NoThreshold> {
         while harmful.0 - safe.0 > STEP.0 {
             let middle = Micros((safe.0 + harmful.0) / 2 / STEP.0 * STEP.0);
             if goal.is_met(&self.run(middle)?.1) {
@@ -163,7 +168,7 @@ impl Search<'_> {
         let (harmful_edits, harmful_run) = self.run(harmful)?;
         let swap = swap(&safe_run, &harmful_run, goal);
         let runs = self.runs;
-        Ok(Edge {
+        Ok(Threshold {
             goal,
             safe,
             harmful,
@@ -177,51 +182,52 @@ impl Search<'_> {
     }
 }
 
-struct Search<'s> {
+struct Bisection<'s> {
     compile: &'s Compile<'s>,
     edits: &'s [String],
     index: usize,
     runs: u32,
 }
 
-impl Search<'_> {
-    fn run(&mut self, length: Micros) -> Result<(Vec<String>, Run), NoEdge> {
+impl Bisection<'_> {
+    fn run(&mut self, length: Micros) -> Result<(Vec<String>, Run), NoThreshold> {
         let mut edits = self.edits.to_vec();
-        let compiled = (self.compile)(&edits).map_err(NoEdge::Wrong)?;
-        let edit = compiled.edits.get(self.index).ok_or(NoEdge::NoLength)?;
-        if !edit.spans().iter().any(|s| s.0 == Span::Length) {
-            return Err(NoEdge::NoLength);
+        let compiled = (self.compile)(&edits).map_err(NoThreshold::Wrong)?;
+        let edit = compiled.edits.get(self.index).ok_or(NoThreshold::NoLength)?;
+        if !edit.spans().iter().any(|s| s.0 == EditNumber::Length) {
+            return Err(NoThreshold::NoLength);
         }
-        edits[self.index] = edit.with(Span::Length, length).to_string();
+        edits[self.index] = edit.with(EditNumber::Length, length).to_string();
         self.runs += 1;
-        let compiled = (self.compile)(&edits).map_err(NoEdge::Wrong)?;
+        let compiled = (self.compile)(&edits).map_err(NoThreshold::Wrong)?;
         Ok((edits, Run::of(compiled)))
     }
 }
 
 /// An event whose order matters, with an identity that is stable across runs of the scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Deed {
+enum Landmark {
     /// An operation at a resource, with the number of a write.
     Operation(Section, CellId, Option<u32>),
     /// The n-th grant to a client.
     Grant(ProcId, usize),
 }
 
-fn deeds(run: &Run, goal: Goal) -> Vec<(Deed, EventId)> {
-    let mut found: Vec<(Deed, EventId)> = Vec::new();
+fn deeds(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
+    let mut found: Vec<(Landmark, EventId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let deed = match event.note() {
             Some(
                 Testimony::Serve(op, ..) | Testimony::Mark(op) | Testimony::Reject(op, None, _),
-            ) => Deed::Operation(op.section, op.cell, None),
+            ) => Landmark::Operation(op.section, op.cell, None),
             Some(
                 Testimony::Accept(op, write, ..)
                 | Testimony::Reject(op, Some((write, MsgId(_))), _),
-            ) => Deed::Operation(op.section, op.cell, Some(write.number)),
+            ) => Landmark::Operation(op.section, op.cell, Some(write.number)),
             Some(Testimony::Grant { client, .. }) if goal == Goal::Stale => {
-                let same = |f: &&(Deed, EventId)| matches!(f.0, Deed::Grant(c, _) if c == *client);
-                Deed::Grant(*client, found.iter().filter(same).count())
+                let same =
+                    |f: &&(Landmark, EventId)| matches!(f.0, Landmark::Grant(c, _) if c == *client);
+                Landmark::Grant(*client, found.iter().filter(same).count())
             }
             _ => continue,
         };

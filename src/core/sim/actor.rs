@@ -3,8 +3,8 @@
 
 use std::fmt::Debug;
 
-use super::kernel::{Due, Heart};
-use super::network::{ConnId, Departure, MessageFault, OnTheWay};
+use super::kernel::{Due, Kernel};
+use super::network::{ConnId, Departure, InFlight, MessageFault};
 use super::process::{TaskState, TimerKey};
 use super::program::{Instr, Outcome, Pc, Trigger};
 use super::record::{Causes, EventId, MessageInfo, MsgId, Sink, What};
@@ -217,7 +217,7 @@ pub struct TimerId {
 /// An actor's access to the kernel during a callback. All of the actor's effects go through this
 /// context.
 pub struct Cx<'a, D: Domain> {
-    pub(super) core: &'a mut Heart<D>,
+    pub(super) core: &'a mut Kernel<D>,
     pub(super) sink: &'a mut dyn Sink<D>,
     pub(super) me: ProcId,
     pub(super) causes: Causes,
@@ -326,7 +326,7 @@ impl<D: Domain> Cx<'_, D> {
         body: D::Body,
         copy_of: Option<MsgId>,
         what: impl FnOnce(MsgId) -> What<D::Note>,
-    ) -> OnTheWay<D::Body> {
+    ) -> InFlight<D::Body> {
         let id = MsgId(self.core.next_message);
         self.core.next_message += 1;
         let sent = EventId(self.core.next_event);
@@ -343,11 +343,11 @@ impl<D: Domain> Cx<'_, D> {
             copy_of,
         });
         self.core.emit(from, what(id), self.causes, self.sink);
-        OnTheWay { id, from, to, conn, body, sent, due: false }
+        InFlight { id, from, to, conn, body, sent, due: false }
     }
 
     /// Puts a message on its stream, unless it is lost there.
-    fn depart(&mut self, message: OnTheWay<D::Body>, travel: Micros, lost: bool) {
+    fn depart(&mut self, message: InFlight<D::Body>, travel: Micros, lost: bool) {
         let (id, from, sent) = (message.id, message.from, message.sent);
         match self.core.wire.depart(message, self.core.now, travel, lost) {
             Departure::Due(slot, at) => self.core.schedule(at, Due::Arrive(slot)),

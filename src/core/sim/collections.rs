@@ -22,7 +22,7 @@ pub struct Set<K>(Table<K, ()>);
 
 /// The entry for a key in a [`Table`], occupied or vacant.
 #[derive(Debug)]
-pub struct Entry<'a, K, V> {
+pub struct TableEntry<'a, K, V> {
     table: &'a mut Table<K, V>,
     key: K,
 }
@@ -96,8 +96,8 @@ impl<K: Ord, V> Table<K, V> {
     }
 
     /// The key's entry, for inserting a value if none exists.
-    pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        Entry { table: self, key }
+    pub fn entry(&mut self, key: K) -> TableEntry<'_, K, V> {
+        TableEntry { table: self, key }
     }
 }
 
@@ -138,10 +138,10 @@ impl<K, V> Table<K, V> {
     }
 }
 
-impl<'a, K: Ord, V> Entry<'a, K, V> {
+impl<'a, K: Ord, V> TableEntry<'a, K, V> {
     /// Returns the value, first inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
-        let Entry { table, key } = self;
+        let TableEntry { table, key } = self;
         let place = match table.place(&key) {
             Ok(place) => place,
             Err(place) => {

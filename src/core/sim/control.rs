@@ -5,13 +5,13 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::actor::{Domain, Halt, ProcId};
-use super::kernel::{Due, Heart};
+use super::kernel::{Due, Kernel};
 use super::record::MsgId;
 use super::time::Micros;
 use super::world::World;
 
 /// One execution of an instruction by a main task: process, verb and occurrence number.
-pub type Step = (ProcId, &'static str, u32);
+pub type Execution = (ProcId, &'static str, u32);
 
 /// A pending entry of the event queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,7 +46,7 @@ impl<D: Domain> World<D> {
     }
 
     /// The logged instructions, in order.
-    pub fn roll(&self) -> &[Step] {
+    pub fn roll(&self) -> &[Execution] {
         self.core.roll.as_deref().unwrap_or_default()
     }
 
@@ -70,7 +70,7 @@ impl<D: Domain> World<D> {
     }
 }
 
-impl<D: Domain> Heart<D> {
+impl<D: Domain> Kernel<D> {
     fn pending(&self, at: Micros, due: Due) -> Pending {
         let mut message = None;
         let (whom, what) = match due {

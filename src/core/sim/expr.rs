@@ -99,7 +99,7 @@ impl Expr {
     /// # Errors
     /// An unknown name, with a list of valid names, or an unexpected token in place of an operand.
     pub fn parse(scanner: &mut Scanner<'_>, names: &[String]) -> Result<Expr, LineError> {
-        Reader { scanner, names, depth: 0 }.level(0)
+        ExprParser { scanner, names, depth: 0 }.level(0)
     }
 }
 
@@ -121,13 +121,13 @@ const LEVELS: [&[(&str, Binary)]; 5] = [
     &[("*", Binary::Mul)],
 ];
 
-struct Reader<'s, 'a> {
+struct ExprParser<'s, 'a> {
     scanner: &'s mut Scanner<'a>,
     names: &'s [String],
     depth: u32,
 }
 
-impl Reader<'_, '_> {
+impl ExprParser<'_, '_> {
     fn level(&mut self, level: usize) -> Result<Expr, LineError> {
         let Some(operators) = LEVELS.get(level) else {
             return self.operand();

@@ -3,7 +3,7 @@
 use super::actor::{CrashKind, Domain, ProcId};
 use super::kernel::Due;
 use super::plan::Fault;
-use super::process::Letter;
+use super::process::InboxEntry;
 use super::record::{Causes, EventId, Sink, What};
 use super::time::{Clocks, Micros};
 use super::world::World;
@@ -209,7 +209,7 @@ impl<D: Domain> World<D> {
                     return false;
                 }
                 let arrived = self.core.emit(*p, What::Outside(edit), Causes::NONE, sink);
-                self.post(*p, Letter::Outside { body: body.clone(), arrived }, sink);
+                self.post(*p, InboxEntry::Outside { body: body.clone(), arrived }, sink);
                 true
             }
         }

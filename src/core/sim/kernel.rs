@@ -5,10 +5,10 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Domain, Halt, ProcId, TimerId};
-use super::control::Step;
-use super::network::{ConnId, Slot, Wire};
+use super::control::Execution;
+use super::network::{ConnId, Network, Slot};
 use super::plan::Plan;
-use super::process::{Kept, Proc, TaskState, TimerKey, TimerSlot};
+use super::process::{Deferred, Process, TaskState, TimerKey, TimerSlot};
 use super::program::Instr;
 use super::record::{Causes, Event, EventId, Sink, What};
 use super::time::{ClockKind, Local, Micros};
@@ -28,13 +28,13 @@ pub(super) enum Due {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Heart<D: Domain> {
+pub(super) struct Kernel<D: Domain> {
     pub(super) plan: Rc<Plan<D>>,
     pub(super) now: Micros,
     pub(super) created: u64,
     pub(super) queue: BinaryHeap<Reverse<(Micros, u64, Due)>>,
-    pub(super) procs: Vec<Proc<D::Body>>,
-    pub(super) wire: Wire<D::Body>,
+    pub(super) procs: Vec<Process<D::Body>>,
+    pub(super) wire: Network<D::Body>,
     pub(super) settings: Rc<D::Settings>,
     pub(super) next_event: u32,
     pub(super) next_message: u32,
@@ -49,10 +49,10 @@ pub(super) struct Heart<D: Domain> {
     pub(super) dry: bool,
     pub(super) commons: D::Commons,
     /// The instructions that main tasks executed, if a search enabled this log.
-    pub(super) roll: Option<Vec<Step>>,
+    pub(super) roll: Option<Vec<Execution>>,
 }
 
-impl<D: Domain> Heart<D> {
+impl<D: Domain> Kernel<D> {
     pub(super) fn schedule(&mut self, at: Micros, due: Due) {
         self.created += 1;
         self.queue.push(Reverse((at, self.created, due)));
@@ -271,7 +271,7 @@ impl<D: Domain> Heart<D> {
             };
             let proc = &self.procs[index];
             // A timer that has come due stays due, even if the clock is set back.
-            let is_kept = |k: &(usize, _)| matches!(&k.1, Kept::Timer(timer) if *timer == id);
+            let is_kept = |k: &(usize, _)| matches!(&k.1, Deferred::Timer(timer) if *timer == id);
             let due = proc.late.contains(&id) || proc.kept.iter().any(is_kept);
             if proc.timers[slot].live && !due {
                 self.plan_timer(p, slot as u32);

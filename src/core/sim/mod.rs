@@ -23,15 +23,17 @@ mod time;
 mod world;
 
 pub use actor::{Actor, CrashKind, Cx, Disk, Domain, Flow, Halt, ProcId, TimerId, Waiting};
-pub use collections::{Entry, Set, Table, sort, sort_by_key};
-pub use control::{Pending, Step};
+pub use collections::{Set, Table, TableEntry, sort, sort_by_key};
+pub use control::{Execution, Pending};
 pub use expr::{Binary, Expr};
 pub use network::{ConnId, MessageFault};
 pub use plan::{Fault, Plan, ProcPlan, Stop};
 pub use process::TaskState;
-pub use program::{Instr, Line, MOST_LINES, Names, Outcome, Pc, Task, Trigger, local_name, parse};
+pub use program::{
+    Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,
+};
 pub use record::{Causes, Discard, Event, EventId, Limit, MessageInfo, MsgId, Record, Sink, What};
 pub use rng::{Purpose, keyed, up_to};
-pub use scanner::{LineError, Scanner, Token, instead, list, meant};
+pub use scanner::{Lexeme, LineError, Scanner, instead, list, meant};
 pub use time::{Clock, ClockKind, Clocks, Local, Micros, Ratio};
 pub use world::{MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, World};

@@ -31,7 +31,7 @@ pub(super) type Slot = u32;
 
 /// A message in flight.
 #[derive(Clone, Debug)]
-pub(super) struct OnTheWay<B> {
+pub(super) struct InFlight<B> {
     pub id: MsgId,
     pub from: ProcId,
     pub to: ProcId,
@@ -82,23 +82,23 @@ pub(super) enum Arrival {
 
 /// The network: all links, connections and messages in flight.
 #[derive(Clone, Debug)]
-pub(super) struct Wire<B> {
+pub(super) struct Network<B> {
     nodes: usize,
     latency: Vec<Micros>,
     cuts: Vec<u32>,
     sent: Vec<u32>,
     current: Vec<Option<ConnId>>,
     conns: Vec<Conn>,
-    store: Vec<Option<OnTheWay<B>>>,
+    store: Vec<Option<InFlight<B>>>,
     free: Vec<Slot>,
     /// The number of messages in flight.
     pub in_flight: u32,
 }
 
-impl<B: Clone> Wire<B> {
-    pub fn new(nodes: usize, latency: Vec<Micros>) -> Wire<B> {
+impl<B: Clone> Network<B> {
+    pub fn new(nodes: usize, latency: Vec<Micros>) -> Network<B> {
         let pairs = nodes * nodes;
-        Wire {
+        Network {
             nodes,
             latency,
             cuts: vec![0; pairs],
@@ -221,7 +221,7 @@ impl<B: Clone> Wire<B> {
     /// messages.
     pub fn depart(
         &mut self,
-        message: OnTheWay<B>,
+        message: InFlight<B>,
         now: Micros,
         travel: Micros,
         lost: bool,
@@ -250,7 +250,7 @@ impl<B: Clone> Wire<B> {
     }
 
     /// The message in that slot, which exists until it is taken.
-    pub fn get(&self, slot: Slot) -> Option<&OnTheWay<B>> {
+    pub fn get(&self, slot: Slot) -> Option<&InFlight<B>> {
         self.store.get(slot as usize)?.as_ref()
     }
 
@@ -268,7 +268,7 @@ impl<B: Clone> Wire<B> {
     }
 
     /// Takes the first message of a stream, if it is due.
-    pub fn take_due(&mut self, conn: ConnId, from: ProcId) -> Option<OnTheWay<B>> {
+    pub fn take_due(&mut self, conn: ConnId, from: ProcId) -> Option<InFlight<B>> {
         let front = *self.stream(conn, from).waiting.front()?;
         self.store[front as usize].as_ref().filter(|m| m.due)?;
         self.stream(conn, from).waiting.pop_front();

@@ -63,21 +63,21 @@ pub(super) struct TimerSlot {
 
 /// A message or timer that is deferred until a paused task resumes.
 #[derive(Clone, Debug)]
-pub(super) enum Kept<B> {
-    Letter(Letter<B>),
+pub(super) enum Deferred<B> {
+    Letter(InboxEntry<B>),
     Timer(TimerId),
 }
 
 /// An inbox entry, with the event of its arrival.
 #[derive(Clone, Debug)]
-pub(super) enum Letter<B> {
+pub(super) enum InboxEntry<B> {
     Message { id: MsgId, from: ProcId, conn: ConnId, body: B, arrived: EventId },
     Reset { peer: ProcId, conn: ConnId, arrived: EventId },
     Outside { body: B, arrived: EventId },
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Proc<B> {
+pub(super) struct Process<B> {
     pub(super) alive: bool,
     /// The process is dead and its machine has no power, so it cannot refuse connections.
     pub(super) dark: bool,
@@ -97,16 +97,16 @@ pub(super) struct Proc<B> {
     pub(super) counters: Vec<u32>,
     pub(super) timers: Vec<TimerSlot>,
     pub(super) free_timers: Vec<u32>,
-    pub(super) inbox: VecDeque<Letter<B>>,
+    pub(super) inbox: VecDeque<InboxEntry<B>>,
     pub(super) late: Vec<TimerId>,
     /// Deferred messages and timers in arrival order, each with its paused task.
-    pub(super) kept: Vec<(usize, Kept<B>)>,
+    pub(super) kept: Vec<(usize, Deferred<B>)>,
     /// How often each task executed each verb. Counted only if an edit or a search needs it.
     pub(super) executed: Vec<(usize, &'static str, u32)>,
 }
 
-impl<B> Proc<B> {
-    pub(super) fn new<D: Domain>(plan: &ProcPlan<D>) -> Proc<B> {
+impl<B> Process<B> {
+    pub(super) fn new<D: Domain>(plan: &ProcPlan<D>) -> Process<B> {
         let task = TaskNow {
             state: TaskState::Idle,
             pc: 0,
@@ -117,7 +117,7 @@ impl<B> Proc<B> {
             again: false,
             paused_until: None,
         };
-        Proc {
+        Process {
             alive: true,
             dark: false,
             started: false,
@@ -172,13 +172,13 @@ impl<B> Proc<B> {
     }
 
     /// Takes a task's deferred messages and timers, each in order.
-    pub(super) fn take_kept(&mut self, task: usize) -> (Vec<Letter<B>>, Vec<TimerId>) {
+    pub(super) fn take_kept(&mut self, task: usize) -> (Vec<InboxEntry<B>>, Vec<TimerId>) {
         let (mut letters, mut timers) = (Vec::new(), Vec::new());
         for (of, kept) in std::mem::take(&mut self.kept) {
             match kept {
                 kept if of != task => self.kept.push((of, kept)),
-                Kept::Letter(letter) => letters.push(letter),
-                Kept::Timer(timer) => timers.push(timer),
+                Deferred::Letter(letter) => letters.push(letter),
+                Deferred::Timer(timer) => timers.push(timer),
             }
         }
         (letters, timers)
@@ -212,7 +212,7 @@ impl<B> Proc<B> {
             self.free_timer(slot as u32);
         }
         self.late.clear();
-        self.kept.retain(|k| matches!(k.1, Kept::Letter(_)));
+        self.kept.retain(|k| matches!(k.1, Deferred::Letter(_)));
     }
 
     pub(super) fn die(&mut self) {

@@ -129,7 +129,7 @@ pub struct Task<Op> {
 
 /// The symbol table that the tasks of one process share.
 #[derive(Clone, Default, Debug)]
-pub struct Names {
+pub struct LocalNames {
     /// The names of locals. Expressions refer to them by index.
     pub locals: Vec<String>,
     /// Names of all tasks, for `stop NAME`.
@@ -138,7 +138,7 @@ pub struct Names {
     pub counters: usize,
 }
 
-impl Names {
+impl LocalNames {
     /// Returns the index of a local, and declares the local if it is new.
     pub fn local(&mut self, name: &str) -> usize {
         self.locals.iter().position(|n| n == name).unwrap_or_else(|| {
@@ -160,14 +160,14 @@ pub const MOST_LINES: usize = 400;
 /// The index of the faulty line, and its error.
 pub fn parse<Op>(
     lines: &[String],
-    names: &mut Names,
-    word: &mut dyn FnMut(&mut Scanner<'_>, &mut Names) -> Result<Op, LineError>,
+    names: &mut LocalNames,
+    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
 ) -> Result<Vec<Line<Op>>, (usize, LineError)> {
     if lines.len() > MOST_LINES {
         let message = format!("a program has at most {MOST_LINES} lines");
         return Err((MOST_LINES, LineError { at: 0, message }));
     }
-    let layout = Layout::of(lines, names)?;
+    let layout = JumpTargets::of(lines, names)?;
     let mut program = Vec::with_capacity(lines.len());
     for (pc, text) in lines.iter().enumerate() {
         let instr = layout.instruction(pc, text, names, word).map_err(|e| (pc, e))?;
@@ -177,15 +177,15 @@ pub fn parse<Op>(
 }
 
 /// The positions of labels and loops, collected in a first pass.
-struct Layout {
+struct JumpTargets {
     labels: Vec<(String, Pc)>,
     /// (first line, end line, counter), outer loops before inner ones.
     loops: Vec<(Pc, Pc, usize)>,
 }
 
-impl Layout {
-    fn of(lines: &[String], names: &mut Names) -> Result<Layout, (usize, LineError)> {
-        let mut layout = Layout { labels: Vec::new(), loops: Vec::new() };
+impl JumpTargets {
+    fn of(lines: &[String], names: &mut LocalNames) -> Result<JumpTargets, (usize, LineError)> {
+        let mut layout = JumpTargets { labels: Vec::new(), loops: Vec::new() };
         let mut open = Vec::new();
         for (pc, text) in lines.iter().enumerate() {
             let scanner = Scanner::new(text);
@@ -233,8 +233,8 @@ impl Layout {
         &self,
         pc: Pc,
         text: &str,
-        names: &mut Names,
-        word: &mut dyn FnMut(&mut Scanner<'_>, &mut Names) -> Result<Op, LineError>,
+        names: &mut LocalNames,
+        word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
     ) -> Result<Instr<Op>, LineError> {
         let mut s = Scanner::new(text);
         if s.peek_second() == ":" {
@@ -291,7 +291,7 @@ impl Layout {
         Ok(Instr::Repeat { counter, times, end })
     }
 
-    fn branch<Op>(&self, s: &mut Scanner<'_>, names: &Names) -> Result<Instr<Op>, LineError> {
+    fn branch<Op>(&self, s: &mut Scanner<'_>, names: &LocalNames) -> Result<Instr<Op>, LineError> {
         s.demand("if")?;
         let negated = s.peek_text() == "not" && outcome(s.peek_second()).is_some();
         if negated {
@@ -342,8 +342,8 @@ fn outcome(word: &str) -> Option<Outcome> {
 
 fn plain<Op>(
     s: &mut Scanner<'_>,
-    names: &mut Names,
-    word: &mut dyn FnMut(&mut Scanner<'_>, &mut Names) -> Result<Op, LineError>,
+    names: &mut LocalNames,
+    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
 ) -> Result<Instr<Op>, LineError> {
     match s.peek_text() {
         "work" => {
@@ -383,7 +383,7 @@ mod tests {
 
     fn read(lines: &[&str]) -> Result<Vec<Line<String>>, (usize, LineError)> {
         let lines: Vec<String> = lines.iter().map(|l| l.to_string()).collect();
-        let mut names = Names { tasks: vec!["main".into()], ..Names::default() };
+        let mut names = LocalNames { tasks: vec!["main".into()], ..LocalNames::default() };
         parse(&lines, &mut names, &mut |s, _| {
             let token = s.take("a word")?;
             if token.text == "knock" {

@@ -22,7 +22,7 @@ impl fmt::Display for LineError {
 
 /// A token of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Token<'a> {
+pub struct Lexeme<'a> {
     /// The text: a word, a number, or a symbol of one or two characters.
     pub text: &'a str,
     /// The token's offset in the line, in Unicode scalar values.
@@ -33,7 +33,7 @@ pub struct Token<'a> {
 #[derive(Clone, Debug)]
 pub struct Scanner<'a> {
     line: &'a str,
-    tokens: Vec<Token<'a>>,
+    tokens: Vec<Lexeme<'a>>,
     next: usize,
 }
 
@@ -65,7 +65,7 @@ impl<'a> Scanner<'a> {
                     i += 1;
                 }
             }
-            tokens.push(Token { text: &line[start..end_of(i)], at: first });
+            tokens.push(Lexeme { text: &line[start..end_of(i)], at: first });
         }
         Scanner { line, tokens, next: 0 }
     }
@@ -76,7 +76,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Returns the next token without consuming it.
-    pub fn peek(&self) -> Option<Token<'a>> {
+    pub fn peek(&self) -> Option<Lexeme<'a>> {
         self.tokens.get(self.next).copied()
     }
 
@@ -97,7 +97,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Takes the next token, or reports that `expected` is missing.
-    pub fn take(&mut self, expected: &str) -> Result<Token<'a>, LineError> {
+    pub fn take(&mut self, expected: &str) -> Result<Lexeme<'a>, LineError> {
         match self.peek() {
             Some(token) => {
                 self.next += 1;
@@ -202,7 +202,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// Builds an error at `token` with a custom message.
-    pub fn wrong(&self, token: Token<'_>, message: String) -> LineError {
+    pub fn wrong(&self, token: Lexeme<'_>, message: String) -> LineError {
         LineError { at: token.at, message }
     }
 }

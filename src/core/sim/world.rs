@@ -5,10 +5,10 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Actor, CrashKind, Cx, Domain, Flow, Halt, ProcId, TimerId};
-use super::kernel::{Due, Heart};
-use super::network::{Arrival, ConnId, OnTheWay, Slot, Wire};
+use super::kernel::{Due, Kernel};
+use super::network::{Arrival, ConnId, InFlight, Network, Slot};
 use super::plan::{Fault, Plan};
-use super::process::{Kept, Letter, Proc, TaskNow, TaskState, TimerKey};
+use super::process::{Deferred, InboxEntry, Process, TaskNow, TaskState, TimerKey};
 use super::program::{Instr, Outcome, Pc, Trigger};
 use super::record::{Causes, EventId, Limit, Sink, What};
 use super::time::{ClockKind, Clocks, Micros};
@@ -25,16 +25,16 @@ pub const MOST_STEPS: u32 = 10_000;
 /// The simulated world at one moment. Cloning it is a keyframe or a fork.
 #[derive(Clone, Debug)]
 pub struct World<D: Domain> {
-    pub(super) core: Heart<D>,
+    pub(super) core: Kernel<D>,
     pub(super) actors: Vec<Box<dyn Actor<D>>>,
 }
 
 impl<D: Domain> World<D> {
     /// The world before anything happens.
     pub fn new(plan: Rc<Plan<D>>) -> World<D> {
-        let procs: Vec<Proc<D::Body>> = plan.procs.iter().map(Proc::new).collect();
-        let wire = Wire::new(procs.len(), plan.latency.clone());
-        let mut core = Heart {
+        let procs: Vec<Process<D::Body>> = plan.procs.iter().map(Process::new).collect();
+        let wire = Network::new(procs.len(), plan.latency.clone());
+        let mut core = Kernel {
             now: Micros::ZERO,
             created: 0,
             queue: BinaryHeap::with_capacity(64),
@@ -306,8 +306,8 @@ impl<D: Domain> World<D> {
         }
     }
 
-    fn deliver(&mut self, message: OnTheWay<D::Body>, sink: &mut dyn Sink<D>) {
-        let OnTheWay { id, from, to, conn, body, sent, .. } = message;
+    fn deliver(&mut self, message: InFlight<D::Body>, sink: &mut dyn Sink<D>) {
+        let InFlight { id, from, to, conn, body, sent, .. } = message;
         let proc = &self.core.procs[usize::from(to.0)];
         let earlier_life = self.core.wire.life_at_opening(conn, to) != proc.life;
         if !proc.alive || proc.exited || earlier_life {
@@ -330,11 +330,11 @@ impl<D: Domain> World<D> {
             return;
         }
         let arrived = self.core.emit(to, What::Deliver(id), Causes::one(sent), sink);
-        self.post(to, Letter::Message { id, from, conn, body, arrived }, sink);
+        self.post(to, InboxEntry::Message { id, from, conn, body, arrived }, sink);
     }
 
     /// Delivers an inbox entry to a running process, or queues it for a stopped one.
-    pub(super) fn post(&mut self, p: ProcId, letter: Letter<D::Body>, sink: &mut dyn Sink<D>) {
+    pub(super) fn post(&mut self, p: ProcId, letter: InboxEntry<D::Body>, sink: &mut dyn Sink<D>) {
         let proc = &mut self.core.procs[usize::from(p.0)];
         if proc.is_still() {
             proc.inbox.push_back(letter);
@@ -352,28 +352,28 @@ impl<D: Domain> World<D> {
     pub(super) fn read_letter(
         &mut self,
         p: ProcId,
-        letter: Letter<D::Body>,
+        letter: InboxEntry<D::Body>,
         sink: &mut dyn Sink<D>,
     ) {
-        if let Letter::Message { body, .. } = &letter {
+        if let InboxEntry::Message { body, .. } = &letter {
             let task = self.actors[usize::from(p.0)].task_of(body);
             if let Some(task) = self.waits_for(p, task) {
-                self.core.procs[usize::from(p.0)].kept.push((task, Kept::Letter(letter)));
+                self.core.procs[usize::from(p.0)].kept.push((task, Deferred::Letter(letter)));
                 return;
             }
         }
         let resumed = self.core.procs[usize::from(p.0)].resumed.take();
-        let (Letter::Message { arrived, .. }
-        | Letter::Reset { arrived, .. }
-        | Letter::Outside { arrived, .. }) = letter;
+        let (InboxEntry::Message { arrived, .. }
+        | InboxEntry::Reset { arrived, .. }
+        | InboxEntry::Outside { arrived, .. }) = letter;
         let causes = Causes::one(arrived).and(resumed);
         let causes = self.with_actor(p, causes, sink, |actor, cx| match letter {
-            Letter::Message { id, from, conn, body, .. } => {
+            InboxEntry::Message { id, from, conn, body, .. } => {
                 cx.handling = Some(id);
                 actor.on_message(cx, from, conn, &body);
             }
-            Letter::Reset { peer, conn, .. } => actor.on_closed(cx, peer, conn),
-            Letter::Outside { body, .. } => actor.on_outside(cx, &body),
+            InboxEntry::Reset { peer, conn, .. } => actor.on_closed(cx, peer, conn),
+            InboxEntry::Outside { body, .. } => actor.on_outside(cx, &body),
         });
         self.run_ready(p, causes, sink);
     }
@@ -395,7 +395,7 @@ impl<D: Domain> World<D> {
             wire.abandon(p, peer);
         }
         let arrived = self.core.emit(p, What::Reset(peer), Causes::one(lost), sink);
-        self.post(p, Letter::Reset { peer, conn, arrived }, sink);
+        self.post(p, InboxEntry::Reset { peer, conn, arrived }, sink);
     }
 
     pub(super) fn timer(&mut self, p: ProcId, id: TimerId, sink: &mut dyn Sink<D>) {
@@ -412,7 +412,7 @@ impl<D: Domain> World<D> {
         if let TimerKey::Actor(key) = key {
             let task = self.actors[usize::from(p.0)].task_of_timer(key);
             if let Some(task) = self.waits_for(p, task) {
-                self.core.procs[usize::from(p.0)].kept.push((task, Kept::Timer(id)));
+                self.core.procs[usize::from(p.0)].kept.push((task, Deferred::Timer(id)));
                 return;
             }
         }

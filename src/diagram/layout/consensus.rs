@@ -6,7 +6,7 @@ use super::queue::BURST;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};
 use crate::diagram::scene::labels::short;
-use crate::judge::{Standing, Testimony, Token};
+use crate::judge::{ServerRole, Testimony, Token};
 use crate::narrate;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
@@ -39,7 +39,7 @@ pub(crate) struct Decision {
 pub(crate) struct Stand {
     pub node: ProcId,
     pub at: Micros,
-    pub standing: Standing,
+    pub standing: ServerRole,
 }
 
 /// A session that timed out.
@@ -177,7 +177,7 @@ pub(crate) fn stands(run: &Run) -> Vec<Stand> {
         let standing = match (event.note(), &event.what) {
             (Some(Testimony::Stand(standing)), _) => *standing,
             // A crashed server is not a leader.
-            (_, What::Crash(_)) => Standing::Seeks,
+            (_, What::Crash(_)) => ServerRole::Seeks,
             _ => return None,
         };
         Some(Stand { node: event.node, at: event.at, standing })

@@ -7,7 +7,7 @@ use crate::diagram::picture::{
     Anchor, Area, Fate, Head, NOBODY, Picture, Point, SEAT, Shape, Words, more_words, seat_width,
 };
 use crate::diagram::text_width::{SIZE, width as width_of};
-use crate::judge::Standing;
+use crate::judge::ServerRole;
 use crate::run::NodeKind;
 use crate::sim::Micros;
 
@@ -183,17 +183,17 @@ fn common(picture: &Picture, head: &Head, at: Option<Micros>) -> Vec<Primitive> 
     let inside = |x: i32| area.left <= x && x <= area.right;
     for lane in picture.lanes.iter().filter(|lane| lane.grouped && inside(lane.x)) {
         let stand = lane.stand(at.unwrap_or_default());
-        let leads = matches!(stand, Some(Standing::Leads(_)));
+        let leads = matches!(stand, Some(ServerRole::Leads(_)));
         let letter = line(lane.x, area.top + 35, &lane.label, leads);
         let plate =
             Area { left: lane.x - 9, top: area.top + 23, right: lane.x + 9, bottom: area.top + 40 };
         match stand {
-            Some(Standing::Leads(_)) => {
+            Some(ServerRole::Leads(_)) => {
                 drawn.push(filled(&plate, None, Fill::Solid(Role::Ink), 4));
                 drawn.push(text(&letter, Ink::Ground));
                 continue;
             }
-            Some(Standing::Seeks) => {
+            Some(ServerRole::Seeks) => {
                 let dotted = Some(pen(Role::Muted, 13, Dash::Dotted));
                 drawn.push(filled(&plate, dotted, Fill::None, 4));
             }

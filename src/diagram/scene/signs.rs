@@ -5,11 +5,11 @@ use super::labels::{ending, refusal, short, value};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Point, Shape};
 use crate::judge::{
-    Ask, BeliefEnd, Finding, Operation, Rejection, SessionState, Standing, Testimony, Token,
+    Ask, BeliefEnd, Finding, Operation, Rejection, ServerRole, SessionState, Testimony, Token,
     TruthEnd, Write,
 };
 use crate::narrate;
-use crate::run::{Action, NodeKind, Run, event};
+use crate::run::{EditKind, NodeKind, Run, event};
 use crate::sim::{CrashKind, Event, EventId, Limit, Micros, MsgId, ProcId, Set, Table, What};
 
 /// The kind of icon.
@@ -263,11 +263,11 @@ fn of_ensemble(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimon
     match note {
         // The lane header already shows the initial leader.
         Testimony::Stand(_) if event.at == Micros::ZERO => None,
-        Testimony::Stand(Standing::Leads(term)) => {
+        Testimony::Stand(ServerRole::Leads(term)) => {
             make(Kind::Notice, Role::Ink, &["leads,", &format!("{} {term}", run.names().term())])
         }
-        Testimony::Stand(Standing::Follows(_)) => make(Kind::Notice, Role::Muted, &[]),
-        Testimony::Stand(Standing::Seeks) => make(Kind::Notice, Role::Muted, &["seeks a leader"])
+        Testimony::Stand(ServerRole::Follows(_)) => make(Kind::Notice, Role::Muted, &[]),
+        Testimony::Stand(ServerRole::Seeks) => make(Kind::Notice, Role::Muted, &["seeks a leader"])
             .map(|made| Sign { needed: false, ..made }),
         Testimony::Session(SessionState::Unsure) => make(Kind::Bare, Role::Ink, &["disconnected"]),
         Testimony::Session(SessionState::Resumed) => {
@@ -410,7 +410,7 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
         }
         What::Set(_) => {
             let set = run.compiled.edits.iter().find_map(|e| match &e.action {
-                Action::Set(key, value, Some(at)) if *at == event.at => Some([key, value]),
+                EditKind::Set(key, value, Some(at)) if *at == event.at => Some([key, value]),
                 _ => None,
             });
             let [key, value] = set.map_or(["a setting", "changes"], |s| s.map(String::as_str));

@@ -7,7 +7,7 @@ use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
 use crate::diagram::scene::labels::cut_short;
 use crate::diagram::text_width::{SIZE, fit};
-use crate::judge::{IntervalKind, Standing, Testimony};
+use crate::judge::{IntervalKind, ServerRole, Testimony};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId};
 use crate::systems::Fact;
@@ -30,7 +30,7 @@ struct Place {
 
 impl Plane<'_> {
     /// A server's current consensus role.
-    pub(crate) fn standing(&self, node: ProcId) -> Option<Standing> {
+    pub(crate) fn standing(&self, node: ProcId) -> Option<ServerRole> {
         let last = self.last.filter(|_| !self.world.is_down(node))?;
         let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
         past.filter(|event| event.node == node).find_map(|event| match event.note() {
@@ -43,7 +43,7 @@ impl Plane<'_> {
     fn leader(&self) -> Option<ProcId> {
         let servers = || self.run.names().of_kind(NodeKind::Service);
         let up = |node: &ProcId| !self.world.is_down(*node);
-        let leads = |node: &ProcId| matches!(self.standing(*node), Some(Standing::Leads(_)));
+        let leads = |node: &ProcId| matches!(self.standing(*node), Some(ServerRole::Leads(_)));
         servers().filter(up).find(leads).or_else(|| servers().find(up))
     }
 

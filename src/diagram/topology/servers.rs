@@ -6,7 +6,7 @@ use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, TICK, Words};
 use crate::diagram::scene::labels::short;
 use crate::diagram::text_width::{SIZE, fit, width as width_of};
-use crate::judge::{Ballot, Standing, Testimony};
+use crate::judge::{Ballot, ServerRole, Testimony};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, What};
 use crate::systems::{Fact, Piece};
@@ -92,7 +92,7 @@ impl Plane<'_> {
         };
         let at = Point { x: middle, y: area.top + 17 };
         match self.standing(node) {
-            Some(Standing::Leads(term)) => {
+            Some(ServerRole::Leads(term)) => {
                 let words = format!("{name} leads");
                 let narrow = width_of(&words, SIZE, true, false) > area.right - area.left - 8;
                 let words = if narrow { name.to_string() } else { words };
@@ -117,7 +117,7 @@ impl Plane<'_> {
         });
         let foot = Point { x: middle, y: area.bottom - 14 };
         let still = self.world.halt(node).map(|_| "stopped");
-        let seeks = matches!(self.standing(node), Some(Standing::Seeks)).then_some("no leader");
+        let seeks = matches!(self.standing(node), Some(ServerRole::Seeks)).then_some("no leader");
         let state = if self.world.is_down(node) { Some("down") } else { still.or(seeks) };
         match (state, holder) {
             (None, Some(client)) => {

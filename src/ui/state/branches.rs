@@ -11,7 +11,7 @@ use super::tasks::Said;
 use super::{Action, State};
 use crate::lesson::{Card, Class, Lesson};
 use crate::narrate::{self, Tone};
-use crate::run::{Branch, Course};
+use crate::run::{Branch, RunKey};
 use crate::sim::Table;
 use crate::ui::strings;
 
@@ -41,13 +41,13 @@ impl Sort {
 
 impl State {
     /// The inputs that determine the current run.
-    pub fn course(&self) -> Course {
+    pub fn course(&self) -> RunKey {
         self.course_of(self.variant, self.lesson.scenario.seed, &self.edits)
     }
 
-    fn course_of(&self, variant: usize, seed: u64, edits: &[String]) -> Course {
+    fn course_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
         let name = self.lesson.variants.get(variant).map(|v| v.name.clone());
-        Course {
+        RunKey {
             variant: name.unwrap_or_default(),
             seed: (seed != self.own_seed).then_some(seed),
             edits: Rc::new(edits.to_vec()),
@@ -55,7 +55,7 @@ impl State {
     }
 
     /// The index of a course's variant.
-    pub(crate) fn variant_of(&self, course: &Course) -> Option<usize> {
+    pub(crate) fn variant_of(&self, course: &RunKey) -> Option<usize> {
         self.lesson.variants.iter().position(|v| v.name == course.variant)
     }
 
@@ -128,13 +128,13 @@ impl State {
     }
 
     /// Whether a course is one of the lesson's own, unedited runs.
-    pub fn is_lessons(&self, course: &Course) -> bool {
+    pub fn is_lessons(&self, course: &RunKey) -> bool {
         course.seed.is_none()
             && self.variant_of(course).is_some_and(|v| own_edits(&self.lesson, v) == *course.edits)
     }
 
     /// The lesson's own run with this id.
-    fn lessons_course(&self, id: u64) -> Option<Course> {
+    fn lessons_course(&self, id: u64) -> Option<RunKey> {
         let variants = 0..self.lesson.variants.len();
         let mut all =
             variants.map(|v| self.course_of(v, self.own_seed, &own_edits(&self.lesson, v)));
@@ -272,7 +272,7 @@ impl State {
     }
 
     /// Records the current run as a branch, unless it is one of the lesson's own.
-    fn visit(&mut self, course: &Course) {
+    fn visit(&mut self, course: &RunKey) {
         let Head { event, at } = self.head;
         if !self.is_lessons(course) {
             self.keep_mut().branches.visit(course, event, at);
@@ -332,7 +332,7 @@ impl State {
         self.open_course(chosen.name.clone(), chosen.course.clone(), head);
     }
 
-    fn open_course(&mut self, name: String, course: Course, head: Head) {
+    fn open_course(&mut self, name: String, course: RunKey, head: Head) {
         self.unopened = None;
         let id = course.id();
         if self.variant_of(&course).is_none() {
@@ -381,7 +381,7 @@ impl State {
     ///
     /// # Errors
     /// Explains why the course cannot run.
-    pub fn run_of(&self, course: &Course) -> Result<crate::run::Run, String> {
+    pub fn run_of(&self, course: &RunKey) -> Result<crate::run::Run, String> {
         let variant = self.variant_of(course).ok_or(strings::NO_SUCH_RUN)?;
         let seed = course.seed.unwrap_or(self.own_seed);
         let mut lesson = self.lesson.clone();
@@ -393,7 +393,7 @@ impl State {
 }
 
 /// The default name of a course: `A long pause, with: set resource.check token`.
-pub fn name_of(lesson: &Lesson, course: &Course) -> String {
+pub fn name_of(lesson: &Lesson, course: &RunKey) -> String {
     let Some(variant) = lesson.variants.iter().position(|v| v.name == course.variant) else {
         return course.variant.clone();
     };

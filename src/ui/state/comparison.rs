@@ -7,7 +7,7 @@ use super::branches::name_of;
 use super::shown_run::Head;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate::{self, Count, Headline};
-use crate::run::{Course, Parting, Run};
+use crate::run::{Divergence, Run, RunKey};
 use crate::sim::{EventId, Micros};
 use crate::ui::strings;
 
@@ -29,7 +29,7 @@ pub struct Side {
     /// The display name.
     pub name: String,
     /// The inputs that determine the run.
-    pub course: Course,
+    pub course: RunKey,
     /// The run, or the reason why it cannot be simulated.
     pub run: Result<Run, String>,
 }
@@ -44,14 +44,14 @@ pub struct Versus {
     /// The names of the two runs in sentences.
     pub called: [&'static str; 2],
     /// The divergence. `None` if the runs are equal or one cannot be simulated.
-    pub parting: Option<Parting>,
+    pub parting: Option<Divergence>,
 }
 
 impl Versus {
     /// Compares the run on screen with another one.
     pub fn of(state: &State, against: &Against) -> Option<Versus> {
         let own = state.course();
-        let side = |name: String, course: Course| {
+        let side = |name: String, course: RunKey| {
             let run = state.run_of(&course);
             Side { name, course, run }
         };
@@ -76,7 +76,7 @@ impl Versus {
             }
         };
         let parting = match (&sides[0].run, &sides[1].run) {
-            (Ok(one), Ok(other)) => Parting::of(one, other),
+            (Ok(one), Ok(other)) => Divergence::of(one, other),
             _ => None,
         };
         Some(Versus { title, sides, called, parting })

@@ -6,7 +6,7 @@ use super::shown_run::{Head, Show, picture, picture_frozen, simulated};
 use super::{Action, Snapshot, State};
 use crate::diagram::{Frozen, Point};
 use crate::narrate;
-use crate::run::{Action as Deed, Span, Whom};
+use crate::run::{EditKind as Deed, EditNumber, StopTarget};
 use crate::sim::{EventId, Micros, ProcId, What};
 use crate::ui::strings;
 
@@ -23,7 +23,7 @@ pub struct Number {
     /// The index of the edit.
     pub edit: usize,
     /// The time value within that edit.
-    pub span: Span,
+    pub span: EditNumber,
 }
 
 /// A drag handle on the start or end of a pause.
@@ -82,10 +82,10 @@ impl Show {
     pub fn numbers(&self, edit: usize) -> Vec<(Number, Micros)> {
         let Some(written) = self.run.compiled.edits.get(edit) else { return Vec::new() };
         let mut spans = written.spans();
-        if !spans.iter().any(|s| s.0 == Span::Moment)
+        if !spans.iter().any(|s| s.0 == EditNumber::Moment)
             && let Some((_, at, ..)) = self.pause(edit)
         {
-            spans.insert(0, (Span::Moment, at));
+            spans.insert(0, (EditNumber::Moment, at));
         }
         spans.into_iter().map(|(span, time)| (Number { edit, span }, time)).collect()
     }
@@ -107,7 +107,7 @@ impl Show {
             let resumed = rest.filter(|e| e.node == node && matches!(e.what, What::Resume));
             // When pauses overlap, only the one that ends last gets an end handle.
             let ends = resumed.map(|e| e.at).next() == Some(end);
-            let edges = [(Span::Moment, start, true), (Span::Length, end, ends)];
+            let edges = [(EditNumber::Moment, start, true), (EditNumber::Length, end, ends)];
             for (span, at, there) in edges {
                 if there && at <= until {
                     let point = Point { x: lane.x, y: self.picture.y_of(at) };
@@ -183,7 +183,7 @@ impl State {
         let (mut edits, from) = (self.edits.clone(), self.count_from(number.span, start));
         let Some(text) = edits.get_mut(number.edit) else { return };
         match number.span {
-            Span::Length => *text = edit.with(Span::Length, LONGEST).to_string(),
+            EditNumber::Length => *text = edit.with(EditNumber::Length, LONGEST).to_string(),
             _ => {
                 edits.remove(number.edit);
             }
@@ -198,8 +198,8 @@ impl State {
         self.hold = Some(Hold { number, edge, map, from, show, before });
     }
 
-    fn count_from(&self, span: Span, start: Micros) -> Micros {
-        if span == Span::Length { start } else { Micros::ZERO }
+    fn count_from(&self, span: EditNumber, start: Micros) -> Micros {
+        if span == EditNumber::Length { start } else { Micros::ZERO }
     }
 
     fn drag(&mut self, y: i32, fine: bool) {
@@ -322,8 +322,8 @@ impl State {
                 let node = names.find(whom.node());
                 let label = node.map_or(whom.node(), |p| &names.node(p).label);
                 match whom {
-                    Whom::Process(how, _) => strings::a_stop_of(*how, label),
-                    Whom::Task(_, task) => strings::a_pause_of(&format!("{task}, {label}")),
+                    StopTarget::Process(how, _) => strings::a_stop_of(*how, label),
+                    StopTarget::Task(_, task) => strings::a_pause_of(&format!("{task}, {label}")),
                 }
             }
             Deed::Crash(node, ..) => strings::a_crash_of(&label(node)),
@@ -333,7 +333,7 @@ impl State {
             Deed::Cut(..) => strings::A_CUT.into(),
             Deed::Heal(..) => strings::A_HEALING.into(),
             Deed::Delay(from, to, n, _) => strings::a_delay_of(&label(from), &label(to), *n),
-            Deed::Set(key, ..) if number.span == Span::Value => return key.clone(),
+            Deed::Set(key, ..) if number.span == EditNumber::Value => return key.clone(),
             Deed::Set(key, ..) => strings::a_change_of(key),
             Deed::Send(..) => strings::A_TOKEN.into(),
             _ => String::new(),
@@ -343,8 +343,8 @@ impl State {
 }
 
 /// Clamps a time value to its allowed range.
-fn within(span: Span, time: Micros) -> Micros {
-    let least = if span == Span::Moment { Micros::ZERO } else { SHORTEST };
+fn within(span: EditNumber, time: Micros) -> Micros {
+    let least = if span == EditNumber::Moment { Micros::ZERO } else { SHORTEST };
     time.clamp(least, LONGEST)
 }
 

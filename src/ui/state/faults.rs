@@ -3,7 +3,7 @@
 use super::{Action, State};
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{Action as Deed, Edit, MOST_EDITS, NodeKind, Ways, When, Whom, event};
+use crate::run::{Edit, EditKind as Deed, MOST_EDITS, NodeKind, StopTarget, Ways, When, event};
 use crate::sim::{CrashKind, Halt, Micros, ProcId, Ratio, What};
 use crate::ui::strings;
 
@@ -143,12 +143,12 @@ impl State {
         let number = |from, to| self.next_message(from, to).unwrap_or(1);
         let action = match fault {
             Fault::Pause(node, span) => {
-                Deed::Halt(Whom::Process(Halt::Pause, id(*node)), When::At(now), *span)
+                Deed::Halt(StopTarget::Process(Halt::Pause, id(*node)), When::At(now), *span)
             }
             Fault::PauseBefore(node, word, span) => {
                 let number = self.next_time(*node, word).unwrap_or(1);
                 let when = When::Before((*word).into(), number);
-                let whom = Whom::Process(Halt::Pause, id(*node));
+                let whom = StopTarget::Process(Halt::Pause, id(*node));
                 return (Edit { action: Deed::Halt(whom, when, *span) }, None);
             }
             Fault::Lose(from, to) => {
@@ -164,13 +164,14 @@ impl State {
                 return (Edit { action }, None);
             }
             Fault::Suspend(node, span) => {
-                Deed::Halt(Whom::Process(Halt::Suspend, id(*node)), When::At(now), *span)
+                Deed::Halt(StopTarget::Process(Halt::Suspend, id(*node)), When::At(now), *span)
             }
             Fault::Freeze(node, span) => {
-                Deed::Halt(Whom::Process(Halt::Freeze, id(*node)), When::At(now), *span)
+                Deed::Halt(StopTarget::Process(Halt::Freeze, id(*node)), When::At(now), *span)
             }
             Fault::PauseTask(node, task, span) => {
-                let whom = Whom::Task(id(*node), self.task_name(*node, *task).replace(' ', "-"));
+                let whom =
+                    StopTarget::Task(id(*node), self.task_name(*node, *task).replace(' ', "-"));
                 Deed::Halt(whom, When::At(now), *span)
             }
             Fault::Clock(node, forward, span) => {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::State;
 use super::shown_run::{Head, Show};
 use crate::lesson::Level;
-use crate::run::Course;
+use crate::run::RunKey;
 use crate::sim::Micros;
 use crate::ui::strings;
 
@@ -18,7 +18,7 @@ pub struct Snapshot {
     /// The task, or `None` for the story.
     pub level: Option<Level>,
     /// The inputs that determine the run.
-    pub course: Course,
+    pub course: RunKey,
     /// The playhead.
     pub head: Head,
 }

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::judge::{Bench, Finding, Judgement, Testimony};
+use crate::judge::{Finding, Judge, Judgement, Testimony};
 use crate::narrate::{self, Headline};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, sort};
@@ -20,7 +20,7 @@ const COPIES: usize = 2;
 pub struct Hearing {
     /// The checkpoints, then the current judge. Each has its count of consumed events, in ascending
     /// order.
-    benches: Vec<(u32, Bench)>,
+    benches: Vec<(u32, Judge)>,
     /// The events that can change the verdict. Computed on first use.
     turns: Option<Vec<u32>>,
     /// The cached verdict, with its event and time.
@@ -62,7 +62,7 @@ impl Hearing {
             // Clone a checkpoint so that it stays available.
             Some((heard, bench)) if heard % APART == 0 => (*heard, bench.clone()),
             Some(_) => self.benches.pop().unwrap_or_default(),
-            None => (0, Bench::new(run.compiled.setup.clone())),
+            None => (0, Judge::new(run.compiled.setup.clone())),
         };
         for event in run.record.events.iter().take(wanted as usize).skip(heard as usize) {
             bench.hear(EventId(heard), event);

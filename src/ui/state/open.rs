@@ -14,7 +14,7 @@ use super::selection::{Look, View};
 use super::shown_run::{Show, Size, simulated};
 use super::tasks::given;
 use crate::lesson::{Lesson, Level};
-use crate::run::link::{Mark, RULES, VERSION, run_mark};
+use crate::run::link::{Integrity, RULES, VERSION, run_mark};
 use crate::run::{MOST_EDITS, Run, lengthen};
 use crate::sim::ProcId;
 use crate::ui::strings;
@@ -44,7 +44,7 @@ pub struct Place {
     /// The task, or `None` for the story.
     pub level: Option<Level>,
     /// The result of the link's version and integrity check.
-    pub mark: Mark,
+    pub mark: Integrity,
     /// Unrecognised parts of the link.
     pub unread: Vec<String>,
 }
@@ -208,7 +208,7 @@ fn edits_of(
         return within(edits.clone(), notes);
     }
     let Some(short) = &place.short else { return own() };
-    if matches!(place.mark, Mark::Version(_)) {
+    if matches!(place.mark, Integrity::Version(_)) {
         // Another version may use a different encoding.
         notes.push(strings::EDITS_OF_OTHER_VERSION.into());
         return own();
@@ -240,18 +240,20 @@ fn within(mut edits: Vec<String>, notes: &mut Vec<String>) -> Vec<String> {
 fn notes_on(place: &Place, show: &Show, notes: &mut Vec<String>) {
     let same = |run: [u8; 4]| run == run_mark(show.hash());
     let first = match place.mark {
-        Mark::Unmarked => None,
-        Mark::Damaged => Some(strings::LINK_DAMAGED.to_string()),
-        Mark::Version(version) if version > VERSION => Some(strings::newer_link(version, VERSION)),
-        Mark::Version(version) => Some(strings::older_link(version, VERSION)),
-        Mark::Whole { rules, run } if rules != RULES => {
+        Integrity::Unmarked => None,
+        Integrity::Damaged => Some(strings::LINK_DAMAGED.to_string()),
+        Integrity::Version(version) if version > VERSION => {
+            Some(strings::newer_link(version, VERSION))
+        }
+        Integrity::Version(version) => Some(strings::older_link(version, VERSION)),
+        Integrity::Whole { rules, run } if rules != RULES => {
             Some(strings::other_rules(rules, RULES, same(run)))
         }
         // An earlier note about skipped parts already explains a different run.
-        Mark::Whole { run, .. } if !same(run) && notes.is_empty() => {
+        Integrity::Whole { run, .. } if !same(run) && notes.is_empty() => {
             Some(strings::LESSON_CHANGED.into())
         }
-        Mark::Whole { .. } => None,
+        Integrity::Whole { .. } => None,
     };
     if place.event.is_some_and(|e| Some(e) > show.last()) {
         notes.push(strings::BEYOND_THE_END.into());

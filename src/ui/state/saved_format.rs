@@ -13,7 +13,7 @@ use super::shown_run::Head;
 use super::tasks::{Said, Seen};
 use crate::json::Json;
 use crate::lesson::Level;
-use crate::run::{Branch, Branches, Course, tidy};
+use crate::run::{Branch, Branches, RunKey, tidy};
 use crate::sim::{Micros, Table};
 
 /// The version that is written.
@@ -66,7 +66,7 @@ impl<'k> Lists<'k> {
     }
 
     /// The JSON fields for a course and a playhead.
-    fn course(&mut self, course: &'k Course, head: Head) -> [(&'static str, Option<Json>); 5] {
+    fn course(&mut self, course: &'k RunKey, head: Head) -> [(&'static str, Option<Json>); 5] {
         [
             ("run", Some(course.variant.clone().into())),
             ("seed", course.seed.map(Json::from)),
@@ -271,8 +271,8 @@ impl<'j> At<'j> {
         Ok(kept)
     }
 
-    fn course(&self, lesson: &Json) -> Result<Course, String> {
-        Ok(Course {
+    fn course(&self, lesson: &Json) -> Result<RunKey, String> {
+        Ok(RunKey {
             variant: self.must("run")?.text()?,
             seed: self.field("seed").map(|a| a.seed()).transpose()?,
             edits: Rc::new(self.must("edits")?.edits(lesson)?),
@@ -324,7 +324,7 @@ impl<'j> At<'j> {
     fn branch(&self, lesson: &Json) -> Result<Branch, String> {
         let (made, changed) = (self.must("made")?.number()?, self.must("changed")?.number()?);
         let gone = self.field("gone").map(|a| a.id()).transpose()?;
-        let course = if gone.is_some() { Course::default() } else { self.course(lesson)? };
+        let course = if gone.is_some() { RunKey::default() } else { self.course(lesson)? };
         let Head { event, at } = self.head()?;
         Ok(Branch {
             changed,

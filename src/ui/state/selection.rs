@@ -7,7 +7,7 @@ use super::announcer::Wish;
 use super::shown_run::Head;
 use crate::narrate::{self, Why};
 use crate::run::event;
-use crate::run::perspective::{Eyes, Seen};
+use crate::run::perspective::{Observation, Perspective};
 use crate::sim::{EventId, Micros, MsgId, ProcId, TaskState, What, sort};
 use crate::ui::strings;
 
@@ -40,7 +40,7 @@ pub struct Look {
     /// The current view.
     pub view: View,
     /// One node's observations, while the page shows that node's perspective.
-    pub eyes: Option<Rc<Eyes>>,
+    pub eyes: Option<Rc<Perspective>>,
 }
 
 /// An action that changes the selection, view or perspective.
@@ -154,7 +154,7 @@ impl State {
                 self.playing = false;
                 self.look.view = View::Diagram;
                 self.program = node;
-                self.look.eyes = Some(Rc::new(Eyes::of(&self.show.run, node)));
+                self.look.eyes = Some(Rc::new(Perspective::of(&self.show.run, node)));
                 let label = self.show.run.names().node(node).label.clone();
                 self.done(strings::sees_as(&label));
             }
@@ -171,7 +171,7 @@ impl State {
         let nodes = self.show.run.names().nodes.len();
         let node = self.look.eyes.as_ref().map(|e| e.node);
         let node = node.filter(|n| usize::from(n.0) < nodes);
-        self.look.eyes = node.map(|node| Rc::new(Eyes::of(&self.show.run, node)));
+        self.look.eyes = node.map(|node| Rc::new(Perspective::of(&self.show.run, node)));
     }
 
     /// A node's obstacles and the beliefs it relies on, at the playhead.
@@ -185,7 +185,7 @@ impl State {
     }
 
     /// The node's observations up to the playhead, while a perspective is active.
-    pub fn seen_so_far(&self) -> Option<&[Seen]> {
+    pub fn seen_so_far(&self) -> Option<&[Observation]> {
         let eyes = self.look.eyes.as_ref()?;
         Some(eyes.until(&self.show.run, self.head.event.map(EventId)))
     }

@@ -5,7 +5,7 @@ use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
 use crate::lesson::{Claim, Lesson, Level, Line, Task, Variant, anchor};
-use crate::run::{Action as Deed, Edit, NodeKind, Run};
+use crate::run::{Edit, EditKind as Deed, NodeKind, Run};
 use crate::sim::Micros;
 use crate::ui::strings;
 

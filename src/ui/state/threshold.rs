@@ -4,7 +4,7 @@ use super::State;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate;
 use crate::run::{self, Run};
-use crate::search::{Edge, Goal, NoEdge, knife_edge, knife_edge_between};
+use crate::search::{Goal, NoThreshold, Threshold, knife_edge, knife_edge_between};
 use crate::sim::{EventId, Micros};
 use crate::systems::Registry;
 
@@ -22,11 +22,11 @@ pub struct Found {
     pub label: String,
     /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
     /// write.
-    pub edge: Option<Edge>,
+    pub edge: Option<Threshold>,
     /// The reason why there is no threshold for harm.
-    pub no_harm: Option<NoEdge>,
+    pub no_harm: Option<NoThreshold>,
     /// The threshold where a write starts to follow a newer grant, if that differs from `edge`.
-    pub stale: Option<Edge>,
+    pub stale: Option<Threshold>,
     /// The number of runs that the search took.
     pub runs: u32,
 }
@@ -44,10 +44,10 @@ impl Found {
             Err(why) => (None, Some(why)),
         };
         let mut stale = None;
-        if !matches!(no_harm, Some(NoEdge::NoLength | NoEdge::Wrong(_))) {
+        if !matches!(no_harm, Some(NoThreshold::NoLength | NoThreshold::Wrong(_))) {
             stale = seek(Goal::Stale).ok();
         }
-        if matches!(no_harm, Some(NoEdge::Never(_))) && stale.is_some() {
+        if matches!(no_harm, Some(NoThreshold::Never(_))) && stale.is_some() {
             edge = seek(Goal::Rejected).ok();
             // With a check, harm may occur only for durations where the write is stale but not yet
             // rejected.
@@ -63,10 +63,10 @@ impl Found {
                 edge = stale.take();
             }
         }
-        let same = |s: &Edge| edge.as_ref().is_some_and(|e| e.harmful == s.harmful);
+        let same = |s: &Threshold| edge.as_ref().is_some_and(|e| e.harmful == s.harmful);
         let runs = edge.iter().chain(&stale).map(|e| e.runs).sum();
         let stale = stale.filter(|s| edge.is_some() && !same(s));
-        let number = super::drag::Number { edit, span: run::Span::Length };
+        let number = super::drag::Number { edit, span: run::EditNumber::Length };
         Some(Found { edit, label: state.label(number), edge, no_harm, stale, runs })
     }
 

@@ -11,7 +11,7 @@ pub use work::*;
 use super::state::tasks::{Seen, Standing};
 use crate::lesson::{Class, Level};
 use crate::narrate;
-use crate::run::Span;
+use crate::run::EditNumber;
 use crate::sim::{Halt, Micros, Ratio};
 use crate::systems::Basis;
 
@@ -442,16 +442,16 @@ pub fn a_change_of(setting: &str) -> String {
 }
 
 /// The one-word name of an edit's time value.
-pub fn number_word(span: Span) -> &'static str {
+pub fn number_word(span: EditNumber) -> &'static str {
     match span {
-        Span::Moment => "Start",
-        Span::Length => "Length",
-        Span::Value => "Value",
+        EditNumber::Moment => "Start",
+        EditNumber::Length => "Length",
+        EditNumber::Value => "Value",
     }
 }
 
 /// The label of a time value: `Length of the pause of Client A`.
-pub fn number(span: Span, thing: &str) -> String {
+pub fn number(span: EditNumber, thing: &str) -> String {
     format!("{} of {thing}", number_word(span))
 }
 
@@ -470,9 +470,9 @@ pub fn more(label: &str) -> String {
     format!("{label}: 0.1 s more")
 }
 
-pub fn bad_number(span: Span) -> &'static str {
+pub fn bad_number(span: EditNumber) -> &'static str {
     match span {
-        Span::Moment => "A moment is a number of seconds from 0 to 600, such as 3 or 0.5.",
+        EditNumber::Moment => "A moment is a number of seconds from 0 to 600, such as 3 or 0.5.",
         _ => BAD_LENGTH,
     }
 }

@@ -11,7 +11,7 @@ use super::lesson_page::Model;
 use super::story::Props;
 use super::widgets::{Choice, ChoiceProps, Same};
 use crate::diagram::{Area, Mark, Shape};
-use crate::run::Span;
+use crate::run::EditNumber;
 use crate::ui::browser::animation::{Held, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
@@ -72,7 +72,7 @@ fn item(state: &State, to: &To, index: usize) -> Html {
         browser::focus("edits-title");
     });
     let numbers = state.show.numbers(index);
-    let sought = numbers.iter().any(|n| n.0.span == Span::Length);
+    let sought = numbers.iter().any(|n| n.0.span == EditNumber::Length);
     let fields = numbers.iter().map(|(number, _)| {
         field(state, to, *number, strings::number_word(number.span), number_id(*number))
     });
@@ -110,7 +110,7 @@ fn number_id(number: Number) -> String {
 /// The id of the run's first duration field, for the keyboard shortcut.
 pub fn first_length(state: &State) -> Option<String> {
     let all = (0..state.edits.len()).flat_map(|i| state.show.numbers(i));
-    let mut lengths = all.filter(|n| n.0.span == Span::Length);
+    let mut lengths = all.filter(|n| n.0.span == EditNumber::Length);
     lengths.next().map(|n| number_id(n.0))
 }
 
@@ -289,7 +289,7 @@ fn handle(
     let Grip { number, point, length, .. } = *grip;
     let header = state.show.picture.header_height;
     let held = state.hold.as_ref().is_some_and(|h| h.number == number);
-    let ends = number.span == Span::Length;
+    let ends = number.span == EditNumber::Length;
     let (down, over, up) = (player.clone(), player.clone(), player.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
         if capture(&event) {

@@ -3,7 +3,7 @@
 use yew::Html;
 
 use crate::documents::evidence_of;
-use crate::run::{Ground, Run, grounds};
+use crate::run::{RuleRef, Run, grounds};
 use crate::sim::EventId;
 use crate::ui::browser::html::html;
 use crate::ui::strings;
@@ -14,13 +14,13 @@ pub fn behind(run: &Run, event: EventId) -> Html {
 }
 
 /// A rule with its badge.
-pub fn rule(ground: &Ground) -> Html {
+pub fn rule(ground: &RuleRef) -> Html {
     html! { <li>{ badge(ground) }{ " " }{ ground.rule.says }</li> }
 }
 
 /// A link that names a rule's kind of evidence. The link opens a new window, so the lesson stays on
 /// screen.
-fn badge(ground: &Ground) -> Html {
+fn badge(ground: &RuleRef) -> Html {
     let basis = ground.rule.basis;
     html! {
         <a class="badge" href={evidence_of(ground)} target="_blank" rel="noopener" title={strings::basis(basis)}>
@@ -31,7 +31,7 @@ fn badge(ground: &Ground) -> Html {
 
 /// Renders only the badges, for tight spaces.
 pub fn badges(run: &Run, event: EventId) -> Html {
-    let mut kinds: Vec<Ground> = grounds(run, event);
+    let mut kinds: Vec<RuleRef> = grounds(run, event);
     kinds.truncate(2);
     html! { <span class="badges">{ for kinds.iter().map(badge) }</span> }
 }

@@ -15,7 +15,7 @@ use super::lesson_page::Model;
 use super::widgets::Same;
 use crate::narrate;
 use crate::run::{self, Run};
-use crate::search::{Aim, Proof, Row};
+use crate::search::{CheckResult, ExhaustiveSearch, SearchGoal};
 use crate::systems::Registry;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
@@ -30,7 +30,7 @@ const FOLLOW: u64 = 120;
 /// A background search. The search survives while its panel is hidden.
 #[derive(Default)]
 pub struct Prover {
-    proof: RefCell<Option<Proof>>,
+    proof: RefCell<Option<ExhaustiveSearch>>,
     /// The timer for the next slice, or `None` while stopped.
     next: RefCell<Option<Timeout>>,
     /// The callback that renders the panel again.
@@ -46,7 +46,7 @@ impl Prover {
         let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
         let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
         // The current run compiles, with or without its pauses.
-        *self.proof.borrow_mut() = Proof::new(&compile, &edits, Aim::Harm).ok();
+        *self.proof.borrow_mut() = ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).ok();
         self.go_on();
         self.draw();
     }
@@ -179,7 +179,7 @@ fn Prove(props: &Props) -> Html {
 }
 
 /// The visible progress indicator.
-fn progress(proof: &Proof, going: bool) -> Html {
+fn progress(proof: &ExhaustiveSearch, going: bool) -> Html {
     let (done, all) = if proof.counted() {
         (proof.tried, proof.schedules.len())
     } else {
@@ -206,7 +206,7 @@ fn progress(proof: &Proof, going: bool) -> Html {
 }
 
 /// The progress text for screen readers: at the start, at each quarter, and with the result.
-fn told(proof: &Proof, going: bool) -> String {
+fn told(proof: &ExhaustiveSearch, going: bool) -> String {
     let all = proof.schedules.len();
     if going {
         if !proof.counted() {
@@ -232,7 +232,7 @@ fn told(proof: &Proof, going: bool) -> String {
 }
 
 /// The results by check. Each kind of harm links to an example run.
-fn table(props: &Props, proof: &Proof) -> Html {
+fn table(props: &Props, proof: &ExhaustiveSearch) -> Html {
     let rows = proof.rows.iter().enumerate().map(|(index, row)| {
         let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, proof, (index, row), kind));
         html! {
@@ -245,7 +245,7 @@ fn table(props: &Props, proof: &Proof) -> Html {
             </tr>
         }
     });
-    let all = |row: &Row| row.check == "token" && row.harmful > 0;
+    let all = |row: &CheckResult| row.check == "token" && row.harmful > 0;
     html! {
         <>
             <>if proof.rows.iter().any(all) { <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p> }</>
@@ -262,7 +262,12 @@ fn table(props: &Props, proof: &Proof) -> Html {
 }
 
 /// A button that opens the first run with this kind of harm under this check.
-fn way(props: &Props, proof: &Proof, (index, row): (usize, &Row), kind: usize) -> Option<Html> {
+fn way(
+    props: &Props,
+    proof: &ExhaustiveSearch,
+    (index, row): (usize, &CheckResult),
+    kind: usize,
+) -> Option<Html> {
     let first = (*row.firsts.get(kind)?)?;
     let (count, word) = (*row.kinds.get(kind)?, *strings::KINDS_OF_HARM.get(kind)?);
     let (edits, label) = if row.plain.is_some_and(|plain| plain.harm.get(kind) == Some(&true)) {
@@ -299,7 +304,7 @@ fn first_harm(state: &State, edits: &[String]) -> u32 {
 }
 
 /// Lists the bounds of the search.
-fn bounds(proof: &Proof) -> Html {
+fn bounds(proof: &ExhaustiveSearch) -> Html {
     let said = narrate::bounds(proof).into_iter().map(|words| html! { <li>{ words }</li> });
     html! {
         <>

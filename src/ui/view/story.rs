@@ -17,7 +17,7 @@ use super::tasks::{by_hand, levels, task, yours};
 use super::widgets::{Same, node};
 use crate::documents::{reported, to_type};
 use crate::lesson::{Beat, Block, Inline, Lesson, Machine, Target, Variant};
-use crate::run::{Ground, Run};
+use crate::run::{RuleRef, Run};
 use crate::systems::{RESOURCE_RULES, Rules};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
@@ -119,7 +119,7 @@ fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
 /// The rules of the lock service and the resource, each with a badge that links to its evidence.
 fn rules(run: &Run) -> Html {
     let list = |rules: &'static Rules| {
-        html! { <><h3>{ rules.title }</h3><ul>{ for Ground::each(rules).map(|g| rule(&g)) }</ul></> }
+        html! { <><h3>{ rules.title }</h3><ul>{ for RuleRef::each(rules).map(|g| rule(&g)) }</ul></> }
     };
     let of_system = run.names().rules.iter();
     html! {

@@ -8,7 +8,7 @@ use super::lesson_page::Model;
 use super::widgets::{Same, node, tone};
 use crate::narrate;
 use crate::run::Run;
-use crate::search::{Goal, NoEdge};
+use crate::search::{Goal, NoThreshold};
 use crate::sim::Micros;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
@@ -117,12 +117,12 @@ fn side(
     }
 }
 
-fn no_harm(why: &NoEdge) -> String {
+fn no_harm(why: &NoThreshold) -> String {
     match why {
-        NoEdge::NoLength => strings::NO_LENGTH.into(),
-        NoEdge::Always => strings::ALWAYS_HARM.into(),
-        NoEdge::Never(longest) => strings::never_harm(*longest),
-        NoEdge::Wrong(_) => strings::CANNOT_RUN.into(),
+        NoThreshold::NoLength => strings::NO_LENGTH.into(),
+        NoThreshold::Always => strings::ALWAYS_HARM.into(),
+        NoThreshold::Never(longest) => strings::never_harm(*longest),
+        NoThreshold::Wrong(_) => strings::CANNOT_RUN.into(),
     }
 }
 

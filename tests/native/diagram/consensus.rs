@@ -4,7 +4,7 @@ use crate::support::Case;
 use lockscope::diagram::{
     Layout, Mark, Picture, Primitive, Shape, header, layout, paths, topology,
 };
-use lockscope::judge::{SessionState, Standing, Testimony};
+use lockscope::judge::{ServerRole, SessionState, Testimony};
 use lockscope::narrate;
 use lockscope::run::{Run, compile, event};
 use lockscope::sim::{EventId, Micros, Set, What};
@@ -164,11 +164,11 @@ fn the_head_of_a_lane_says_who_leads_at_each_moment() {
         lanes.find(|lane| lane.label == label).expect("it is there")
     };
     let at = |label: &str, ms: u64| lane(label).stand(Micros::from_millis(ms));
-    assert_eq!(at("C", 0), Some(Standing::Leads(1)));
-    assert_eq!(at("A", 0), Some(Standing::Follows(lane("C").node)));
-    assert_eq!(at("B", 5_000), Some(Standing::Leads(2)));
+    assert_eq!(at("C", 0), Some(ServerRole::Leads(1)));
+    assert_eq!(at("A", 0), Some(ServerRole::Follows(lane("C").node)));
+    assert_eq!(at("B", 5_000), Some(ServerRole::Leads(2)));
     // A crashed server is no longer the leader.
-    assert_eq!(at("C", 5_000), Some(Standing::Seeks));
+    assert_eq!(at("C", 5_000), Some(ServerRole::Seeks));
     assert!(words(&picture).iter().any(|w| w.0.contains("leads")));
 }
 

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::support::{Case, counters, race, random_case, seeds, transfer};
 use expect_test::expect_file;
 use lockscope::judge::{
-    Ask, Ballot, CellId, Finding, Grant, LockId, Operation, Seat, Section, Standing, Testimony,
+    Ask, Ballot, CellId, Finding, Grant, LockId, Operation, Seat, Section, ServerRole, Testimony,
     Token, TruthEnd, Write, judge,
 };
 use lockscope::narrate::{self, Tone};
@@ -221,9 +221,9 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
         What::Note(Testimony::Ask { lock: LockId(0), ask: Ask::Holder, first: true, within: None }),
         What::Note(Testimony::Free(grant, TruthEnd::Removed(ProcId(1)))),
         What::Note(Testimony::Free(grant, TruthEnd::Forgotten)),
-        What::Note(Testimony::Stand(Standing::Leads(2))),
-        What::Note(Testimony::Stand(Standing::Follows(ProcId(2)))),
-        What::Note(Testimony::Stand(Standing::Seeks)),
+        What::Note(Testimony::Stand(ServerRole::Leads(2))),
+        What::Note(Testimony::Stand(ServerRole::Follows(ProcId(2)))),
+        What::Note(Testimony::Stand(ServerRole::Seeks)),
         What::Note(Testimony::Decide(Token(41), ballot)),
         What::Note(Testimony::Line(LockId(0), seats(&[]))),
         What::Note(Testimony::Line(LockId(0), seats(&[true, false, false]))),

@@ -3,19 +3,19 @@
 use crate::support::{Case, Draws, busy, race, random_edit, seeds};
 use lockscope::diagram::{Picture, through_eyes};
 use lockscope::narrate;
-use lockscope::run::perspective::{Eyes, Seen, Sight, alike};
+use lockscope::run::perspective::{Observation, ObservationKind, Perspective, alike};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{EventId, Local, ProcId, What};
 use lockscope::systems::Registry;
 
 const CASES: u64 = 120;
 
-fn eyes(run: &Run, node: &str) -> Eyes {
-    Eyes::of(run, run.names().find(node).expect("the node exists"))
+fn eyes(run: &Run, node: &str) -> Perspective {
+    Perspective::of(run, run.names().find(node).expect("the node exists"))
 }
 
 /// Renders a node's observations as a diagram and a log.
-fn shown(run: &Run, node: ProcId, seen: &[Seen]) -> (Picture, Vec<String>) {
+fn shown(run: &Run, node: ProcId, seen: &[Observation]) -> (Picture, Vec<String>) {
     let told = seen
         .iter()
         .filter(|s| narrate::worth_telling(run, s))
@@ -35,7 +35,7 @@ fn log(run: &Run, node: &str, until: i64) -> Vec<String> {
 fn alike_until(one: &Run, other: &Run, node: &str, at: i64) {
     let (a, b) = (eyes(one, node), eyes(other, node));
     let same = alike((one, &a), (other, &b));
-    let first = |eyes: &Eyes| eyes.seen.get(same).map(|s| s.local);
+    let first = |eyes: &Perspective| eyes.seen.get(same).map(|s| s.local);
     let differs = [first(&a), first(&b)].into_iter().flatten().min();
     assert!(same > 0 && differs.is_some_and(|d| d > Local(at)), "{differs:?}");
     assert_eq!(log(one, node, at), log(other, node, at));
@@ -73,11 +73,11 @@ fn a_pause_is_not_seen_and_what_came_meanwhile_is_read_after_it() {
     }));
     assert!(eyes.seen.windows(2).all(|w| w[0].local <= w[1].local && w[0].since <= w[1].since));
     let asked = race().edits("at 1100ms pause client-b for 12s").set("acquire.wait", "queue").run();
-    let eyes = Eyes::of(&asked, eyes.node);
-    let late: Vec<&Seen> = eyes.seen.iter().filter(|s| s.since != s.event).collect();
+    let eyes = Perspective::of(&asked, eyes.node);
+    let late: Vec<&Observation> = eyes.seen.iter().filter(|s| s.since != s.event).collect();
     assert!(!late.is_empty());
     for seen in late {
-        assert!(matches!(seen.what, Sight::Got(_)));
+        assert!(matches!(seen.what, ObservationKind::Got(_)));
         assert_eq!(seen.local, Local(13_100_000), "read when it went on");
     }
 }
@@ -136,7 +136,8 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
     for seed in seeds(CASES) {
         let Some((one, other)) = pair(seed) else { continue };
         for lane in 0..one.names().nodes.len() as u16 {
-            let (a, b) = (Eyes::of(&one, ProcId(lane)), Eyes::of(&other, ProcId(lane)));
+            let (a, b) =
+                (Perspective::of(&one, ProcId(lane)), Perspective::of(&other, ProcId(lane)));
             let same = alike((&one, &a), (&other, &b));
             differ += usize::from(same < a.seen.len().max(b.seen.len()));
             let (first, second) = (&a.seen[..same], &b.seen[..same]);
@@ -146,7 +147,7 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
             // Compare the node's inspector text at the last boundary between two instants.
             let whole = (1..same).rev().find(|k| a.seen[*k].local != a.seen[k - 1].local);
             let Some(k) = whole else { continue };
-            let knows = |run: &Run, eyes: &Eyes| {
+            let knows = |run: &Run, eyes: &Perspective| {
                 narrate::knows_itself(run, eyes, Some(eyes.seen[k - 1].since)).lines
             };
             assert_eq!(knows(&one, &a), knows(&other, &b), "{hint}");
@@ -163,7 +164,7 @@ fn every_mark_of_a_foggy_picture_lies_in_it_and_names_something_seen() {
     for seed in seeds(40) {
         let Some((run, _)) = pair(seed) else { continue };
         for lane in 0..run.names().nodes.len() as u16 {
-            let eyes = Eyes::of(&run, ProcId(lane));
+            let eyes = Perspective::of(&run, ProcId(lane));
             for width in [340, 800] {
                 let picture = through_eyes(&run, eyes.node, &eyes.seen, width);
                 for mark in &picture.marks {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::support::{Draws, random_case, random_edit, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{Action, Run, Whom, event, parse_edit};
+use lockscope::run::{EditKind, Run, StopTarget, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
 
@@ -138,24 +138,26 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
             let event = run.record.event(id);
             let is = |kinds: &[&str]| kinds.contains(&event::kind(event));
             let right = match &edit.action {
-                Action::Halt(whom, _, span) => {
+                EditKind::Halt(whom, _, span) => {
                     let who = run.names().find(whom.node()) == Some(event.node);
                     who && match (whom, &event.what) {
-                        (Whom::Process(how, _), What::Halt(halt, d)) => (how, span) == (halt, d),
-                        (Whom::Task(..), What::PauseTask(_, d)) => span == d,
+                        (StopTarget::Process(how, _), What::Halt(halt, d)) => {
+                            (how, span) == (halt, d)
+                        }
+                        (StopTarget::Task(..), What::PauseTask(_, d)) => span == d,
                         _ => false,
                     }
                 }
-                Action::Clock(..) | Action::Rate(..) => is(&["clock"]),
-                Action::Cut(..) => is(&["cut"]),
-                Action::Heal(..) => is(&["heal"]),
-                Action::Crash(..) => is(&["crash"]),
-                Action::Restart(..) => is(&["restart", "start"]),
-                Action::Drop(..) | Action::Delay(..) | Action::Duplicate(..) => {
+                EditKind::Clock(..) | EditKind::Rate(..) => is(&["clock"]),
+                EditKind::Cut(..) => is(&["cut"]),
+                EditKind::Heal(..) => is(&["heal"]),
+                EditKind::Crash(..) => is(&["crash"]),
+                EditKind::Restart(..) => is(&["restart", "start"]),
+                EditKind::Drop(..) | EditKind::Delay(..) | EditKind::Duplicate(..) => {
                     matches!(event.what, What::Send(..))
                 }
-                Action::Set(..) => is(&["set"]),
-                Action::Send(..) | Action::FailOver(..) | Action::Evict(..) => is(&["hand"]),
+                EditKind::Set(..) => is(&["set"]),
+                EditKind::Send(..) | EditKind::FailOver(..) | EditKind::Evict(..) => is(&["hand"]),
             };
             assert!(right, "{edit}: {event:?}; {}", replay("an_edit_knows", seed));
         }
@@ -256,7 +258,7 @@ fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
         // service, only a release breaks a promise. That release is careless, or it is the client's
         // own old release arriving after its new grant. A double grant requires a broken promise.
         let touched = run.compiled.edits.iter().any(|e| {
-            matches!(&e.action, Action::Clock(n, ..) | Action::Rate(n, ..) if n == "lock-service")
+            matches!(&e.action, EditKind::Clock(n, ..) | EditKind::Rate(n, ..) if n == "lock-service")
         });
         for finding in &run.judgement.findings {
             if let (Finding::Broken { event, .. }, false) = (finding, touched) {

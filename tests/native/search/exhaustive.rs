@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::support::{Case, Draws, busy, race, seeds, transfer};
 use lockscope::judge::{Testimony, Verdict};
 use lockscope::run::{NodeKind, Run, compile, event};
-use lockscope::search::{Aim, CHECKS, Proof};
+use lockscope::search::{CHECKS, ExhaustiveSearch, SearchGoal};
 use lockscope::sim::{Micros, What};
 use lockscope::systems::Registry;
 
@@ -14,9 +14,9 @@ fn compiled(case: &Case, edits: &[String]) -> Run {
     Run::of(compile(&case.scenario, edits, &Registry::standard()).expect("it compiles"))
 }
 
-fn proof(case: &Case, aim: Aim) -> Proof {
+fn proof(case: &Case, aim: SearchGoal) -> ExhaustiveSearch {
     let compile = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
-    let mut proof = Proof::new(&compile, &case.edits, aim).expect("the case compiles");
+    let mut proof = ExhaustiveSearch::new(&compile, &case.edits, aim).expect("the case compiles");
     proof.finish();
     proof
 }
@@ -147,7 +147,7 @@ fn the_counts_equal_those_of_trying_every_length() {
         ("transfer", transfer(), 25, 12_000),
         ("heartbeat", heartbeat(), 25, 6_000),
     ] {
-        let proof = proof(&case, Aim::Harm);
+        let proof = proof(&case, SearchGoal::Harm);
         let plain: Vec<String> = Vec::new();
         let (count, rows) = brute_force(&case, &plain, grid, longest);
         let places = instructions(&case, &plain);
@@ -164,7 +164,7 @@ fn the_counts_equal_those_of_trying_every_length() {
 #[test]
 fn every_schedule_replays_from_its_edits_to_what_was_counted() {
     for case in [race(), transfer(), heartbeat()] {
-        let proof = proof(&case, Aim::Harm);
+        let proof = proof(&case, SearchGoal::Harm);
         for (index, row) in proof.rows.iter().enumerate() {
             let mut kinds = [0; 5];
             let mut harmful = 0;
@@ -191,7 +191,7 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
         let mut case = busy(&mut draws).until("9s");
         case.scenario.clients.remove("client-c");
         let mut known: BTreeMap<usize, BTreeSet<Vec<String>>> = BTreeMap::new();
-        let proof = proof(&case, Aim::Harm);
+        let proof = proof(&case, SearchGoal::Harm);
         let longest = |place: usize| {
             let here = proof.schedules.iter().filter(|s| s.place == place);
             here.map(|s| s.span.1.0).max().unwrap_or(1)
@@ -237,7 +237,7 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
 fn a_token_does_not_keep_a_transfer_in_one_piece() {
     // The resource accepts A's first write and rejects the late second one. Half the transfer is
     // applied.
-    let proof = proof(&transfer(), Aim::Harm);
+    let proof = proof(&transfer(), SearchGoal::Harm);
     let by = |check: &str| proof.rows.iter().position(|r| r.check == check).expect("it is there");
     let (none, token) = (&proof.rows[by("none")], &proof.rows[by("token")]);
     assert!(none.harmful > token.harmful && token.harmful > 0);
@@ -262,7 +262,7 @@ fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
         .invariant("x == 6 + done")
         .client("client-a", "0s", work)
         .client("client-b", "300ms", work);
-    let found = proof(&unlocked, Aim::Harm);
+    let found = proof(&unlocked, SearchGoal::Harm);
     let plain = |check: &str| {
         let row = found.rows.iter().position(|row| row.check == check).expect("it is there");
         let harm = found.rows[row].plain.expect("it is judged").harm;
@@ -273,14 +273,14 @@ fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
     assert!(plain("none") && !plain("version"));
     let said = lockscope::narrate::without_pause(&found).expect("it is judged");
     assert!(said.contains("harm is done already where the resource checks nothing"), "{said}");
-    let said = lockscope::narrate::without_pause(&proof(&race(), Aim::Harm));
+    let said = lockscope::narrate::without_pause(&proof(&race(), SearchGoal::Harm));
     assert_eq!(said.as_deref(), Some("Without a pause no harm is done."));
 }
 
 #[test]
 fn pauses_of_the_variant_are_left_out_and_its_own_check_has_a_row() {
     let case = race().edits("set resource.check token-once; at 2s cut client-b resource for 1s");
-    let proof = proof(&case, Aim::Overlap);
+    let proof = proof(&case, SearchGoal::Overlap);
     assert_eq!((proof.left_out, proof.rows.len()), (1, CHECKS.len() + 1));
     assert_eq!(proof.rows[proof.own].check, "token-once");
     let met = proof.rows[proof.own].first_met.expect("two clients can believe at once");
@@ -295,14 +295,15 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
     let case = race();
     let compile = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
     let bounded = |most: u32| {
-        let mut proof = Proof::new(&compile, &case.edits, Aim::Harm).expect("the case compiles");
+        let mut proof = ExhaustiveSearch::new(&compile, &case.edits, SearchGoal::Harm)
+            .expect("the case compiles");
         proof.most = most;
         proof.finish();
         proof
     };
     let whole = bounded(lockscope::search::MOST_WORK);
     assert_eq!((whole.untried_places, whole.untried_schedules), (0, 0));
-    let said = |proof: &Proof| lockscope::narrate::bounds(proof).join(" ");
+    let said = |proof: &ExhaustiveSearch| lockscope::narrate::bounds(proof).join(" ");
     assert!(!said(&whole).contains("not tried:"), "{}", said(&whole));
     let mut fewer = 0;
     for most in [u32::try_from(whole.work).expect("it is small") / 3, 4_000, 2_000] {
@@ -340,16 +341,16 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
         .set("link.delay", "10ms")
         .until("28s");
     let whole = "drop client-a>resource#9999";
-    let short = proof(&case, Aim::Harm);
+    let short = proof(&case, SearchGoal::Harm);
     let case = case.edits(whole);
-    let long = proof(&case, Aim::Harm);
+    let long = proof(&case, SearchGoal::Harm);
     assert!(short.period == Some(Micros::from_secs(1)) && long.period.is_none());
     assert!(!short.exhausted && !long.exhausted && short.places == long.places);
     assert!(10 * short.work < 9 * long.work, "{} {}", short.work, long.work);
     let mut harmful = 0;
     for (a, b) in short.rows.iter().zip(&long.rows) {
         assert_eq!(a.kinds.map(|n| n > 0), b.kinds.map(|n| n > 0), "{}", a.check);
-        let first = |proof: &Proof, row: &lockscope::search::Row| {
+        let first = |proof: &ExhaustiveSearch, row: &lockscope::search::CheckResult| {
             row.first.map(|first| (proof.schedules[first].place, proof.schedules[first].length))
         };
         assert_eq!(first(&short, a), first(&long, b), "{}", a.check);
@@ -357,7 +358,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
     }
     assert!(harmful > 0, "it is to be seen in something");
     // Both searches find the same verdicts for every instruction.
-    let outcomes = |proof: &Proof, scenario: &lockscope::run::Scenario| {
+    let outcomes = |proof: &ExhaustiveSearch, scenario: &lockscope::run::Scenario| {
         let mut found: BTreeSet<(usize, bool, String)> = BTreeSet::new();
         for (index, schedule) in proof.schedules.iter().enumerate() {
             let edits = proof.edits(index, 0);

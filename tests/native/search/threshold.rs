@@ -3,7 +3,7 @@
 
 use crate::support::{Draws, race, released, seeds};
 use lockscope::run::{Run, compile, event};
-use lockscope::search::{Goal, NoEdge, knife_edge};
+use lockscope::search::{Goal, NoThreshold, knife_edge};
 use lockscope::systems::Registry;
 
 #[test]
@@ -54,8 +54,8 @@ fn there_is_no_edge_behind_a_check_and_none_without_a_pause() {
     let case = race().edits("set resource.check token").edits("set resource.reads token");
     let compiled = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
     let find = |index, goal| knife_edge(&compiled, &case.edits, index, goal);
-    assert!(matches!(find(0, Goal::Harm), Err(NoEdge::Never(_))));
-    assert_eq!(find(1, Goal::Harm).unwrap_err(), NoEdge::NoLength);
+    assert!(matches!(find(0, Goal::Harm), Err(NoThreshold::Never(_))));
+    assert_eq!(find(1, Goal::Harm).unwrap_err(), NoThreshold::NoLength);
     // A stale write still occurs with the check. The resource rejects it once it has seen the newer
     // token.
     let stale = find(0, Goal::Stale).expect("there is an edge");
@@ -80,7 +80,7 @@ fn a_length_that_does_harm_on_screen_is_never_denied() {
             let run = Run::of(compiled(&edits).expect("it compiles"));
             for index in 0..edits.len() {
                 let found = knife_edge(&compiled, &edits, index, Goal::Harm);
-                let denied = matches!(found, Err(NoEdge::Never(_)));
+                let denied = matches!(found, Err(NoThreshold::Never(_)));
                 assert!(!denied || !run.judgement.verdict.harmed(), "{name} {}", variant.name);
                 harmful += usize::from(found.is_ok());
             }

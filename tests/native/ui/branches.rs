@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::support::released;
 use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
-use lockscope::run::{Course, MOST_EDITS, Parting, Span, event};
+use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::announcer::Wish;
 use lockscope::ui::state::comparison::{Against, Versus};
@@ -15,7 +15,7 @@ use lockscope::ui::state::saved_work::Kept;
 use lockscope::ui::state::{Action, Place, State};
 use lockscope::ui::strings;
 
-const LENGTH: Number = Number { edit: 0, span: Span::Length };
+const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 
 fn race() -> Lesson {
     released("05-lease-expiration")
@@ -89,7 +89,7 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
     let nudged = after(state.clone(), (0..5).map(|_| Action::Nudge(LENGTH, 100_000)));
     assert_eq!(nudged.kept.branches.list().len(), 2);
     // Nudging another number starts a new branch. So does a nudge after any other action.
-    let start = Number { edit: 0, span: Span::Moment };
+    let start = Number { edit: 0, span: EditNumber::Moment };
     let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
     assert_eq!(other.kept.branches.list().len(), 3);
     let grip = state.grips().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
@@ -128,8 +128,8 @@ fn a_verdict_is_told_only_of_what_was_seen() {
 #[test]
 fn a_branch_whose_run_is_gone_says_so_and_stays() {
     let mut kept = Kept::default();
-    let gone = Course { variant: "no-such".into(), ..Course::default() };
-    let bad = Course {
+    let gone = RunKey { variant: "no-such".into(), ..RunKey::default() };
+    let bad = RunKey {
         variant: "base".into(),
         edits: Rc::new(vec!["at 3s crush client-a".into()]),
         seed: None,
@@ -205,7 +205,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     // Runs with the same nodes but different programs also diverge.
     let other = after(open(), [Action::Variant(2)]);
     let mine = open();
-    assert!(Parting::of(&mine.show.run, &other.show.run).is_some());
+    assert!(Divergence::of(&mine.show.run, &other.show.run).is_some());
 }
 
 #[test]
@@ -229,7 +229,7 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     let own = fixed.edits.clone();
     let name = |edits: &[&str]| {
         let edits = Rc::new(edits.iter().map(|e| e.to_string()).collect());
-        let course = Course { edits, ..fixed.course() };
+        let course = RunKey { edits, ..fixed.course() };
         lockscope::ui::state::branches::name_of(&fixed.lesson, &course)
     };
     let [one, two] = [own[0].as_str(), own[1].as_str()];

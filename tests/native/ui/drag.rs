@@ -4,8 +4,8 @@
 use crate::support::released;
 use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
-use lockscope::run::Span;
-use lockscope::search::{Goal, NoEdge};
+use lockscope::run::EditNumber;
+use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::announcer::Wish;
 use lockscope::ui::state::drag::{Grip, Number, in_seconds, seconds};
@@ -13,8 +13,8 @@ use lockscope::ui::state::faults::Fault;
 use lockscope::ui::state::threshold::Found;
 use lockscope::ui::state::{Action, Place, State};
 
-const LENGTH: Number = Number { edit: 0, span: Span::Length };
-const START: Number = Number { edit: 0, span: Span::Moment };
+const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
+const START: Number = Number { edit: 0, span: EditNumber::Moment };
 
 fn race_lesson() -> Lesson {
     released("05-lease-expiration")
@@ -230,7 +230,7 @@ fn behind_the_check_harm_comes_only_between_too_late_and_rejected() {
     assert!(found.pictures(430).is_some());
     // An edit without a duration has no threshold and no run to open.
     let none = Found::of(&fixed, 1).expect("an answer");
-    assert!(matches!(none.no_harm, Some(NoEdge::NoLength)));
+    assert!(matches!(none.no_harm, Some(NoThreshold::NoLength)));
     assert!(none.edge.is_none() && none.pictures(430).is_none() && none.place(true).is_none());
 }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::support::storage::Browser;
 use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Lesson, Level};
-use lockscope::run::{Course, MOST_EDITS, MOST_UNNAMED};
+use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
 use lockscope::ui::state::saved_store::{Came, KEY, Keeping, Memory, OLD_KEY, Shelf};
 use lockscope::ui::state::saved_work::{Kept, Undo};
@@ -370,8 +370,8 @@ impl Tab {
         self.seen.entry(self.lesson).or_default().extend(ids);
     }
 
-    fn course(&self) -> Course {
-        Course { variant: "base".into(), seed: None, edits: Rc::new(self.edits.clone()) }
+    fn course(&self) -> RunKey {
+        RunKey { variant: "base".into(), seed: None, edits: Rc::new(self.edits.clone()) }
     }
 
     /// Changes the edits, as a learner does.
@@ -505,7 +505,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
         for n in from..from + MOST_UNNAMED - 10 {
             let edits = Rc::new(vec![format!("at {n}s crash client-a")]);
             kept.branches.visit(
-                &Course { variant: "base".into(), seed: None, edits },
+                &RunKey { variant: "base".into(), seed: None, edits },
                 None,
                 Micros::ZERO,
             );

@@ -1,12 +1,12 @@
 //! The judge's end-of-run pass: closes open intervals and sums up durations.
 
-use super::Bench;
+use super::Judge;
 use crate::judge::spans::{Span, total, union, without};
 use crate::judge::testimony::{Ask, LockId, TruthEnd};
 use crate::judge::verdict::{Finding, Judgement, Orphaned, Stall};
 use crate::sim::{EventId, Micros, ProcId, Table, sort, sort_by_key};
 
-impl Bench {
+impl Judge {
     /// Finishes the judgement: cuts open intervals at `end` and sums up durations.
     pub fn close(mut self, end: Micros) -> Judgement {
         let last = EventId(self.heard);

@@ -1,12 +1,12 @@
 //! Judges reads and writes at the protected resource: finds stale attempts and harm.
 
-use super::Bench;
+use super::Judge;
 use crate::judge::history::Effect;
 use crate::judge::testimony::{Cells, Operation, Rejection, Section, Testimony, Unmet, Write};
 use crate::judge::verdict::Finding;
 use crate::sim::{EventId, Micros, MsgId, Outcome};
 
-impl Bench {
+impl Judge {
     pub(super) fn at_resource(
         &mut self,
         id: EventId,

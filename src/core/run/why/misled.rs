@@ -49,7 +49,7 @@ pub fn lag(run: &Run, id: EventId) -> Option<Lag> {
 
 /// The queue listing that made a client wrongly assume that it held a lock.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Look {
+pub struct MisreadQueue {
     /// The client's request to list the queue.
     pub asked: EventId,
     /// The client's own entry at that time.
@@ -65,7 +65,7 @@ pub fn is_presumed(run: &Run, id: EventId) -> bool {
 }
 
 /// The queue as a client saw it when it assumed a lock that another client held.
-pub fn look(run: &Run, id: EventId) -> Option<Look> {
+pub fn look(run: &Run, id: EventId) -> Option<MisreadQueue> {
     let event = run.record.events.get(id.0 as usize)?;
     let Testimony::Grant { lock, client, .. } = event.note()? else { return None };
     if *client != event.node {
@@ -83,5 +83,5 @@ pub fn look(run: &Run, id: EventId) -> Option<Look> {
     })?;
     let own = *seats.iter().find(|seat| seat.client == *client && !seat.holds)?;
     let first = *seats.iter().find(|seat| seat.holds)?;
-    Some(Look { asked, own, first })
+    Some(MisreadQueue { asked, own, first })
 }

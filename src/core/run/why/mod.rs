@@ -10,7 +10,7 @@ mod misled;
 mod refusal;
 mod since;
 
-pub use misled::{Lag, Look, is_presumed, lag, look};
+pub use misled::{Lag, MisreadQueue, is_presumed, lag, look};
 pub use refusal::{put_off, refused};
 pub use since::forgotten;
 
@@ -29,7 +29,7 @@ const BEFORE_GAP: usize = 3;
 
 /// The explanation of an event, starting at its first cause.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Steps {
+pub struct CauseChain {
     /// The events that a reader needs, in order; the last one is the event itself.
     pub events: Vec<EventId>,
     /// The number of steps omitted after the first few.
@@ -73,8 +73,8 @@ pub fn thread(run: &Run, id: EventId) -> Vec<EventId> {
 
 /// Selects the key events of a causal chain: its start, decisions, faults and the last event's
 /// immediate causes.
-pub fn steps(run: &Run, thread: &[EventId]) -> Steps {
-    let Some(last) = thread.last().copied() else { return Steps::default() };
+pub fn steps(run: &Run, thread: &[EventId]) -> CauseChain {
+    let Some(last) = thread.last().copied() else { return CauseChain::default() };
     let at_once = at_once(run, last);
     let weighs = |id: &EventId, least| event::weight(run.record.event(*id)) >= least;
     let first = thread.iter().position(|id| weighs(id, Weight::Step));
@@ -96,7 +96,7 @@ pub fn steps(run: &Run, thread: &[EventId]) -> Steps {
     if left_out > 0 {
         events.drain(BEFORE_GAP..BEFORE_GAP + left_out);
     }
-    Steps { events, left_out }
+    CauseChain { events, left_out }
 }
 
 /// Whether an event is external to all programs, such as a fault.

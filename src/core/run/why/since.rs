@@ -8,7 +8,7 @@
 
 use super::Walk;
 use crate::judge::{
-    Ask, BeliefEnd, Grant, LockId, Operation, SessionState, Standing, Testimony, Token, TruthEnd,
+    Ask, BeliefEnd, Grant, LockId, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd,
 };
 use crate::run::run::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, What};
@@ -135,7 +135,7 @@ impl Walk<'_> {
     /// The action that last set its timer explains nothing.
     pub(super) fn counts_since(&self, heard: Micros) -> Vec<EventId> {
         let begins = |e: &Event<Testimony>| {
-            e.at == heard && matches!(e.note(), Some(Testimony::Stand(Standing::Leads(_))))
+            e.at == heard && matches!(e.note(), Some(Testimony::Stand(ServerRole::Leads(_))))
         };
         self.last(self.event.node, begins).into_iter().collect()
     }

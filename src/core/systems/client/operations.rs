@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::judge::{CellId, Cells, LockId, Mode};
-use crate::sim::{Expr, Instr, Line, LineError, Micros, Names, Scanner, local_name};
+use crate::sim::{Expr, Instr, Line, LineError, LocalNames, Micros, Scanner, local_name};
 use crate::systems::Vocabulary;
 use crate::systems::resource::Condition;
 
@@ -131,7 +131,7 @@ const WORDS: [&str; 26] = [
 /// A syntax error, with the found and expected text and the position in the line.
 pub fn parse_word(
     s: &mut Scanner<'_>,
-    names: &mut Names,
+    names: &mut LocalNames,
     vocabulary: &mut Vocabulary,
 ) -> Result<Op, LineError> {
     let word = s.peek_text();
@@ -276,7 +276,7 @@ fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId,
 /// condition is an expression over the same resource's cells and the client's locals.
 fn condition(
     s: &mut Scanner<'_>,
-    names: &Names,
+    names: &LocalNames,
     vocabulary: &Vocabulary,
     cell: CellId,
 ) -> Result<Condition, LineError> {

@@ -8,7 +8,7 @@ use super::server::Server;
 use super::session_tracker::Tracker;
 use super::tree::Session;
 use super::txn::{Asker, Deed, Txn, zxid};
-use crate::judge::{Ballot, Standing, Testimony};
+use crate::judge::{Ballot, ServerRole, Testimony};
 use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
 use crate::systems::Locks;
 use crate::systems::consensus::{Link, Peer, Role, Stamp};
@@ -109,9 +109,9 @@ impl Server {
     fn say_standing(&self, cx: &mut Cx<'_, Locks>, role: Role) {
         let lane = |peer: Peer| self.start.servers.get(usize::from(peer.0)).copied();
         let standing = match role {
-            Role::Leading => Standing::Leads(self.member.next().map_or(0, |next| next.term)),
-            Role::Following(leader) => lane(leader).map_or(Standing::Seeks, Standing::Follows),
-            Role::Looking => Standing::Seeks,
+            Role::Leading => ServerRole::Leads(self.member.next().map_or(0, |next| next.term)),
+            Role::Following(leader) => lane(leader).map_or(ServerRole::Seeks, ServerRole::Follows),
+            Role::Looking => ServerRole::Seeks,
         };
         if self.start.servers.len() > 1 {
             cx.note(Testimony::Stand(standing));
