@@ -1,7 +1,7 @@
 //! Builds links from a rule to its evidence pages.
 
 use crate::run::RuleRef;
-use crate::systems::Steps;
+use crate::systems::TranscriptSteps;
 
 /// A rule's anchor on the evidence index: the rule set's name and the rule's number.
 pub fn anchor(ground: &RuleRef) -> String {
@@ -9,7 +9,7 @@ pub fn anchor(ground: &RuleRef) -> String {
 }
 
 /// Formats a transcript's name and step range.
-pub fn whereabouts(steps: &Steps) -> String {
+pub fn whereabouts(steps: &TranscriptSteps) -> String {
     let name = steps.transcript.rsplit('/').next().unwrap_or_default().replace('_', " ");
     match (steps.first, steps.last) {
         (first, last) if first == last => format!("{name}, step {first}"),

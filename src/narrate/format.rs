@@ -3,7 +3,7 @@
 use crate::judge::Token;
 use crate::run::Names;
 use crate::sim::{Halt, Micros};
-use crate::systems::{Body, Figures};
+use crate::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
@@ -21,11 +21,11 @@ pub fn carried(names: &Names, body: &Body) -> Option<String> {
     body.token.map(|token| if among { change(names, token.0) } else { figure(names, token) })
 }
 
-fn written(figures: Figures, number: i64) -> String {
+fn written(figures: NumberFormat, number: i64) -> String {
     match figures {
-        Figures::Decimal => number.to_string(),
-        Figures::Hex => hex(number),
-        Figures::Pair => format!("{}:{}", number >> 32, number & i64::from(u32::MAX)),
+        NumberFormat::Decimal => number.to_string(),
+        NumberFormat::Hex => hex(number),
+        NumberFormat::Pair => format!("{}:{}", number >> 32, number & i64::from(u32::MAX)),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::run::{NodeKind, Run};
 use crate::sim::{
     ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, What, World, sort_by_key,
 };
-use crate::systems::{Fact, Figures, Locks, ON_DISK, Piece};
+use crate::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece};
 
 /// The key of the row that shows the state of a client's main program.
 pub const PROGRAM: &str = "program";
@@ -352,7 +352,7 @@ impl Teller<'_> {
     /// Formats a standalone token. A token shown as a pair also gets its integer value.
     fn with_number(&self, figure: String, number: i64) -> String {
         match self.run.names().figures {
-            Figures::Pair => format!("{figure} = {number}"),
+            NumberFormat::Pair => format!("{figure} = {number}"),
             _ => figure,
         }
     }

@@ -6,8 +6,8 @@
 use super::command_table::{Known, known};
 use crate::sim::ProcId;
 use crate::systems::redis::{
-    Bounds, Call, Command, Fsync, Life, Notify, Only, Policy, Refusal, Script, SetCommand,
-    SetReply, Setting, Text, Version, default_save,
+    Bounds, Command, ConfigParameter, Fsync, Lifetime, Notify, Policy, Refusal, Script, ScriptCall,
+    SetCommand, SetCondition, SetReply, Text, Version, default_save,
 };
 
 /// A command, or the name of an unmodelled feature.
@@ -39,7 +39,7 @@ struct Reader<'a> {
 
 /// The parsed options of `SET` or `GETEX`.
 struct Options {
-    only: Only,
+    only: SetCondition,
     /// The expiry keyword, and the index of its number.
     unit: Option<String>,
     place: usize,
@@ -48,13 +48,13 @@ struct Options {
 
 impl Options {
     fn may_compare(&self, known: bool) -> bool {
-        known && self.only == Only::Always
+        known && self.only == SetCondition::Always
     }
 
-    fn life(&self, reader: &Reader<'_>) -> Result<Life, Refusal> {
+    fn life(&self, reader: &Reader<'_>) -> Result<Lifetime, Refusal> {
         match self.unit.as_deref() {
-            None | Some("PERSIST") => Ok(Life::Forever),
-            Some("KEEPTTL") => Ok(Life::Kept),
+            None | Some("PERSIST") => Ok(Lifetime::Forever),
+            Some("KEEPTTL") => Ok(Lifetime::Kept),
             Some(unit) => reader.life_of(unit, self.place),
         }
     }
@@ -98,15 +98,15 @@ impl Reader<'_> {
             "GET" => Ok(Command::Get(key)),
             "MGET" => Ok(Command::GetMany(texts(self.args))),
             "SET" => settle(self.set()),
-            "SETNX" => Ok(self.set_as(1, Only::Absent, Life::Forever, SetReply::Count)),
-            "GETSET" => Ok(self.set_as(1, Only::Always, Life::Forever, SetReply::Old)),
+            "SETNX" => Ok(self.set_as(1, SetCondition::Absent, Lifetime::Forever, SetReply::Count)),
+            "GETSET" => Ok(self.set_as(1, SetCondition::Always, Lifetime::Forever, SetReply::Old)),
             "SETEX" | "PSETEX" => self.set_with_life(),
             "MSET" | "MSETNX" => self.set_many(),
             "GETDEL" => Ok(Command::GetDel(key)),
             "GETEX" => settle(self.get_and_expire(key)),
             "APPEND" => Ok(Command::Append(key, self.text(1))),
             "DEL" | "UNLINK" => Ok(Command::Del(texts(self.args))),
-            "DELIFEQ" => Ok(Command::DelIf(key, Only::Equal(self.text(1)))),
+            "DELIFEQ" => Ok(Command::DelIf(key, SetCondition::Equal(self.text(1)))),
             "DELEX" => self.delete_if(key),
             "EXISTS" | "TOUCH" => Ok(Command::Exists(texts(self.args))),
             "TTL" => Ok(Command::Left { key, seconds: true, absolute: false }),
@@ -147,7 +147,7 @@ impl Reader<'_> {
         })
     }
 
-    fn set_as(&self, value: usize, only: Only, life: Life, reply: SetReply) -> Command {
+    fn set_as(&self, value: usize, only: SetCondition, life: Lifetime, reply: SetReply) -> Command {
         let (key, value) = (self.key(), self.text(value));
         Command::Set(Box::new(SetCommand { key, value, only, life, reply }))
     }
@@ -155,7 +155,8 @@ impl Reader<'_> {
     fn set_with_life(&self) -> Parsed {
         let unit = if self.name == "SETEX" { "EX" } else { "PX" };
         settle(
-            self.life_of(unit, 1).map(|life| self.set_as(2, Only::Always, life, SetReply::Plain)),
+            self.life_of(unit, 1)
+                .map(|life| self.set_as(2, SetCondition::Always, life, SetReply::Plain)),
         )
     }
 
@@ -167,18 +168,18 @@ impl Reader<'_> {
             [key, value] => Some((Text::new(key), Text::new(value))),
             _ => None,
         });
-        let only = if self.name == "MSETNX" { Only::Absent } else { Only::Always };
+        let only = if self.name == "MSETNX" { SetCondition::Absent } else { SetCondition::Always };
         Ok(Command::SetMany(pairs.collect(), only))
     }
 
     /// Parses the expiry at index `place`. `unit` is `EX`, `PX`, `EXAT` or `PXAT`.
-    fn life_of(&self, unit: &str, place: usize) -> Result<Life, Refusal> {
+    fn life_of(&self, unit: &str, place: usize) -> Result<Lifetime, Refusal> {
         let count = number(self.args.get(place).copied().unwrap_or_default())?;
         let seconds = unit.starts_with('E');
         let ms = if seconds { count.checked_mul(1_000) } else { Some(count) };
         match ms {
-            Some(ms) if ms > 0 && unit.ends_with("AT") => Ok(Life::Until(ms)),
-            Some(ms) if ms > 0 => Ok(Life::For(ms)),
+            Some(ms) if ms > 0 && unit.ends_with("AT") => Ok(Lifetime::Until(ms)),
+            Some(ms) if ms > 0 => Ok(Lifetime::For(ms)),
             _ => Err(Refusal::ExpireTime),
         }
     }
@@ -194,7 +195,7 @@ impl Reader<'_> {
     fn options(&self, from: usize) -> Result<Options, Refusal> {
         let sets = self.name == "SET";
         let mut options =
-            Options { only: Only::Always, unit: None, place: 0, reply: SetReply::Plain };
+            Options { only: SetCondition::Always, unit: None, place: 0, reply: SetReply::Plain };
         let mut place = from;
         while place < self.args.len() {
             let word = self.word(place);
@@ -202,11 +203,15 @@ impl Reader<'_> {
             // An option may repeat, and the last one wins. Different options exclude each other.
             let free = options.unit.as_ref().is_none_or(|unit| *unit == word);
             match word.as_str() {
-                "NX" if sets && matches!(options.only, Only::Always | Only::Absent) => {
-                    options.only = Only::Absent;
+                "NX" if sets
+                    && matches!(options.only, SetCondition::Always | SetCondition::Absent) =>
+                {
+                    options.only = SetCondition::Absent;
                 }
-                "XX" if sets && matches!(options.only, Only::Always | Only::Present) => {
-                    options.only = Only::Present;
+                "XX" if sets
+                    && matches!(options.only, SetCondition::Always | SetCondition::Present) =>
+                {
+                    options.only = SetCondition::Present;
                 }
                 "GET" if sets => options.reply = SetReply::Old,
                 "KEEPTTL" if sets && free => options.unit = Some(word),
@@ -217,13 +222,13 @@ impl Reader<'_> {
                 }
                 "IFEQ" if sets && more && options.may_compare(self.version.compares()) => {
                     place += 1;
-                    options.only = Only::Equal(self.text(place));
+                    options.only = SetCondition::Equal(self.text(place));
                 }
                 "IFNE"
                     if sets && more && options.may_compare(self.version.since(804, u16::MAX)) =>
                 {
                     place += 1;
-                    options.only = Only::Unequal(self.text(place));
+                    options.only = SetCondition::Unequal(self.text(place));
                 }
                 _ => return Err(Refusal::Syntax),
             }
@@ -246,8 +251,8 @@ impl Reader<'_> {
     fn delete_if(&self, key: Text) -> Parsed {
         match (self.word(1).as_str(), self.args.len()) {
             ("", 1) => Ok(Command::Del(vec![key])),
-            ("IFEQ", 3) => Ok(Command::DelIf(key, Only::Equal(self.text(2)))),
-            ("IFNE", 3) => Ok(Command::DelIf(key, Only::Unequal(self.text(2)))),
+            ("IFEQ", 3) => Ok(Command::DelIf(key, SetCondition::Equal(self.text(2)))),
+            ("IFNE", 3) => Ok(Command::DelIf(key, SetCondition::Unequal(self.text(2)))),
             ("IFDEQ" | "IFDNE", 3) => Err("DELEX by digest".into()),
             _ => wrong(Refusal::Syntax),
         }
@@ -273,7 +278,7 @@ impl Reader<'_> {
         let seconds = !self.name.starts_with('P');
         let ms = if seconds { count.checked_mul(1_000) } else { Some(count) };
         let ms = ms.ok_or(Refusal::ExpireTime)?;
-        let life = if self.name.ends_with("AT") { Life::Until(ms) } else { Life::For(ms) };
+        let life = if self.name.ends_with("AT") { Lifetime::Until(ms) } else { Lifetime::For(ms) };
         Ok(Command::Expire { key, life, only })
     }
 
@@ -318,7 +323,7 @@ impl Reader<'_> {
             Ok(_) => return fails(Refusal::Arguments),
         };
         let (keys, args) = rest.split_at(keys);
-        let call = Call { keys: texts(keys), args: texts(args) };
+        let call = ScriptCall { keys: texts(keys), args: texts(args) };
         if self.name == "EVALSHA" {
             return Ok(Command::EvalSha(Script::of_sha(script), call));
         }
@@ -467,7 +472,7 @@ impl Reader<'_> {
 
 /// Parses a server setting. Returns `None` if unmodelled, and an error if the server would refuse
 /// the value. Some known settings have no effect here.
-pub fn setting(name: &str, value: &str) -> Option<Result<Option<Setting>, ()>> {
+pub fn setting(name: &str, value: &str) -> Option<Result<Option<ConfigParameter>, ()>> {
     let count = || value.parse::<i64>().ok().filter(|n| *n >= 0).ok_or(());
     let yes = || match value.to_ascii_lowercase().as_str() {
         "yes" => Ok(true),
@@ -476,30 +481,34 @@ pub fn setting(name: &str, value: &str) -> Option<Result<Option<Setting>, ()>> {
     };
     let setting = match name {
         "notify-keyspace-events" => {
-            Notify::parse(value).map(Setting::NotifyKeyspaceEvents).ok_or(())
+            Notify::parse(value).map(ConfigParameter::NotifyKeyspaceEvents).ok_or(())
         }
-        "min-replicas-to-write" | "min-slaves-to-write" => count().map(Setting::MinReplicasToWrite),
-        "min-replicas-max-lag" | "min-slaves-max-lag" => count().map(Setting::MinReplicasMaxLag),
-        "appendonly" => yes().map(Setting::AppendOnly),
+        "min-replicas-to-write" | "min-slaves-to-write" => {
+            count().map(ConfigParameter::MinReplicasToWrite)
+        }
+        "min-replicas-max-lag" | "min-slaves-max-lag" => {
+            count().map(ConfigParameter::MinReplicasMaxLag)
+        }
+        "appendonly" => yes().map(ConfigParameter::AppendOnly),
         "appendfsync" => match value.to_ascii_lowercase().as_str() {
-            "always" => Ok(Setting::AppendFsync(Fsync::Always)),
-            "everysec" => Ok(Setting::AppendFsync(Fsync::EverySecond)),
-            "no" => Ok(Setting::AppendFsync(Fsync::No)),
+            "always" => Ok(ConfigParameter::AppendFsync(Fsync::Always)),
+            "everysec" => Ok(ConfigParameter::AppendFsync(Fsync::EverySecond)),
+            "no" => Ok(ConfigParameter::AppendFsync(Fsync::No)),
             _ => Err(()),
         },
-        "save" => save_points(value).map(Setting::Save).ok_or(()),
+        "save" => save_points(value).map(ConfigParameter::Save).ok_or(()),
         // Memory use per key is not modelled. The limit is either off or always exceeded.
         "maxmemory" => match value.parse::<i64>() {
-            Ok(bytes @ 0..=65_536) => Ok(Setting::MaxMemory(bytes)),
+            Ok(bytes @ 0..=65_536) => Ok(ConfigParameter::MaxMemory(bytes)),
             _ => return None,
         },
         "maxmemory-policy" => match value.to_ascii_lowercase().as_str() {
-            "noeviction" => Ok(Setting::MaxMemoryPolicy(Policy::NoEviction)),
+            "noeviction" => Ok(ConfigParameter::MaxMemoryPolicy(Policy::NoEviction)),
             "volatile-lru" | "volatile-lfu" | "volatile-random" | "volatile-ttl" => {
-                Ok(Setting::MaxMemoryPolicy(Policy::Volatile))
+                Ok(ConfigParameter::MaxMemoryPolicy(Policy::Volatile))
             }
             "allkeys-lru" | "allkeys-lfu" | "allkeys-random" => {
-                Ok(Setting::MaxMemoryPolicy(Policy::AllKeys))
+                Ok(ConfigParameter::MaxMemoryPolicy(Policy::AllKeys))
             }
             _ => Err(()),
         },

@@ -7,7 +7,7 @@ use crate::conformance::testbed::span;
 use crate::conformance::transcript::Step;
 use crate::sim::Micros;
 use crate::systems::redis::redlock::{drift, quorum, validity};
-use crate::systems::redis::{Command, Only, Reply, Script};
+use crate::systems::redis::{Command, Reply, Script, SetCondition};
 
 /// One client's attempts on one lock.
 #[derive(Default, Debug)]
@@ -41,7 +41,7 @@ impl Tries {
     /// A client is about to send a command.
     pub fn asks(&mut self, step: &Step, command: &Command, now: Micros) {
         if let Command::Set(set) = command
-            && set.only == Only::Absent
+            && set.only == SetCondition::Absent
         {
             let of = self.of(&step.client, &set.key.to_string());
             of.began = of.began.or(Some(now));
@@ -54,7 +54,7 @@ impl Tries {
         let Did::Answered(Said::Reply(reply)) = did else { return };
         let node = step.node.clone().unwrap_or_default();
         match (command, reply) {
-            (Command::Set(set), Reply::Word("OK")) if set.only == Only::Absent => {
+            (Command::Set(set), Reply::Word("OK")) if set.only == SetCondition::Absent => {
                 self.of(&step.client, &set.key.to_string()).votes.push(node);
             }
             (

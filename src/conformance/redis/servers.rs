@@ -5,7 +5,7 @@ use crate::conformance::protocol::NotModelled;
 use crate::conformance::testbed::{Named, Stage};
 use crate::conformance::transcript::Transcript;
 use crate::sim::{Micros, ProcId};
-use crate::systems::redis::{Persistence, Server, Setting, Start, Version, default_save};
+use crate::systems::redis::{ConfigParameter, Persistence, Server, Start, Version, default_save};
 
 /// Builds the testbed. The servers at the indexes in `replicas` replicate the first server.
 pub fn stage(
@@ -74,8 +74,8 @@ pub fn persistence(server: &str) -> Result<Persistence, NotModelled> {
             continue;
         }
         match setting(name, value) {
-            Some(Ok(Some(Setting::AppendOnly(on)))) => how.append_only = on,
-            Some(Ok(Some(Setting::AppendFsync(fsync)))) => how.fsync = fsync,
+            Some(Ok(Some(ConfigParameter::AppendOnly(on)))) => how.append_only = on,
+            Some(Ok(Some(ConfigParameter::AppendFsync(fsync)))) => how.fsync = fsync,
             Some(Ok(None)) => {}
             _ => return Err(format!("the option --{name} {value}")),
         }

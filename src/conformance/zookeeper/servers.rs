@@ -7,7 +7,7 @@ use super::roles::Sign;
 use crate::conformance::protocol::NotModelled;
 use crate::conformance::testbed::Named;
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
-use crate::systems::consensus::{Role, Timing};
+use crate::systems::consensus::{MemberRole, Timing};
 use crate::systems::zookeeper::{Server, Start};
 use crate::systems::{Body, Fact, Locks, Settings};
 
@@ -111,10 +111,10 @@ struct Shown {
 impl Shown {
     fn shows(&self) {
         self.sign.set(match self.server.role() {
-            Role::Looking => None,
-            Role::Following(_) => Some("follower"),
-            Role::Leading if self.alone => Some("standalone"),
-            Role::Leading => Some("leader"),
+            MemberRole::Looking => None,
+            MemberRole::Following(_) => Some("follower"),
+            MemberRole::Leading if self.alone => Some("standalone"),
+            MemberRole::Leading => Some("leader"),
         });
     }
 }

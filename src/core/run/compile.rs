@@ -11,8 +11,8 @@ use crate::sim::{
     Table, Task, list, sort_by_key,
 };
 use crate::systems::{
-    Client, Gateway, Kind, Locks, Op, Order, Registry, Resource, Settings, SettingsError, System,
-    Vocabulary, by_hand,
+    AdminCommand, Client, Gateway, Locks, Op, Registry, Resource, SettingKind, Settings,
+    SettingsError, System, Vocabulary, by_hand,
 };
 
 /// The position of an error in a scenario: a key path and an offset in that value.
@@ -216,7 +216,7 @@ impl Builder<'_> {
     fn unfit(&self, settings: &Settings, key: &str, text: &str) -> Option<String> {
         let spec = settings.specs().iter().find(|s| s.key == key)?;
         let clients = &self.scenario.clients;
-        if spec.kind == Kind::Client && text != "none" && !clients.contains_key(text) {
+        if spec.kind == SettingKind::Client && text != "none" && !clients.contains_key(text) {
             let known = list(["none"].into_iter().chain(clients.keys().map(String::as_str)));
             return Some(format!("found `{text}` for {key}, expected one of {known}"));
         }
@@ -599,19 +599,19 @@ impl Builder<'_> {
 }
 
 /// Returns the reason why the servers cannot execute an admin command.
-type Cannot<'a> = dyn Fn(Order) -> Option<&'static str> + 'a;
+type Cannot<'a> = dyn Fn(AdminCommand) -> Option<&'static str> + 'a;
 
 /// An edit's admin command and the nodes that it names, with the recipient last. `number` is the
 /// command's sequence number in the run.
-fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(Order, Vec<&'e str>)> {
+fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(AdminCommand, Vec<&'e str>)> {
     let id = |name: &str| names.find(name).unwrap_or(ProcId(0));
     match &edit.action {
         EditKind::FailOver(from, to, _) => {
-            Some((Order::Lead { after: id(from), number }, vec![from, to]))
+            Some((AdminCommand::Lead { after: id(from), number }, vec![from, to]))
         }
         EditKind::Evict(node, lock, _) => {
             let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
-            Some((Order::Evict(LockId(lock as u16)), vec![node]))
+            Some((AdminCommand::Evict(LockId(lock as u16)), vec![node]))
         }
         _ => None,
     }

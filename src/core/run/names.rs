@@ -2,7 +2,7 @@
 
 use crate::judge::{CellId, LockId};
 use crate::sim::{MessageInfo, ProcId};
-use crate::systems::{Body, Figures, Group, Rules, Traffic};
+use crate::systems::{Body, Group, NumberFormat, Rules, Traffic};
 
 /// The role of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,7 +64,7 @@ pub struct Names {
     /// The established term for this system's token.
     pub token_word: &'static str,
     /// How tokens are written.
-    pub figures: Figures,
+    pub figures: NumberFormat,
     /// The servers' group name, if no server grants a lock alone.
     pub group: Option<Group>,
     /// The classification of the system's messages.

@@ -11,7 +11,7 @@ use crate::sim::ProcId;
 
 /// An admin command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Order {
+pub enum AdminCommand {
     /// Failover: the receiving server replaces another server as primary.
     Lead {
         /// The server to replace.
@@ -24,12 +24,12 @@ pub enum Order {
     Evict(LockId),
 }
 
-impl Order {
+impl AdminCommand {
     /// The command's keyword in edits.
     pub const fn word(self) -> &'static str {
         match self {
-            Order::Lead { .. } => "fail-over",
-            Order::Evict(_) => "evict",
+            AdminCommand::Lead { .. } => "fail-over",
+            AdminCommand::Evict(_) => "evict",
         }
     }
 

@@ -18,15 +18,15 @@ use std::any::Any;
 use std::fmt::Debug;
 use std::rc::Rc;
 
-pub use admin::Order;
+pub use admin::AdminCommand;
 pub use client::data_flow::link_origins;
-pub use client::operations::{Op, Step, link_writes, parse_word};
-pub use client::state::Desk;
+pub use client::operations::{LockStep, Op, link_writes, parse_word};
+pub use client::state::ClientState;
 pub use client::{Client, LockClient, Requests};
 pub use lease::Lease;
 pub use resource::{Condition, Gateway, Resource, by_hand};
-pub use rules::{Basis, RESOURCE_RULES, Rule, Rules, Steps};
-pub use settings::{COMMON, Kind, Preset, Settings, SettingsError, Spec};
+pub use rules::{Basis, RESOURCE_RULES, Rule, Rules, TranscriptSteps};
+pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};
 
 use crate::judge::{CellId, LockId, Testimony, Token};
 use crate::sim::{Actor, Domain, LineError, Micros, ProcId, Scanner, Set, instead};
@@ -52,9 +52,9 @@ impl Domain for Locks {
 #[derive(Clone, Default, Debug)]
 pub struct Commons {
     /// The lock keys on each Redis server.
-    polls: redis::Polls,
+    polls: redis::RedisObserver,
     /// The queue of each lock in a ZooKeeper ensemble.
-    queues: zookeeper::Queues,
+    queues: zookeeper::QueueObserver,
 }
 
 /// A message payload: name, request number, optional token and the system's own typed content.
@@ -188,7 +188,7 @@ pub const ON_DISK: &str = "on disk";
 
 /// The display format of a number.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Figures {
+pub enum NumberFormat {
     /// `4294967300`.
     #[default]
     Decimal,
@@ -209,7 +209,7 @@ pub struct Traffic {
     /// The system's name for the change number: `zxid`, `index`.
     pub change: &'static str,
     /// The display format of the change number.
-    pub figures: Figures,
+    pub figures: NumberFormat,
     /// The system's name for one leader's tenure: `epoch`, `term`.
     pub term: &'static str,
 }
@@ -230,11 +230,11 @@ pub trait System: Sync {
         self.token_word()
     }
     /// The display format of tokens under these settings.
-    fn figures_under(&self, _settings: &Settings) -> Figures {
-        Figures::Decimal
+    fn figures_under(&self, _settings: &Settings) -> NumberFormat {
+        NumberFormat::Decimal
     }
     /// The system's own settings, in addition to [`COMMON`].
-    fn settings(&self) -> &'static [Spec];
+    fn settings(&self) -> &'static [Setting];
     /// Named bundles of settings.
     fn presets(&self) -> &'static [Preset] {
         &[]
@@ -261,10 +261,10 @@ pub trait System: Sync {
         Some("this system has no such steps")
     }
     /// The reason why the servers can never execute this admin command, or `None` if they can.
-    fn cannot(&self, _settings: &Settings, order: Order) -> Option<&'static str> {
+    fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         Some(match order {
-            Order::Lead { .. } => "there is no replica that could take a server’s place",
-            Order::Evict(_) => "its servers throw out nothing that they were told",
+            AdminCommand::Lead { .. } => "there is no replica that could take a server’s place",
+            AdminCommand::Evict(_) => "its servers throw out nothing that they were told",
         })
     }
     /// Creates the servers as (id, label, actor). The first server takes lane `first`, after all

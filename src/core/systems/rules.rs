@@ -46,7 +46,7 @@ pub struct Rule {
     /// The citation. For recordings, the servers that were recorded.
     pub place: &'static str,
     /// The recorded steps that show the rule.
-    pub steps: &'static [Steps],
+    pub steps: &'static [TranscriptSteps],
     /// The parts of a run that depend on the rule. An entry is one of:
     ///
     /// - an event kind (`expire`)
@@ -71,7 +71,7 @@ pub struct Rules {
 
 /// Steps of a transcript, both ends included.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Steps {
+pub struct TranscriptSteps {
     /// The transcript's folder and name, such as `redis-7.0/set_nx_px`.
     pub transcript: &'static str,
     /// The first step, counted from 1.
@@ -81,8 +81,8 @@ pub struct Steps {
 }
 
 /// Steps of a transcript.
-pub(super) const fn steps(transcript: &'static str, first: u16, last: u16) -> Steps {
-    Steps { transcript, first, last }
+pub(super) const fn steps(transcript: &'static str, first: u16, last: u16) -> TranscriptSteps {
+    TranscriptSteps { transcript, first, last }
 }
 
 impl Rule {
@@ -94,7 +94,7 @@ impl Rule {
     pub(super) const fn recorded(
         says: &'static str,
         servers: &'static str,
-        steps: &'static [Steps],
+        steps: &'static [TranscriptSteps],
     ) -> Rule {
         Rule { steps, ..Rule::new(says, Basis::Recorded, servers) }
     }

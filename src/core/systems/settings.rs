@@ -6,7 +6,7 @@ use crate::sim::{ClockKind, Micros, Table, instead, list, meant};
 
 /// The value type of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum SettingKind {
     /// A duration: `250ms`, `3s`.
     Span,
     /// A non-zero duration. A zero-length lease would expire at once.
@@ -25,11 +25,11 @@ pub enum Kind {
 
 /// The definition of a setting: key, value type, default and description.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Spec {
+pub struct Setting {
     /// The dotted key.
     pub key: &'static str,
     /// The value type.
-    pub kind: Kind,
+    pub kind: SettingKind,
     /// The default, as written in a scenario.
     pub default: &'static str,
     /// A one-sentence description.
@@ -52,73 +52,73 @@ pub struct Preset {
 }
 
 /// Settings that every system has: links, clients, the resource.
-pub const COMMON: &[Spec] = &[
-    Spec {
+pub const COMMON: &[Setting] = &[
+    Setting {
         key: "link.delay",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "50ms",
         about: "How long a message travels at least, one way.",
     },
-    Spec {
+    Setting {
         key: "link.jitter",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "0s",
         about: "The most that a message takes beyond that, drawn from the seed for each message.",
     },
-    Spec {
+    Setting {
         key: "request.timeout",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "2s",
         about: "How long a client waits for an answer to anything but a queued acquire.",
     },
-    Spec {
+    Setting {
         key: "acquire.wait",
-        kind: Kind::Choice(&["queue", "retry"]),
+        kind: SettingKind::Choice(&["queue", "retry"]),
         default: "queue",
         about: "What a client does while another holds the lock: wait at the service, or ask again.",
     },
-    Spec {
+    Setting {
         key: "acquire.retry",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "1s",
         about: "How long a refused client waits before it asks again.",
     },
-    Spec {
+    Setting {
         key: "renew.failure",
-        kind: Kind::Choice(&["carry-on", "stop", "stop-and-undo"]),
+        kind: SettingKind::Choice(&["carry-on", "stop", "stop-and-undo"]),
         default: "carry-on",
         about: "What a client does when it learns that a lock is gone, by a refusal, a notice or its \
                 own deadline: its program goes on; its program ends; its program ends and its \
                 handler `on.undo` runs.",
     },
-    Spec {
+    Setting {
         key: "client.clock",
-        kind: Kind::Choice(&["mono", "wall", "boot"]),
+        kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         about: "Which of its clocks a client reads for its own deadline.",
     },
-    Spec {
+    Setting {
         key: "client.margin",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "0s",
         about: "How much before the end of its lease a client's own deadline is.",
     },
-    Spec {
+    Setting {
         key: "deadline.rule",
-        kind: Kind::Choice(&["checked", "timer"]),
+        kind: SettingKind::Choice(&["checked", "timer"]),
         default: "checked",
         about: "Whether a client looks at its own deadline only where its program says `check`, or a \
                 timer ends its belief there.",
     },
-    Spec {
+    Setting {
         key: "resume.order",
-        kind: Kind::Choice(&["program-first", "timers-first"]),
+        kind: SettingKind::Choice(&["program-first", "timers-first"]),
         default: "program-first",
         about: "What a process does first when a pause ends.",
     },
-    Spec {
+    Setting {
         key: "resource.check",
-        kind: Kind::Choice(&[
+        kind: SettingKind::Choice(&[
             "none",
             "token",
             "token-once",
@@ -138,43 +138,43 @@ pub const COMMON: &[Spec] = &[
                 the token is the holder's; nothing, the gateway in front of it compares token >= the \
                 highest seen.",
     },
-    Spec {
+    Setting {
         key: "resource.gap",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "100ms",
         about: "How long after its check a write is applied, with `token-racy`, or passed on, with \
                 `gateway`.",
     },
-    Spec {
+    Setting {
         key: "gateway.order",
-        kind: Kind::Choice(&["concurrent", "serial"]),
+        kind: SettingKind::Choice(&["concurrent", "serial"]),
         default: "concurrent",
         about: "Whether a gateway goes on while an operation is on its way, or waits for its answer \
                 and at most `request.timeout`.",
     },
-    Spec {
+    Setting {
         key: "gateway.bypass",
-        kind: Kind::Client,
+        kind: SettingKind::Client,
         default: "none",
         about: "Which client goes around the gateway, to the resource itself.",
     },
-    Spec {
+    Setting {
         key: "resource.marks",
-        kind: Kind::Choice(&["per-lock", "shared"]),
+        kind: SettingKind::Choice(&["per-lock", "shared"]),
         default: "per-lock",
         about: "Whether a resource keeps the highest token of each lock, or one for all of them, as a \
                 table does that has a single column for it.",
     },
-    Spec {
+    Setting {
         key: "resource.reads",
-        kind: Kind::Choice(&["plain", "token"]),
+        kind: SettingKind::Choice(&["plain", "token"]),
         default: "plain",
         about: "Whether reads carry the token too, and raise the resource's mark.",
     },
 ];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Value {
+enum SettingValue {
     Span(Micros),
     Number(u64),
     Word(&'static str),
@@ -200,9 +200,9 @@ impl fmt::Display for SettingsError {
 /// The values of all settings of a scenario.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    specs: Vec<Spec>,
+    specs: Vec<Setting>,
     presets: &'static [Preset],
-    values: Table<&'static str, Value>,
+    values: Table<&'static str, SettingValue>,
     /// The scenario's locks, and numbers that are set for one of them.
     locks: Vec<String>,
     of_locks: Table<(&'static str, usize), u64>,
@@ -210,7 +210,7 @@ pub struct Settings {
 
 impl Settings {
     /// The defaults of the common settings and of `own`.
-    pub fn defaults(own: &[Spec], presets: &'static [Preset]) -> Settings {
+    pub fn defaults(own: &[Setting], presets: &'static [Preset]) -> Settings {
         let specs = [COMMON, own].concat();
         let mut settings = Settings { specs, presets, ..Settings::default() };
         for spec in settings.specs.clone() {
@@ -229,22 +229,25 @@ impl Settings {
     }
 
     /// Splits `KEY.LOCK` into the numeric setting and the lock name.
-    fn of_lock<'k>(&self, key: &'k str) -> Option<(&Spec, &'k str)> {
-        let numbers = self.specs.iter().filter(|s| matches!(s.kind, Kind::Number | Kind::UpTo(_)));
+    fn of_lock<'k>(&self, key: &'k str) -> Option<(&Setting, &'k str)> {
+        let numbers = self
+            .specs
+            .iter()
+            .filter(|s| matches!(s.kind, SettingKind::Number | SettingKind::UpTo(_)));
         let mut named =
             numbers.filter_map(|s| Some((s, key.strip_prefix(s.key)?.strip_prefix('.')?)));
         named.next()
     }
 
     /// Sets a number for one lock.
-    fn set_of_lock(&mut self, spec: &Spec, lock: &str, text: &str) -> Result<(), SettingsError> {
+    fn set_of_lock(&mut self, spec: &Setting, lock: &str, text: &str) -> Result<(), SettingsError> {
         let Some(index) = self.locks.iter().position(|l| l == lock) else {
             let known = list(self.locks.iter().map(String::as_str));
             let message = format!("no lock `{lock}` for {}; the locks are {known}", spec.key);
             return Err(SettingsError::Key(message));
         };
         match read(spec, text) {
-            Ok(Value::Number(number)) => {
+            Ok(SettingValue::Number(number)) => {
                 self.of_locks.insert((spec.key, index), number);
                 Ok(())
             }
@@ -300,7 +303,7 @@ impl Settings {
     }
 
     /// All specs, in the order of the documentation.
-    pub fn specs(&self) -> &[Spec] {
+    pub fn specs(&self) -> &[Setting] {
         &self.specs
     }
 
@@ -311,10 +314,10 @@ impl Settings {
             return index.map_or_else(String::new, |i| self.number_for(spec.key, i).to_string());
         }
         match self.values.get(key) {
-            Some(Value::Span(span)) => span.to_string(),
-            Some(Value::Number(number)) => number.to_string(),
-            Some(Value::Word(word)) => (*word).to_string(),
-            Some(Value::Name(name)) => name.clone(),
+            Some(SettingValue::Span(span)) => span.to_string(),
+            Some(SettingValue::Number(number)) => number.to_string(),
+            Some(SettingValue::Word(word)) => (*word).to_string(),
+            Some(SettingValue::Name(name)) => name.clone(),
             None => String::new(),
         }
     }
@@ -322,7 +325,7 @@ impl Settings {
     /// A duration, or zero if the key is not a duration setting.
     pub fn span(&self, key: &str) -> Micros {
         match self.values.get(key) {
-            Some(Value::Span(span)) => *span,
+            Some(SettingValue::Span(span)) => *span,
             _ => Micros::ZERO,
         }
     }
@@ -330,7 +333,7 @@ impl Settings {
     /// A number, or zero if the key is not a numeric setting.
     pub fn number(&self, key: &str) -> u64 {
         match self.values.get(key) {
-            Some(Value::Number(number)) => *number,
+            Some(SettingValue::Number(number)) => *number,
             _ => 0,
         }
     }
@@ -343,7 +346,7 @@ impl Settings {
     /// A name, or empty if the key is not a name setting.
     pub fn name(&self, key: &str) -> &str {
         match self.values.get(key) {
-            Some(Value::Name(name)) => name,
+            Some(SettingValue::Name(name)) => name,
             _ => "",
         }
     }
@@ -359,40 +362,42 @@ impl Settings {
 
     /// The longest duration among the settings.
     pub fn longest(&self) -> Micros {
-        let span = |value: &Value| if let Value::Span(span) = value { *span } else { Micros::ZERO };
+        let span = |value: &SettingValue| {
+            if let SettingValue::Span(span) = value { *span } else { Micros::ZERO }
+        };
         self.values.values().map(span).max().unwrap_or_default()
     }
 
     /// The chosen word, or empty if the key is not a choice setting.
     pub fn word(&self, key: &str) -> &'static str {
         match self.values.get(key) {
-            Some(Value::Word(word)) => word,
+            Some(SettingValue::Word(word)) => word,
             _ => "",
         }
     }
 }
 
-fn read(spec: &Spec, text: &str) -> Result<Value, String> {
+fn read(spec: &Setting, text: &str) -> Result<SettingValue, String> {
     match spec.kind {
-        Kind::Span | Kind::Term | Kind::Least(_) => {
+        SettingKind::Span | SettingKind::Term | SettingKind::Least(_) => {
             let span = Micros::parse(text).ok_or_else(|| Micros::wanted(text))?;
             match spec.kind {
-                Kind::Term if span == Micros::ZERO => {
+                SettingKind::Term if span == Micros::ZERO => {
                     Err("a duration such as `10s`: in no time nothing can be held".into())
                 }
-                Kind::Least(least) if span < least => {
+                SettingKind::Least(least) if span < least => {
                     Err(format!("a duration of at least {least}"))
                 }
-                _ => Ok(Value::Span(span)),
+                _ => Ok(SettingValue::Span(span)),
             }
         }
         // Tokens count up from such a number and must not overflow 64 bits.
-        Kind::Number => whole(text, i64::MAX as u64),
-        Kind::UpTo(most) => whole(text, most),
+        SettingKind::Number => whole(text, i64::MAX as u64),
+        SettingKind::UpTo(most) => whole(text, most),
         // Only the scenario knows its clients, so the scenario validates the name.
-        Kind::Client => Ok(Value::Name(text.to_string())),
-        Kind::Choice(words) => {
-            words.iter().find(|w| **w == text).map(|w| Value::Word(w)).ok_or_else(|| {
+        SettingKind::Client => Ok(SettingValue::Name(text.to_string())),
+        SettingKind::Choice(words) => {
+            words.iter().find(|w| **w == text).map(|w| SettingValue::Word(w)).ok_or_else(|| {
                 let words = || words.iter().copied();
                 format!("one of {}{}", list(words()), meant(text, words()))
             })
@@ -400,9 +405,9 @@ fn read(spec: &Spec, text: &str) -> Result<Value, String> {
     }
 }
 
-fn whole(text: &str, most: u64) -> Result<Value, String> {
+fn whole(text: &str, most: u64) -> Result<SettingValue, String> {
     match text.parse() {
-        Ok(number) if number <= most => Ok(Value::Number(number)),
+        Ok(number) if number <= most => Ok(SettingValue::Number(number)),
         _ => Err(format!("a whole number from 0 to {most}")),
     }
 }

@@ -13,7 +13,9 @@ use crate::lesson::figures::FIGURES;
 use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
 use crate::search::MOST_WORK;
 use crate::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
-use crate::systems::{COMMON, Kind, Preset, RESOURCE_RULES, Registry, Rule, Rules, Spec, Steps};
+use crate::systems::{
+    COMMON, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, TranscriptSteps,
+};
 
 /// The whole grammar as JSON, indented.
 pub fn schema() -> String {
@@ -79,18 +81,18 @@ fn presets(presets: &[Preset]) -> Value {
     presets.iter().map(preset).collect()
 }
 
-fn settings(specs: &[Spec]) -> Value {
-    let setting = |s: &Spec| {
+fn settings(specs: &[Setting]) -> Value {
+    let setting = |s: &Setting| {
         let (takes, choices) = match s.kind {
-            Kind::Span => ("duration", None),
-            Kind::Term => ("duration above 0", None),
-            Kind::Least(_) => ("duration with a lower bound", None),
-            Kind::UpTo(_) => {
+            SettingKind::Span => ("duration", None),
+            SettingKind::Term => ("duration above 0", None),
+            SettingKind::Least(_) => ("duration with a lower bound", None),
+            SettingKind::UpTo(_) => {
                 ("number with an upper bound; with `.LOCK` behind its key, for that lock", None)
             }
-            Kind::Number => ("number; with `.LOCK` behind its key, for that lock", None),
-            Kind::Client => ("`none` or a client", None),
-            Kind::Choice(words) => ("choice", Some(words)),
+            SettingKind::Number => ("number; with `.LOCK` behind its key, for that lock", None),
+            SettingKind::Client => ("`none` or a client", None),
+            SettingKind::Choice(words) => ("choice", Some(words)),
         };
         let mut setting =
             json!({ "key": s.key, "takes": takes, "default": s.default, "about": s.about });
@@ -103,7 +105,7 @@ fn settings(specs: &[Spec]) -> Value {
 }
 
 fn rules(groups: &[Rules]) -> Value {
-    let steps = |s: &Steps| json!({ "transcript": s.transcript, "first": s.first, "last": s.last });
+    let steps = |s: &TranscriptSteps| json!({ "transcript": s.transcript, "first": s.first, "last": s.last });
     let rule = |r: &Rule| {
         let steps: Value = r.steps.iter().map(steps).collect();
         json!({

@@ -10,7 +10,7 @@ use crate::support::{self, Case, Draws, busy, random_edit};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
 use lockscope::run::{Run, compile, event, node_ids, parse_edit};
 use lockscope::sim::{ConnId, EventId, ProcId, Record, What, World};
-use lockscope::systems::{COMMON, Kind, Locks, Registry, Spec};
+use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
 use lockscope::{diagram, narrate};
 
 const SCRIPTS: u64 = 3_000;
@@ -60,21 +60,25 @@ fn program(draws: &mut Draws) -> String {
     lines.join("; ")
 }
 
-fn value(draws: &mut Draws, spec: &Spec) -> String {
+fn value(draws: &mut Draws, spec: &Setting) -> String {
     match spec.kind {
         // With zero delay, immediate retries would loop forever.
-        Kind::Span if spec.key == "link.delay" => draws.pick(&["1ms", "50ms", "200ms"]).into(),
-        Kind::Span if spec.key == "acquire.retry" => draws.pick(&["100ms", "300ms", "3s"]).into(),
-        Kind::Span => draws.pick(&["0s", "1ms", "40ms", "350ms", "2s", "10s"]).into(),
-        Kind::Term => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
-        Kind::Least(_) => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
-        Kind::Number | Kind::UpTo(_) => (1 + draws.up_to(60)).to_string(),
-        Kind::Choice(words) => draws.pick(words).to_string(),
-        Kind::Client => draws.pick(&["none", "client-a", "client-b"]).into(),
+        SettingKind::Span if spec.key == "link.delay" => {
+            draws.pick(&["1ms", "50ms", "200ms"]).into()
+        }
+        SettingKind::Span if spec.key == "acquire.retry" => {
+            draws.pick(&["100ms", "300ms", "3s"]).into()
+        }
+        SettingKind::Span => draws.pick(&["0s", "1ms", "40ms", "350ms", "2s", "10s"]).into(),
+        SettingKind::Term => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
+        SettingKind::Least(_) => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
+        SettingKind::Number | SettingKind::UpTo(_) => (1 + draws.up_to(60)).to_string(),
+        SettingKind::Choice(words) => draws.pick(words).to_string(),
+        SettingKind::Client => draws.pick(&["none", "client-a", "client-b"]).into(),
     }
 }
 
-fn specs(system: &str) -> Vec<Spec> {
+fn specs(system: &str) -> Vec<Setting> {
     let registry = Registry::standard();
     let own = registry.find(system).expect("it is there").settings();
     COMMON.iter().chain(own).copied().collect()
@@ -169,7 +173,7 @@ fn order(draws: &mut Draws, servers: &[String]) -> String {
     }
 }
 
-fn random_line(draws: &mut Draws, case: &Case, all: &[Spec]) -> String {
+fn random_line(draws: &mut Draws, case: &Case, all: &[Setting]) -> String {
     let nodes = node_ids(&case.scenario, &Registry::standard());
     let servers: Vec<String> = nodes.into_iter().filter(|id| id.starts_with("redis-")).collect();
     if !servers.is_empty() && draws.up_to(4) == 0 {

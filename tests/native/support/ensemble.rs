@@ -6,7 +6,8 @@ use std::rc::Rc;
 
 use lockscope::sim::{Local, Micros};
 use lockscope::systems::consensus::{
-    Effect, Entry, Link, Member, Message, Peer, QuorumPacket, Role, Stamp, Timing,
+    LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Message, Peer, QuorumPacket, Stamp,
+    Timing,
 };
 
 /// A message or connection close in flight between two servers.
@@ -35,7 +36,7 @@ pub struct Ensemble {
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct Observer {
     /// The committed entries, in the order of their first commit on any server.
-    pub decided: Vec<Entry<u16>>,
+    pub decided: Vec<LogEntry<u16>>,
     /// The number of committed entries that each server has applied.
     pub carried: Vec<usize>,
     /// Each established leader, with its term.
@@ -67,7 +68,7 @@ impl Ensemble {
     }
 
     /// Running servers, with the last one already established as leader.
-    pub fn established(of: u8, log: &[Entry<u16>], timing: Timing) -> Ensemble {
+    pub fn established(of: u8, log: &[LogEntry<u16>], timing: Timing) -> Ensemble {
         let leader = Peer(of - 1);
         let member = |p| Member::established(Peer(p), of, leader, log.to_vec(), timing);
         let mut ensemble = Ensemble::new((0..of).map(member).collect());
@@ -91,16 +92,16 @@ impl Ensemble {
     pub fn tell(
         &mut self,
         server: usize,
-        what: impl FnOnce(&mut Member<u16>, Local) -> Vec<Effect<u16>>,
+        what: impl FnOnce(&mut Member<u16>, Local) -> Vec<MemberEffect<u16>>,
     ) -> Result<usize, String> {
         let now = self.clocks[server];
         let effects = what(Rc::make_mut(&mut self.members[server]), now);
         let count = effects.len();
         for effect in effects {
             match effect {
-                Effect::Send(to, message) => self.send(server, to.0.into(), message),
-                Effect::Commit(entry) => self.carried_out(server, entry)?,
-                Effect::Became(role) => self.became(server, role)?,
+                MemberEffect::Send(to, message) => self.send(server, to.0.into(), message),
+                MemberEffect::Commit(entry) => self.carried_out(server, entry)?,
+                MemberEffect::Became(role) => self.became(server, role)?,
             }
         }
         Ok(count)
@@ -111,7 +112,7 @@ impl Ensemble {
         Rc::make_mut(&mut self.ways[way]).push_back(Way::Said(message));
     }
 
-    fn carried_out(&mut self, server: usize, entry: Entry<u16>) -> Result<(), String> {
+    fn carried_out(&mut self, server: usize, entry: LogEntry<u16>) -> Result<(), String> {
         let place = self.observer.carried[server];
         self.observer.carried[server] += 1;
         if let Some(known) = self.observer.decided.get(place) {
@@ -133,26 +134,26 @@ impl Ensemble {
         Ok(())
     }
 
-    fn became(&mut self, server: usize, role: Role) -> Result<(), String> {
+    fn became(&mut self, server: usize, role: MemberRole) -> Result<(), String> {
         let (term, me) = (self.members[server].term(), Peer(server as u8));
         let leaders = &mut self.observer.leaders;
         match role {
-            Role::Leading if self.members.len() == 1 => Ok(()),
-            Role::Looking => Ok(()),
-            Role::Following(leader) if leaders.contains(&(term, leader)) => Ok(()),
-            Role::Following(leader) => Err(format!("{leader:?} does not lead term {term}")),
-            Role::Leading if leaders.iter().any(|(known, _)| *known == term) => {
+            MemberRole::Leading if self.members.len() == 1 => Ok(()),
+            MemberRole::Looking => Ok(()),
+            MemberRole::Following(leader) if leaders.contains(&(term, leader)) => Ok(()),
+            MemberRole::Following(leader) => Err(format!("{leader:?} does not lead term {term}")),
+            MemberRole::Leading if leaders.iter().any(|(known, _)| *known == term) => {
                 Err(format!("{server} leads term {term} after {leaders:?}"))
             }
             // A leader's final acknowledgement may arrive after a newer leader is established. That
             // stale leader has no followers and may lack committed entries.
-            Role::Leading
+            MemberRole::Leading
                 if leaders.iter().all(|(known, _)| *known < term)
                     && self.observer.carried[server] < self.observer.decided.len() =>
             {
                 Err(format!("{server} leads and does not know all that was decided"))
             }
-            Role::Leading => {
+            MemberRole::Leading => {
                 leaders.push((term, me));
                 Ok(())
             }
@@ -227,14 +228,14 @@ impl Ensemble {
     }
 
     pub fn is_leading(&self, server: usize) -> bool {
-        self.members[server].role() == Role::Leading
+        self.members[server].role() == MemberRole::Leading
     }
 
     /// The sender and receiver of a queue whose next message is a leader's ping.
     pub fn pinged(&self) -> Option<(usize, usize)> {
         let pairs = (0..self.of()).flat_map(|f| (0..self.of()).map(move |t| (f, t)));
         pairs.into_iter().find(|(from, to)| {
-            let leads = |link: &Link| usize::from(link.by.0) == *to;
+            let leads = |link: &LeaderLink| usize::from(link.by.0) == *to;
             match self.ways[self.way(*from, *to)].front() {
                 Some(Way::Said(Message::Linked(link, QuorumPacket::Ping))) => leads(link),
                 _ => false,
@@ -243,7 +244,7 @@ impl Ensemble {
     }
 
     pub fn is_looking(&self, server: usize) -> bool {
-        self.members[server].role() == Role::Looking
+        self.members[server].role() == MemberRole::Looking
     }
 
     /// Delivers one message from each queue. Returns false if none was deliverable.
@@ -273,7 +274,7 @@ impl Ensemble {
             self.is_leading(*s) && (self.members[*s].followers().count() + 1) > self.of() / 2
         })?;
         let term = self.members[leader].term();
-        let follows = Role::Following(Peer(leader as u8));
+        let follows = MemberRole::Following(Peer(leader as u8));
         let takes_part = |s: usize| {
             let (place, member) = (Peer(s as u8), &self.members[s]);
             let told = self.members[leader].followers().any(|f| f == place);
@@ -311,7 +312,7 @@ impl Ensemble {
                 return Ok(leader);
             }
         }
-        let roles: Vec<Role> = self.members.iter().map(|m| m.role()).collect();
+        let roles: Vec<MemberRole> = self.members.iter().map(|m| m.role()).collect();
         Err(format!("after {longest} they are {roles:?}"))
     }
 }

@@ -10,7 +10,7 @@ use lockscope::judge::{Finding, Verdict};
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, event};
 use lockscope::sim::{EventId, Micros, Purpose, Table, keyed, up_to};
-use lockscope::systems::{COMMON, Kind, Registry};
+use lockscope::systems::{COMMON, Registry, SettingKind};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
 /// change.
@@ -324,7 +324,7 @@ pub fn busy(draws: &mut Draws) -> Case {
 pub fn checks() -> &'static [&'static str] {
     let spec = COMMON.iter().find(|spec| spec.key == "resource.check");
     match spec.map(|spec| spec.kind) {
-        Some(Kind::Choice(words)) => words,
+        Some(SettingKind::Choice(words)) => words,
         other => panic!("resource.check is a choice, not {other:?}"),
     }
 }

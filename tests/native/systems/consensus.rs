@@ -7,7 +7,8 @@ use crate::support::ensemble::{Ensemble, stamp, timing};
 use crate::support::{Draws, seeds};
 use lockscope::sim::{Local, Micros};
 use lockscope::systems::consensus::{
-    Effect, Entry, Link, Member, Message, Notification, Peer, QuorumPacket, Role, State, Vote,
+    ElectionState, LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Message, Notification,
+    Peer, QuorumPacket, Vote,
 };
 
 const CASES: u64 = 3_000;
@@ -40,7 +41,7 @@ impl Storm {
         let timing = timing(draws.pick(&[50, 200]), 20, draws.pick(&[2, 4]));
         let mut ensemble = match draws.up_to(1) {
             0 => Ensemble::fresh(of, timing),
-            _ => Ensemble::established(of, &[Entry { stamp: stamp(1, 1), command: 0 }], timing),
+            _ => Ensemble::established(of, &[LogEntry { stamp: stamp(1, 1), command: 0 }], timing),
         };
         // Give each clock a random offset.
         for clock in &mut ensemble.clocks {
@@ -225,7 +226,7 @@ fn one_server_alone_decides_at_once_and_keeps_what_it_logged() {
 /// Source: `tests/golden/zookeeper/ensemble_leader_kill.jsonl`.
 #[test]
 fn when_the_leader_is_killed_the_next_one_begins_an_epoch_and_followers_still_name_the_old_one() {
-    let log = [Entry { stamp: stamp(1, 1), command: 1 }];
+    let log = [LogEntry { stamp: stamp(1, 1), command: 1 }];
     let mut ensemble = Ensemble::established(3, &log, timing(500, 20, 6));
     assert_eq!(ensemble.members[2].next(), Some(stamp(1, 2)));
     ensemble.tell(2, |m, now| m.propose(now, 2)).expect("it may");
@@ -233,7 +234,7 @@ fn when_the_leader_is_killed_the_next_one_begins_an_epoch_and_followers_still_na
     assert_eq!(ensemble.observer.carried, [2, 2, 2]);
     ensemble.crash(2, false);
     ensemble.settle().expect("all is well");
-    assert_eq!(ensemble.members[0].role(), Role::Looking);
+    assert_eq!(ensemble.members[0].role(), MemberRole::Looking);
     for _ in 0..2 {
         for server in [0, 1] {
             ensemble.clocks[server] = Local(200_000);
@@ -241,8 +242,8 @@ fn when_the_leader_is_killed_the_next_one_begins_an_epoch_and_followers_still_na
         }
         ensemble.settle().expect("all is well");
     }
-    assert_eq!(ensemble.members[1].role(), Role::Leading);
-    assert_eq!(ensemble.members[0].role(), Role::Following(Peer(1)));
+    assert_eq!(ensemble.members[1].role(), MemberRole::Leading);
+    assert_eq!(ensemble.members[0].role(), MemberRole::Following(Peer(1)));
     assert_eq!(ensemble.members[1].followers().collect::<Vec<_>>(), [Peer(0)]);
     assert_eq!(ensemble.members[1].processed(), stamp(2, 0));
     assert_eq!(ensemble.members[0].processed(), stamp(1, 2));
@@ -266,13 +267,13 @@ fn the_first_election_is_won_by_the_highest_id_and_the_first_entry_is_of_epoch_o
 
 #[test]
 fn at_the_last_index_the_leader_resigns_and_a_new_epoch_begins() {
-    let log = [Entry { stamp: stamp(1, u32::MAX - 2), command: 1 }];
+    let log = [LogEntry { stamp: stamp(1, u32::MAX - 2), command: 1 }];
     let mut ensemble = Ensemble::established(3, &log, timing(2_000, 10, 5));
     for command in [2, 3] {
-        assert_eq!(ensemble.members[2].role(), Role::Leading);
+        assert_eq!(ensemble.members[2].role(), MemberRole::Leading);
         ensemble.tell(2, |m, now| m.propose(now, command)).expect("it may");
     }
-    assert_eq!(ensemble.members[2].role(), Role::Looking);
+    assert_eq!(ensemble.members[2].role(), MemberRole::Looking);
     let leader = ensemble.recover(Micros::from_secs(5)).expect("one is elected");
     assert_eq!(ensemble.members[leader].next(), Some(stamp(2, 1)));
     assert_eq!(ensemble.observer.decided.len(), 2, "the one that had no index is lost");
@@ -291,13 +292,13 @@ fn a_leader_that_is_cut_off_goes_on_until_its_followers_are_silent_for_too_long(
             ensemble.tell(server, |m, now| m.alarm(now)).expect("it may");
         }
         ensemble.settle().expect("all is well");
-        assert_eq!(ensemble.members[2].role(), Role::Leading, "at {ms} ms");
-        assert_eq!(ensemble.members[0].role(), Role::Following(Peer(2)), "at {ms} ms");
+        assert_eq!(ensemble.members[2].role(), MemberRole::Leading, "at {ms} ms");
+        assert_eq!(ensemble.members[0].role(), MemberRole::Following(Peer(2)), "at {ms} ms");
     }
     for server in 0..3 {
         ensemble.clocks[server] = Local(10_000_000);
         ensemble.tell(server, |m, now| m.alarm(now)).expect("it may");
-        assert_eq!(ensemble.members[server].role(), Role::Looking);
+        assert_eq!(ensemble.members[server].role(), MemberRole::Looking);
     }
     assert_eq!(ensemble.observer.decided, []);
     for other in [0, 1] {
@@ -308,9 +309,9 @@ fn a_leader_that_is_cut_off_goes_on_until_its_followers_are_silent_for_too_long(
 }
 
 /// The packets that these effects send between leader and follower, each with its receiver.
-fn said(effects: Vec<Effect<u16>>) -> Vec<(Peer, QuorumPacket<u16>)> {
+fn said(effects: Vec<MemberEffect<u16>>) -> Vec<(Peer, QuorumPacket<u16>)> {
     let packet = |e| match e {
-        Effect::Send(to, Message::Linked(_, packet)) => Some((to, packet)),
+        MemberEffect::Send(to, Message::Linked(_, packet)) => Some((to, packet)),
         _ => None,
     };
     effects.into_iter().filter_map(packet).collect()
@@ -333,13 +334,13 @@ fn an_epoch_is_promised_to_one_leader_only_and_a_smaller_one_to_none() {
     for ((leader, epoch, answer), round) in rounds.into_iter().zip(1..) {
         let leader = Peer(leader);
         let vote = Vote { epoch: 0, last: stamp(0, 9), leader };
-        let heard = Notification { vote, round, state: State::Looking };
+        let heard = Notification { vote, round, state: ElectionState::Looking };
         member.receive(now, leader, Message::Notification(heard));
         now = member.next_alarm().expect("it waits for something better");
         let asked = said(member.alarm(now));
         let promised = member.promised();
         assert_eq!(asked, [(leader, QuorumPacket::FollowerInfo(promised))], "round {round}");
-        let link = Link { by: Peer(0), number: round };
+        let link = LeaderLink { by: Peer(0), number: round };
         let told = Message::Linked(link, QuorumPacket::LeaderInfo(epoch));
         assert_eq!(said(member.receive(now, leader, told)), [(leader, answer)], "round {round}");
         assert_eq!(member.promised(), promised.max(epoch));
@@ -353,10 +354,10 @@ fn elected() -> impl FnMut(QuorumPacket<u16>) -> Vec<(Peer, QuorumPacket<u16>)> 
     let mut leader: Member<u16> = Member::new(Peer(1), 3, timing(2_000, 10, 5));
     leader.start(Local(0));
     let vote = Vote { epoch: 0, last: stamp(0, 0), leader: Peer(1) };
-    let heard = Notification { vote, round: 1, state: State::Looking };
+    let heard = Notification { vote, round: 1, state: ElectionState::Looking };
     leader.receive(Local(0), Peer(0), Message::Notification(heard));
     leader.alarm(Local(200_000));
-    let link = Link { by: Peer(0), number: 1 };
+    let link = LeaderLink { by: Peer(0), number: 1 };
     move |packet| said(leader.receive(Local(200_000), Peer(0), Message::Linked(link, packet)))
 }
 
@@ -373,7 +374,8 @@ fn whoever_has_logged_more_than_the_leader_is_not_counted_and_sent_away() {
         let mut tell = elected();
         tell(QuorumPacket::FollowerInfo(0));
         let answer = tell(QuorumPacket::AckEpoch { current: Some(0), last: stamp(0, last) });
-        let named = |(_, packet)| Message::Linked(Link { by: Peer(0), number: 1 }, packet).name();
+        let named =
+            |(_, packet)| Message::Linked(LeaderLink { by: Peer(0), number: 1 }, packet).name();
         assert_eq!(answer.into_iter().map(named).collect::<Vec<_>>().join(" "), answers);
     }
 }

@@ -9,7 +9,7 @@ use crate::support;
 use lockscope::run::event::kind;
 use lockscope::run::{NodeKind, Run, grounds};
 use lockscope::sim::{Event, EventId, What};
-use lockscope::systems::{Basis, Kind, RESOURCE_RULES, Registry, Rule};
+use lockscope::systems::{Basis, RESOURCE_RULES, Registry, Rule, SettingKind};
 use lockscope::{conformance, narrate};
 
 fn root() -> &'static Path {
@@ -92,7 +92,7 @@ fn every_answer_of_a_simulated_redis_has_a_rule_behind_it() {
     for system in ["redis", "redlock"] {
         let choices = Registry::standard().find(system).expect("it is there").settings();
         for spec in choices {
-            let Kind::Choice(words) = spec.kind else { continue };
+            let SettingKind::Choice(words) = spec.kind else { continue };
             for (word, edits) in words.iter().flat_map(|w| TROUBLE.map(|edits| (w, edits))) {
                 let case = support::counters(system, PROGRAM, "200ms");
                 let run = case.set(spec.key, word).edits(edits).run();
@@ -125,7 +125,7 @@ fn every_answer_of_a_simulated_zookeeper_has_a_rule_behind_it() {
     let mut without = BTreeMap::new();
     let choices = Registry::standard().find("zookeeper").expect("it is there").settings();
     for spec in choices.iter().filter(|spec| spec.key != "zookeeper.servers") {
-        let Kind::Choice(words) = spec.kind else { continue };
+        let SettingKind::Choice(words) = spec.kind else { continue };
         for (word, edits) in words.iter().flat_map(|w| TROUBLE.map(|edits| (w, edits))) {
             let case = support::counters("zookeeper", PROGRAM, "200ms");
             let run = case.set(spec.key, word).edits(edits).run();

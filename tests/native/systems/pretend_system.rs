@@ -8,7 +8,7 @@ use lockscope::sim::{
     Actor, Clocks, ConnId, CrashKind, Cx, EventId, Flow, Micros, Outcome, ProcId, Table, Waiting,
 };
 use lockscope::systems::{
-    Body, Desk, Fact, LockClient, Locks, Piece, Registry, Settings, Spec, System,
+    Body, ClientState, Fact, LockClient, Locks, Piece, Registry, Setting, Settings, System,
 };
 
 /// The simplest broken lock service: it grants every request.
@@ -29,7 +29,7 @@ impl System for Yes {
     fn token_word(&self) -> &'static str {
         "yes"
     }
-    fn settings(&self) -> &'static [Spec] {
+    fn settings(&self) -> &'static [Setting] {
         &[]
     }
     fn servers(
@@ -95,7 +95,7 @@ impl LockClient for Caller {
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         _: LockId,
         _: Mode,
@@ -105,10 +105,16 @@ impl LockClient for Caller {
         cx.ask(self.server, Body::new("please", desk.request(), Talk::Please), None);
         Flow::Wait(Waiting { verb: "acquire", on: self.server, until: None })
     }
-    fn renew(&mut self, _: &mut Cx<'_, Locks>, _: &mut Desk, _: usize, _: LockId) -> Flow {
+    fn renew(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: usize, _: LockId) -> Flow {
         Flow::Done(Outcome::Ok)
     }
-    fn release(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, _: usize, lock: LockId) -> Flow {
+    fn release(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        _: usize,
+        lock: LockId,
+    ) -> Flow {
         if let Some(grant) = desk.last_grant(lock) {
             desk.doubt(cx, lock, lockscope::judge::BeliefEnd::Released);
             cx.ask(self.server, Body::new("thanks", desk.request(), Talk::Thanks(grant)), None);
@@ -118,7 +124,7 @@ impl LockClient for Caller {
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         _: (ProcId, ConnId),
         body: &Body,
     ) {
@@ -128,8 +134,8 @@ impl LockClient for Caller {
         desk.believe(cx, (task, LockId(0)), Mode::Exclusive, Grant(*grant), None, None);
         cx.finish(task, Outcome::Ok);
     }
-    fn on_timer(&mut self, _: &mut Cx<'_, Locks>, _: &mut Desk, _: u64) {}
-    fn on_closed(&mut self, _: &mut Cx<'_, Locks>, _: &mut Desk, _: ProcId, _: ConnId) {}
+    fn on_timer(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: u64) {}
+    fn on_closed(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: ProcId, _: ConnId) {}
     fn on_crash(&mut self) {}
     fn on_settings(&mut self, _: &Settings) {}
 }

@@ -20,8 +20,8 @@ use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
     Waiting,
 };
-use operations::{Op, Step};
-use state::Desk;
+use operations::{LockStep, Op};
+use state::ClientState;
 
 impl std::fmt::Debug for dyn LockClient {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -31,7 +31,7 @@ impl std::fmt::Debug for dyn LockClient {
 
 /// A system's client library, which talks to the system's servers.
 ///
-/// The library sends requests and tells the [`Desk`] when a belief begins or ends.
+/// The library sends requests and tells the [`ClientState`] when a belief begins or ends.
 pub trait LockClient {
     /// A copy for a keyframe or a fork.
     fn boxed(&self) -> Box<dyn LockClient>;
@@ -39,7 +39,7 @@ pub trait LockClient {
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         mode: Mode,
@@ -50,41 +50,52 @@ pub trait LockClient {
     fn step(
         &mut self,
         _cx: &mut Cx<'_, Locks>,
-        _desk: &mut Desk,
+        _desk: &mut ClientState,
         _task: usize,
         _lock: LockId,
         _mode: Mode,
-        _step: Step,
+        _step: LockStep,
     ) -> Flow {
         Flow::Done(Outcome::Refused)
     }
     /// A task renews its lock.
-    fn renew(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, task: usize, lock: LockId)
-    -> Flow;
+    fn renew(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        task: usize,
+        lock: LockId,
+    ) -> Flow;
     /// A task releases its lock.
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow;
     /// The process starts or restarts. A library with a persistent connection opens it here.
-    fn on_start(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut Desk) {}
+    fn on_start(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut ClientState) {}
     /// The program has ended and the process exits cleanly. The library shuts down here.
-    fn on_exit(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut Desk) {}
+    fn on_exit(&mut self, _cx: &mut Cx<'_, Locks>, _desk: &mut ClientState) {}
     /// Handles a message from a server on the given connection.
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         from: (ProcId, ConnId),
         body: &Body,
     );
-    /// A timer whose key came from [`Desk::key`].
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64);
+    /// A timer whose key came from [`ClientState::key`].
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64);
     /// A connection to a server closed. Requests on this or an older connection will get no reply.
-    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, conn: ConnId);
+    fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        peer: ProcId,
+        conn: ConnId,
+    );
     /// The task that waits for a pending request.
     fn task_of(&self, _request: u64) -> Option<usize> {
         None
@@ -122,12 +133,12 @@ impl<T> Default for Requests<T> {
 }
 
 impl<T> Requests<T> {
-    /// Adds a request. With `within`, sets a timer whose key is [`Desk::key`] of the request
+    /// Adds a request. With `within`, sets a timer whose key is [`ClientState::key`] of the request
     /// number.
     pub fn add(&mut self, cx: &mut Cx<'_, Locks>, number: u64, within: Option<Micros>, what: T) {
         let timer = within.map(|span| {
             let deadline = cx.clock(ClockKind::Mono).plus(span);
-            cx.timer(ClockKind::Mono, deadline, Desk::key(number))
+            cx.timer(ClockKind::Mono, deadline, ClientState::key(number))
         });
         self.open.push((number, what, timer));
     }
@@ -163,7 +174,7 @@ impl<T> Requests<T> {
 
 /// An operation on a resource.
 #[derive(Clone, Debug)]
-enum Deed {
+enum ResourceOp {
     /// Reads into a local.
     Read { place: usize },
     /// Writes a cell. The write's number is assigned later.
@@ -173,7 +184,7 @@ enum Deed {
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Call {
+enum ResourceCall {
     Read { cell: CellId, place: usize },
     Write { cell: CellId, number: u32 },
     Claim { cell: CellId, within: Option<Micros> },
@@ -188,14 +199,14 @@ struct OpenCall {
     home: ProcId,
     /// The connection that carried the request.
     conn: Option<ConnId>,
-    call: Call,
+    call: ResourceCall,
     timer: TimerId,
 }
 
 /// A client process.
 #[derive(Clone, Debug)]
 pub struct Client {
-    desk: Desk,
+    desk: ClientState,
     library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
     /// The cells that each lock covers.
@@ -217,7 +228,7 @@ impl Client {
         vocabulary: &Vocabulary,
     ) -> Client {
         Client {
-            desk: Desk::new(settings),
+            desk: ClientState::new(settings),
             library,
             open: Vec::new(),
             under: vocabulary.locked(),
@@ -246,35 +257,35 @@ impl Client {
         task: usize,
         (cell, lock): (CellId, LockId),
         within: Option<Micros>,
-        deed: Deed,
+        deed: ResourceOp,
     ) -> Flow {
         let home = self.homes[usize::from(cell.0)];
         let kind = match deed {
-            Deed::Read { .. } => sections::Deed::Read(cell),
-            Deed::Write(..) => sections::Deed::Write,
-            Deed::Claim => sections::Deed::Other,
+            ResourceOp::Read { .. } => sections::OperationKind::Read(cell),
+            ResourceOp::Write(..) => sections::OperationKind::Write,
+            ResourceOp::Claim => sections::OperationKind::Other,
         };
         let mut op = self.desk.operation(cx, task, (cell, lock), kind);
         let number = self.desk.request();
         let site = (task, cx.pc(task));
         let (name, request, note, call) = match deed {
-            Deed::Read { place } => {
-                let call = Call::Read { cell, place };
+            ResourceOp::Read { place } => {
+                let call = ResourceCall::Read { cell, place };
                 ("read", Request::Read(op), Testimony::Read(op), call)
             }
-            Deed::Write(mut write, condition) => {
+            ResourceOp::Write(mut write, condition) => {
                 let work = &mut self.desk.work;
                 write.number = work.number(op.section, site, cell, write.value);
                 let known = work.known(op.section, cell);
                 let fresh = condition.as_deref() == Some(&Condition::Fresh);
                 let request = Request::Write(op, write, Terms { known, condition });
-                let call = Call::Write { cell, number: write.number };
+                let call = ResourceCall::Write { cell, number: write.number };
                 let name = if fresh { "insert" } else { "write" };
                 (name, request, Testimony::Write(op, write), call)
             }
-            Deed::Claim => {
+            ResourceOp::Claim => {
                 op.claims = true;
-                let call = Call::Claim { cell, within };
+                let call = ResourceCall::Claim { cell, within };
                 ("claim", Request::Claim(op), Testimony::Claim(op), call)
             }
         };
@@ -320,7 +331,7 @@ impl Client {
         });
         let tests = condition.as_ref().map_or(Cells::default(), |c| c.tests(cell.0));
         let write = Write { number: 0, value, more, from, tests };
-        self.at_resource(cx, task, cell, within, Deed::Write(write, condition))
+        self.at_resource(cx, task, cell, within, ResourceOp::Write(write, condition))
     }
 
     fn take(&mut self, cx: &mut Cx<'_, Locks>, number: u64) -> Option<OpenCall> {
@@ -334,7 +345,7 @@ impl Client {
         let outcome = match reply {
             Reply::Value(value, version, served) => {
                 cx.note(Testimony::Learn(served));
-                if let Call::Read { cell, place } = call.call {
+                if let ResourceCall::Read { cell, place } = call.call {
                     cx.set_local(place, value);
                     self.desk.work.know(call.section, cell, version, true);
                 }
@@ -342,17 +353,17 @@ impl Client {
             }
             Reply::Accepted(version) => {
                 cx.note(Testimony::Told(call.section, Outcome::Ok));
-                if let Call::Write { cell, .. } = call.call {
+                if let ResourceCall::Write { cell, .. } = call.call {
                     self.desk.work.know(call.section, cell, version, false);
                 }
                 Outcome::Ok
             }
             Reply::Claimed => {
                 cx.note(Testimony::Told(call.section, Outcome::Ok));
-                if let Call::Claim { cell, within } = call.call
+                if let ResourceCall::Claim { cell, within } = call.call
                     && let Some(next) = self.next_home(call.lock, Some(cell))
                 {
-                    self.at_resource(cx, call.task, (next, call.lock), within, Deed::Claim);
+                    self.at_resource(cx, call.task, (next, call.lock), within, ResourceOp::Claim);
                     return;
                 }
                 Outcome::Ok
@@ -367,7 +378,7 @@ impl Client {
     }
 
     fn refused(&mut self, cx: &mut Cx<'_, Locks>, call: &OpenCall, why: Rejection) {
-        if let Call::Write { number, .. } = call.call {
+        if let ResourceCall::Write { number, .. } = call.call {
             let outdated = matches!(why, Rejection::Version | Rejection::Unmet(_));
             self.desk.work.refused(cx, call.section, number, outdated);
         }
@@ -378,7 +389,7 @@ impl Client {
     }
 
     fn unanswered(&mut self, cx: &mut Cx<'_, Locks>, call: OpenCall, outcome: Outcome) {
-        if let Call::Write { number, .. } = call.call {
+        if let ResourceCall::Write { number, .. } = call.call {
             self.desk.work.unanswered(call.section, number);
         }
         cx.note(Testimony::Told(call.section, outcome));
@@ -444,15 +455,19 @@ impl Actor<Locks> for Client {
                 desk.give_up(cx, *lock);
                 Flow::Done(Outcome::Ok)
             }
-            Op::Read { cell, lock, place, within } => {
-                self.at_resource(cx, task, (*cell, *lock), *within, Deed::Read { place: *place })
-            }
+            Op::Read { cell, lock, place, within } => self.at_resource(
+                cx,
+                task,
+                (*cell, *lock),
+                *within,
+                ResourceOp::Read { place: *place },
+            ),
             Op::Write { cell, lock, value, condition, within, more, from } => {
                 let write = (value, *more, *from);
                 self.write(cx, task, (*cell, *lock), *within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
-                Some(cell) => self.at_resource(cx, task, (cell, *lock), *within, Deed::Claim),
+                Some(cell) => self.at_resource(cx, task, (cell, *lock), *within, ResourceOp::Claim),
                 None => Flow::Done(Outcome::Ok),
             },
             Op::Begin => {
@@ -464,7 +479,7 @@ impl Actor<Locks> for Client {
                 Flow::Done(Outcome::Ok)
             }
             Op::Job { name, writes } => {
-                let section = desk.work.section(cx, task, sections::Deed::Other);
+                let section = desk.work.section(cx, task, sections::OperationKind::Other);
                 cx.note(Testimony::Job { section, job: *name, writes: *writes });
                 Flow::Done(Outcome::Ok)
             }
@@ -546,7 +561,7 @@ impl Client {
 /// task.
 pub(super) fn refused(
     cx: &mut Cx<'_, Locks>,
-    desk: &mut Desk,
+    desk: &mut ClientState,
     task: usize,
     lock: LockId,
     ask: Ask,

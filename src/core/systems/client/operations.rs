@@ -20,7 +20,7 @@ pub enum Op {
     Step {
         lock: LockId,
         mode: Mode,
-        step: Step,
+        step: LockStep,
     },
     Renew {
         lock: LockId,
@@ -69,7 +69,7 @@ pub enum Op {
 
 /// The individual steps of acquiring a lock. `acquire` runs all of them.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Step {
+pub enum LockStep {
     /// Appends the client's record to the lock's queue.
     Enter,
     /// Reads the queue to see whether the client's record is first.
@@ -80,17 +80,18 @@ pub enum Step {
     Await,
 }
 
-impl Step {
+impl LockStep {
     /// All steps, in the order of the recipe.
-    pub const ALL: [Step; 4] = [Step::Enter, Step::List, Step::Watch, Step::Await];
+    pub const ALL: [LockStep; 4] =
+        [LockStep::Enter, LockStep::List, LockStep::Watch, LockStep::Await];
 
     /// The step's keyword.
     pub const fn word(self) -> &'static str {
         match self {
-            Step::Enter => "enter",
-            Step::List => "list",
-            Step::Watch => "watch",
-            Step::Await => "await",
+            LockStep::Enter => "enter",
+            LockStep::List => "list",
+            LockStep::Watch => "watch",
+            LockStep::Await => "await",
         }
     }
 }
@@ -135,7 +136,7 @@ pub fn parse_word(
     vocabulary: &mut Vocabulary,
 ) -> Result<Op, LineError> {
     let word = s.peek_text();
-    if let Some(step) = Step::ALL.into_iter().find(|step| step.word() == word) {
+    if let Some(step) = LockStep::ALL.into_iter().find(|step| step.word() == word) {
         return parse_step(s, vocabulary, step);
     }
     if !WORDS[..12].contains(&word) {
@@ -216,7 +217,7 @@ fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
 fn parse_step(
     s: &mut Scanner<'_>,
     vocabulary: &mut Vocabulary,
-    step: Step,
+    step: LockStep,
 ) -> Result<Op, LineError> {
     if let (Some(why), Some(word)) = (vocabulary.stepless, s.peek()) {
         let message =
@@ -225,7 +226,7 @@ fn parse_step(
     }
     s.take("a word")?;
     let lock = optional_lock(s, vocabulary)?;
-    let mode = if step == Step::Enter { mode(s, vocabulary)? } else { Mode::Exclusive };
+    let mode = if step == LockStep::Enter { mode(s, vocabulary)? } else { Mode::Exclusive };
     Ok(Op::Step { lock, mode, step })
 }
 

@@ -30,7 +30,7 @@ struct OpenSection {
 
 /// The kind of an operation. It decides whether the operation continues the previous section.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Deed {
+pub(crate) enum OperationKind {
     Read(CellId),
     Write,
     Other,
@@ -154,11 +154,16 @@ impl Work {
     /// An operation outside every lock continues the previous section in two cases. Either a
     /// careless client carries on after losing its lock, or a write follows the release. A task
     /// starts a new section when it rereads a cell that it read without a lock.
-    pub(crate) fn section(&mut self, cx: &mut Cx<'_, Locks>, task: usize, deed: Deed) -> Section {
+    pub(crate) fn section(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        task: usize,
+        deed: OperationKind,
+    ) -> Section {
         let goes_on = |s: &&OpenSection| match s.closed {
-            None => !matches!(deed, Deed::Read(cell) if s.read.contains(&cell)),
+            None => !matches!(deed, OperationKind::Read(cell) if s.read.contains(&cell)),
             Some(SectionEnd::Dropped) => true,
-            Some(SectionEnd::Released) => deed == Deed::Write,
+            Some(SectionEnd::Released) => deed == OperationKind::Write,
             Some(_) => false,
         };
         match self.of(cx, task).section.as_ref().filter(goes_on) {

@@ -1,6 +1,6 @@
 //! Client state: beliefs about locks, local deadlines and request numbers.
 
-use super::sections::{Deed, Work};
+use super::sections::{OperationKind, Work};
 use crate::judge::{
     BeliefEnd, CellId, Grant, LockId, Mode, Operation, SectionEnd, Testimony, Token,
 };
@@ -19,7 +19,7 @@ pub(crate) struct Held {
 
 /// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
 #[derive(Clone, Default, Debug)]
-pub struct Desk {
+pub struct ClientState {
     pub(crate) held: Vec<(LockId, Held)>,
     /// The latest grant and token of each lock. They outlive the belief, because a careless client
     /// keeps using them.
@@ -29,14 +29,14 @@ pub struct Desk {
     requests: u64,
     life: u32,
     /// The client's reaction to a lost lock.
-    pub(crate) failure: Failure,
+    pub(crate) failure: OnLoss,
     /// The settings for the client's own deadline.
-    own: Own,
+    own: OwnDeadline,
 }
 
 /// The settings for a client's own deadline.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Own {
+pub(crate) struct OwnDeadline {
     /// The clock that measures the deadline.
     pub(crate) clock: ClockKind,
     /// The safety margin between the deadline and the lease's expiry.
@@ -45,9 +45,9 @@ pub(crate) struct Own {
     timer: bool,
 }
 
-impl Own {
-    pub(crate) fn of(settings: &Settings) -> Own {
-        Own {
+impl OwnDeadline {
+    pub(crate) fn of(settings: &Settings) -> OwnDeadline {
+        OwnDeadline {
             clock: settings.clock("client.clock"),
             margin: settings.span("client.margin"),
             timer: settings.word("deadline.rule") == "timer",
@@ -55,15 +55,15 @@ impl Own {
     }
 }
 
-impl Default for Own {
-    fn default() -> Own {
-        Own { clock: ClockKind::Mono, margin: Micros::ZERO, timer: false }
+impl Default for OwnDeadline {
+    fn default() -> OwnDeadline {
+        OwnDeadline { clock: ClockKind::Mono, margin: Micros::ZERO, timer: false }
     }
 }
 
 /// A client's reaction when it learns that a lock is lost.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(crate) enum Failure {
+pub(crate) enum OnLoss {
     /// The program continues.
     #[default]
     CarryOn,
@@ -73,27 +73,27 @@ pub(crate) enum Failure {
     StopAndUndo,
 }
 
-impl Failure {
-    pub(crate) fn of(settings: &Settings) -> Failure {
+impl OnLoss {
+    pub(crate) fn of(settings: &Settings) -> OnLoss {
         match settings.word("renew.failure") {
-            "stop" => Failure::Stop,
-            "stop-and-undo" => Failure::StopAndUndo,
-            _ => Failure::CarryOn,
+            "stop" => OnLoss::Stop,
+            "stop-and-undo" => OnLoss::StopAndUndo,
+            _ => OnLoss::CarryOn,
         }
     }
 }
 
-impl Desk {
-    pub(crate) fn new(settings: &Settings) -> Desk {
-        let mut desk = Desk::default();
+impl ClientState {
+    pub(crate) fn new(settings: &Settings) -> ClientState {
+        let mut desk = ClientState::default();
         desk.configure(settings);
         desk
     }
 
     /// Applies new settings. Existing deadlines do not change.
     pub(crate) fn configure(&mut self, settings: &Settings) {
-        self.failure = Failure::of(settings);
-        self.own = Own::of(settings);
+        self.failure = OnLoss::of(settings);
+        self.own = OwnDeadline::of(settings);
     }
 
     /// The clock that the client reads for its own deadlines.
@@ -116,13 +116,13 @@ impl Desk {
             cx.cancel(timer);
         }
         if let (true, Some(deadline)) = (own.timer, deadline) {
-            held.timer = Some(cx.timer(own.clock, deadline, Desk::deadline_key(lock)));
+            held.timer = Some(cx.timer(own.clock, deadline, ClientState::deadline_key(lock)));
         }
     }
 
     /// Handles a timer. Returns true if it was a deadline timer.
     pub(crate) fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) -> bool {
-        let own = self.held.iter().find(|h| Desk::deadline_key(h.0) == key).map(|h| h.0);
+        let own = self.held.iter().find(|h| ClientState::deadline_key(h.0) == key).map(|h| h.0);
         if let Some(lock) = own {
             self.doubt(cx, lock, BeliefEnd::Deadline);
         }
@@ -217,12 +217,12 @@ impl Desk {
         self.let_go(cx, lock);
         cx.note(Testimony::Doubt(lock, why));
         let lost = why.is_loss();
-        let undo = lost && self.failure == Failure::StopAndUndo;
+        let undo = lost && self.failure == OnLoss::StopAndUndo;
         let undo = undo && cx.notify("undo");
         self.work.unlocked(cx, lock, section_end(why), undo);
         if lost {
             cx.notify("lost");
-            if self.failure != Failure::CarryOn {
+            if self.failure != OnLoss::CarryOn {
                 cx.stop_program();
             }
         }
@@ -231,7 +231,7 @@ impl Desk {
     /// Handles a refused renewal. If the program ignores the refusal, the client still counts as
     /// believing.
     pub(crate) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
-        let heeded = self.failure != Failure::CarryOn || cx.takes_notice("lost");
+        let heeded = self.failure != OnLoss::CarryOn || cx.takes_notice("lost");
         self.doubt(cx, lock, if heeded { BeliefEnd::Refused } else { BeliefEnd::Ignored });
     }
 
@@ -249,7 +249,7 @@ impl Desk {
         cx: &mut Cx<'_, Locks>,
         task: usize,
         (cell, lock): (CellId, LockId),
-        deed: Deed,
+        deed: OperationKind,
     ) -> Operation {
         let last = self.last.iter().find(|l| l.0 == lock);
         let (grant, token) = last.map_or((None, None), |l| (Some(l.1), l.2));
@@ -261,7 +261,7 @@ impl Desk {
         let (life, requests) = (self.life + 1, self.requests);
         let (failure, own, mut work) = (self.failure, self.own, std::mem::take(&mut self.work));
         work.forget();
-        *self = Desk { work, life, requests, failure, own, ..Desk::default() };
+        *self = ClientState { work, life, requests, failure, own, ..ClientState::default() };
     }
 }
 

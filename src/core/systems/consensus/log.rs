@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Entry, Stamp};
+use super::{LogEntry, Stamp};
 
 /// The number of entries in a chunk, the unit of copying.
 const CHUNK: usize = 64;
@@ -11,7 +11,7 @@ const CHUNK: usize = 64;
 /// chunks but the last are full, and none is empty.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Log<C> {
-    chunks: Vec<Rc<Vec<Entry<C>>>>,
+    chunks: Vec<Rc<Vec<LogEntry<C>>>>,
 }
 
 impl<C: Clone> Log<C> {
@@ -31,18 +31,18 @@ impl<C: Clone> Log<C> {
     }
 
     /// The entry at this index.
-    pub fn get(&self, place: usize) -> Option<&Entry<C>> {
+    pub fn get(&self, place: usize) -> Option<&LogEntry<C>> {
         self.chunks.get(place / CHUNK)?.get(place % CHUNK)
     }
 
     /// The entries in `from..to`.
-    pub fn range(&self, from: usize, to: usize) -> impl Iterator<Item = &Entry<C>> {
+    pub fn range(&self, from: usize, to: usize) -> impl Iterator<Item = &LogEntry<C>> {
         (from..to).map_while(|place| self.get(place))
     }
 
     /// How many entries have this stamp or a smaller one.
     pub fn up_to(&self, stamp: Stamp) -> usize {
-        let begun = |c: &Rc<Vec<Entry<C>>>| c.first().is_some_and(|e| e.stamp <= stamp);
+        let begun = |c: &Rc<Vec<LogEntry<C>>>| c.first().is_some_and(|e| e.stamp <= stamp);
         let chunks = self.chunks.partition_point(begun);
         let Some(before) = chunks.checked_sub(1) else { return 0 };
         let within = self.chunks.get(before).map_or(0, |c| c.partition_point(|e| e.stamp <= stamp));
@@ -50,7 +50,7 @@ impl<C: Clone> Log<C> {
     }
 
     /// Appends an entry.
-    pub fn push(&mut self, entry: Entry<C>) {
+    pub fn push(&mut self, entry: LogEntry<C>) {
         match self.chunks.last_mut().filter(|c| c.len() < CHUNK) {
             Some(chunk) => Rc::make_mut(chunk).push(entry),
             None => self.chunks.push(Rc::new(vec![entry])),
@@ -81,7 +81,7 @@ mod tests {
         for len in [0, 1, 63, 64, 65, 200] {
             let mut log = Log::new();
             for place in 0..len {
-                log.push(Entry { stamp: named(place), command: place });
+                log.push(LogEntry { stamp: named(place), command: place });
             }
             assert_eq!(log.len(), len);
             assert_eq!(log.last(), len.checked_sub(1).map_or(Stamp::default(), named));
@@ -94,7 +94,7 @@ mod tests {
                 let mut other = log.clone();
                 other.truncate(cut);
                 assert_eq!(other.len(), cut);
-                other.push(Entry { stamp: named(len + 9), command: 0 });
+                other.push(LogEntry { stamp: named(len + 9), command: 0 });
                 assert_eq!(other.range(0, 999).count(), cut + 1);
                 assert_eq!(log.len(), len);
             }
@@ -105,7 +105,7 @@ mod tests {
     fn a_name_between_two_entries_finds_the_lower() {
         let mut log = Log::new();
         for place in 0..130 {
-            log.push(Entry { stamp: named(place), command: () });
+            log.push(LogEntry { stamp: named(place), command: () });
         }
         assert_eq!(log.up_to(Stamp::beginning(2)), 5);
         assert_eq!(log.up_to(Stamp { term: 1, index: 77 }), 5);

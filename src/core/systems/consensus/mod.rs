@@ -2,7 +2,7 @@
 //!
 //! Systems use this log when their servers agree on one order of all changes. This code sends
 //! nothing, sets no timer and knows no process. A [`Member`] takes an input and the time, and
-//! returns each action as an [`Effect`]. Tests can therefore try every event order without a
+//! returns each action as an [`MemberEffect`]. Tests can therefore try every event order without a
 //! network.
 //!
 //! The durable log, the majority count and the member's interface are generic. The election
@@ -17,9 +17,9 @@ mod log;
 mod progress;
 mod zab;
 
-pub use zab::election::{Notification, State, Vote};
-pub use zab::member::{Effect, Member, Role, Timing};
-pub use zab::message::{Link, Message, QuorumPacket};
+pub use zab::election::{ElectionState, Notification, Vote};
+pub use zab::member::{Member, MemberEffect, MemberRole, Timing};
+pub use zab::message::{LeaderLink, Message, QuorumPacket};
 
 /// A server's index in its ensemble, from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -51,7 +51,7 @@ impl Stamp {
 
 /// An entry of the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Entry<C> {
+pub struct LogEntry<C> {
     /// The entry's id. Later entries have larger stamps.
     pub stamp: Stamp,
     /// The payload.

@@ -22,11 +22,11 @@ impl Peers {
 /// Acknowledgements outlive their connection. A server keeps its entries while this leader can have
 /// a majority. The exception is a server that reconnects and is told to truncate.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Progress(Vec<usize>);
+pub(super) struct ReplicationProgress(Vec<usize>);
 
-impl Progress {
-    pub fn new(of: u8) -> Progress {
-        Progress(vec![0; of.into()])
+impl ReplicationProgress {
+    pub fn new(of: u8) -> ReplicationProgress {
+        ReplicationProgress(vec![0; of.into()])
     }
 
     /// Records that a server has logged this many entries.
@@ -68,7 +68,7 @@ mod tests {
         for (logged, decided) in
             [([3, 0, 0], 0), ([3, 2, 0], 2), ([3, 2, 1], 2), ([3, 3, 3], 3), ([0, 1, 5], 1)]
         {
-            let mut progress = Progress::new(3);
+            let mut progress = ReplicationProgress::new(3);
             for (place, entries) in logged.into_iter().enumerate() {
                 progress.logged(Peer(place as u8), entries);
             }

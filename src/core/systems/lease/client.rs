@@ -4,11 +4,11 @@ use super::{Reply, Request, TokenRule};
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
 use crate::sim::{ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Waiting};
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, Desk, Locks, Settings};
+use crate::systems::{Body, ClientState, Locks, Settings};
 
 /// A pending acquire, renewal or release.
 #[derive(Clone, Copy, Debug)]
-struct Open {
+struct PendingCall {
     task: usize,
     /// The request number. A token request keeps the number of its acquire.
     number: u64,
@@ -30,11 +30,11 @@ struct Open {
 #[derive(Clone, Debug)]
 pub(super) struct LeaseClient {
     service: ProcId,
-    open: Requests<Open>,
+    open: Requests<PendingCall>,
     queue: bool,
     retry: Micros,
     timeout: Micros,
-    counts: Counts,
+    counts: DeadlineStart,
     rule: TokenRule,
     careless_renewal: bool,
     release: Release,
@@ -42,7 +42,7 @@ pub(super) struct LeaseClient {
 
 /// The starting point of a client's own deadline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Counts {
+enum DeadlineStart {
     FromSend,
     FromReceipt,
     Never,
@@ -64,7 +64,7 @@ impl LeaseClient {
             queue: true,
             retry: Micros::ZERO,
             timeout: Micros::ZERO,
-            counts: Counts::FromSend,
+            counts: DeadlineStart::FromSend,
             rule: TokenRule::Generation,
             careless_renewal: false,
             release: Release::Correct,
@@ -76,8 +76,8 @@ impl LeaseClient {
     fn send_acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        mut open: Open,
+        desk: &mut ClientState,
+        mut open: PendingCall,
         first: bool,
     ) {
         let number = desk.request();
@@ -93,7 +93,8 @@ impl LeaseClient {
             Some(left.map_or(self.timeout, |l| l.min(self.timeout)))
         };
         let sent = cx.clock(desk.clock());
-        open = Open { number, sent, resting: false, ask: Ask::Acquire, granted: None, ..open };
+        open =
+            PendingCall { number, sent, resting: false, ask: Ask::Acquire, granted: None, ..open };
         cx.ask(
             self.service,
             Body::new("acquire", number, request),
@@ -107,14 +108,14 @@ impl LeaseClient {
     fn deadline(
         &self,
         cx: &Cx<'_, Locks>,
-        desk: &Desk,
+        desk: &ClientState,
         sent: Local,
         ttl: Micros,
         waited: bool,
     ) -> Option<Local> {
         let from = match self.counts {
-            Counts::Never => return None,
-            Counts::FromSend if !waited => sent,
+            DeadlineStart::Never => return None,
+            DeadlineStart::FromSend if !waited => sent,
             _ => cx.clock(desk.clock()),
         };
         Some(from.plus(ttl))
@@ -124,7 +125,7 @@ impl LeaseClient {
     fn send_release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -138,10 +139,10 @@ impl LeaseClient {
     fn simple(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         name: &'static str,
         request: Request,
-        mut open: Open,
+        mut open: PendingCall,
     ) -> Flow {
         let number = desk.request();
         let within = Some(self.timeout);
@@ -158,8 +159,15 @@ impl LeaseClient {
         Flow::Wait(Waiting { verb, on: self.service, until })
     }
 
-    fn blank(&self, cx: &Cx<'_, Locks>, desk: &Desk, task: usize, lock: LockId, ask: Ask) -> Open {
-        Open {
+    fn blank(
+        &self,
+        cx: &Cx<'_, Locks>,
+        desk: &ClientState,
+        task: usize,
+        lock: LockId,
+        ask: Ask,
+    ) -> PendingCall {
+        PendingCall {
             task,
             number: 0,
             lock,
@@ -173,24 +181,36 @@ impl LeaseClient {
         }
     }
 
-    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &Open, ask: Ask, outcome: Outcome) {
+    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &PendingCall, ask: Ask, outcome: Outcome) {
         cx.note(Testimony::Answer(open.lock, ask, outcome));
         cx.finish(open.task, outcome);
     }
 
     /// Schedules a retry, or gives up if the acquire has no time left. `how` is the last attempt's
     /// outcome.
-    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, how: Outcome) {
+    fn again_later(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        how: Outcome,
+    ) {
         let (now, wait) = (cx.clock(ClockKind::Mono), self.retry);
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
             return self.give_up(cx, desk, &open, how);
         }
         let number = desk.request();
-        self.open.add(cx, number, Some(wait), Open { resting: true, ..open });
+        self.open.add(cx, number, Some(wait), PendingCall { resting: true, ..open });
     }
 
     /// Ends an acquire that ran out of time.
-    fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: &Open, how: Outcome) {
+    fn give_up(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: &PendingCall,
+        how: Outcome,
+    ) {
         if how == Outcome::Timeout {
             LeaseClient::withdraw(cx, desk, open);
         }
@@ -198,7 +218,7 @@ impl LeaseClient {
     }
 
     /// Withdraws an acquire. Uses the acquire's connection, so the withdrawal cannot overtake it.
-    fn withdraw(cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: &Open) {
+    fn withdraw(cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: &PendingCall) {
         let Some(conn) = open.conn else { return };
         let (lock, owner, asked) = (open.lock, (cx.me(), desk.life()), open.number);
         let body = Body::new("withdraw", desk.request(), Request::Withdraw { lock, owner, asked });
@@ -208,8 +228,8 @@ impl LeaseClient {
     fn granted(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        open: Open,
+        desk: &mut ClientState,
+        open: PendingCall,
         grant: Grant,
         token: Option<Token>,
         deadline: Option<Local>,
@@ -226,7 +246,7 @@ impl LeaseClient {
             let note = asks(open.lock, Ask::Token, true, within);
             cx.ask(self.service, Body::new(name, number, request), note);
             let (granted, conn) = (Some((grant, deadline)), cx.connection(self.service));
-            let open = Open { ask: Ask::Token, granted, conn, ..open };
+            let open = PendingCall { ask: Ask::Token, granted, conn, ..open };
             self.open.add(cx, number, within, open);
             return;
         }
@@ -241,7 +261,13 @@ impl LeaseClient {
         cx.finish(open.task, Outcome::Ok);
     }
 
-    fn answered(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, reply: Reply) {
+    fn answered(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        reply: Reply,
+    ) {
         match (open.ask, reply) {
             (Ask::Acquire, Reply::Granted { grant, token, ttl, waited }) => {
                 let deadline = self.deadline(cx, desk, open.sent, ttl, waited);
@@ -287,14 +313,14 @@ impl LockClient for LeaseClient {
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         mode: Mode,
         within: Option<Micros>,
     ) -> Flow {
         let until = within.map(|w| cx.clock(ClockKind::Mono).plus(w));
-        let open = Open { mode, until, ..self.blank(cx, desk, task, lock, Ask::Acquire) };
+        let open = PendingCall { mode, until, ..self.blank(cx, desk, task, lock, Ask::Acquire) };
         self.send_acquire(cx, desk, open, true);
         Flow::Wait(Waiting { verb: "acquire", on: self.service, until })
     }
@@ -302,7 +328,7 @@ impl LockClient for LeaseClient {
     fn renew(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -315,7 +341,7 @@ impl LockClient for LeaseClient {
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -330,7 +356,7 @@ impl LockClient for LeaseClient {
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         _: (ProcId, ConnId),
         body: &Body,
     ) {
@@ -345,7 +371,7 @@ impl LockClient for LeaseClient {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64) {
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
         let Some(open) = self.open.take(cx, request) else {
             return;
         };
@@ -369,9 +395,15 @@ impl LockClient for LeaseClient {
         }
     }
 
-    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, conn: ConnId) {
+    fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        peer: ProcId,
+        conn: ConnId,
+    ) {
         let here = peer == self.service;
-        let on_it = |open: &Open| here && !open.resting && open.conn <= Some(conn);
+        let on_it = |open: &PendingCall| here && !open.resting && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
             match open.ask {
                 Ask::Acquire => self.again_later(cx, desk, open, Outcome::Closed),
@@ -385,8 +417,9 @@ impl LockClient for LeaseClient {
     }
 
     /// Withdraws all pending acquires, because no task waits for them any more.
-    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
-        let asks = |open: &Open| matches!(open.ask, Ask::Acquire | Ask::Token) && !open.resting;
+    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+        let asks =
+            |open: &PendingCall| matches!(open.ask, Ask::Acquire | Ask::Token) && !open.resting;
         for open in self.open.take_where(cx, asks) {
             LeaseClient::withdraw(cx, desk, &open);
         }
@@ -405,9 +438,9 @@ impl LockClient for LeaseClient {
         self.retry = settings.span("acquire.retry");
         self.timeout = settings.span("request.timeout");
         self.counts = match settings.word("lease.deadline") {
-            "receipt" => Counts::FromReceipt,
-            "none" => Counts::Never,
-            _ => Counts::FromSend,
+            "receipt" => DeadlineStart::FromReceipt,
+            "none" => DeadlineStart::Never,
+            _ => DeadlineStart::FromSend,
         };
         self.careless_renewal = settings.word("renew.rule") == "careless";
         self.release = match settings.word("release.rule") {

@@ -14,76 +14,82 @@ mod client;
 mod server;
 
 use super::client::LockClient;
-use super::settings::{Kind, Settings, Spec};
+use super::settings::{Setting, SettingKind, Settings};
 use super::{Locks, Rule, Rules, System, UNORDERED};
 use crate::judge::{Grant, LockId, Mode, Token};
 use crate::sim::{Actor, Micros, ProcId};
 use client::LeaseClient;
-use server::Service;
+use server::Server;
 
 /// The lease service as a system.
 #[derive(Clone, Copy, Debug)]
 pub struct Lease;
 
-const SETTINGS: &[Spec] = &[
-    Spec {
+const SETTINGS: &[Setting] = &[
+    Setting {
         key: "lease.ttl",
-        kind: Kind::Term,
+        kind: SettingKind::Term,
         default: "10s",
         about: "How long a grant or an accepted renewal lasts.",
     },
-    Spec {
+    Setting {
         key: "lease.token",
-        kind: Kind::Choice(&["generation", "random", "set-then-incr", "timestamp", "read-late"]),
+        kind: SettingKind::Choice(&[
+            "generation",
+            "random",
+            "set-then-incr",
+            "timestamp",
+            "read-late",
+        ]),
         default: "generation",
         about: "Where a token comes from: minted with the grant; drawn at random; a counter \
                 incremented in a second request after the grant; the service's wall clock at the \
                 grant, in milliseconds; the lock's newest generation, read in a second request \
                 after the grant.",
     },
-    Spec {
+    Setting {
         key: "lock.first_token",
-        kind: Kind::Number,
+        kind: SettingKind::Number,
         default: "1",
         about: "The first generation, or the counter's first value; `lock.first_token.NAME` is that of \
                 one lock.",
     },
-    Spec {
+    Setting {
         key: "lease.clock",
-        kind: Kind::Choice(&["mono", "wall", "boot"]),
+        kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         about: "Which of its clocks the service expires leases by.",
     },
-    Spec {
+    Setting {
         key: "lease.deadline",
-        kind: Kind::Choice(&["send", "receipt", "none"]),
+        kind: SettingKind::Choice(&["send", "receipt", "none"]),
         default: "send",
         about: "From when a client counts its own deadline, or that it keeps none and believes until \
                 it is told. A grant that waited in the queue is counted from its receipt in any case.",
     },
-    Spec {
+    Setting {
         key: "renew.rule",
-        kind: Kind::Choice(&["correct", "careless"]),
+        kind: SettingKind::Choice(&["correct", "careless"]),
         default: "correct",
         about: "What a renewal does that finds no lease: it is refused; it sets the lease again, \
                 exclusive, and says nothing of it.",
     },
-    Spec {
+    Setting {
         key: "release.rule",
-        kind: Kind::Choice(&["correct", "careless", "get-then-del"]),
+        kind: SettingKind::Choice(&["correct", "careless", "get-then-del"]),
         default: "correct",
         about: "What a release ends: its own grant; whatever lease there is; the same, after the \
                 client asked in a request of its own whether the lease is its own.",
     },
-    Spec {
+    Setting {
         key: "lock.delay",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "0s",
         about: "How long the service grants a lock to nobody after a lease expired.",
     },
-    Spec {
+    Setting {
         key: "lease.store",
-        kind: Kind::Choice(&["durable", "cached", "memory"]),
+        kind: SettingKind::Choice(&["durable", "cached", "memory"]),
         default: "durable",
         about: "Where the service has leases and the last number: on its disk, synced; in its host’s \
                 cache, never synced, so that they are lost with its power; in its memory only.",
@@ -175,7 +181,7 @@ impl System for Lease {
         }
     }
 
-    fn settings(&self) -> &'static [Spec] {
+    fn settings(&self) -> &'static [Setting] {
         SETTINGS
     }
 
@@ -189,7 +195,7 @@ impl System for Lease {
         locks: usize,
         _first: ProcId,
     ) -> Vec<(String, String, Box<dyn Actor<Locks>>)> {
-        let service = Service::new(settings, locks);
+        let service = Server::new(settings, locks);
         vec![("lock-service".into(), "Lock service".into(), Box::new(service))]
     }
 

@@ -83,7 +83,7 @@ impl Store {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Service {
+pub(super) struct Server {
     ttl: Micros,
     rule: TokenRule,
     /// Each lock's first token.
@@ -96,9 +96,9 @@ pub(super) struct Service {
     ledger: Disk<Ledger>,
 }
 
-impl Service {
-    pub(super) fn new(settings: &Settings, locks: usize) -> Service {
-        let mut service = Service {
+impl Server {
+    pub(super) fn new(settings: &Settings, locks: usize) -> Server {
+        let mut service = Server {
             ttl: Micros::ZERO,
             rule: TokenRule::Generation,
             firsts: (0..locks).map(|lock| settings.number_for("lock.first_token", lock)).collect(),
@@ -445,7 +445,7 @@ impl LockState {
     }
 }
 
-impl Actor<Locks> for Service {
+impl Actor<Locks> for Server {
     fn boxed(&self) -> Box<dyn Actor<Locks>> {
         Box::new(self.clone())
     }

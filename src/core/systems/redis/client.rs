@@ -7,8 +7,10 @@
 //! - Release and extension use scripts that compare the value.
 //! - After a timeout, the client deletes its value in case it was set.
 
-use super::command::{Bounds, Call, Command, Life, Only, Refusal, Reply, SetCommand, SetReply};
-use super::lock_value::Drawn;
+use super::command::{
+    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
+};
+use super::lock_value::LockValues;
 use super::scripts::Script;
 use super::server::Packet;
 use super::string::Text;
@@ -19,11 +21,11 @@ use crate::sim::{
     ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, Desk, Locks, Settings};
+use crate::systems::{Body, ClientState, Locks, Settings};
 
 /// The purpose of a pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Step {
+enum CallPurpose {
     /// Sets the key.
     Set,
     /// Sets the key's expiry in a second request.
@@ -50,10 +52,10 @@ enum Step {
 
 /// A pending request.
 #[derive(Clone, Copy, Debug)]
-struct Open {
+struct PendingCall {
     task: usize,
     lock: LockId,
-    step: Step,
+    step: CallPurpose,
     /// The lock value of this attempt.
     value: i64,
     /// The start of the attempt, on the clock that measures the client's own deadline.
@@ -70,7 +72,7 @@ struct Open {
     counted: Option<i64>,
 }
 
-impl Open {
+impl PendingCall {
     /// The requested TTL in whole milliseconds.
     fn ms(&self) -> i64 {
         i64::try_from(self.ttl.0 / 1_000).unwrap_or(i64::MAX)
@@ -79,7 +81,7 @@ impl Open {
 
 /// The way a client acquires a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Taking {
+enum AcquireMethod {
     SetNxPx,
     SetnxThenExpire,
     SetThenIncr,
@@ -88,7 +90,7 @@ enum Taking {
 
 /// The way a client releases a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Giving {
+enum ReleaseMethod {
     Compare,
     Del,
     GetThenDel,
@@ -96,7 +98,7 @@ enum Giving {
 
 /// The way a client extends a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Extending {
+enum ExtendMethod {
     Compare,
     Pexpire,
     Set,
@@ -104,7 +106,7 @@ enum Extending {
 
 /// The starting point of a client's own deadline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Counts {
+enum DeadlineStart {
     FromSend,
     FromReceipt,
     Never,
@@ -112,24 +114,24 @@ enum Counts {
 
 /// The library of one client.
 #[derive(Clone, Debug)]
-pub(super) struct Library {
+pub(super) struct RedisClient {
     /// The master, as far as this client knows.
     server: ProcId,
     /// The number of the failover that promoted that master.
     number: u32,
-    open: Requests<Open>,
+    open: Requests<PendingCall>,
     /// The value of each lock's latest acquire. A careless client keeps using it.
     values: Vec<(LockId, i64)>,
-    drawn: Drawn,
+    drawn: LockValues,
     ttl: Micros,
     retry: Micros,
     jitter: Micros,
     timeout: Micros,
     cleans: bool,
-    counts: Counts,
-    taking: Taking,
-    giving: Giving,
-    extending: Extending,
+    counts: DeadlineStart,
+    taking: AcquireMethod,
+    giving: ReleaseMethod,
+    extending: ExtendMethod,
     /// `WAIT` settings: the number of replicas, the timeout, and whether a lower count fails the
     /// attempt.
     replicas: i64,
@@ -137,23 +139,23 @@ pub(super) struct Library {
     minds: bool,
 }
 
-impl Library {
-    pub(super) fn new(settings: &Settings, server: ProcId) -> Library {
-        let mut library = Library {
+impl RedisClient {
+    pub(super) fn new(settings: &Settings, server: ProcId) -> RedisClient {
+        let mut library = RedisClient {
             server,
             number: 0,
             open: Requests::default(),
             values: Vec::new(),
-            drawn: Drawn::default(),
+            drawn: LockValues::default(),
             ttl: Micros::ZERO,
             retry: Micros::ZERO,
             jitter: Micros::ZERO,
             timeout: Micros::ZERO,
             cleans: true,
-            counts: Counts::FromSend,
-            taking: Taking::SetNxPx,
-            giving: Giving::Compare,
-            extending: Extending::Compare,
+            counts: DeadlineStart::FromSend,
+            taking: AcquireMethod::SetNxPx,
+            giving: ReleaseMethod::Compare,
+            extending: ExtendMethod::Compare,
             replicas: 0,
             wait: Micros::ZERO,
             minds: true,
@@ -165,9 +167,9 @@ impl Library {
     fn send(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         command: Command,
-        open: Open,
+        open: PendingCall,
         note: Option<Testimony>,
     ) {
         let number = desk.request();
@@ -176,62 +178,69 @@ impl Library {
             .with_token(token)
             .spelled(spell);
         cx.ask(self.server, body, note);
-        let open = Open { conn: cx.connection(self.server), ..open };
-        if open.step != Step::Clean {
+        let open = PendingCall { conn: cx.connection(self.server), ..open };
+        if open.step != CallPurpose::Clean {
             let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
             // Add the time that the server may block in WAIT.
-            let asked = if open.step == Step::Wait { self.wait } else { Micros::ZERO };
+            let asked = if open.step == CallPurpose::Wait { self.wait } else { Micros::ZERO };
             let timeout = self.timeout.plus(asked);
             let patience = left.map_or(timeout, |left| left.min(timeout));
             self.open.add(cx, number, Some(patience), open);
         }
     }
 
-    fn take(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
+    fn take(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
         let value = self.drawn.value(cx);
-        let open = Open { ttl: self.ttl, ..open };
+        let open = PendingCall { ttl: self.ttl, ..open };
         let keys = LockKeys::of(open.lock);
         let (key, text) = (keys.lock.clone(), Text::Number(value));
         let command = match self.taking {
-            Taking::SetNxPx | Taking::SetThenIncr => {
-                Command::set_for(key, text, Only::Absent, open.ms())
+            AcquireMethod::SetNxPx | AcquireMethod::SetThenIncr => {
+                Command::set_for(key, text, SetCondition::Absent, open.ms())
             }
-            Taking::SetnxThenExpire => {
-                let (only, life, reply) = (Only::Absent, Life::Forever, SetReply::Count);
+            AcquireMethod::SetnxThenExpire => {
+                let (only, life, reply) =
+                    (SetCondition::Absent, Lifetime::Forever, SetReply::Count);
                 Command::Set(Box::new(SetCommand { key, value: text, only, life, reply }))
             }
-            Taking::Script => {
+            AcquireMethod::Script => {
                 let args = vec![text, Text::Number(open.ms())];
                 let keys = vec![key, keys.counter];
-                Command::Eval(Script::Acquire, Call { keys, args })
+                Command::Eval(Script::Acquire, ScriptCall { keys, args })
             }
         };
         let (sent, first) = (cx.clock(desk.clock()), open.tries == 0);
-        let open = Open { step: Step::Set, value, sent, ..open };
+        let open = PendingCall { step: CallPurpose::Set, value, sent, ..open };
         let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
         let within = Some(left.map_or(self.timeout, |left| left.min(self.timeout)));
         self.send(cx, desk, command, open, asks(open.lock, Ask::Acquire, first, within));
     }
 
     /// Builds the call of the release or extension script.
-    fn script(script: Script, open: &Open) -> Command {
+    fn script(script: Script, open: &PendingCall) -> Command {
         let mut args = vec![Text::Number(open.value)];
         if script == Script::Extend {
             args.push(Text::Number(open.ms()));
         }
-        Command::Eval(script, Call { keys: vec![LockKeys::of(open.lock).lock], args })
+        Command::Eval(script, ScriptCall { keys: vec![LockKeys::of(open.lock).lock], args })
     }
 
-    fn pexpire(open: &Open) -> Command {
+    fn pexpire(open: &PendingCall) -> Command {
         let (key, only) = (LockKeys::of(open.lock).lock, Bounds::default());
-        Command::Expire { key, life: Life::For(open.ms()), only }
+        Command::Expire { key, life: Lifetime::For(open.ms()), only }
     }
 
-    fn blank(&self, cx: &Cx<'_, Locks>, desk: &Desk, task: usize, lock: LockId) -> Open {
-        Open {
+    fn blank(
+        &self,
+        cx: &Cx<'_, Locks>,
+        desk: &ClientState,
+        task: usize,
+        lock: LockId,
+    ) -> PendingCall {
+        PendingCall {
             task,
             lock,
-            step: Step::Set,
+            step: CallPurpose::Set,
             value: 0,
             sent: cx.clock(desk.clock()),
             ttl: self.ttl,
@@ -248,14 +257,16 @@ impl Library {
     }
 
     /// Ends the belief and sends the release.
-    fn give(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
+    fn give(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
         desk.doubt(cx, open.lock, BeliefEnd::Released);
         let command = match self.giving {
-            Giving::Compare => Library::script(Script::Release, &open),
-            Giving::Del | Giving::GetThenDel => Command::Del(vec![LockKeys::of(open.lock).lock]),
+            ReleaseMethod::Compare => RedisClient::script(Script::Release, &open),
+            ReleaseMethod::Del | ReleaseMethod::GetThenDel => {
+                Command::Del(vec![LockKeys::of(open.lock).lock])
+            }
         };
         let note = asks(open.lock, Ask::Release, true, Some(self.timeout));
-        self.send(cx, desk, command, Open { step: Step::Release, ..open }, note);
+        self.send(cx, desk, command, PendingCall { step: CallPurpose::Release, ..open }, note);
     }
 
     /// The client's value for a lock, from its latest grant. A client without a grant draws a value
@@ -272,7 +283,13 @@ impl Library {
 
     /// Schedules a retry after a random backoff, or gives up. `how` is the failed attempt's
     /// outcome.
-    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, how: Outcome) {
+    fn again_later(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        how: Outcome,
+    ) {
         let ordinal = self.drawn.count();
         let jitter = up_to(cx.random(Purpose::Backoff, ordinal), self.jitter.0);
         let wait = self.retry.plus(Micros(jitter));
@@ -281,51 +298,75 @@ impl Library {
             return too_late(cx, open.task, open.lock, how);
         }
         let number = desk.request();
-        let open = Open { step: Step::Rest, tries: open.tries + 1, ..open };
+        let open = PendingCall { step: CallPurpose::Rest, tries: open.tries + 1, ..open };
         self.open.add(cx, number, Some(wait), open);
     }
 
-    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &Open, ask: Ask, outcome: Outcome) {
+    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &PendingCall, ask: Ask, outcome: Outcome) {
         cx.note(Testimony::Answer(open.lock, ask, outcome));
         cx.finish(open.task, outcome);
     }
 
-    fn deadline(&self, cx: &Cx<'_, Locks>, desk: &Desk, open: &Open) -> Option<Local> {
+    fn deadline(
+        &self,
+        cx: &Cx<'_, Locks>,
+        desk: &ClientState,
+        open: &PendingCall,
+    ) -> Option<Local> {
         let from = match self.counts {
-            Counts::Never => return None,
-            Counts::FromSend => open.sent,
-            Counts::FromReceipt => cx.clock(desk.clock()),
+            DeadlineStart::Never => return None,
+            DeadlineStart::FromSend => open.sent,
+            DeadlineStart::FromReceipt => cx.clock(desk.clock()),
         };
         Some(from.plus(open.ttl))
     }
 
     /// The key is set. Sends any further request that the acquire needs.
-    fn taken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, mut open: Open, reply: &Reply) {
-        let counts = matches!(self.taking, Taking::Script | Taking::SetThenIncr);
-        if let (true, Step::Set | Step::Count, Reply::Number(count)) = (counts, open.step, reply) {
+    fn taken(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        mut open: PendingCall,
+        reply: &Reply,
+    ) {
+        let counts = matches!(self.taking, AcquireMethod::Script | AcquireMethod::SetThenIncr);
+        if let (true, CallPurpose::Set | CallPurpose::Count, Reply::Number(count)) =
+            (counts, open.step, reply)
+        {
             open.counted = Some(*count);
         }
         let (command, step) = match (self.taking, open.step) {
-            (Taking::SetnxThenExpire, Step::Set) => (Library::pexpire(&open), Step::Expire),
-            (Taking::SetThenIncr, Step::Set) => {
-                (Command::Add(LockKeys::of(open.lock).counter, 1), Step::Count)
+            (AcquireMethod::SetnxThenExpire, CallPurpose::Set) => {
+                (RedisClient::pexpire(&open), CallPurpose::Expire)
             }
-            (_, Step::Set | Step::Expire | Step::Count) if self.replicas > 0 => {
+            (AcquireMethod::SetThenIncr, CallPurpose::Set) => {
+                (Command::Add(LockKeys::of(open.lock).counter, 1), CallPurpose::Count)
+            }
+            (_, CallPurpose::Set | CallPurpose::Expire | CallPurpose::Count)
+                if self.replicas > 0 =>
+            {
                 let timeout = i64::try_from(self.wait.0 / 1_000).unwrap_or(i64::MAX).max(1);
-                (Command::Wait { replicas: self.replicas, timeout }, Step::Wait)
+                (Command::Wait { replicas: self.replicas, timeout }, CallPurpose::Wait)
             }
             _ => {
                 let token = Token(open.counted.unwrap_or(open.value));
                 return self.holds(cx, desk, open, Some(token));
             }
         };
-        let ask = if step == Step::Count { Ask::Token } else { Ask::Renew };
-        let note =
-            (step == Step::Count).then(|| asks(open.lock, ask, true, Some(self.timeout))).flatten();
-        self.send(cx, desk, command, Open { step, ..open }, note);
+        let ask = if step == CallPurpose::Count { Ask::Token } else { Ask::Renew };
+        let note = (step == CallPurpose::Count)
+            .then(|| asks(open.lock, ask, true, Some(self.timeout)))
+            .flatten();
+        self.send(cx, desk, command, PendingCall { step, ..open }, note);
     }
 
-    fn holds(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, token: Option<Token>) {
+    fn holds(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        token: Option<Token>,
+    ) {
         // Look up the consumed grant, for testimony.
         let grant = cx.commons().polls.grant_of(open.lock, &Text::Number(open.value));
         let Some(grant) = grant.filter(|_| cx.waits(open.task)) else {
@@ -346,24 +387,30 @@ impl Library {
     }
 
     /// Too few replicas have the lock, so the client releases it and retries.
-    fn short(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
+    fn short(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
         self.give_back(cx, desk, open);
         self.again_later(cx, desk, open, Outcome::Refused);
     }
 
-    fn give_back(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
-        let command = Library::script(Script::Release, &open);
+    fn give_back(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
+        let command = RedisClient::script(Script::Release, &open);
         let note = asks(open.lock, Ask::Release, true, Some(self.timeout));
-        self.send(cx, desk, command, Open { step: Step::Return, until: None, ..open }, note);
+        self.send(
+            cx,
+            desk,
+            command,
+            PendingCall { step: CallPurpose::Return, until: None, ..open },
+            note,
+        );
     }
 
     /// A replica refused a write, so the client asks it for its master.
-    fn mistaken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
-        self.send(cx, desk, Command::Role, Open { step: Step::Role, ..open }, None);
+    fn mistaken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
+        self.send(cx, desk, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
         match open.step {
-            Step::Extend => self.finish(cx, &open, Ask::Renew, Outcome::Closed),
-            Step::Release => self.finish(cx, &open, Ask::Release, Outcome::Closed),
-            Step::Return => {
+            CallPurpose::Extend => self.finish(cx, &open, Ask::Renew, Outcome::Closed),
+            CallPurpose::Release => self.finish(cx, &open, Ask::Release, Outcome::Closed),
+            CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Closed));
             }
             _ => self.again_later(cx, desk, open, Outcome::Refused),
@@ -371,31 +418,37 @@ impl Library {
     }
 
     /// Switches to a new master and abandons the requests to the old one.
-    fn turn_to(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, server: ProcId) {
+    fn turn_to(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, server: ProcId) {
         let old = std::mem::replace(&mut self.server, server);
         if old == server {
             return;
         }
         cx.abandon(old);
-        for open in self.open.take_where(cx, |open| open.step != Step::Rest) {
+        for open in self.open.take_where(cx, |open| open.step != CallPurpose::Rest) {
             self.unknown(cx, desk, open, Outcome::Closed);
         }
     }
 
-    fn answered(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, reply: &Reply) {
+    fn answered(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        reply: &Reply,
+    ) {
         if *reply == Reply::Error(Refusal::ReadOnly) {
             return self.mistaken(cx, desk, open);
         }
-        if open.step == Step::Count && cx.waits(open.task) {
+        if open.step == CallPurpose::Count && cx.waits(open.task) {
             cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Ok));
         }
         let no = matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
         match open.step {
-            Step::Set if no => self.again_later(cx, desk, open, Outcome::Refused),
-            Step::Wait if self.minds && self.is_short(reply) => {
+            CallPurpose::Set if no => self.again_later(cx, desk, open, Outcome::Refused),
+            CallPurpose::Wait if self.minds && self.is_short(reply) => {
                 self.short(cx, desk, open);
             }
-            Step::Role => {
+            CallPurpose::Role => {
                 if let Reply::Array(parts) = reply
                     && let [Reply::Bulk(_), Reply::Number(master), Reply::Bulk(_), ..] = &parts[..]
                 {
@@ -403,10 +456,10 @@ impl Library {
                     self.turn_to(cx, desk, master);
                 }
             }
-            Step::Set | Step::Wait | Step::Expire | Step::Count => {
+            CallPurpose::Set | CallPurpose::Wait | CallPurpose::Expire | CallPurpose::Count => {
                 self.taken(cx, desk, open, reply)
             }
-            Step::Look if matches!(reply, Reply::Bulk(text) if text.number() == Some(open.value)) =>
+            CallPurpose::Look if matches!(reply, Reply::Bulk(text) if text.number() == Some(open.value)) =>
             {
                 cx.note(Testimony::Answer(open.lock, Ask::Holder, Outcome::Ok));
                 // A program that was stopped meanwhile sends nothing more.
@@ -414,38 +467,44 @@ impl Library {
                     self.give(cx, desk, open);
                 }
             }
-            Step::Look => refused(cx, desk, open.task, open.lock, Ask::Holder),
-            Step::Extend if no => refused(cx, desk, open.task, open.lock, Ask::Renew),
-            Step::Extend => {
+            CallPurpose::Look => refused(cx, desk, open.task, open.lock, Ask::Holder),
+            CallPurpose::Extend if no => refused(cx, desk, open.task, open.lock, Ask::Renew),
+            CallPurpose::Extend => {
                 let deadline = self.deadline(cx, desk, &open);
                 desk.extend(cx, open.lock, deadline);
                 self.finish(cx, &open, Ask::Renew, Outcome::Ok);
             }
-            Step::Release => {
+            CallPurpose::Release => {
                 let outcome = if no { Outcome::Refused } else { desk.released(open.lock) };
                 self.finish(cx, &open, Ask::Release, outcome);
             }
-            Step::Return => {
+            CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Ok));
             }
-            Step::Rest | Step::Clean => {}
+            CallPurpose::Rest | CallPurpose::Clean => {}
         }
     }
 
     /// Handles a request without a reply. The command may or may not have run.
-    fn unknown(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open, outcome: Outcome) {
+    fn unknown(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingCall,
+        outcome: Outcome,
+    ) {
         match open.step {
-            Step::Role => return,
-            Step::Return => {
+            CallPurpose::Role => return,
+            CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, outcome));
                 return;
             }
             _ => {}
         }
         let ask = match open.step {
-            Step::Extend => Ask::Renew,
-            Step::Release => Ask::Release,
-            Step::Look => Ask::Holder,
+            CallPurpose::Extend => Ask::Renew,
+            CallPurpose::Release => Ask::Release,
+            CallPurpose::Look => Ask::Holder,
             _ => Ask::Acquire,
         };
         if ask == Ask::Holder {
@@ -456,20 +515,20 @@ impl Library {
         if ask != Ask::Acquire {
             return self.finish(cx, &open, ask, outcome);
         }
-        if open.step == Step::Count {
+        if open.step == CallPurpose::Count {
             cx.note(Testimony::Answer(open.lock, Ask::Token, outcome));
         }
-        if self.cleans && open.step == Step::Wait {
+        if self.cleans && open.step == CallPurpose::Wait {
             self.give_back(cx, desk, open);
         } else if self.cleans {
-            let command = Library::script(Script::Release, &open);
-            self.send(cx, desk, command, Open { step: Step::Clean, ..open }, None);
+            let command = RedisClient::script(Script::Release, &open);
+            self.send(cx, desk, command, PendingCall { step: CallPurpose::Clean, ..open }, None);
         }
         self.again_later(cx, desk, open, outcome);
     }
 }
 
-impl LockClient for Library {
+impl LockClient for RedisClient {
     fn boxed(&self) -> Box<dyn LockClient> {
         Box::new(self.clone())
     }
@@ -477,14 +536,14 @@ impl LockClient for Library {
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         _mode: Mode,
         within: Option<Micros>,
     ) -> Flow {
         let until = within.map(|span| cx.clock(ClockKind::Mono).plus(span));
-        let open = Open { until, ..self.blank(cx, desk, task, lock) };
+        let open = PendingCall { until, ..self.blank(cx, desk, task, lock) };
         self.take(cx, desk, open);
         Flow::Wait(Waiting { verb: "acquire", on: self.server, until })
     }
@@ -492,18 +551,19 @@ impl LockClient for Library {
     fn renew(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
         let value = self.own(cx, lock);
-        let open = Open { step: Step::Extend, value, ..self.blank(cx, desk, task, lock) };
+        let open =
+            PendingCall { step: CallPurpose::Extend, value, ..self.blank(cx, desk, task, lock) };
         let command = match self.extending {
-            Extending::Compare => Library::script(Script::Extend, &open),
-            Extending::Pexpire => Library::pexpire(&open),
-            Extending::Set => {
+            ExtendMethod::Compare => RedisClient::script(Script::Extend, &open),
+            ExtendMethod::Pexpire => RedisClient::pexpire(&open),
+            ExtendMethod::Set => {
                 let (key, value) = (LockKeys::of(lock).lock, Text::Number(open.value));
-                Command::set_for(key, value, Only::Always, open.ms())
+                Command::set_for(key, value, SetCondition::Always, open.ms())
             }
         };
         self.send(cx, desk, command, open, asks(lock, Ask::Renew, true, Some(self.timeout)));
@@ -513,15 +573,15 @@ impl LockClient for Library {
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
-        let open = Open { value: self.own(cx, lock), ..self.blank(cx, desk, task, lock) };
-        if self.giving == Giving::GetThenDel {
+        let open = PendingCall { value: self.own(cx, lock), ..self.blank(cx, desk, task, lock) };
+        if self.giving == ReleaseMethod::GetThenDel {
             let command = Command::Get(LockKeys::of(lock).lock);
             let note = asks(lock, Ask::Holder, true, Some(self.timeout));
-            self.send(cx, desk, command, Open { step: Step::Look, ..open }, note);
+            self.send(cx, desk, command, PendingCall { step: CallPurpose::Look, ..open }, note);
         } else {
             self.give(cx, desk, open);
         }
@@ -531,7 +591,7 @@ impl LockClient for Library {
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         (from, _): (ProcId, ConnId),
         body: &Body,
     ) {
@@ -550,18 +610,25 @@ impl LockClient for Library {
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64) {
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
         let Some(open) = self.open.take(cx, request) else { return };
-        if open.step == Step::Rest {
+        if open.step == CallPurpose::Rest {
             return self.take(cx, desk, open);
         }
         cx.hang_up(self.server, open.conn);
         self.unknown(cx, desk, open, Outcome::Timeout);
     }
 
-    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, conn: ConnId) {
+    fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        peer: ProcId,
+        conn: ConnId,
+    ) {
         let here = peer == self.server;
-        let on_it = |open: &Open| here && open.step != Step::Rest && open.conn <= Some(conn);
+        let on_it =
+            |open: &PendingCall| here && open.step != CallPurpose::Rest && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
             self.unknown(cx, desk, open, Outcome::Closed);
         }
@@ -570,7 +637,7 @@ impl LockClient for Library {
     fn task_of(&self, request: u64) -> Option<usize> {
         self.open
             .get(request)
-            .filter(|open| !matches!(open.step, Step::Role | Step::Return))
+            .filter(|open| !matches!(open.step, CallPurpose::Role | CallPurpose::Return))
             .map(|open| open.task)
     }
 
@@ -589,25 +656,25 @@ impl LockClient for Library {
         self.minds = settings.word("lock.wait_rule") != "careless";
         self.cleans = settings.word("lock.unknown") == "delete";
         self.counts = match settings.word("lock.deadline") {
-            "receipt" => Counts::FromReceipt,
-            "none" => Counts::Never,
-            _ => Counts::FromSend,
+            "receipt" => DeadlineStart::FromReceipt,
+            "none" => DeadlineStart::Never,
+            _ => DeadlineStart::FromSend,
         };
         self.taking = match settings.word("lock.acquire") {
-            "setnx-then-expire" => Taking::SetnxThenExpire,
-            "set-then-incr" => Taking::SetThenIncr,
-            "script" => Taking::Script,
-            _ => Taking::SetNxPx,
+            "setnx-then-expire" => AcquireMethod::SetnxThenExpire,
+            "set-then-incr" => AcquireMethod::SetThenIncr,
+            "script" => AcquireMethod::Script,
+            _ => AcquireMethod::SetNxPx,
         };
         self.giving = match settings.word("lock.release") {
-            "del" => Giving::Del,
-            "get-then-del" => Giving::GetThenDel,
-            _ => Giving::Compare,
+            "del" => ReleaseMethod::Del,
+            "get-then-del" => ReleaseMethod::GetThenDel,
+            _ => ReleaseMethod::Compare,
         };
         self.extending = match settings.word("lock.extend") {
-            "pexpire" => Extending::Pexpire,
-            "set" => Extending::Set,
-            _ => Extending::Compare,
+            "pexpire" => ExtendMethod::Pexpire,
+            "set" => ExtendMethod::Set,
+            _ => ExtendMethod::Compare,
         };
     }
 }

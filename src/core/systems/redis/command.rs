@@ -3,7 +3,7 @@
 //! The conformance code (`replay`) parses commands from text and reports those that are not
 //! modelled.
 
-use super::config::Setting;
+use super::config::ConfigParameter;
 use super::scripts::Script;
 use super::string::Text;
 use crate::sim::ProcId;
@@ -138,7 +138,7 @@ impl Refusal {
 
 /// The condition of a `SET`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Only {
+pub enum SetCondition {
     /// Always.
     Always,
     /// `NX`: the key does not exist.
@@ -153,7 +153,7 @@ pub enum Only {
 
 /// A key's lifetime.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Life {
+pub enum Lifetime {
     /// No expiry.
     Forever,
     /// Keeps the current expiry.
@@ -183,9 +183,9 @@ pub struct SetCommand {
     /// The new value.
     pub value: Text,
     /// The condition.
-    pub only: Only,
+    pub only: SetCondition,
     /// The lifetime.
-    pub life: Life,
+    pub life: Lifetime,
     /// The reply format.
     pub reply: SetReply,
 }
@@ -194,9 +194,9 @@ impl SetCommand {
     /// The message name. It distinguishes an acquire from a plain write.
     const fn name(&self) -> &'static str {
         match (&self.only, self.life, self.reply) {
-            (Only::Absent, Life::Forever, SetReply::Count) => "SETNX",
-            (Only::Absent, Life::For(_), _) => "SET NX PX",
-            (Only::Absent, ..) => "SET NX",
+            (SetCondition::Absent, Lifetime::Forever, SetReply::Count) => "SETNX",
+            (SetCondition::Absent, Lifetime::For(_), _) => "SET NX PX",
+            (SetCondition::Absent, ..) => "SET NX",
             _ => "SET",
         }
     }
@@ -204,8 +204,8 @@ impl SetCommand {
 
 impl Command {
     /// `SET key value PX ms`, optionally with `NX`. Acquires a lock or sets it again.
-    pub fn set_for(key: Text, value: Text, only: Only, ms: i64) -> Command {
-        let (life, reply) = (Life::For(ms), SetReply::Plain);
+    pub fn set_for(key: Text, value: Text, only: SetCondition, ms: i64) -> Command {
+        let (life, reply) = (Lifetime::For(ms), SetReply::Plain);
         Command::Set(Box::new(SetCommand { key, value, only, life, reply }))
     }
 }
@@ -225,7 +225,7 @@ pub struct Bounds {
 
 /// A script's keys and arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Call {
+pub struct ScriptCall {
     /// `KEYS`.
     pub keys: Vec<Text>,
     /// `ARGV`.
@@ -239,15 +239,15 @@ pub enum Command {
     Ping,
     Get(Text),
     Set(Box<SetCommand>),
-    SetMany(Vec<(Text, Text)>, Only),
+    SetMany(Vec<(Text, Text)>, SetCondition),
     GetMany(Vec<Text>),
     GetDel(Text),
     /// `None` keeps the expiry. An invalid time is an error only if the key exists.
-    GetEx(Text, Result<Option<Life>, Refusal>),
+    GetEx(Text, Result<Option<Lifetime>, Refusal>),
     Append(Text, Text),
     Del(Vec<Text>),
     /// Deletes the key if its value equals, or differs from, the given one.
-    DelIf(Text, Only),
+    DelIf(Text, SetCondition),
     Exists(Vec<Text>),
     /// `TTL`, `PTTL`, `EXPIRETIME`, `PEXPIRETIME`.
     Left {
@@ -257,7 +257,7 @@ pub enum Command {
     },
     Expire {
         key: Text,
-        life: Life,
+        life: Lifetime,
         only: Bounds,
     },
     Persist(Text),
@@ -278,9 +278,9 @@ pub enum Command {
     },
     DbSize,
     Flush,
-    Eval(Script, Call),
+    Eval(Script, ScriptCall),
     /// `None` stands for the hash of an unknown script.
-    EvalSha(Option<Script>, Call),
+    EvalSha(Option<Script>, ScriptCall),
     ScriptLoad(Script),
     ScriptExists(Vec<Option<Script>>),
     ScriptFlush,
@@ -312,7 +312,7 @@ pub enum Command {
     /// An empty list unsubscribes from all.
     Unsubscribe(Vec<Text>, bool),
     Publish(Text, Text),
-    Configure(Vec<Setting>),
+    Configure(Vec<ConfigParameter>),
     Save,
     /// Whether to save first. With `None`, the save points decide.
     Shutdown(Option<bool>),

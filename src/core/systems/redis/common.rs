@@ -1,7 +1,7 @@
 //! Stubs for the Redis commands that the web build leaves out.
 
 use super::command::{Command, Reply};
-use super::engine::{Answer, Engine, Happened};
+use super::engine::{CommandResult, Engine, KeyEvent};
 use super::server::Server;
 use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};
@@ -9,7 +9,7 @@ use crate::systems::Locks;
 
 impl Engine<'_> {
     /// The web build has no further key commands.
-    pub(super) fn rare(&mut self, _: &Command) -> Option<Answer> {
+    pub(super) fn rare(&mut self, _: &Command) -> Option<CommandResult> {
         None
     }
 }
@@ -26,7 +26,7 @@ impl Server {
     }
 
     /// The web build has no subscribers.
-    pub(super) fn tell(&mut self, _: &mut Cx<'_, Locks>, _: &[(Text, Happened)]) {}
+    pub(super) fn tell(&mut self, _: &mut Cx<'_, Locks>, _: &[(Text, KeyEvent)]) {}
 
     /// The web build has no memory limit.
     pub(super) fn make_room(&mut self, _: &mut Cx<'_, Locks>) {}

@@ -8,7 +8,7 @@ use super::server::Start;
 /// A supported `CONFIG SET` parameter and its value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the settings")]
-pub enum Setting {
+pub enum ConfigParameter {
     NotifyKeyspaceEvents(Notify),
     MinReplicasToWrite(i64),
     MinReplicasMaxLag(i64),

@@ -30,7 +30,7 @@ pub enum Blocked {
 
 /// A connection.
 #[derive(Clone, Debug)]
-pub struct Session {
+pub struct Connection {
     /// The connection id.
     pub conn: ConnId,
     /// The process at the other end.
@@ -55,10 +55,10 @@ pub struct Session {
     pub held: VecDeque<(u64, Rc<Command>)>,
 }
 
-impl Session {
+impl Connection {
     /// A new connection.
-    pub fn new(conn: ConnId, peer: ProcId) -> Session {
-        Session {
+    pub fn new(conn: ConnId, peer: ProcId) -> Connection {
+        Connection {
             conn,
             peer,
             queue: None,
@@ -131,7 +131,7 @@ mod tests {
             (true, &[true][..], false),
             (true, &[true, false][..], true),
         ] {
-            let mut session = Session::new(ConnId(0), ProcId(0));
+            let mut session = Connection::new(ConnId(0), ProcId(0));
             session.watch(&key, over);
             session.touched(&Text::new("other"), false);
             for gone in happened {

@@ -1,14 +1,16 @@
 //! The Redis command engine: executes one command on a keyspace at a fixed wall-clock time.
 
-use super::command::{Bounds, Command, Life, Only, Refusal, Reply, SetCommand, SetReply};
-use super::keyspace::{Entry, Keyspace, Value};
+use super::command::{
+    Bounds, Command, Lifetime, Refusal, Reply, SetCommand, SetCondition, SetReply,
+};
+use super::keyspace::{KeyEntry, KeyValue, Keyspace};
 use super::string::Text;
 
 /// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the
 /// event's name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names are those of the events")]
-pub enum Happened {
+pub enum KeyEvent {
     Set,
     Expire,
     Del,
@@ -25,16 +27,16 @@ pub enum Happened {
     Flushed,
 }
 
-impl Happened {
+impl KeyEvent {
     /// Whether the event removes the key.
     pub const fn deletes(self) -> bool {
         matches!(
             self,
-            Happened::Del
-                | Happened::Expired
-                | Happened::Evicted
-                | Happened::RenameFrom
-                | Happened::Flushed
+            KeyEvent::Del
+                | KeyEvent::Expired
+                | KeyEvent::Evicted
+                | KeyEvent::RenameFrom
+                | KeyEvent::Flushed
         )
     }
 }
@@ -56,10 +58,10 @@ pub struct Engine<'a> {
     /// Whether a key with an expiry in the past is not stored at all.
     pub stores_no_past: bool,
     /// The keyspace events so far, in order.
-    pub changes: Vec<(Text, Happened)>,
+    pub changes: Vec<(Text, KeyEvent)>,
 }
 
-pub(super) type Answer = Result<Reply, Refusal>;
+pub(super) type CommandResult = Result<Reply, Refusal>;
 
 impl Engine<'_> {
     /// Executes a command on keys. Returns `None` for other commands.
@@ -70,7 +72,7 @@ impl Engine<'_> {
         })
     }
 
-    fn answer(&mut self, command: &Command) -> Option<Answer> {
+    fn answer(&mut self, command: &Command) -> Option<CommandResult> {
         Some(match command {
             Command::Get(key) => self.string(key).map(Reply::bulk),
             Command::Set(set) => self.set(set),
@@ -98,11 +100,11 @@ impl Engine<'_> {
     pub(super) fn touch(&mut self, key: &Text) {
         if self.sweeps && self.keys.raw(key).is_some_and(|entry| entry.is_over(self.now)) {
             self.keys.put(key.clone(), None);
-            self.changes.push((key.clone(), Happened::Expired));
+            self.changes.push((key.clone(), KeyEvent::Expired));
         }
     }
 
-    pub(super) fn find(&mut self, key: &Text) -> Option<&Entry> {
+    pub(super) fn find(&mut self, key: &Text) -> Option<&KeyEntry> {
         self.touch(key);
         self.keys.live(key, self.now)
     }
@@ -111,49 +113,57 @@ impl Engine<'_> {
     pub(super) fn string(&mut self, key: &Text) -> Result<Option<Text>, Refusal> {
         match self.find(key).map(|entry| &entry.value) {
             None => Ok(None),
-            Some(Value::Text(text)) => Ok(Some(text.clone())),
-            Some(Value::List(_)) => Err(Refusal::WrongType),
+            Some(KeyValue::Text(text)) => Ok(Some(text.clone())),
+            Some(KeyValue::List(_)) => Err(Refusal::WrongType),
         }
     }
 
     /// The absolute expiry for a lifetime. Fails if the time overflows.
-    pub(super) fn end(&self, life: Life) -> Result<Option<i64>, Refusal> {
+    pub(super) fn end(&self, life: Lifetime) -> Result<Option<i64>, Refusal> {
         match life {
-            Life::Forever | Life::Kept => Ok(None),
-            Life::For(ms) => self.now.checked_add(ms).map(Some).ok_or(Refusal::ExpireTime),
-            Life::Until(end) => Ok(Some(end)),
+            Lifetime::Forever | Lifetime::Kept => Ok(None),
+            Lifetime::For(ms) => self.now.checked_add(ms).map(Some).ok_or(Refusal::ExpireTime),
+            Lifetime::Until(end) => Ok(Some(end)),
         }
     }
 
-    pub(super) fn place(&mut self, key: &Text, value: Value, expires: Option<i64>, what: Happened) {
-        self.keys.put(key.clone(), Some(Entry { value, expires }));
+    pub(super) fn place(
+        &mut self,
+        key: &Text,
+        value: KeyValue,
+        expires: Option<i64>,
+        what: KeyEvent,
+    ) {
+        self.keys.put(key.clone(), Some(KeyEntry { value, expires }));
         self.changes.push((key.clone(), what));
     }
 
     /// `SET` and its older forms.
-    pub(super) fn set(&mut self, set: &SetCommand) -> Answer {
+    pub(super) fn set(&mut self, set: &SetCommand) -> CommandResult {
         let SetCommand { key, value, only, life, reply } = set;
         let end = self.end(*life)?;
         let old = match (reply, only) {
             // Comparing or returning the old value requires a string. Other forms replace any type.
-            (SetReply::Old, _) | (_, Only::Equal(_) | Only::Unequal(_)) => self.string(key)?,
+            (SetReply::Old, _) | (_, SetCondition::Equal(_) | SetCondition::Unequal(_)) => {
+                self.string(key)?
+            }
             _ => None,
         };
         let there = self.find(key);
         let holds = match only {
-            Only::Always => true,
-            Only::Absent => there.is_none(),
-            Only::Present => there.is_some(),
-            Only::Equal(wanted) => old.as_ref() == Some(wanted),
-            Only::Unequal(other) => old.as_ref() != Some(other),
+            SetCondition::Always => true,
+            SetCondition::Absent => there.is_none(),
+            SetCondition::Present => there.is_some(),
+            SetCondition::Equal(wanted) => old.as_ref() == Some(wanted),
+            SetCondition::Unequal(other) => old.as_ref() != Some(other),
         };
-        let end = if *life == Life::Kept { there.and_then(|e| e.expires) } else { end };
+        let end = if *life == Lifetime::Kept { there.and_then(|e| e.expires) } else { end };
         if holds && self.stores_no_past && end.is_some_and(|end| end <= self.now) {
-            self.drop_as(key, Happened::Expired);
+            self.drop_as(key, KeyEvent::Expired);
         } else if holds {
-            self.place(key, Value::Text(value.clone()), end, Happened::Set);
-            if end.is_some() && *life != Life::Kept {
-                self.changes.push((key.clone(), Happened::Expire));
+            self.place(key, KeyValue::Text(value.clone()), end, KeyEvent::Set);
+            if end.is_some() && *life != Lifetime::Kept {
+                self.changes.push((key.clone(), KeyEvent::Expire));
             }
         }
         Ok(match reply {
@@ -166,10 +176,10 @@ impl Engine<'_> {
 
     /// Deletes a key. Returns false if it does not exist.
     pub(super) fn delete(&mut self, key: &Text) -> bool {
-        self.drop_as(key, Happened::Del)
+        self.drop_as(key, KeyEvent::Del)
     }
 
-    pub(super) fn drop_as(&mut self, key: &Text, what: Happened) -> bool {
+    pub(super) fn drop_as(&mut self, key: &Text, what: KeyEvent) -> bool {
         let there = self.find(key).is_some();
         if there {
             self.keys.put(key.clone(), None);
@@ -180,7 +190,12 @@ impl Engine<'_> {
 
     /// Sets a key's expiry. Returns false if the key is missing or a condition fails. An expiry in
     /// the past deletes the key.
-    pub(super) fn expire(&mut self, key: &Text, life: Life, only: Bounds) -> Result<bool, Refusal> {
+    pub(super) fn expire(
+        &mut self,
+        key: &Text,
+        life: Lifetime,
+        only: Bounds,
+    ) -> Result<bool, Refusal> {
         let Some(end) = self.end(life)? else { return Ok(false) };
         let (now, sweeps) = (self.now, self.sweeps);
         let Some(current) = self.find(key).map(|entry| entry.expires) else { return Ok(false) };
@@ -192,13 +207,13 @@ impl Engine<'_> {
             return Ok(false);
         }
         if end <= now && sweeps {
-            let what = if self.stores_no_past { Happened::Expired } else { Happened::Del };
+            let what = if self.stores_no_past { KeyEvent::Expired } else { KeyEvent::Del };
             return Ok(self.drop_as(key, what));
         }
         if let Some(entry) = self.keys.live_mut(key, now) {
             entry.expires = Some(end);
         }
-        self.changes.push((key.clone(), Happened::Expire));
+        self.changes.push((key.clone(), KeyEvent::Expire));
         Ok(true)
     }
 
@@ -208,7 +223,7 @@ impl Engine<'_> {
         let old = old.number().ok_or(Refusal::NotInteger)?;
         let sum = old.checked_add(by).ok_or(Refusal::Overflow)?;
         let expires = self.keys.live(key, self.now).and_then(|e| e.expires);
-        self.place(key, Value::Text(Text::Number(sum)), expires, Happened::IncrBy);
+        self.place(key, KeyValue::Text(Text::Number(sum)), expires, KeyEvent::IncrBy);
         Ok(sum)
     }
 
@@ -224,7 +239,7 @@ impl Engine<'_> {
     pub fn evict(&mut self, all: bool) {
         for key in self.keys.those(|entry| all || entry.expires.is_some()) {
             self.keys.put(key.clone(), None);
-            self.changes.push((key, Happened::Evicted));
+            self.changes.push((key, KeyEvent::Evicted));
         }
     }
 }

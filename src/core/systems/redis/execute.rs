@@ -3,15 +3,15 @@
 
 use super::command::{Command, Refusal, Reply};
 use super::connection::Blocked;
-use super::engine::Happened;
+use super::engine::KeyEvent;
 use super::persistence::{batch, next_save};
 use super::server::{Server, alarm, place_of};
 use super::string::Text;
-use super::testimony::Deed;
+use super::testimony::CommandContext;
 use crate::sim::{ClockKind, ConnId, Cx, Local, Micros, ProcId};
 use crate::systems::Locks;
 
-type Changes = Vec<(Text, Happened)>;
+type Changes = Vec<(Text, KeyEvent)>;
 
 impl Server {
     /// Executes a command. Returns `None` if the reply comes later or never.
@@ -166,7 +166,7 @@ impl Server {
         for (key, what) in changes {
             self.sessions.iter_mut().for_each(|session| session.touched(key, what.deletes()));
         }
-        let deed = self.deed.unwrap_or(Deed::nobodys(cx.me()));
+        let deed = self.deed.unwrap_or(CommandContext::nobodys(cx.me()));
         self.witness.changed(cx, &self.keys, changes, deed);
         self.offset += 1;
         self.spread(cx, batch(changes, &self.keys));
@@ -293,7 +293,8 @@ impl Server {
     /// The number of replicas that reached `offset`: in the stream for `WAIT`, on disk for
     /// `WAITAOF`.
     fn reached(&self, offset: u64, files: bool) -> usize {
-        let far = |l: &super::replication_stream::Link| if files { l.durable } else { l.acked };
+        let far =
+            |l: &super::replication_stream::ReplicaLink| if files { l.durable } else { l.acked };
         self.replicas
             .iter()
             .filter(|l| l.online && far(l) >= offset && (!files || far(l) > 0))

@@ -7,17 +7,17 @@
 
 use std::rc::Rc;
 
-use super::engine::Happened;
-use super::replication_stream::Stream;
+use super::engine::KeyEvent;
+use super::replication_stream::ReplicationMessage;
 use super::server::{Packet, Server};
 use super::testimony::LockKeys;
 use crate::judge::{LockId, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Micros, ProcId};
-use crate::systems::{Body, Fact, Locks, Order, Piece};
+use crate::systems::{AdminCommand, Body, Fact, Locks, Piece};
 
 /// A failover group: a master and its replicas. Empty for a standalone server.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Circle {
+pub(super) struct FailoverGroup {
     /// All servers, this one included.
     pub servers: Rc<[ProcId]>,
     /// The number of clients. Their lanes come first.
@@ -27,7 +27,7 @@ pub(super) struct Circle {
     pub number: u32,
 }
 
-impl Circle {
+impl FailoverGroup {
     /// Whether the server is standalone.
     pub fn is_empty(&self) -> bool {
         self.servers.is_empty()
@@ -60,11 +60,11 @@ impl Server {
     }
 
     /// Whether an admin command would have any effect now.
-    pub(super) fn heeds_order(&self, order: &Order, now: Micros, clocks: &Clocks) -> bool {
+    pub(super) fn heeds_order(&self, order: &AdminCommand, now: Micros, clocks: &Clocks) -> bool {
         match order {
             // Only a replica of that master can take its place.
-            Order::Lead { after, .. } => self.upstream.is_some_and(|u| u.master == *after),
-            Order::Evict(lock) => {
+            AdminCommand::Lead { after, .. } => self.upstream.is_some_and(|u| u.master == *after),
+            AdminCommand::Evict(lock) => {
                 let wall = clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
                 let key = LockKeys::of(*lock).lock;
                 self.is_master() && !self.is_out() && self.keys.live(&key, wall).is_some()
@@ -73,19 +73,19 @@ impl Server {
     }
 
     /// Executes an admin command.
-    pub(super) fn obey(&mut self, cx: &mut Cx<'_, Locks>, order: Order) {
+    pub(super) fn obey(&mut self, cx: &mut Cx<'_, Locks>, order: AdminCommand) {
         match order {
-            Order::Lead { after, number } => self.take_over(cx, after, number),
-            Order::Evict(lock) => self.throw_out(cx, lock),
+            AdminCommand::Lead { after, number } => self.take_over(cx, after, number),
+            AdminCommand::Evict(lock) => self.throw_out(cx, lock),
         }
     }
 
     fn throw_out(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         let key = LockKeys::of(lock).lock;
         let mut engine = self.engine(Server::now(cx));
-        engine.drop_as(&key, Happened::Evicted);
+        engine.drop_as(&key, KeyEvent::Evicted);
         let changes = engine.changes;
-        if changes.iter().any(|change| change.1 == Happened::Evicted) {
+        if changes.iter().any(|change| change.1 == KeyEvent::Evicted) {
             cx.note(Testimony::Evict(lock));
         }
         self.changed(cx, &changes);
@@ -110,7 +110,7 @@ impl Server {
     }
 
     fn tell_whom_to_follow(&mut self, cx: &mut Cx<'_, Locks>, other: ProcId, on: Option<ConnId>) {
-        let word = Stream::Follow(self.circle.number);
+        let word = ReplicationMessage::Follow(self.circle.number);
         let body = Body::new(word.name(), 0, word);
         match on {
             Some(conn) => cx.send(conn, body, None),
@@ -122,7 +122,7 @@ impl Server {
     pub(super) fn say_hello(&mut self, cx: &mut Cx<'_, Locks>) {
         for other in self.others(cx.me()) {
             if self.start.master != Some(other) {
-                let word = Stream::Hello(self.circle.number);
+                let word = ReplicationMessage::Hello(self.circle.number);
                 cx.ask(other, Body::new(word.name(), 0, word), None);
             }
         }
@@ -133,22 +133,22 @@ impl Server {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         (from, conn): (ProcId, ConnId),
-        stream: &Stream,
+        stream: &ReplicationMessage,
     ) {
         let own = self.circle.number;
         match stream {
-            Stream::Follow(number) if *number > own => {
+            ReplicationMessage::Follow(number) if *number > own => {
                 (self.circle.number, self.start.master) = (*number, Some(from));
                 self.follow(cx, from);
             }
-            Stream::Hello(number) if self.is_master() && *number < own => {
+            ReplicationMessage::Hello(number) if self.is_master() && *number < own => {
                 self.tell_whom_to_follow(cx, from, Some(conn));
             }
             // The master restarted and has not been replaced.
-            Stream::Hello(_) if self.upstream.is_some_and(|u| u.master == from) => {
+            ReplicationMessage::Hello(_) if self.upstream.is_some_and(|u| u.master == from) => {
                 self.ask_for_everything(cx);
             }
-            Stream::Hello(number) if self.is_master() && *number > own => {
+            ReplicationMessage::Hello(number) if self.is_master() && *number > own => {
                 (self.circle.number, self.start.master) = (*number, Some(from));
                 self.follow(cx, from);
             }

@@ -8,7 +8,7 @@ use crate::sim::Table;
 
 /// The value of a key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Value {
+pub enum KeyValue {
     /// A string.
     Text(Text),
     /// A list. It exists so that a key can have the wrong type.
@@ -17,14 +17,14 @@ pub enum Value {
 
 /// A key's value and expiry.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Entry {
+pub struct KeyEntry {
     /// The value.
-    pub value: Value,
+    pub value: KeyValue,
     /// The absolute expiry on the wall clock, or `None` for a persistent key.
     pub expires: Option<i64>,
 }
 
-impl Entry {
+impl KeyEntry {
     /// Whether the key has expired. A key still exists in the exact millisecond of its expiry.
     pub fn is_over(&self, now: i64) -> bool {
         self.expires.is_some_and(|end| now > end)
@@ -33,26 +33,26 @@ impl Entry {
 
 /// All keys of a server, including expired keys that have not been deleted yet.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Keyspace(Table<Text, Entry>);
+pub struct Keyspace(Table<Text, KeyEntry>);
 
 impl Keyspace {
     /// A key's entry, even if it has expired.
-    pub fn raw(&self, key: &Text) -> Option<&Entry> {
+    pub fn raw(&self, key: &Text) -> Option<&KeyEntry> {
         self.0.get(key)
     }
 
     /// A key's entry, unless it has expired.
-    pub fn live(&self, key: &Text, now: i64) -> Option<&Entry> {
+    pub fn live(&self, key: &Text, now: i64) -> Option<&KeyEntry> {
         self.0.get(key).filter(|entry| !entry.is_over(now))
     }
 
     /// A key's mutable entry, unless it has expired.
-    pub fn live_mut(&mut self, key: &Text, now: i64) -> Option<&mut Entry> {
+    pub fn live_mut(&mut self, key: &Text, now: i64) -> Option<&mut KeyEntry> {
         self.0.get_mut(key).filter(|entry| !entry.is_over(now))
     }
 
     /// Sets a key's entry, or deletes the key for `None`.
-    pub fn put(&mut self, key: Text, entry: Option<Entry>) -> Option<Entry> {
+    pub fn put(&mut self, key: Text, entry: Option<KeyEntry>) -> Option<KeyEntry> {
         match entry {
             Some(entry) => self.0.insert(key, entry),
             None => self.0.remove(&key),
@@ -70,7 +70,7 @@ impl Keyspace {
     }
 
     /// All keys in order.
-    pub fn iter(&self) -> impl Iterator<Item = (&Text, &Entry)> {
+    pub fn iter(&self) -> impl Iterator<Item = (&Text, &KeyEntry)> {
         self.0.iter()
     }
 
@@ -80,7 +80,7 @@ impl Keyspace {
     }
 
     /// The keys whose entries match the predicate.
-    pub fn those(&self, holds: impl Fn(&Entry) -> bool) -> Vec<Text> {
+    pub fn those(&self, holds: impl Fn(&KeyEntry) -> bool) -> Vec<Text> {
         self.0.iter().filter(|pair| holds(pair.1)).map(|pair| pair.0.clone()).collect()
     }
 

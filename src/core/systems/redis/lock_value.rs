@@ -5,9 +5,9 @@ use crate::systems::Locks;
 
 /// The values that a client has drawn. A duplicate also takes a slot, so the next draw differs.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Drawn(Vec<i64>);
+pub(super) struct LockValues(Vec<i64>);
 
-impl Drawn {
+impl LockValues {
     /// The number of draws so far.
     pub(super) fn count(&self) -> u64 {
         self.0.len() as u64

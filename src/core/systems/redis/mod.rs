@@ -38,15 +38,16 @@ mod testimony;
 mod wording;
 
 pub use command::{
-    Bounds, Call, Command, Life, Only, Refusal, Reply, SetCommand, SetReply, Version,
+    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
+    Version,
 };
-pub use config::{Fsync, Notify, Policy, Setting};
-pub use engine::{Engine, Happened};
-pub use keyspace::{Entry, Keyspace, Value};
-pub use observer::Polls;
+pub use config::{ConfigParameter, Fsync, Notify, Policy};
+pub use engine::{Engine, KeyEvent};
+pub use keyspace::{KeyEntry, KeyValue, Keyspace};
+pub use observer::RedisObserver;
 pub use persistence::Persistence;
 pub use presets::PROFILES;
-pub use replication_stream::Stream;
+pub use replication_stream::ReplicationMessage;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};
 pub use scripts::Script;
 pub use server::{DEFAULT_FSYNC, Packet, Server, Start, default_save};

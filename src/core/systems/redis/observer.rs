@@ -11,7 +11,7 @@ use crate::sim::{Micros, ProcId};
 
 /// One master's value for a lock key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Vote {
+pub(super) struct MasterVote {
     pub master: ProcId,
     pub value: Text,
     /// The client that set the value.
@@ -22,7 +22,7 @@ pub(super) struct Vote {
 
 /// The value that a majority has.
 #[derive(Clone, Debug)]
-struct Seated {
+struct MajorityValue {
     value: Text,
     grant: Grant,
     ends: Option<Micros>,
@@ -61,8 +61,8 @@ struct Granted {
 /// The masters' keys of one lock.
 #[derive(Clone, Default, Debug)]
 struct Poll {
-    votes: Vec<Vote>,
-    seated: Option<Seated>,
+    votes: Vec<MasterVote>,
+    seated: Option<MajorityValue>,
     /// All grants so far.
     grants: Vec<Granted>,
     /// The deadlines that clients computed for themselves.
@@ -71,7 +71,7 @@ struct Poll {
 
 /// The effect of a vote.
 #[derive(Debug)]
-pub(super) struct Turn {
+pub(super) struct VoteEffect {
     /// A majority ended.
     pub ended: Option<(Grant, TruthEnd)>,
     /// The majority's expiry moved.
@@ -82,14 +82,14 @@ pub(super) struct Turn {
 
 /// The observer's state for all locks.
 #[derive(Clone, Default, Debug)]
-pub struct Polls {
+pub struct RedisObserver {
     of: Vec<(LockId, Poll)>,
     /// The server promoted by a failover. `None` while the first master leads, or if masters are
     /// independent.
     leader: Option<ProcId>,
 }
 
-impl Polls {
+impl RedisObserver {
     fn of(&mut self, lock: LockId) -> &mut Poll {
         let place = self.of.iter().position(|poll| poll.0 == lock).unwrap_or_else(|| {
             self.of.push((lock, Poll::default()));
@@ -117,9 +117,9 @@ impl Polls {
         (lock, masters): (LockId, usize),
         now: Micros,
         master: ProcId,
-        vote: Option<Vote>,
+        vote: Option<MasterVote>,
         why: TruthEnd,
-    ) -> Turn {
+    ) -> VoteEffect {
         self.of(lock).vote(quorum(masters), now, master, vote, why)
     }
 
@@ -131,7 +131,7 @@ impl Polls {
         (grant, token): (Grant, Option<Token>),
     ) {
         self.remember(lock, (value.clone(), client), (grant, token));
-        self.of(lock).seated = Some(Seated { value, grant, ends });
+        self.of(lock).seated = Some(MajorityValue { value, grant, ends });
     }
 
     /// Adds a grant to the history, regardless of its outcome.
@@ -235,14 +235,14 @@ impl Poll {
         quorum: usize,
         now: Micros,
         master: ProcId,
-        vote: Option<Vote>,
+        vote: Option<MasterVote>,
         why: TruthEnd,
-    ) -> Turn {
+    ) -> VoteEffect {
         self.votes.retain(|vote| vote.master != master);
         let has = |value: &Text| vote.as_ref().is_some_and(|vote| vote.value == *value);
         let kept = self.seated.as_ref().is_some_and(|seated| has(&seated.value));
         self.votes.extend(vote);
-        let mut turn = Turn { ended: None, moved: None, made: None };
+        let mut turn = VoteEffect { ended: None, moved: None, made: None };
         if let Some(seated) = self.seated.take() {
             let over = seated.ends.filter(|end| *end <= now);
             match (self.end_of(&seated.value, quorum), over) {
@@ -257,12 +257,12 @@ impl Poll {
                     if ends != seated.ends {
                         turn.moved = Some((seated.grant, ends));
                     }
-                    self.seated = Some(Seated { ends, ..seated });
+                    self.seated = Some(MajorityValue { ends, ..seated });
                 }
             }
         }
         if self.seated.is_none() {
-            let lasts = |vote: &&Vote| {
+            let lasts = |vote: &&MasterVote| {
                 let ends = self.end_of(&vote.value, quorum);
                 ends.is_some_and(|ends| ends.is_none_or(|end| end > now))
             };
@@ -290,15 +290,15 @@ mod tests {
                 draws += 1;
                 up_to(keyed(seed, Purpose::Jitter, 3, draws), most)
             };
-            let (mut polls, lock) = (Polls::default(), LockId(0));
-            let mut own: Vec<Option<Vote>> = vec![None; 5];
+            let (mut polls, lock) = (RedisObserver::default(), LockId(0));
+            let mut own: Vec<Option<MasterVote>> = vec![None; 5];
             let mut held: Option<(Text, Grant)> = None;
             let mut now = Micros(10);
             for event in 0..60 {
                 now = now.plus(Micros(draw(6)));
                 let master = draw(4) as usize;
                 let client = ProcId(draw(2) as u16);
-                let vote = (draw(3) > 0).then(|| Vote {
+                let vote = (draw(3) > 0).then(|| MasterVote {
                     master: ProcId(master as u16),
                     value: Text::Number(i64::from(client.0)),
                     client,
@@ -308,7 +308,7 @@ mod tests {
                 let place = ProcId(master as u16);
                 let turn = polls.vote((lock, 5), now, place, vote, TruthEnd::Forgotten);
                 let counted = (0..3).find(|value| {
-                    let has = |vote: &&Vote| {
+                    let has = |vote: &&MasterVote| {
                         vote.value == Text::Number(*value) && vote.gone.is_some_and(|g| g > now)
                     };
                     own.iter().flatten().filter(has).count() >= 3

@@ -3,10 +3,10 @@
 
 use std::collections::VecDeque;
 
-use super::command::{Bounds, Command, Life, Only, Refusal, Reply};
-use super::config::{Config, Notify, Policy, Setting};
-use super::engine::{Answer, Engine, Happened};
-use super::keyspace::Value;
+use super::command::{Bounds, Command, Lifetime, Refusal, Reply, SetCondition};
+use super::config::{Config, ConfigParameter, Notify, Policy};
+use super::engine::{CommandResult, Engine, KeyEvent};
+use super::keyspace::KeyValue;
 use super::server::{Packet, Server};
 use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};
@@ -14,7 +14,7 @@ use crate::systems::{Body, Locks};
 
 impl Engine<'_> {
     /// Executes the remaining key commands. Returns `None` for other commands.
-    pub(super) fn rare(&mut self, command: &Command) -> Option<Answer> {
+    pub(super) fn rare(&mut self, command: &Command) -> Option<CommandResult> {
         Some(match command {
             Command::GetMany(keys) => {
                 Ok(Reply::Array(keys.iter().map(|k| self.string_or_nil(k)).collect()))
@@ -35,8 +35,8 @@ impl Engine<'_> {
             Command::Persist(key) => Ok(Reply::yes(self.persist(key))),
             Command::Type(key) => Ok(Reply::Word(match self.find(key).map(|e| &e.value) {
                 None => "none",
-                Some(Value::Text(_)) => "string",
-                Some(Value::List(_)) => "list",
+                Some(KeyValue::Text(_)) => "string",
+                Some(KeyValue::List(_)) => "list",
             })),
             Command::Strlen(key) => {
                 self.string(key).map(|text| Reply::Number(text.map_or(0, |t| t.bytes())))
@@ -46,8 +46,8 @@ impl Engine<'_> {
             }
             Command::ListLen(key) => match self.find(key).map(|e| &e.value) {
                 None => Ok(Reply::Number(0)),
-                Some(Value::List(list)) => Ok(Reply::Number(list.len() as i64)),
-                Some(Value::Text(_)) => Err(Refusal::WrongType),
+                Some(KeyValue::List(list)) => Ok(Reply::Number(list.len() as i64)),
+                Some(KeyValue::Text(_)) => Err(Refusal::WrongType),
             },
             Command::Rename { from, to, only_absent } => self.rename(from, to, *only_absent),
             Command::DbSize => Ok(Reply::Number(self.keys.len() as i64)),
@@ -61,7 +61,7 @@ impl Engine<'_> {
     fn flush(&mut self) -> Reply {
         for key in self.keys.those(|_| true) {
             self.keys.put(key.clone(), None);
-            self.changes.push((key, Happened::Flushed));
+            self.changes.push((key, KeyEvent::Flushed));
         }
         Reply::OK
     }
@@ -70,18 +70,22 @@ impl Engine<'_> {
         self.string(key).map_or(Reply::Nil, Reply::bulk)
     }
 
-    fn set_many(&mut self, pairs: &[(Text, Text)], only: &Only) -> Reply {
+    fn set_many(&mut self, pairs: &[(Text, Text)], only: &SetCondition) -> Reply {
         let taken = pairs.iter().filter(|pair| self.find(&pair.0).is_some()).count();
-        let holds = *only != Only::Absent || taken == 0;
+        let holds = *only != SetCondition::Absent || taken == 0;
         if holds {
             for (key, value) in pairs {
-                self.place(key, Value::Text(value.clone()), None, Happened::Set);
+                self.place(key, KeyValue::Text(value.clone()), None, KeyEvent::Set);
             }
         }
-        if *only == Only::Absent { Reply::yes(holds) } else { Reply::OK }
+        if *only == SetCondition::Absent { Reply::yes(holds) } else { Reply::OK }
     }
 
-    fn get_and_expire(&mut self, key: &Text, life: Result<&Option<Life>, &Refusal>) -> Answer {
+    fn get_and_expire(
+        &mut self,
+        key: &Text,
+        life: Result<&Option<Lifetime>, &Refusal>,
+    ) -> CommandResult {
         if let (Ok(Some(life)), true) = (life, self.stores_no_past) {
             // Valkey validates the time first.
             self.end(*life)?;
@@ -92,7 +96,7 @@ impl Engine<'_> {
         }
         match *life.map_err(|refusal| *refusal)? {
             None => {}
-            Some(Life::Forever | Life::Kept) => {
+            Some(Lifetime::Forever | Lifetime::Kept) => {
                 self.persist(key);
             }
             Some(life) => {
@@ -102,7 +106,7 @@ impl Engine<'_> {
         Ok(Reply::bulk(old))
     }
 
-    fn append(&mut self, key: &Text, more: &Text) -> Answer {
+    fn append(&mut self, key: &Text, more: &Text) -> CommandResult {
         let old = self.string(key)?;
         let expires = self.keys.live(key, self.now).and_then(|e| e.expires);
         let text = match old {
@@ -110,14 +114,14 @@ impl Engine<'_> {
             Some(old) => Text::new(&format!("{old}{more}")),
         };
         let length = text.bytes();
-        self.place(key, Value::Text(text), expires, Happened::Append);
+        self.place(key, KeyValue::Text(text), expires, KeyEvent::Append);
         Ok(Reply::Number(length))
     }
 
-    fn delete_if(&mut self, key: &Text, only: &Only) -> Answer {
+    fn delete_if(&mut self, key: &Text, only: &SetCondition) -> CommandResult {
         let holds = match (only, self.string(key)?) {
-            (Only::Equal(wanted), Some(held)) => held == *wanted,
-            (Only::Unequal(other), Some(held)) => held != *other,
+            (SetCondition::Equal(wanted), Some(held)) => held == *wanted,
+            (SetCondition::Unequal(other), Some(held)) => held != *other,
             _ => false,
         };
         Ok(Reply::yes(holds && self.delete(key)))
@@ -139,18 +143,24 @@ impl Engine<'_> {
         self.touch(key);
         let held = self.keys.live_mut(key, self.now).and_then(|entry| entry.expires.take());
         if held.is_some() {
-            self.changes.push((key.clone(), Happened::Persist));
+            self.changes.push((key.clone(), KeyEvent::Persist));
         }
         held.is_some()
     }
 
-    fn push(&mut self, key: &Text, values: &[Text], left: bool, only_present: bool) -> Answer {
+    fn push(
+        &mut self,
+        key: &Text,
+        values: &[Text],
+        left: bool,
+        only_present: bool,
+    ) -> CommandResult {
         self.touch(key);
         let there = self.keys.live(key, self.now);
         let expires = there.and_then(|entry| entry.expires);
         let mut list = match there.map(|entry| &entry.value) {
-            Some(Value::Text(_)) => return Err(Refusal::WrongType),
-            Some(Value::List(list)) => list.clone(),
+            Some(KeyValue::Text(_)) => return Err(Refusal::WrongType),
+            Some(KeyValue::List(list)) => list.clone(),
             None if only_present => return Ok(Reply::Number(0)),
             None => VecDeque::new(),
         };
@@ -162,12 +172,12 @@ impl Engine<'_> {
             }
         }
         let length = list.len() as i64;
-        let what = if left { Happened::LPush } else { Happened::RPush };
-        self.place(key, Value::List(list), expires, what);
+        let what = if left { KeyEvent::LPush } else { KeyEvent::RPush };
+        self.place(key, KeyValue::List(list), expires, what);
         Ok(Reply::Number(length))
     }
 
-    fn rename(&mut self, from: &Text, to: &Text, only_absent: bool) -> Answer {
+    fn rename(&mut self, from: &Text, to: &Text, only_absent: bool) -> CommandResult {
         let entry = self.find(from).cloned().ok_or(Refusal::NoKey)?;
         if only_absent && self.find(to).is_some() {
             return Ok(Reply::Number(0));
@@ -175,8 +185,8 @@ impl Engine<'_> {
         if from != to {
             self.keys.put(from.clone(), None);
             self.keys.put(to.clone(), Some(entry));
-            self.changes.push((from.clone(), Happened::RenameFrom));
-            self.changes.push((to.clone(), Happened::RenameTo));
+            self.changes.push((from.clone(), KeyEvent::RenameFrom));
+            self.changes.push((to.clone(), KeyEvent::RenameTo));
         }
         Ok(if only_absent { Reply::Number(1) } else { Reply::OK })
     }
@@ -216,7 +226,7 @@ impl Server {
     }
 
     /// Sends keyspace notifications to subscribers.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, Happened)]) {
+    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, KeyEvent)]) {
         if self.config.notify != Notify::default() {
             for (key, what) in changes {
                 self.tell_of(cx, key, *what);
@@ -225,21 +235,21 @@ impl Server {
     }
 
     /// Publishes one keyspace event on the configured channels.
-    fn tell_of(&mut self, cx: &mut Cx<'_, Locks>, key: &Text, what: Happened) {
+    fn tell_of(&mut self, cx: &mut Cx<'_, Locks>, key: &Text, what: KeyEvent) {
         let (kind, word) = match what {
-            Happened::Set => (Notify::STRING, "set"),
-            Happened::IncrBy => (Notify::STRING, "incrby"),
-            Happened::Append => (Notify::STRING, "append"),
-            Happened::LPush => (Notify::LIST, "lpush"),
-            Happened::RPush => (Notify::LIST, "rpush"),
-            Happened::Expire => (Notify::GENERIC, "expire"),
-            Happened::Del => (Notify::GENERIC, "del"),
-            Happened::Persist => (Notify::GENERIC, "persist"),
-            Happened::RenameFrom => (Notify::GENERIC, "rename_from"),
-            Happened::RenameTo => (Notify::GENERIC, "rename_to"),
-            Happened::Expired => (Notify::EXPIRED, "expired"),
-            Happened::Evicted => (Notify::EVICTED, "evicted"),
-            Happened::Flushed => return,
+            KeyEvent::Set => (Notify::STRING, "set"),
+            KeyEvent::IncrBy => (Notify::STRING, "incrby"),
+            KeyEvent::Append => (Notify::STRING, "append"),
+            KeyEvent::LPush => (Notify::LIST, "lpush"),
+            KeyEvent::RPush => (Notify::LIST, "rpush"),
+            KeyEvent::Expire => (Notify::GENERIC, "expire"),
+            KeyEvent::Del => (Notify::GENERIC, "del"),
+            KeyEvent::Persist => (Notify::GENERIC, "persist"),
+            KeyEvent::RenameFrom => (Notify::GENERIC, "rename_from"),
+            KeyEvent::RenameTo => (Notify::GENERIC, "rename_to"),
+            KeyEvent::Expired => (Notify::EXPIRED, "expired"),
+            KeyEvent::Evicted => (Notify::EVICTED, "evicted"),
+            KeyEvent::Flushed => return,
         };
         let notify = self.config.notify;
         if !notify.has(kind) {
@@ -322,9 +332,10 @@ impl Server {
         Some(first.unwrap_or_else(|| listening(what, Reply::Nil, left)))
     }
 
-    fn configure(&mut self, cx: &mut Cx<'_, Locks>, settings: &[Setting]) -> Reply {
+    fn configure(&mut self, cx: &mut Cx<'_, Locks>, settings: &[ConfigParameter]) -> Reply {
         for setting in settings {
-            if matches!(setting, Setting::AppendOnly(true)) && !self.config.persistence.append_only
+            if matches!(setting, ConfigParameter::AppendOnly(true))
+                && !self.config.persistence.append_only
             {
                 self.files.rewrite(&self.keys);
             }
@@ -354,16 +365,16 @@ impl Server {
 
 impl Config {
     /// Applies a setting.
-    pub(super) fn set(&mut self, setting: &Setting) {
+    pub(super) fn set(&mut self, setting: &ConfigParameter) {
         match setting {
-            Setting::NotifyKeyspaceEvents(notify) => self.notify = *notify,
-            Setting::MinReplicasToWrite(count) => self.min_replicas = *count,
-            Setting::MinReplicasMaxLag(seconds) => self.max_lag = *seconds,
-            Setting::AppendOnly(on) => self.persistence.append_only = *on,
-            Setting::AppendFsync(fsync) => self.persistence.fsync = *fsync,
-            Setting::Save(points) => self.persistence.save = points.clone(),
-            Setting::MaxMemory(bytes) => self.max_memory = *bytes,
-            Setting::MaxMemoryPolicy(policy) => self.policy = *policy,
+            ConfigParameter::NotifyKeyspaceEvents(notify) => self.notify = *notify,
+            ConfigParameter::MinReplicasToWrite(count) => self.min_replicas = *count,
+            ConfigParameter::MinReplicasMaxLag(seconds) => self.max_lag = *seconds,
+            ConfigParameter::AppendOnly(on) => self.persistence.append_only = *on,
+            ConfigParameter::AppendFsync(fsync) => self.persistence.fsync = *fsync,
+            ConfigParameter::Save(points) => self.persistence.save = points.clone(),
+            ConfigParameter::MaxMemory(bytes) => self.max_memory = *bytes,
+            ConfigParameter::MaxMemoryPolicy(policy) => self.policy = *policy,
         }
     }
 }

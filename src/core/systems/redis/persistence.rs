@@ -3,18 +3,18 @@
 use std::rc::Rc;
 
 use super::config::Fsync;
-use super::engine::Happened;
-use super::keyspace::{Entry, Keyspace};
+use super::engine::KeyEvent;
+use super::keyspace::{KeyEntry, Keyspace};
 use super::string::Text;
 use crate::sim::{CrashKind, Disk, Set};
 
 /// The state of keys after a command, with `None` for a deleted key. Expiries are absolute, so
 /// neither replication nor a restart resets them.
-pub type Batch = Rc<[(Text, Option<Entry>)]>;
+pub type Batch = Rc<[(Text, Option<KeyEntry>)]>;
 
 /// Builds the batch for these changes. A key that changed several times appears once, in its final
 /// state.
-pub fn batch(changes: &[(Text, Happened)], keys: &Keyspace) -> Batch {
+pub fn batch(changes: &[(Text, KeyEvent)], keys: &Keyspace) -> Batch {
     let all: Set<&Text> = changes.iter().map(|change| &change.0).collect();
     all.iter().map(|key| ((*key).clone(), keys.raw(key).cloned())).collect()
 }
@@ -121,7 +121,7 @@ pub fn next_save(how: &Persistence, dirty: u64, last: i64) -> Option<i64> {
 mod tests {
     use super::*;
     use crate::sim::{Purpose, keyed, up_to};
-    use crate::systems::redis::command::{Command, Life, Only, SetCommand, SetReply};
+    use crate::systems::redis::command::{Command, Lifetime, SetCommand, SetCondition, SetReply};
     use crate::systems::redis::engine::Engine;
 
     fn draw(seed: u64, ordinal: u64, most: u64) -> u64 {
@@ -131,22 +131,26 @@ mod tests {
     fn command(seed: u64, ordinal: u64) -> Command {
         let key = Text::Number(draw(seed, ordinal * 8, 3) as i64);
         let life = match draw(seed, ordinal * 8 + 1, 2) {
-            0 => Life::Forever,
-            1 => Life::Kept,
-            _ => Life::For(1 + draw(seed, ordinal * 8 + 2, 400) as i64),
+            0 => Lifetime::Forever,
+            1 => Lifetime::Kept,
+            _ => Lifetime::For(1 + draw(seed, ordinal * 8 + 2, 400) as i64),
         };
         match draw(seed, ordinal * 8 + 3, 4) {
             0 => Command::Del(vec![key]),
             1 => Command::Add(key, 1),
             2 => Command::Expire {
                 key,
-                life: Life::For(ordinal as i64 % 7),
+                life: Lifetime::For(ordinal as i64 % 7),
                 only: Default::default(),
             },
             _ => Command::Set(Box::new(SetCommand {
                 key,
                 value: Text::Number(ordinal as i64),
-                only: if ordinal.is_multiple_of(3) { Only::Absent } else { Only::Always },
+                only: if ordinal.is_multiple_of(3) {
+                    SetCondition::Absent
+                } else {
+                    SetCondition::Always
+                },
                 life,
                 reply: SetReply::Plain,
             })),
@@ -154,14 +158,14 @@ mod tests {
     }
 
     /// The unexpired keys and their entries.
-    fn seen(keys: &Keyspace, now: i64) -> Vec<(Text, Entry)> {
+    fn seen(keys: &Keyspace, now: i64) -> Vec<(Text, KeyEntry)> {
         let live = keys.iter().filter(|pair| !pair.1.is_over(now));
         live.map(|(key, entry)| (key.clone(), entry.clone())).collect()
     }
 
     /// Runs random commands, then crashes. Returns the live keys before the crash, at the last sync
     /// and after the restart.
-    fn crash(seed: u64, fsync: Fsync, how: CrashKind) -> [Vec<(Text, Entry)>; 3] {
+    fn crash(seed: u64, fsync: Fsync, how: CrashKind) -> [Vec<(Text, KeyEntry)>; 3] {
         let append_only = true;
         let persistence = Persistence { save: Rc::new([]), append_only, fsync };
         let (mut keys, mut files, mut synced) =

@@ -8,11 +8,11 @@
 //! - After a failure, the client deletes its value everywhere, even where it seems unset.
 //! - The client then retries after a random delay.
 
-use super::command::{Bounds, Call, Command, Life, Only, Reply};
-use super::lock_value::Drawn;
+use super::command::{Bounds, Command, Lifetime, Reply, ScriptCall, SetCondition};
+use super::lock_value::LockValues;
 use super::redlock::{quorum, validity};
-use super::redlock_options::{Counting, Deciding, Extending, Options};
-use super::redlock_round::{Aim, Round};
+use super::redlock_options::{Counting, Deciding, Extending, RedlockOptions};
+use super::redlock_round::{Round, RoundPurpose};
 use super::scripts::Script;
 use super::server::Packet;
 use super::string::Text;
@@ -23,66 +23,72 @@ use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
 use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, Desk, Fact, Locks, Settings};
+use crate::systems::{Body, ClientState, Fact, Locks, Settings};
 
 /// A pending request to a master, or the backoff before a retry.
 #[derive(Clone, Debug)]
-enum Open {
+enum PendingVote {
     Vote { round: u64, node: usize, conn: Option<ConnId> },
     Rest(Round),
 }
 
 /// The library of one client.
 #[derive(Clone, Debug)]
-pub(super) struct Majority {
+pub(super) struct RedlockClient {
     masters: Vec<ProcId>,
-    open: Requests<Open>,
+    open: Requests<PendingVote>,
     rounds: Vec<Round>,
     counted: u64,
-    drawn: Drawn,
+    drawn: LockValues,
     /// For each lock, the value of the latest acquire and the number of extensions since.
     values: Vec<(LockId, i64, u64)>,
     /// For each lock, the masters' answers at the latest count.
     last: Vec<(LockId, Vec<Option<bool>>)>,
-    options: Options,
+    options: RedlockOptions,
 }
 
-impl Majority {
-    pub(super) fn new(settings: &Settings, masters: &[ProcId]) -> Majority {
-        Majority {
+impl RedlockClient {
+    pub(super) fn new(settings: &Settings, masters: &[ProcId]) -> RedlockClient {
+        RedlockClient {
             masters: masters.to_vec(),
             open: Requests::default(),
             rounds: Vec::new(),
             counted: 0,
-            drawn: Drawn::default(),
+            drawn: LockValues::default(),
             values: Vec::new(),
             last: Vec::new(),
-            options: Options::of(settings),
+            options: RedlockOptions::of(settings),
         }
     }
 
     fn command(&self, round: &Round) -> Command {
         let ms = i64::try_from(round.ttl.0 / 1_000).unwrap_or(i64::MAX);
         let (key, value) = (LockKeys::of(round.lock).lock, Text::Number(round.value));
-        let call = |args| Call { keys: vec![key.clone()], args };
+        let call = |args| ScriptCall { keys: vec![key.clone()], args };
         match round.aim {
-            Aim::Acquire => Command::set_for(key, value, Only::Absent, ms),
-            Aim::Settle => Command::Expire { key, life: Life::For(ms), only: Bounds::default() },
-            Aim::Extend if self.options.extending != Extending::Compare => {
+            RoundPurpose::Acquire => Command::set_for(key, value, SetCondition::Absent, ms),
+            RoundPurpose::Settle => {
+                Command::Expire { key, life: Lifetime::For(ms), only: Bounds::default() }
+            }
+            RoundPurpose::Extend if self.options.extending != Extending::Compare => {
                 Command::Eval(Script::Refresh, call(vec![value, Text::Number(ms)]))
             }
-            Aim::Extend => Command::Eval(Script::Extend, call(vec![value, Text::Number(ms)])),
-            Aim::Release | Aim::Clean => Command::Eval(Script::Release, call(vec![value])),
+            RoundPurpose::Extend => {
+                Command::Eval(Script::Extend, call(vec![value, Text::Number(ms)]))
+            }
+            RoundPurpose::Release | RoundPurpose::Clean => {
+                Command::Eval(Script::Release, call(vec![value]))
+            }
         }
     }
 
     /// Starts a round. Sends to all masters at once, or only to the first in sequential mode.
-    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round, first: bool) {
+    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round, first: bool) {
         self.counted += 1;
-        let (settles, drift) = (round.aim == Aim::Settle, self.options.drift);
+        let (settles, drift) = (round.aim == RoundPurpose::Settle, self.options.drift);
         let lease = if settles { round.lease } else { self.options.ttl };
         let ttl = match (round.aim, self.options.counting) {
-            (Aim::Acquire, Counting::Last) => Micros(2 * self.span(lease).0),
+            (RoundPurpose::Acquire, Counting::Last) => Micros(2 * self.span(lease).0),
             _ => lease,
         };
         // Only the masters that said yes have this client's key.
@@ -93,7 +99,8 @@ impl Majority {
         };
         let (id, next, silent) = (self.counted, 0, Vec::new());
         let round = Round { id, lease, ttl, drift, answers, next, silent, ..round };
-        if matches!(round.aim, Aim::Acquire | Aim::Settle | Aim::Extend) {
+        if matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Settle | RoundPurpose::Extend)
+        {
             let until = round.counts_from().plus(lease.since(drift));
             self.promise(cx, desk, &round, cx.clock(desk.clock()).until(until));
         }
@@ -107,11 +114,10 @@ impl Majority {
     }
 
     /// The timeout for one master.
-    fn patience(&self, aim: Aim) -> Micros {
+    fn patience(&self, aim: RoundPurpose) -> Micros {
         match (aim, self.options.holder_patience) {
-            (Aim::Acquire | Aim::Settle | Aim::Clean, _) | (_, Micros::ZERO) => {
-                self.options.patience
-            }
+            (RoundPurpose::Acquire | RoundPurpose::Settle | RoundPurpose::Clean, _)
+            | (_, Micros::ZERO) => self.options.patience,
             (_, own) => own,
         }
     }
@@ -124,7 +130,7 @@ impl Majority {
     fn send_next(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         id: u64,
         note: Option<Testimony>,
     ) {
@@ -142,14 +148,14 @@ impl Majority {
         cx.ask(master, body, note);
         let conn = cx.connection(master);
         let patience = self.patience(round.aim);
-        self.open.add(cx, number, Some(patience), Open::Vote { round: id, node, conn });
+        self.open.add(cx, number, Some(patience), PendingVote::Vote { round: id, node, conn });
     }
 
     /// Records a master's reply, or `None` if the client stopped waiting for it.
     fn heard(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         (id, node): (u64, usize),
         answer: Option<bool>,
     ) {
@@ -179,14 +185,16 @@ impl Majority {
         match self.options.deciding {
             Deciding::All => self.is_late(round, now),
             Deciding::Same => yes || no,
-            Deciding::Yes if round.aim == Aim::Acquire => yes && self.left(round, now).is_some(),
+            Deciding::Yes if round.aim == RoundPurpose::Acquire => {
+                yes && self.left(round, now).is_some()
+            }
             Deciding::Yes => yes,
         }
     }
 
     /// Whether an attempt has exceeded its time limit.
     fn is_late(&self, round: &Round, now: Local) -> bool {
-        let limited = self.options.counting == Counting::Last && round.aim == Aim::Acquire;
+        let limited = self.options.counting == Counting::Last && round.aim == RoundPurpose::Acquire;
         limited && round.sent.until(now) >= self.span(round.lease)
     }
 
@@ -199,12 +207,18 @@ impl Majority {
         left.filter(|_| !self.is_late(round, now))
     }
 
-    fn conclude(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round, now: Local) {
+    fn conclude(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        round: Round,
+        now: Local,
+    ) {
         let enough = round.count(true) >= quorum(self.masters.len());
         let left = self.left(&round, now);
         let good = enough && (left.is_some() || !self.options.checks);
         let deadline = round.counts_from().plus(round.ttl.since(round.drift));
-        if matches!(round.aim, Aim::Acquire | Aim::Extend) {
+        if matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Extend) {
             let (ballot, elapsed) = (Ballot::of(round.answered()), round.sent.until(now));
             let left = left.filter(|_| enough);
             cx.note(Testimony::Count(round.lock, round.aim.ask(), ballot, elapsed, left));
@@ -212,17 +226,17 @@ impl Majority {
             self.last.push((round.lock, round.answered().collect()));
         }
         match round.aim {
-            Aim::Acquire | Aim::Settle
+            RoundPurpose::Acquire | RoundPurpose::Settle
                 if good && !round.silent.is_empty() && self.raises(&round) =>
             {
                 self.finish(cx, &round, Outcome::Closed);
             }
-            Aim::Acquire if good && self.options.counting == Counting::Last => {
-                self.begin(cx, desk, Round { aim: Aim::Settle, sent: now, ..round }, true);
+            RoundPurpose::Acquire if good && self.options.counting == Counting::Last => {
+                self.begin(cx, desk, Round { aim: RoundPurpose::Settle, sent: now, ..round }, true);
             }
-            Aim::Settle => self.holds(cx, desk, &round, deadline),
-            Aim::Acquire if good => self.holds(cx, desk, &round, deadline),
-            Aim::Acquire => {
+            RoundPurpose::Settle => self.holds(cx, desk, &round, deadline),
+            RoundPurpose::Acquire if good => self.holds(cx, desk, &round, deadline),
+            RoundPurpose::Acquire => {
                 self.promise(cx, desk, &round, Micros::ZERO);
                 // If time ran out, a retry can only succeed by counting from a new start.
                 let goes_on = self.options.counting == Counting::Acquire && !enough;
@@ -230,7 +244,7 @@ impl Majority {
                 let round = Round { since, failed: round.failure(), ..round };
                 if self.options.cleans && self.options.keeps_value {
                     // Wait for the cleanup. Otherwise it could also delete the next attempt's keys.
-                    let clean = Round { aim: Aim::Clean, resumes: true, ..round };
+                    let clean = Round { aim: RoundPurpose::Clean, resumes: true, ..round };
                     return self.begin(cx, desk, clean, true);
                 }
                 if self.options.cleans {
@@ -238,27 +252,27 @@ impl Majority {
                 }
                 self.again_later(cx, desk, round);
             }
-            Aim::Extend if good => {
+            RoundPurpose::Extend if good => {
                 for value in self.values.iter_mut().filter(|value| value.0 == round.lock) {
                     value.2 += 1;
                 }
                 desk.extend(cx, round.lock, Some(deadline));
                 self.finish(cx, &round, Outcome::Ok);
             }
-            Aim::Extend => {
+            RoundPurpose::Extend => {
                 refused(cx, desk, round.task, round.lock, Ask::Renew);
                 if self.options.extending == Extending::Acquire {
                     self.clean(cx, desk, &round);
                 }
             }
-            Aim::Release => {
+            RoundPurpose::Release => {
                 let outcome = if enough { Outcome::Ok } else { Outcome::Refused };
                 self.finish(cx, &round, outcome);
             }
-            Aim::Clean => {
+            RoundPurpose::Clean => {
                 cx.note(Testimony::Answer(round.lock, Ask::Release, Outcome::Ok));
                 if round.resumes {
-                    let failed = Round { aim: Aim::Acquire, resumes: false, ..round };
+                    let failed = Round { aim: RoundPurpose::Acquire, resumes: false, ..round };
                     self.again_later(cx, desk, failed);
                 }
             }
@@ -267,17 +281,17 @@ impl Majority {
 
     /// Whether one silent master is an error, regardless of the other replies.
     fn raises(&self, round: &Round) -> bool {
-        self.options.raises || round.aim == Aim::Settle
+        self.options.raises || round.aim == RoundPurpose::Settle
     }
 
     /// Deletes a round's keys on all masters.
-    fn clean(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round) {
-        self.begin(cx, desk, Round { aim: Aim::Clean, ..round.clone() }, true);
+    fn clean(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: &Round) {
+        self.begin(cx, desk, Round { aim: RoundPurpose::Clean, ..round.clone() }, true);
     }
 
     /// Tells the observer how much longer the client may act, on a perfect clock. `span` is zero
     /// for an abandoned attempt.
-    fn promise(&self, cx: &mut Cx<'_, Locks>, desk: &Desk, round: &Round, span: Micros) {
+    fn promise(&self, cx: &mut Cx<'_, Locks>, desk: &ClientState, round: &Round, span: Micros) {
         let (value, until) = (Text::Number(round.value), cx.now().plus(span));
         cx.commons().polls.promise(round.lock, value, until, desk.last_request());
     }
@@ -287,7 +301,13 @@ impl Majority {
         cx.finish(round.task, outcome);
     }
 
-    fn holds(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: &Round, deadline: Local) {
+    fn holds(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        round: &Round,
+        deadline: Local,
+    ) {
         if !cx.waits(round.task) {
             // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Closed));
@@ -309,7 +329,7 @@ impl Majority {
     }
 
     /// Schedules a retry after a random backoff, or gives up.
-    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round) {
+    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round) {
         let jitter = up_to(cx.random(Purpose::Backoff, self.counted), self.options.jitter.0);
         let wait = self.options.retry.plus(Micros(jitter));
         let now = cx.clock(ClockKind::Mono);
@@ -323,15 +343,15 @@ impl Majority {
         }
         let number = desk.request();
         let next = Round { tries: round.tries + 1, ..round };
-        self.open.add(cx, number, Some(wait), Open::Rest(next));
+        self.open.add(cx, number, Some(wait), PendingVote::Rest(next));
     }
 
-    fn try_once(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, round: Round) {
+    fn try_once(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round) {
         let first = round.tries == 0;
         let keeps = self.options.keeps_value && !first;
         let value = if keeps { round.value } else { self.drawn.value(cx) };
         let sent = cx.clock(desk.clock());
-        self.begin(cx, desk, Round { aim: Aim::Acquire, value, sent, ..round }, first);
+        self.begin(cx, desk, Round { aim: RoundPurpose::Acquire, value, sent, ..round }, first);
     }
 
     /// Whether the library needs a lock handle but has never returned one.
@@ -351,10 +371,10 @@ impl Majority {
         })
     }
 
-    fn blank(&self, cx: &Cx<'_, Locks>, desk: &Desk, task: usize, lock: LockId) -> Round {
+    fn blank(&self, cx: &Cx<'_, Locks>, desk: &ClientState, task: usize, lock: LockId) -> Round {
         Round {
             id: 0,
-            aim: Aim::Acquire,
+            aim: RoundPurpose::Acquire,
             task,
             lock,
             value: 0,
@@ -373,7 +393,7 @@ impl Majority {
         }
     }
 
-    fn waiting(&self, cx: &Cx<'_, Locks>, verb: &'static str, aim: Aim) -> Flow {
+    fn waiting(&self, cx: &Cx<'_, Locks>, verb: &'static str, aim: RoundPurpose) -> Flow {
         let rounds = if self.options.in_turn { self.masters.len() as u64 } else { 1 };
         let span = Micros(self.patience(aim).0.saturating_mul(rounds));
         let until = Some(cx.clock(ClockKind::Mono).plus(span));
@@ -382,7 +402,7 @@ impl Majority {
     }
 }
 
-impl LockClient for Majority {
+impl LockClient for RedlockClient {
     fn boxed(&self) -> Box<dyn LockClient> {
         Box::new(self.clone())
     }
@@ -390,7 +410,7 @@ impl LockClient for Majority {
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         _mode: Mode,
@@ -406,7 +426,7 @@ impl LockClient for Majority {
     fn renew(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -421,15 +441,15 @@ impl LockClient for Majority {
             cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, why));
             return Flow::Done(Outcome::Refused);
         }
-        let round = Round { aim: Aim::Extend, value, ..self.blank(cx, desk, task, lock) };
+        let round = Round { aim: RoundPurpose::Extend, value, ..self.blank(cx, desk, task, lock) };
         self.begin(cx, desk, round, true);
-        self.waiting(cx, "renew", Aim::Extend)
+        self.waiting(cx, "renew", RoundPurpose::Extend)
     }
 
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -439,29 +459,29 @@ impl LockClient for Majority {
         }
         desk.doubt(cx, lock, BeliefEnd::Released);
         let value = self.own(cx, lock).0;
-        let round = Round { aim: Aim::Release, value, ..self.blank(cx, desk, task, lock) };
+        let round = Round { aim: RoundPurpose::Release, value, ..self.blank(cx, desk, task, lock) };
         self.begin(cx, desk, round, true);
-        self.waiting(cx, "release", Aim::Release)
+        self.waiting(cx, "release", RoundPurpose::Release)
     }
 
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         _: (ProcId, ConnId),
         body: &Body,
     ) {
         let Some(Packet::Answer(reply)) = body.get::<Packet>() else { return };
         let yes = !matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
-        if let Some(Open::Vote { round, node, .. }) = self.open.take(cx, body.request) {
+        if let Some(PendingVote::Vote { round, node, .. }) = self.open.take(cx, body.request) {
             self.heard(cx, desk, (round, node), Some(yes));
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64) {
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
         match self.open.take(cx, request) {
-            Some(Open::Rest(round)) => self.try_once(cx, desk, round),
-            Some(Open::Vote { round, node, conn }) => {
+            Some(PendingVote::Rest(round)) => self.try_once(cx, desk, round),
+            Some(PendingVote::Vote { round, node, conn }) => {
                 if let Some(master) = self.masters.get(node).copied() {
                     cx.hang_up(master, conn);
                 }
@@ -471,11 +491,17 @@ impl LockClient for Majority {
         }
     }
 
-    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, gone: ConnId) {
+    fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        peer: ProcId,
+        gone: ConnId,
+    ) {
         let Some(at) = self.masters.iter().position(|master| *master == peer) else { return };
-        let is_lost = |open: &Open| matches!(open, Open::Vote { node, conn, .. } if *node == at && *conn <= Some(gone));
+        let is_lost = |open: &PendingVote| matches!(open, PendingVote::Vote { node, conn, .. } if *node == at && *conn <= Some(gone));
         for open in self.open.take_where(cx, is_lost) {
-            if let Open::Vote { round, node, .. } = open {
+            if let PendingVote::Vote { round, node, .. } = open {
                 self.heard(cx, desk, (round, node), None);
             }
         }
@@ -483,8 +509,8 @@ impl LockClient for Majority {
 
     fn task_of(&self, request: u64) -> Option<usize> {
         match self.open.get(request)? {
-            Open::Rest(round) => Some(round.task),
-            Open::Vote { round, .. } => {
+            PendingVote::Rest(round) => Some(round.task),
+            PendingVote::Vote { round, .. } => {
                 self.rounds.iter().find(|r| r.id == *round).map(|round| round.task)
             }
         }
@@ -498,7 +524,8 @@ impl LockClient for Majority {
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
-        let asks = |round: &&Round| matches!(round.aim, Aim::Acquire | Aim::Extend);
+        let asks =
+            |round: &&Round| matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Extend);
         let asked: Vec<&Round> = self.rounds.iter().filter(asks).collect();
         let told = self.last.iter().filter(|last| asked.iter().all(|round| round.lock != last.0));
         let ticks = |label, answers| Fact::Ticks { label, answers };
@@ -507,6 +534,6 @@ impl LockClient for Majority {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.options = Options::of(settings);
+        self.options = RedlockOptions::of(settings);
     }
 }

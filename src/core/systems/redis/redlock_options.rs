@@ -39,7 +39,7 @@ pub(super) enum Extending {
 
 /// All options of a Redlock client.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Options {
+pub(super) struct RedlockOptions {
     pub ttl: Micros,
     pub retry: Micros,
     pub jitter: Micros,
@@ -68,11 +68,11 @@ pub(super) struct Options {
     pub wants_lock: bool,
 }
 
-impl Options {
-    pub fn of(settings: &Settings) -> Options {
+impl RedlockOptions {
+    pub fn of(settings: &Settings) -> RedlockOptions {
         let (word, span) = (|key| settings.word(key), |key| settings.span(key));
         let ttl = span("lock.ttl");
-        Options {
+        RedlockOptions {
             ttl,
             retry: span("acquire.retry"),
             jitter: span("acquire.jitter"),

@@ -6,7 +6,7 @@ use crate::sim::{Local, Micros, Outcome};
 
 /// The purpose of a round.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Aim {
+pub(super) enum RoundPurpose {
     Acquire,
     /// Gives the keys that were just set their full TTL.
     Settle,
@@ -16,12 +16,12 @@ pub(super) enum Aim {
     Clean,
 }
 
-impl Aim {
+impl RoundPurpose {
     pub const fn ask(self) -> Ask {
         match self {
-            Aim::Acquire | Aim::Settle => Ask::Acquire,
-            Aim::Extend => Ask::Renew,
-            Aim::Release | Aim::Clean => Ask::Release,
+            RoundPurpose::Acquire | RoundPurpose::Settle => Ask::Acquire,
+            RoundPurpose::Extend => Ask::Renew,
+            RoundPurpose::Release | RoundPurpose::Clean => Ask::Release,
         }
     }
 }
@@ -30,7 +30,7 @@ impl Aim {
 #[derive(Clone, Debug)]
 pub(super) struct Round {
     pub id: u64,
-    pub aim: Aim,
+    pub aim: RoundPurpose,
     pub task: usize,
     pub lock: LockId,
     pub value: i64,

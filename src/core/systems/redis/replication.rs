@@ -3,7 +3,7 @@
 use super::command::{Refusal, Reply};
 use super::config::Fsync;
 use super::persistence::{Batch, apply};
-use super::replication_stream::{Link, Stream, Upstream};
+use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
 use super::server::{Packet, Server, alarm};
 use super::string::Text;
 use crate::sim::{ClockKind, ConnId, Cx, Micros, ProcId};
@@ -52,7 +52,11 @@ impl Server {
     pub(super) fn ask_for_everything(&mut self, cx: &mut Cx<'_, Locks>) {
         if let Some(upstream) = self.upstream {
             cx.abandon(upstream.master);
-            cx.ask(upstream.master, Body::new(Stream::Sync.name(), 0, Stream::Sync), None);
+            cx.ask(
+                upstream.master,
+                Body::new(ReplicationMessage::Sync.name(), 0, ReplicationMessage::Sync),
+                None,
+            );
         }
     }
 
@@ -79,7 +83,7 @@ impl Server {
     /// Sends this replica's offset to the master.
     pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_, Locks>) {
         if let Some(conn) = self.upstream.and_then(|u| u.conn) {
-            let ack = Stream::Ack(self.offset, self.files.synced);
+            let ack = ReplicationMessage::Ack(self.offset, self.files.synced);
             cx.send(conn, Body::new(ack.name(), 0, ack), None);
         }
     }
@@ -89,7 +93,7 @@ impl Server {
         if std::mem::take(&mut self.asks_for_acks) && !self.replicas.is_empty() {
             self.offset += 1;
             for link in &self.replicas {
-                let ask = Stream::GetAck(self.offset);
+                let ask = ReplicationMessage::GetAck(self.offset);
                 cx.send(link.conn, Body::new(ask.name(), 0, ask), None);
             }
         }
@@ -104,7 +108,7 @@ impl Server {
             self.alarms.sync = Some(cx.timer(ClockKind::Mono, at, alarm::SYNC));
         }
         for link in &self.replicas {
-            let change = Stream::Change(batch.clone(), self.offset);
+            let change = ReplicationMessage::Change(batch.clone(), self.offset);
             cx.send(link.conn, Body::new(change.name(), 0, change), None);
         }
         self.plan_save(cx);
@@ -116,18 +120,19 @@ impl Server {
         cx: &mut Cx<'_, Locks>,
         from: ProcId,
         conn: ConnId,
-        stream: &Stream,
+        stream: &ReplicationMessage,
     ) {
         let is_master = self.upstream.is_some_and(|u| u.master == from);
         match stream {
-            Stream::Sync => {
+            ReplicationMessage::Sync => {
                 self.replicas.retain(|l| l.peer != from);
-                let link = Link { conn, peer: from, online: false, acked: 0, durable: 0, heard: 0 };
+                let link =
+                    ReplicaLink { conn, peer: from, online: false, acked: 0, durable: 0, heard: 0 };
                 self.replicas.push(link);
-                let all = Stream::Snapshot(self.keys.clone().into(), self.offset);
+                let all = ReplicationMessage::Snapshot(self.keys.clone().into(), self.offset);
                 cx.send(conn, Body::new(all.name(), 0, all), None);
             }
-            Stream::Snapshot(keys, offset) if is_master => {
+            ReplicationMessage::Snapshot(keys, offset) if is_master => {
                 self.upstream = Some(Upstream { master: from, conn: Some(conn) });
                 self.keys = keys.as_ref().clone();
                 self.offset = *offset;
@@ -138,7 +143,9 @@ impl Server {
                 self.acknowledge(cx);
             }
             // Ignore changes from an earlier master.
-            Stream::Change(batch, offset) if self.upstream.and_then(|u| u.conn) == Some(conn) => {
+            ReplicationMessage::Change(batch, offset)
+                if self.upstream.and_then(|u| u.conn) == Some(conn) =>
+            {
                 apply(&mut self.keys, batch);
                 self.offset = *offset;
                 for (key, _) in batch.iter() {
@@ -146,12 +153,14 @@ impl Server {
                 }
                 self.spread(cx, batch.clone());
             }
-            Stream::GetAck(offset) if self.upstream.and_then(|u| u.conn) == Some(conn) => {
+            ReplicationMessage::GetAck(offset)
+                if self.upstream.and_then(|u| u.conn) == Some(conn) =>
+            {
                 // The replica replies before it adds the request to its offset.
                 self.acknowledge(cx);
                 self.offset = *offset;
             }
-            Stream::Ack(offset, durable) => {
+            ReplicationMessage::Ack(offset, durable) => {
                 let heard = Server::now(cx).div_euclid(1_000);
                 if let Some(link) = self.replicas.iter_mut().find(|l| l.conn == conn) {
                     (link.online, link.heard) = (true, heard);
@@ -160,10 +169,10 @@ impl Server {
                 self.look_at_waits(cx);
                 self.go_on_handing_over(cx);
             }
-            Stream::Promote if is_master => {
+            ReplicationMessage::Promote if is_master => {
                 self.lead(cx);
             }
-            Stream::Follow(_) | Stream::Hello(_) => {
+            ReplicationMessage::Follow(_) | ReplicationMessage::Hello(_) => {
                 self.heard_of_masters(cx, (from, conn), stream);
             }
             _ => {}
@@ -196,7 +205,7 @@ impl Server {
 
     /// `FAILOVER`: pauses writes until the replica has caught up, then promotes it.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Locks>, to: Option<ProcId>) -> Reply {
-        let there = |l: &&Link| l.online && to.is_none_or(|to| l.peer == to);
+        let there = |l: &&ReplicaLink| l.online && to.is_none_or(|to| l.peer == to);
         let Some(link) = self.replicas.iter().find(there).copied() else {
             return Reply::Error(Refusal::FailOver);
         };
@@ -210,10 +219,14 @@ impl Server {
 
     fn go_on_handing_over(&mut self, cx: &mut Cx<'_, Locks>) {
         let offset = self.offset;
-        let ready = |l: &&Link| Some(l.peer) == self.handing_to && l.acked >= offset;
+        let ready = |l: &&ReplicaLink| Some(l.peer) == self.handing_to && l.acked >= offset;
         let Some(link) = self.replicas.iter().find(ready).copied() else { return };
         self.handing_to = None;
-        cx.send(link.conn, Body::new(Stream::Promote.name(), 0, Stream::Promote), None);
+        cx.send(
+            link.conn,
+            Body::new(ReplicationMessage::Promote.name(), 0, ReplicationMessage::Promote),
+            None,
+        );
         self.follow(cx, link.peer);
         self.resume(cx);
     }

@@ -8,7 +8,7 @@ use crate::sim::{ConnId, ProcId};
 
 /// A message between a master and a replica.
 #[derive(Clone, Debug)]
-pub enum Stream {
+pub enum ReplicationMessage {
     /// A replica requests a full sync.
     Sync,
     /// All keys, up to this offset.
@@ -29,25 +29,25 @@ pub enum Stream {
     Hello(u32),
 }
 
-impl Stream {
+impl ReplicationMessage {
     /// The message name.
     pub const fn name(&self) -> &'static str {
         match self {
-            Stream::Sync => "PSYNC",
-            Stream::Snapshot(..) => "snapshot",
-            Stream::Change(..) => "stream",
-            Stream::GetAck(_) => "GETACK",
-            Stream::Ack(..) => "ACK",
-            Stream::Promote => "be the master",
-            Stream::Follow(_) => "REPLICAOF",
-            Stream::Hello(_) => "greeting",
+            ReplicationMessage::Sync => "PSYNC",
+            ReplicationMessage::Snapshot(..) => "snapshot",
+            ReplicationMessage::Change(..) => "stream",
+            ReplicationMessage::GetAck(_) => "GETACK",
+            ReplicationMessage::Ack(..) => "ACK",
+            ReplicationMessage::Promote => "be the master",
+            ReplicationMessage::Follow(_) => "REPLICAOF",
+            ReplicationMessage::Hello(_) => "greeting",
         }
     }
 }
 
 /// A replica, as its master knows it.
 #[derive(Clone, Copy, Debug)]
-pub struct Link {
+pub struct ReplicaLink {
     /// The connection that the replica opened.
     pub conn: ConnId,
     /// The replica.

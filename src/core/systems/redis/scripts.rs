@@ -3,7 +3,7 @@
 //! Three scripts are recognised by their exact text. A fourth models an extension that some
 //! libraries use. There is no Lua interpreter, so any other text is not modelled.
 
-use super::command::{Call, Life, Only, Refusal, Reply, SetCommand, SetReply};
+use super::command::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::engine::Engine;
 use super::string::Text;
 
@@ -72,14 +72,14 @@ impl Script {
     }
 
     /// Runs the script atomically. A failure does not roll back earlier writes.
-    pub(super) fn run(self, engine: &mut Engine<'_>, call: &Call) -> Reply {
+    pub(super) fn run(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Reply {
         match self.result(engine, call) {
             Ok(reply) => reply,
             Err(refusal) => Reply::Error(refusal),
         }
     }
 
-    fn result(self, engine: &mut Engine<'_>, call: &Call) -> Result<Reply, Refusal> {
+    fn result(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Result<Reply, Refusal> {
         // A key or an argument that was not given is `nil`, which no command takes.
         let key = call.keys.first().ok_or(Refusal::ScriptArguments)?;
         let second = || call.args.get(1).ok_or(Refusal::ScriptArguments);
@@ -89,7 +89,8 @@ impl Script {
                     return Err(Refusal::ScriptArguments);
                 };
                 engine.may_write()?;
-                let (only, life, reply) = (Only::Absent, Life::For(ms), SetReply::Count);
+                let (only, life, reply) =
+                    (SetCondition::Absent, Lifetime::For(ms), SetReply::Count);
                 let (key, value) = (key.clone(), value.clone());
                 engine.set(&SetCommand { key, value, only, life, reply })
             }
@@ -106,7 +107,7 @@ impl Script {
                 let ms = second()?;
                 engine.may_write()?;
                 let ms = ms.number().ok_or(Refusal::NotInteger)?;
-                engine.expire(key, Life::For(ms), Default::default()).map(Reply::yes)
+                engine.expire(key, Lifetime::For(ms), Default::default()).map(Reply::yes)
             }
             Script::Acquire => {
                 let (Some(value), ms) = (call.args.first(), second()?) else {
@@ -119,8 +120,8 @@ impl Script {
                 let set = SetCommand {
                     key: key.clone(),
                     value: value.clone(),
-                    only: Only::Absent,
-                    life: Life::For(ms),
+                    only: SetCondition::Absent,
+                    life: Lifetime::For(ms),
                     reply: SetReply::Plain,
                 };
                 if engine.set(&set)? == Reply::Nil {

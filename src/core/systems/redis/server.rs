@@ -5,16 +5,16 @@ use std::rc::Rc;
 
 use super::command::{Command, Refusal, Reply, Version};
 use super::config::{Config, Fsync};
-use super::connection::{Blocked, Session};
+use super::connection::{Blocked, Connection};
 use super::engine::Engine;
-use super::failover::Circle;
+use super::failover::FailoverGroup;
 use super::keyspace::Keyspace;
 use super::persistence::{Files, Persistence};
-use super::replication_stream::{Link, Stream, Upstream};
+use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
 use super::scripts::Script;
-use super::testimony::{Deed, Witness};
+use super::testimony::{CommandContext, Witness};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
-use crate::systems::{Body, Fact, Inquiry, Locks, Order, Settings};
+use crate::systems::{AdminCommand, Body, Fact, Inquiry, Locks, Settings};
 
 /// A message between a client and a server.
 #[derive(Clone, Debug)]
@@ -59,13 +59,13 @@ pub struct Server {
     pub(super) config: Config,
     pub(super) keys: Keyspace,
     pub(super) files: Files,
-    pub(super) sessions: Vec<Session>,
+    pub(super) sessions: Vec<Connection>,
     /// Which scripts are in the script cache.
     pub(super) scripts: [bool; 4],
     /// The replication offset.
     pub(super) offset: u64,
     pub(super) upstream: Option<Upstream>,
-    pub(super) replicas: Vec<Link>,
+    pub(super) replicas: Vec<ReplicaLink>,
     pub(super) paused: Option<Paused>,
     /// The connections blocked by a pause, in arrival order.
     postponed: Vec<ConnId>,
@@ -76,7 +76,7 @@ pub struct Server {
     /// Reports the lock keys to the judge.
     pub(super) witness: Witness,
     /// The context of the running command.
-    pub(super) deed: Option<Deed>,
+    pub(super) deed: Option<CommandContext>,
     /// The requested lock TTL, used to display the remaining time.
     ttl: Micros,
     /// The server has been started before.
@@ -85,14 +85,14 @@ pub struct Server {
     is_out: bool,
     /// Whether `SHUTDOWN` said to save.
     pub(super) parting: Option<bool>,
-    pub(super) alarms: Alarms,
+    pub(super) alarms: Timers,
     /// The failover group that this server belongs to.
-    pub(super) circle: Circle,
+    pub(super) circle: FailoverGroup,
 }
 
 /// A server's timers and their schedules.
 #[derive(Clone, Copy, Default, Debug)]
-pub(super) struct Alarms {
+pub(super) struct Timers {
     /// The start of the expiry cycles, which run ten times a second.
     pub(super) began: Local,
     /// The earliest key expiry and its timer.
@@ -116,7 +116,7 @@ pub(super) mod alarm {
 }
 
 /// The server's decision about an incoming command.
-enum Fate {
+enum Admission {
     Refused(Refusal, bool),
     Postponed,
     Queued,
@@ -147,8 +147,8 @@ impl Server {
             was_started: false,
             is_out: false,
             parting: None,
-            alarms: Alarms::default(),
-            circle: Circle::default(),
+            alarms: Timers::default(),
+            circle: FailoverGroup::default(),
         }
     }
 
@@ -173,9 +173,9 @@ impl Server {
         self.is_out
     }
 
-    pub(super) fn session(&mut self, conn: ConnId, peer: ProcId) -> &mut Session {
+    pub(super) fn session(&mut self, conn: ConnId, peer: ProcId) -> &mut Connection {
         let place = self.sessions.iter().position(|s| s.conn == conn).unwrap_or_else(|| {
-            self.sessions.push(Session::new(conn, peer));
+            self.sessions.push(Connection::new(conn, peer));
             self.sessions.len() - 1
         });
         &mut self.sessions[place]
@@ -206,14 +206,21 @@ impl Server {
         if !self.is_master() {
             return Some(Refusal::ReadOnly);
         }
-        let fresh = |l: &&Link| l.online && now.div_euclid(1_000) - l.heard <= self.config.max_lag;
+        let fresh =
+            |l: &&ReplicaLink| l.online && now.div_euclid(1_000) - l.heard <= self.config.max_lag;
         let wanted = usize::try_from(self.config.min_replicas).unwrap_or(0);
         let few = wanted > 0 && self.replicas.iter().filter(fresh).count() < wanted;
         few.then_some(Refusal::NoReplicas)
     }
 
     /// Runs the checks that precede a command, in Redis's order.
-    fn fate(&mut self, cx: &Cx<'_, Locks>, conn: ConnId, peer: ProcId, command: &Command) -> Fate {
+    fn fate(
+        &mut self,
+        cx: &Cx<'_, Locks>,
+        conn: ConnId,
+        peer: ProcId,
+        command: &Command,
+    ) -> Admission {
         let now = Server::now(cx);
         let (version, refuses) = (self.start.version, self.refuses_writes(now));
         let (short, paused) = (self.config.max_memory > 0, self.paused);
@@ -224,7 +231,7 @@ impl Server {
         let any =
             |f: fn(&Command) -> bool| f(command) || (exec && queue.iter().any(|queued| f(queued)));
         if let Command::Rejected(refusal) = command {
-            return Fate::Refused(*refusal, true);
+            return Admission::Refused(*refusal, true);
         }
         let unfit = match command {
             Command::Multi if inside => Some(Refusal::Nested),
@@ -232,28 +239,32 @@ impl Server {
             _ => None,
         };
         if let Some(refusal) = unfit {
-            return Fate::Refused(refusal, version.spoils());
+            return Admission::Refused(refusal, version.spoils());
         }
         if inside && command.stands_alone() {
-            return Fate::Refused(Refusal::Inside, true);
+            return Admission::Refused(Refusal::Inside, true);
         }
         let crowded = inside && !command.is_never_queued() && !version.queues_when_short();
         if short && (any(Command::grows) || crowded) {
-            return Fate::Refused(Refusal::Memory, true);
+            return Admission::Refused(Refusal::Memory, true);
         }
         if let (Some(refusal), true) = (refuses, any(Command::writes)) {
-            return Fate::Refused(refusal, true);
+            return Admission::Refused(refusal, true);
         }
         let listens =
             matches!(command, Command::Subscribe(..) | Command::Unsubscribe(..) | Command::Ping);
         if session.listens() && !listens {
-            return Fate::Refused(Refusal::SubscriberOnly, true);
+            return Admission::Refused(Refusal::SubscriberOnly, true);
         }
         if paused.is_some_and(|p| now < p.until && (!p.writes_only || any(Command::may_replicate)))
         {
-            return Fate::Postponed;
+            return Admission::Postponed;
         }
-        if inside && !exec && !command.is_never_queued() { Fate::Queued } else { Fate::Run }
+        if inside && !exec && !command.is_never_queued() {
+            Admission::Queued
+        } else {
+            Admission::Run
+        }
     }
 
     fn serve(
@@ -266,7 +277,7 @@ impl Server {
     ) {
         self.make_room(cx);
         match self.fate(cx, conn, peer, &command) {
-            Fate::Refused(refusal, spoils) => {
+            Admission::Refused(refusal, spoils) => {
                 let session = self.session(conn, peer);
                 let refused_exec = matches!(*command, Command::Exec);
                 session.spoiled |= spoils && session.queue.is_some();
@@ -277,19 +288,19 @@ impl Server {
                 self.witness.answered(cx, &command, &reply, peer);
                 Server::answer(cx, conn, request, reply);
             }
-            Fate::Postponed => {
+            Admission::Postponed => {
                 self.session(conn, peer).blocked = Some(Blocked::Paused(request, command));
                 self.postponed.push(conn);
             }
-            Fate::Queued => {
+            Admission::Queued => {
                 if let Some(queue) = &mut self.session(conn, peer).queue {
                     queue.push(command);
                 }
                 Server::answer(cx, conn, request, Reply::Word("QUEUED"));
             }
-            Fate::Run => {
+            Admission::Run => {
                 let before = self.offset;
-                self.deed = Some(Deed::of(peer, &command, request));
+                self.deed = Some(CommandContext::of(peer, &command, request));
                 let reply = self.perform(cx, conn, peer, request, &command);
                 self.deed = None;
                 let (offset, all) = (self.offset, self.start.version.waits_for_all());
@@ -379,7 +390,7 @@ impl Server {
     }
 
     fn read(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
-        if let Some(stream) = body.get::<Stream>() {
+        if let Some(stream) = body.get::<ReplicationMessage>() {
             return self.heard(cx, from, conn, &stream.clone());
         }
         if let Some(Inquiry::Holds(lock, token)) = body.get::<Inquiry>() {
@@ -409,7 +420,7 @@ impl Server {
         self.postponed.clear();
         self.scripts = [false; 4];
         (self.paused, self.handing_to, self.parting) = (None, None, None);
-        self.alarms = Alarms::default();
+        self.alarms = Timers::default();
         self.upstream = None;
         (self.offset, self.files.written, self.files.synced) = (0, 0, 0);
         self.keys = Keyspace::default();
@@ -436,7 +447,7 @@ impl Actor<Locks> for Server {
     }
 
     fn heeds(&self, body: &Body, now: Micros, clocks: &Clocks) -> bool {
-        body.get::<Order>().is_none_or(|order| self.heeds_order(order, now, clocks))
+        body.get::<AdminCommand>().is_none_or(|order| self.heeds_order(order, now, clocks))
     }
 
     fn on_clock(&mut self, cx: &mut Cx<'_, Locks>, _before: &Clocks) {
@@ -450,14 +461,14 @@ impl Actor<Locks> for Server {
     }
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        if let Some(Stream::Promote) = body.get::<Stream>() {
+        if let Some(ReplicationMessage::Promote) = body.get::<ReplicationMessage>() {
             self.lead(cx);
         }
         if let Some(Packet::Ask(command)) = body.get::<Packet>() {
             let command = command.clone();
             self.by_hand(cx, &command);
         }
-        if let Some(order) = body.get::<Order>() {
+        if let Some(order) = body.get::<AdminCommand>() {
             self.obey(cx, *order);
         }
     }

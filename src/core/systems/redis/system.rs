@@ -5,84 +5,86 @@
 
 use std::rc::Rc;
 
-use super::client::Library;
+use super::client::RedisClient;
 use super::command::Version;
 use super::config::Fsync;
 use super::persistence::Persistence;
 use super::presets::{PROFILES, WORDS};
-use super::redlock_client::Majority;
+use super::redlock_client::RedlockClient;
 use super::rules::{REDLOCK_RULES, SERVER_RULES};
 use super::server::{Server, Start, default_save};
 use crate::sim::{Actor, ProcId};
 use crate::systems::client::LockClient;
-use crate::systems::{Group, Kind, Locks, Order, Preset, Rules, Settings, Spec, System, UNORDERED};
+use crate::systems::{
+    AdminCommand, Group, Locks, Preset, Rules, Setting, SettingKind, Settings, System, UNORDERED,
+};
 
 /// One Redis server, as node `redis-a`, and its replicas.
 #[derive(Clone, Copy, Debug)]
 pub struct Redis;
 
-const SETTINGS: &[Spec] = &[
+const SETTINGS: &[Setting] = &[
     TTL,
-    Spec {
+    Setting {
         key: "lock.acquire",
-        kind: Kind::Choice(&["set-nx-px", "setnx-then-expire", "set-then-incr", "script"]),
+        kind: SettingKind::Choice(&["set-nx-px", "setnx-then-expire", "set-then-incr", "script"]),
         default: "set-nx-px",
         about: "How a client takes a lock: SET NX PX; SETNX, and an end in a second request; SET NX \
                 PX, and a counter for the token incremented in a second request; a script that sets \
                 and counts in one step.",
     },
-    Spec {
+    Setting {
         key: "lock.release",
-        kind: Kind::Choice(&["compare", "del", "get-then-del"]),
+        kind: SettingKind::Choice(&["compare", "del", "get-then-del"]),
         default: "compare",
         about: "How a client gives it back: a script that deletes only its own value; DEL; GET, and \
                 DEL in a second request if the value is its own.",
     },
-    Spec {
+    Setting {
         key: "lock.extend",
-        kind: Kind::Choice(&["compare", "pexpire", "set"]),
+        kind: SettingKind::Choice(&["compare", "pexpire", "set"]),
         default: "compare",
         about: "How a client extends it: a script that extends only its own value; PEXPIRE, whoever \
                 holds it; SET PX, which sets it again where it is gone or another’s.",
     },
-    Spec {
+    Setting {
         key: "lock.deadline",
-        kind: Kind::Choice(&["send", "receipt", "none"]),
+        kind: SettingKind::Choice(&["send", "receipt", "none"]),
         default: "send",
         about: "From when a client counts its own deadline, or that it keeps none and believes until \
                 it is told.",
     },
-    Spec {
+    Setting {
         key: "lock.unknown",
-        kind: Kind::Choice(&["delete", "leave"]),
+        kind: SettingKind::Choice(&["delete", "leave"]),
         default: "delete",
         about: "What a client does about a try that nobody answered: it deletes its value, if it was \
                 set after all; nothing.",
     },
     JITTER,
-    Spec {
+    Setting {
         key: "redis.replicas",
-        kind: Kind::Choice(&["0", "1", "2"]),
+        kind: SettingKind::Choice(&["0", "1", "2"]),
         default: "0",
         about: "How many replicas the server has, as nodes `redis-b` and `redis-c`. What is written \
                 reaches them after its answer.",
     },
-    Spec {
+    Setting {
         key: "lock.wait",
-        kind: Kind::Choice(&["0", "1", "2"]),
+        kind: SettingKind::Choice(&["0", "1", "2"]),
         default: "0",
         about: "For how many replicas a client waits, by WAIT, before it believes that it holds a lock \
                 which it has set.",
     },
-    Spec {
+    Setting {
         key: "lock.wait_timeout",
-        kind: Kind::Term,
+        kind: SettingKind::Term,
         default: "1s",
         about: "How long the server waits for them at most.",
     },
-    Spec {
+    Setting {
         key: "lock.wait_rule",
-        kind: Kind::Choice(&["correct", "careless"]),
+        kind: SettingKind::Choice(&["correct", "careless"]),
         default: "correct",
         about: "What a client does where fewer replicas have its lock: it releases it and tries again; \
                 it takes it for held all the same.",
@@ -91,141 +93,141 @@ const SETTINGS: &[Spec] = &[
     FILES,
 ];
 
-const TTL: Spec = Spec {
+const TTL: Setting = Setting {
     key: "lock.ttl",
-    kind: Kind::Term,
+    kind: SettingKind::Term,
     default: "10s",
     about: "How long a lock is asked for, and extended by.",
 };
 
-const JITTER: Spec = Spec {
+const JITTER: Setting = Setting {
     key: "acquire.jitter",
-    kind: Kind::Span,
+    kind: SettingKind::Span,
     default: "0s",
     about: "The most that a client waits beyond `acquire.retry`, drawn anew before each try.",
 };
 
-const VERSION: Spec = Spec {
+const VERSION: Setting = Setting {
     key: "redis.version",
-    kind: Kind::Choice(&["redis-7.0", "redis-8.4", "valkey-9.1"]),
+    kind: SettingKind::Choice(&["redis-7.0", "redis-8.4", "valkey-9.1"]),
     default: "redis-7.0",
     about: "Which server it is, where they differ.",
 };
 
-const FILES: Spec = Spec {
+const FILES: Setting = Setting {
     key: "redis.files",
-    kind: Kind::Choice(&["none", "rdb", "aof-everysec", "aof-always"]),
+    kind: SettingKind::Choice(&["none", "rdb", "aof-everysec", "aof-always"]),
     default: "none",
     about: "What outlives the server: nothing; snapshots by the default save points; an append-only \
             file that is synced every second; one that is synced before each answer.",
 };
 
-const MAJORITY_SETTINGS: &[Spec] = &[
+const MAJORITY_SETTINGS: &[Setting] = &[
     TTL,
-    Spec {
+    Setting {
         key: "redlock.profile",
-        kind: Kind::Choice(WORDS),
+        kind: SettingKind::Choice(WORDS),
         default: "by-the-book",
         about: "Which client library it is. It sets all settings of the client; what a scenario sets \
                 beside it holds.",
     },
-    Spec { default: "200ms", ..JITTER },
-    Spec {
+    Setting { default: "200ms", ..JITTER },
+    Setting {
         key: "redlock.masters",
-        kind: Kind::Choice(&["3", "4", "5", "7"]),
+        kind: SettingKind::Choice(&["3", "4", "5", "7"]),
         default: "5",
         about: "How many masters there are, as nodes `redis-a` to `redis-g`.",
     },
-    Spec {
+    Setting {
         key: "redlock.order",
-        kind: Kind::Choice(&["parallel", "sequential"]),
+        kind: SettingKind::Choice(&["parallel", "sequential"]),
         default: "parallel",
         about: "Whether a client asks all masters at once, or each after the answer of the one before.",
     },
-    Spec {
+    Setting {
         key: "redlock.patience",
-        kind: Kind::Term,
+        kind: SettingKind::Term,
         default: "500ms",
         about: "How long a client waits for one master.",
     },
-    Spec {
+    Setting {
         key: "redlock.holder_patience",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "0s",
         about: "How long it waits for one master when it extends or releases; 0 is as long as when it acquires.",
     },
-    Spec {
+    Setting {
         key: "redlock.decide",
-        kind: Kind::Choice(&["all", "quorum", "yes"]),
+        kind: SettingKind::Choice(&["all", "quorum", "yes"]),
         default: "all",
         about: "When a client counts: when all masters have answered or were given up; as soon as a \
                 majority has said the same; as soon as a majority has said yes.",
     },
-    Spec {
+    Setting {
         key: "redlock.count_from",
-        kind: Kind::Choice(&["try", "acquire", "last-answer"]),
+        kind: SettingKind::Choice(&["try", "acquire", "last-answer"]),
         default: "try",
         about: "From when the time to live runs for a client: from the beginning of the try that brought \
                 the lock; from that of the first try; from the last answer, when all its keys get it \
                 anew. Until then they have twice the time for which it asks, 1.5 s a master at most.",
     },
-    Spec {
+    Setting {
         key: "redlock.elapsed",
-        kind: Kind::Choice(&["checked", "not-negative", "unchecked"]),
+        kind: SettingKind::Choice(&["checked", "not-negative", "unchecked"]),
         default: "checked",
         about: "Whether a client that has a majority looks if there is time left; one that looks may \
                 take the lock, too, where none at all is left.",
     },
-    Spec {
+    Setting {
         key: "redlock.drift",
-        kind: Kind::Choice(&["reference", "nearest", "exact", "hundredth", "none"]),
+        kind: SettingKind::Choice(&["reference", "nearest", "exact", "hundredth", "none"]),
         default: "reference",
         about: "What is allowed for clocks that do not run alike: a hundredth of the time and 2 ms, the \
                 hundredth in whole milliseconds, rounded down; rounded to the nearest; exactly; a \
                 hundredth alone; nothing.",
     },
-    Spec {
+    Setting {
         key: "redlock.value",
-        kind: Kind::Choice(&["per-try", "per-acquire"]),
+        kind: SettingKind::Choice(&["per-try", "per-acquire"]),
         default: "per-try",
         about: "Whether each try has a value of its own, or all tries of an acquire the same one.",
     },
-    Spec {
+    Setting {
         key: "redlock.failed",
-        kind: Kind::Choice(&["delete", "leave"]),
+        kind: SettingKind::Choice(&["delete", "leave"]),
         default: "delete",
         about: "What a client does with the keys of a try that failed: it deletes them on all masters; \
                 it leaves them to its next try, and deletes them when it gives up.",
     },
-    Spec {
+    Setting {
         key: "redlock.error",
-        kind: Kind::Choice(&["no", "raise"]),
+        kind: SettingKind::Choice(&["no", "raise"]),
         default: "no",
         about: "What a master is that does not answer: one that said no; the reason to give up and leave \
                 the keys, also where a majority said yes and time is left.",
     },
-    Spec {
+    Setting {
         key: "redlock.tries",
-        kind: Kind::Number,
+        kind: SettingKind::Number,
         default: "0",
         about: "How often a client tries before it gives up; 0 is for ever.",
     },
-    Spec {
+    Setting {
         key: "redlock.extend",
-        kind: Kind::Choice(&["compare", "set", "acquire"]),
+        kind: SettingKind::Choice(&["compare", "set", "acquire"]),
         default: "compare",
         about: "How a client extends: a script that extends only its own value; one that sets it again, \
                 too, where it is gone; the same as one more try, which deletes all keys where it fails.",
     },
-    Spec {
+    Setting {
         key: "redlock.extensions",
-        kind: Kind::Number,
+        kind: SettingKind::Number,
         default: "3",
         about: "How often a client may extend a lock.",
     },
-    Spec {
+    Setting {
         key: "redis.restart_delay",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "0s",
         about: "How long a master stays out after a restart.",
     },
@@ -254,7 +256,7 @@ impl System for Redis {
         }
     }
 
-    fn settings(&self) -> &'static [Spec] {
+    fn settings(&self) -> &'static [Setting] {
         SETTINGS
     }
 
@@ -266,9 +268,9 @@ impl System for Redis {
         Some(EXCLUSIVE)
     }
 
-    fn cannot(&self, settings: &Settings, order: Order) -> Option<&'static str> {
+    fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         let alone = settings.word("redis.replicas") == "0";
-        let lead = matches!(order, Order::Lead { .. });
+        let lead = matches!(order, AdminCommand::Lead { .. });
         (lead && alone).then_some("there is no replica; `redis.replicas` says how many there are")
     }
 
@@ -289,7 +291,7 @@ impl System for Redis {
     }
 
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-        Box::new(Library::new(settings, servers[0]))
+        Box::new(RedisClient::new(settings, servers[0]))
     }
 }
 
@@ -310,7 +312,7 @@ impl System for Redlock {
         UNORDERED
     }
 
-    fn settings(&self) -> &'static [Spec] {
+    fn settings(&self) -> &'static [Setting] {
         MAJORITY_SETTINGS
     }
 
@@ -326,8 +328,8 @@ impl System for Redlock {
         Some(EXCLUSIVE)
     }
 
-    fn cannot(&self, _settings: &Settings, order: Order) -> Option<&'static str> {
-        let lead = matches!(order, Order::Lead { .. });
+    fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
+        let lead = matches!(order, AdminCommand::Lead { .. });
         lead.then_some("its masters know nothing of each other, and none has a replica")
     }
 
@@ -350,7 +352,7 @@ impl System for Redlock {
     }
 
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-        Box::new(Majority::new(settings, servers))
+        Box::new(RedlockClient::new(settings, servers))
     }
 }
 

@@ -4,10 +4,10 @@
 //! The server's record is the truth. A lock is held from the command that sets its key. It ends
 //! when the key is deleted, gets another value or expires on the server's clock.
 
-use super::command::{Command, Only, Reply};
-use super::engine::Happened;
-use super::keyspace::{Entry, Keyspace, Value};
-use super::observer::{Agreed, Vote};
+use super::command::{Command, Reply, SetCondition};
+use super::engine::KeyEvent;
+use super::keyspace::{KeyEntry, KeyValue, Keyspace};
+use super::observer::{Agreed, MasterVote};
 use super::scripts::Script;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
@@ -35,7 +35,7 @@ impl LockKeys {
 }
 
 #[derive(Clone, Debug)]
-struct Held {
+struct HeldKey {
     client: ProcId,
     value: Text,
     expires: Option<i64>,
@@ -44,9 +44,9 @@ struct Held {
 
 /// The state of one lock on this server.
 #[derive(Clone, Debug)]
-struct Seat {
+struct LockKeyState {
     keys: LockKeys,
-    held: Option<Held>,
+    held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
     said: Option<(Text, Option<Micros>)>,
     /// The client that first set each value.
@@ -56,14 +56,14 @@ struct Seat {
 /// Tracks the lock keys of one server.
 #[derive(Clone, Default, Debug)]
 pub struct Witness {
-    seats: Vec<Seat>,
+    seats: Vec<LockKeyState>,
     /// The number of masters, including this one.
     masters: usize,
 }
 
 /// The sender and intent of a command, as far as the server knows them.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Deed {
+pub(super) struct CommandContext {
     /// The sender.
     pub by: ProcId,
     /// Whether the command is an acquire. Any other command that sets the key takes the lock
@@ -75,10 +75,10 @@ pub(super) struct Deed {
     pub request: u64,
 }
 
-impl Deed {
-    pub(super) fn of(by: ProcId, command: &Command, request: u64) -> Deed {
+impl CommandContext {
+    pub(super) fn of(by: ProcId, command: &Command, request: u64) -> CommandContext {
         let asks = match command {
-            Command::Set(set) => set.only == Only::Absent,
+            Command::Set(set) => set.only == SetCondition::Absent,
             Command::Eval(script, _) | Command::EvalSha(Some(script), _) => {
                 *script == Script::Acquire
             }
@@ -93,12 +93,12 @@ impl Deed {
             }
             _ => false,
         };
-        Deed { by, asks, extends: !asks && !gives_back, request }
+        CommandContext { by, asks, extends: !asks && !gives_back, request }
     }
 
     /// The context of a change that no client requested.
-    pub(super) const fn nobodys(by: ProcId) -> Deed {
-        Deed { by, asks: false, extends: false, request: 0 }
+    pub(super) const fn nobodys(by: ProcId) -> CommandContext {
+        CommandContext { by, asks: false, extends: false, request: 0 }
     }
 }
 
@@ -107,9 +107,9 @@ pub(super) fn gone_at(end: i64) -> Local {
     Local(end.saturating_add(1).saturating_mul(1_000))
 }
 
-fn text(entry: Option<&Entry>) -> Option<&Text> {
+fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
     match entry.map(|entry| &entry.value) {
-        Some(Value::Text(text)) => Some(text),
+        Some(KeyValue::Text(text)) => Some(text),
         _ => None,
     }
 }
@@ -117,7 +117,7 @@ fn text(entry: Option<&Entry>) -> Option<&Text> {
 impl Witness {
     /// Tracks `locks` locks on one of `masters` masters.
     pub fn new(locks: usize, masters: usize) -> Witness {
-        let seat = |number| Seat {
+        let seat = |number| LockKeyState {
             keys: LockKeys::of(LockId(number as u16)),
             held: None,
             said: None,
@@ -131,8 +131,8 @@ impl Witness {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         keys: &Keyspace,
-        changes: &[(Text, Happened)],
-        deed: Deed,
+        changes: &[(Text, KeyEvent)],
+        deed: CommandContext,
     ) {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
@@ -162,7 +162,7 @@ impl Witness {
             _ => return,
         };
         let (key, ask) = match command {
-            Command::Set(set) if set.only == Only::Absent => (Some(&set.key), Ask::Acquire),
+            Command::Set(set) if set.only == SetCondition::Absent => (Some(&set.key), Ask::Acquire),
             Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
                 let ask = match script {
                     Script::Acquire => Ask::Acquire,
@@ -201,9 +201,9 @@ impl Witness {
             let owner = |value: &Text| seat.owners.iter().find(|o| o.0 == *value).map(|o| o.1);
             seat.held = value.and_then(|value| {
                 let token = value.number().map(Token);
-                Some(Held { client: owner(&value)?, value, expires, token })
+                Some(HeldKey { client: owner(&value)?, value, expires, token })
             });
-            let deed = Deed::nobodys(cx.me());
+            let deed = CommandContext::nobodys(cx.me());
             seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
         }
     }
@@ -220,9 +220,9 @@ impl Witness {
             seat.held = text(there).cloned().map(|value| {
                 let (client, token) =
                     cx.commons().polls.owner_of(lock, &value).unwrap_or((me, None));
-                Held { client, value, expires, token }
+                HeldKey { client, value, expires, token }
             });
-            let deed = Deed::nobodys(me);
+            let deed = CommandContext::nobodys(me);
             seat.vote(cx, (lock, masters), TruthEnd::Forgotten, deed);
         }
     }
@@ -263,7 +263,7 @@ impl Witness {
         for (index, seat) in self.seats.iter_mut().enumerate() {
             // An expired key that was not yet deleted is live again if the clock went back.
             if seat.held.is_some() && keys.raw(&seat.keys.lock).is_some() {
-                let deed = Deed::nobodys(cx.me());
+                let deed = CommandContext::nobodys(cx.me());
                 seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
             }
         }
@@ -283,7 +283,8 @@ impl Witness {
         let wall = clocks.get(ClockKind::Wall);
         for (index, seat) in self.seats.iter().enumerate() {
             let lock = LockId(index as u16);
-            let live = |held: &&Held| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
+            let live =
+                |held: &&HeldKey| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
             let Some(held) = seat.held.as_ref().filter(live) else {
                 let value = vec![Piece::Word("free")];
                 facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
@@ -300,32 +301,32 @@ impl Witness {
     }
 }
 
-impl Seat {
+impl LockKeyState {
     /// Compares the key with its last reported state.
     fn look(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         keys: &Keyspace,
         lock: (LockId, usize),
-        (what, counted): (Happened, bool),
-        deed: Deed,
+        (what, counted): (KeyEvent, bool),
+        deed: CommandContext,
     ) {
         let there = keys.raw(&self.keys.lock);
         let expires = there.and_then(|entry| entry.expires);
         let old = self.held.take();
         let own = old.as_ref().is_some_and(|held| held.client == deed.by);
         let why = match what {
-            Happened::Evicted => TruthEnd::Forgotten,
+            KeyEvent::Evicted => TruthEnd::Forgotten,
             _ if own => TruthEnd::Released,
             _ => TruthEnd::Removed(deed.by),
         };
         self.held = text(there).cloned().map(|value| match old {
-            Some(held) if held.value == value => Held { expires, ..held },
+            Some(held) if held.value == value => HeldKey { expires, ..held },
             _ => {
                 let count = keys.raw(&self.keys.counter);
                 let number = text(count).filter(|_| counted).and_then(Text::number);
                 let token = number.or(value.number()).map(Token);
-                Held { client: deed.by, value, expires, token }
+                HeldKey { client: deed.by, value, expires, token }
             }
         });
         if let Some(held) = &self.held
@@ -337,12 +338,18 @@ impl Seat {
     }
 
     /// Reports the key's state to the observer, and the consequences to the judge.
-    fn vote(&mut self, cx: &mut Cx<'_, Locks>, lock: (LockId, usize), why: TruthEnd, deed: Deed) {
+    fn vote(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        lock: (LockId, usize),
+        why: TruthEnd,
+        deed: CommandContext,
+    ) {
         let (me, now) = (cx.me(), cx.now());
         if cx.commons().polls.is_deposed(me) {
             return self.unheard(cx, lock.0, deed);
         }
-        let vote = self.held.as_ref().map(|held| Vote {
+        let vote = self.held.as_ref().map(|held| MasterVote {
             master: me,
             value: held.value.clone(),
             client: held.client,
@@ -407,7 +414,7 @@ impl Seat {
 
     /// Reports a grant by a master that does not yet know it was replaced. The grant does not
     /// count.
-    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deed: Deed) {
+    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deed: CommandContext) {
         let Some(held) = self.held.as_ref().filter(|_| deed.asks) else { return };
         let (client, value, token) = (held.client, held.value.clone(), held.token);
         if cx.commons().polls.grant_of(lock, &value).is_some() {
@@ -423,8 +430,8 @@ impl Seat {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         lock: LockId,
-        vote: Option<&Vote>,
-        (why, deed): (TruthEnd, Deed),
+        vote: Option<&MasterVote>,
+        (why, deed): (TruthEnd, CommandContext),
     ) {
         let now = cx.now();
         let has = vote.map(|vote| (vote.value.clone(), vote.gone));

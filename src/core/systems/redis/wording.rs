@@ -1,6 +1,6 @@
 //! Formats Redis lock commands as a user would type them.
 
-use super::command::{Command, Life, Only, SetCommand, SetReply};
+use super::command::{Command, Lifetime, SetCommand, SetCondition, SetReply};
 use super::server::Packet;
 use super::string::Text;
 use super::testimony::LockKeys;
@@ -16,7 +16,9 @@ pub(super) fn spell(body: &Body, locks: &[String]) -> Option<String> {
         Command::Set(set) => set_in_full(set, &key(&set.key)),
         Command::Get(of) => format!("GET {}", key(of)),
         Command::Del(keys) => format!("DEL {}", key(keys.first()?)),
-        Command::Expire { key: of, life: Life::For(ms), .. } => format!("PEXPIRE {} {ms}", key(of)),
+        Command::Expire { key: of, life: Lifetime::For(ms), .. } => {
+            format!("PEXPIRE {} {ms}", key(of))
+        }
         Command::Add(of, 1) => format!("INCR {}", key(of)),
         Command::Wait { replicas, timeout } => format!("WAIT {replicas} {timeout}"),
         Command::Eval(script, call) => {
@@ -36,9 +38,9 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
     if set.reply == SetReply::Count {
         return format!("SETNX {key} {}", set.value);
     }
-    let only = if set.only == Only::Absent { " NX" } else { "" };
+    let only = if set.only == SetCondition::Absent { " NX" } else { "" };
     let life = match set.life {
-        Life::For(ms) => format!(" PX {ms}"),
+        Lifetime::For(ms) => format!(" PX {ms}"),
         _ => String::new(),
     };
     format!("SET {key} {}{only}{life}", set.value)

@@ -9,7 +9,7 @@ use crate::systems::{Fact, Piece, Settings};
 
 /// The node that runs the check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Place {
+pub(super) enum CheckedBy {
     /// The resource itself.
     Resource,
     /// A gateway in front of the resource.
@@ -53,7 +53,7 @@ type Marks = Table<LockId, Token>;
 
 #[derive(Clone, Debug)]
 pub(super) struct Guard {
-    place: Place,
+    place: CheckedBy,
     pub check: Check,
     reads_carry_token: bool,
     /// One mark for the tokens of all locks.
@@ -64,7 +64,7 @@ pub(super) struct Guard {
 }
 
 impl Guard {
-    pub fn new(place: Place, settings: &Settings) -> Guard {
+    pub fn new(place: CheckedBy, settings: &Settings) -> Guard {
         let (kept, memory) = (Disk::default(), Marks::new());
         let mut guard = Guard {
             place,
@@ -81,8 +81,8 @@ impl Guard {
     pub fn configure(&mut self, settings: &Settings) {
         let word = settings.word("resource.check");
         self.check = match (self.place, word) {
-            (Place::Gateway, "gateway") => Check::Token(Tokens::Plain),
-            (Place::Gateway, _) => Check::None,
+            (CheckedBy::Gateway, "gateway") => Check::Token(Tokens::Plain),
+            (CheckedBy::Gateway, _) => Check::None,
             (_, "token") => Check::Token(Tokens::Plain),
             (_, "token-once") => Check::Token(Tokens::Once),
             (_, "token-racy") => Check::Token(Tokens::Racy),

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use super::check::{Guard, Place};
+use super::check::{CheckedBy, Guard};
 use super::store::pending;
 use super::{Reply, Request, Touch};
 use crate::judge::{Operation, Rejection, Testimony, Write};
@@ -44,16 +44,16 @@ impl Item {
 
 /// The state of an operation that passed the check.
 #[derive(Clone, Debug)]
-enum Stage {
+enum GatewayState {
     /// Not forwarded yet.
     Checked(Item),
     /// Forwarded. The gateway waits for the resource's reply and relays it to the client.
-    PassedOn { way: Way, conn: ConnId, number: u64, patience: Option<TimerId> },
+    PassedOn { way: ForwardedTo, conn: ConnId, number: u64, patience: Option<TimerId> },
 }
 
 /// The resource and connection that an operation was forwarded to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Way {
+struct ForwardedTo {
     home: ProcId,
     conn: Option<ConnId>,
 }
@@ -69,7 +69,7 @@ pub struct Gateway {
     /// The resource of each cell.
     homes: Vec<ProcId>,
     /// Operations in progress. They are in memory only, so a restart loses them.
-    stages: Vec<(u64, Stage)>,
+    stages: Vec<(u64, GatewayState)>,
     waiting: VecDeque<Item>,
     numbers: u64,
 }
@@ -78,7 +78,7 @@ impl Gateway {
     /// A gateway in front of the resources that hold these cells.
     pub fn new(settings: &Settings, homes: Vec<ProcId>) -> Gateway {
         let mut gateway = Gateway {
-            guard: Guard::new(Place::Gateway, settings),
+            guard: Guard::new(CheckedBy::Gateway, settings),
             gap: Micros::ZERO,
             timeout: Micros::ZERO,
             serial: false,
@@ -120,7 +120,7 @@ impl Gateway {
             cx.note(Testimony::Admit(op, write, msg));
             let at = cx.clock(ClockKind::Mono).plus(self.gap);
             cx.timer(ClockKind::Mono, at, number << 1);
-            self.stages.push((number, Stage::Checked(item)));
+            self.stages.push((number, GatewayState::Checked(item)));
         } else {
             self.pass_on(cx, number, item);
         }
@@ -137,7 +137,7 @@ impl Gateway {
         let note = Testimony::Forward(*op, item.write().map(|(_, write, msg)| (write, msg)));
         let body = Body::new(name, number, item.request.clone()).with_token(op.token);
         cx.ask(home, body, Some(note));
-        let way = Way { home, conn: cx.connection(home) };
+        let way = ForwardedTo { home, conn: cx.connection(home) };
         let patience = self.serial.then(|| {
             let until = cx.clock(ClockKind::Mono).plus(self.timeout);
             cx.timer(ClockKind::Mono, until, number << 1 | 1)
@@ -147,10 +147,10 @@ impl Gateway {
             cx.abandon(home);
         }
         let (conn, client) = (item.conn, item.number);
-        self.stages.push((number, Stage::PassedOn { way, conn, number: client, patience }));
+        self.stages.push((number, GatewayState::PassedOn { way, conn, number: client, patience }));
     }
 
-    fn take(&mut self, number: u64) -> Option<Stage> {
+    fn take(&mut self, number: u64) -> Option<GatewayState> {
         let index = self.stages.iter().position(|s| s.0 == number)?;
         Some(self.stages.remove(index).1)
     }
@@ -164,7 +164,7 @@ impl Actor<Locks> for Gateway {
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, _from: ProcId, conn: ConnId, body: &Body) {
         if let Some(reply) = body.get::<Reply>() {
             let stage = self.take(body.request);
-            if let Some(Stage::PassedOn { conn, number, patience, .. }) = stage {
+            if let Some(GatewayState::PassedOn { conn, number, patience, .. }) = stage {
                 if let Some(patience) = patience {
                     cx.cancel(patience);
                 }
@@ -186,10 +186,10 @@ impl Actor<Locks> for Gateway {
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         match self.take(key >> 1) {
-            Some(Stage::Checked(item)) => self.pass_on(cx, key >> 1, item),
+            Some(GatewayState::Checked(item)) => self.pass_on(cx, key >> 1, item),
             // The request timed out, so continue with the next one. The old request may still
             // arrive, so even a serial gateway can reorder writes.
-            Some(Stage::PassedOn { way, .. }) => cx.hang_up(way.home, way.conn),
+            Some(GatewayState::PassedOn { way, .. }) => cx.hang_up(way.home, way.conn),
             None => {}
         }
         self.next(cx);
@@ -197,7 +197,9 @@ impl Actor<Locks> for Gateway {
 
     fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, peer: ProcId, conn: ConnId) {
         self.stages.retain(|(_, stage)| match stage {
-            Stage::PassedOn { way, patience, .. } if way.home == peer && way.conn <= Some(conn) => {
+            GatewayState::PassedOn { way, patience, .. }
+                if way.home == peer && way.conn <= Some(conn) =>
+            {
                 patience.iter().for_each(|timer| cx.cancel(*timer));
                 false
             }
@@ -208,8 +210,8 @@ impl Actor<Locks> for Gateway {
 
     fn on_crash(&mut self, cx: &mut Cx<'_, Locks>, how: CrashKind) {
         let checked = std::mem::take(&mut self.stages).into_iter().filter_map(|s| match s.1 {
-            Stage::Checked(item) => Some(item),
-            Stage::PassedOn { .. } => None,
+            GatewayState::Checked(item) => Some(item),
+            GatewayState::PassedOn { .. } => None,
         });
         let items: Vec<Item> = checked.chain(std::mem::take(&mut self.waiting)).collect();
         for (op, write, msg) in items.iter().filter_map(Item::write) {
@@ -227,18 +229,21 @@ impl Actor<Locks> for Gateway {
 
     /// Busy while an operation has yet to be forwarded.
     fn busy(&self) -> bool {
-        !self.waiting.is_empty() || self.stages.iter().any(|s| matches!(s.1, Stage::Checked(_)))
+        !self.waiting.is_empty()
+            || self.stages.iter().any(|s| matches!(s.1, GatewayState::Checked(_)))
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
         let mut facts = Vec::new();
         self.guard.facts(&mut facts);
         for (_, stage) in &self.stages {
-            if let Stage::Checked(Item { request: Request::Write(op, write, _), .. }) = stage {
+            if let GatewayState::Checked(Item { request: Request::Write(op, write, _), .. }) = stage
+            {
                 facts.push(pending("checked, not passed on", op, write));
             }
         }
-        let passed = self.stages.iter().filter(|s| matches!(s.1, Stage::PassedOn { .. })).count();
+        let passed =
+            self.stages.iter().filter(|s| matches!(s.1, GatewayState::PassedOn { .. })).count();
         for (key, count) in [("passed on", passed), ("waiting", self.waiting.len())] {
             if count > 0 {
                 let value = vec![Piece::Number(count as i64)];

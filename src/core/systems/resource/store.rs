@@ -1,6 +1,6 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
-use super::check::{Check, Guard, Place, Tokens};
+use super::check::{Check, CheckedBy, Guard, Tokens};
 use super::{Condition, Reply, Request, Terms, Touch};
 use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
 use crate::sim::{
@@ -16,7 +16,7 @@ struct Cell {
 
 /// A received write and its reply address.
 #[derive(Clone, Debug)]
-struct Came {
+struct ReceivedWrite {
     op: Operation,
     write: Write,
     terms: Terms,
@@ -29,9 +29,9 @@ struct Came {
 #[derive(Clone, Debug)]
 enum Parked {
     /// Checked; applied when its timer fires.
-    Later(Came),
+    Later(ReceivedWrite),
     /// A write that waits for the lock service to confirm its token.
-    Asked(Came),
+    Asked(ReceivedWrite),
     /// A read that waits for the lock service to confirm its token.
     AskedRead(Operation, ConnId, u64),
 }
@@ -77,7 +77,7 @@ impl Resource {
     ) -> Resource {
         let cells = cells.into_iter().map(|(id, value)| (id, Cell { value, version: 0 })).collect();
         Resource {
-            guard: Guard::new(Place::Resource, settings),
+            guard: Guard::new(CheckedBy::Resource, settings),
             gap: settings.span("resource.gap"),
             timeout: settings.span("request.timeout"),
             data: Disk::new(cells),
@@ -185,7 +185,7 @@ impl Resource {
         cx.send(conn, reply.body(request, op.token), None);
     }
 
-    fn write(&mut self, cx: &mut Cx<'_, Locks>, came: Came) {
+    fn write(&mut self, cx: &mut Cx<'_, Locks>, came: ReceivedWrite) {
         if self.guard.check == Check::Session {
             return self.inquire(cx, Parked::Asked(came), 0);
         }
@@ -228,7 +228,7 @@ impl Resource {
     }
 
     /// Checks the preconditions and writes, atomically.
-    fn apply(&mut self, cx: &mut Cx<'_, Locks>, came: &Came) {
+    fn apply(&mut self, cx: &mut Cx<'_, Locks>, came: &ReceivedWrite) {
         if let Err(why) = self.terms_hold(&came.op, &came.terms) {
             return self.refuse(cx, &Parked::Later(came.clone()), why);
         }
@@ -255,7 +255,10 @@ impl Actor<Locks> for Resource {
             (Some(Request::Claim(op)), _) => self.claim(cx, op, conn, body.request),
             (Some(Request::Write(op, write, terms)), Some(msg)) => {
                 let (op, write, terms) = (*op, *write, terms.clone());
-                self.write(cx, Came { op, write, terms, msg, conn, request: body.request });
+                self.write(
+                    cx,
+                    ReceivedWrite { op, write, terms, msg, conn, request: body.request },
+                );
             }
             // Clients never send a bare token.
             _ => {}

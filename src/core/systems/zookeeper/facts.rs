@@ -1,31 +1,31 @@
 //! A ZooKeeper server's facts for display: role, lock queues, watches and sessions.
 
-use super::observer::{self, TokenRule};
+use super::observer::{self, TokenSource};
 use super::path::number_of;
 use super::request::Zxid;
-use super::server::{Life, Server};
-use super::txn::{Owner, zxid};
+use super::server::{Lifecycle, Server};
+use super::txn::{ZnodeOwner, zxid};
 use crate::judge::{LockId, Token};
 use crate::sim::{ClockKind, Clocks, Micros, ProcId};
-use crate::systems::consensus::Role;
+use crate::systems::consensus::MemberRole;
 use crate::systems::{Fact, ON_DISK, Piece};
 
 impl Server {
     /// The client whose session owns a znode.
-    pub(super) fn client(&self, owner: Owner) -> Option<ProcId> {
+    pub(super) fn client(&self, owner: ZnodeOwner) -> Option<ProcId> {
         match owner {
-            Owner::Session(session) => self.tree.session(session).map(|s| s.client),
-            Owner::Nobody | Owner::Container => None,
+            ZnodeOwner::Session(session) => self.tree.session(session).map(|s| s.client),
+            ZnodeOwner::Nobody | ZnodeOwner::Container => None,
         }
     }
 
     /// Whether that token is the holder's, as far as this server knows.
-    pub(super) fn holds(&self, lock: LockId, token: Token, rule: TokenRule) -> bool {
+    pub(super) fn holds(&self, lock: LockId, token: Token, rule: TokenSource) -> bool {
         let Some(parent) = self.start.locks.get(usize::from(lock.0)) else { return false };
         let (queue, holding) = observer::queue(&self.tree, parent);
         queue.iter().take(holding).any(|(path, node)| {
             let session = match node.owner {
-                Owner::Session(session) => Some(session),
+                ZnodeOwner::Session(session) => Some(session),
                 _ => None,
             };
             rule.token(path, node.czxid, session) == Some(token)
@@ -41,11 +41,11 @@ impl Server {
         // The initial leader was elected before the run.
         let first = usize::from(self.start.place) + 1 == self.start.servers.len();
         let (role, last) = match (self.life, self.member.role()) {
-            (Life::Down, _) => return vec![line(ON_DISK, "its log up to zxid", logged)],
-            (Life::Before, _) => (if first { "leads" } else { "follows" }, logged),
-            (_, Role::Leading) => ("leads", self.last),
-            (_, Role::Following(_)) => ("follows", self.last),
-            (_, Role::Looking) => ("looks for a leader", self.last),
+            (Lifecycle::Down, _) => return vec![line(ON_DISK, "its log up to zxid", logged)],
+            (Lifecycle::Before, _) => (if first { "leads" } else { "follows" }, logged),
+            (_, MemberRole::Leading) => ("leads", self.last),
+            (_, MemberRole::Following(_)) => ("follows", self.last),
+            (_, MemberRole::Looking) => ("looks for a leader", self.last),
         };
         let mut facts = vec![line(role, "zxid", last)];
         for (index, parent) in self.start.locks.iter().enumerate() {
@@ -98,7 +98,7 @@ impl Server {
             let made = Piece::Change(node.czxid.0);
             let value = vec![Piece::Client(client), Piece::Word("holds czxid"), made];
             facts.push(Fact::Row { key: key.clone(), value });
-            let Owner::Session(session) = node.owner else { continue };
+            let ZnodeOwner::Session(session) = node.owner else { continue };
             let mut sessions = self.lead.iter().flat_map(|lead| lead.sessions.iter());
             if let Some((_, end, span, _)) = sessions.find(|s| s.0 == session) {
                 let until = clocks.get(ClockKind::Mono).when(now, end);

@@ -2,28 +2,28 @@
 
 use std::rc::Rc;
 
-use super::prep::Ahead;
+use super::prep::OutstandingChanges;
 use super::request::{Code, Reply, Request, SessionId, Zxid};
 use super::server::Server;
 use super::session_tracker::Tracker;
 use super::tree::Session;
-use super::txn::{Asker, Deed, Txn, zxid};
+use super::txn::{Asker, Txn, TxnOp, zxid};
 use crate::judge::{Ballot, ServerRole, Testimony};
 use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
 use crate::systems::Locks;
-use crate::systems::consensus::{Link, Peer, Role, Stamp};
+use crate::systems::consensus::{LeaderLink, MemberRole, Peer, Stamp};
 
 /// The state that only a leader has.
 #[derive(Clone, Debug)]
-pub(super) struct Lead {
+pub(super) struct LeaderState {
     pub sessions: Tracker,
-    ahead: Ahead,
+    ahead: OutstandingChanges,
     /// The last proposed transaction.
     proposed: Zxid,
     /// The last transaction reported as logged by a majority.
     decided: Zxid,
     /// Pending syncs. Each gets its reply once its transaction is committed.
-    syncs: Vec<(Zxid, Link, u64)>,
+    syncs: Vec<(Zxid, LeaderLink, u64)>,
     /// The time of the next check for empty containers.
     pub next_look: Local,
 }
@@ -35,7 +35,7 @@ const LOOK: Micros = Micros::from_secs(60);
 
 /// A client's request, as a server forwards it to the leader.
 #[derive(Clone, Debug)]
-pub(super) struct Wish {
+pub(super) struct ForwardedRequest {
     /// The client's session.
     pub session: SessionId,
     /// The client.
@@ -45,12 +45,12 @@ pub(super) struct Wish {
     /// The forwarding server's number for the request.
     pub ticket: u64,
     /// The requested operation.
-    pub wanted: Wanted,
+    pub wanted: Proposal,
 }
 
 /// An operation that needs the leader.
 #[derive(Clone, Debug)]
-pub(super) enum Wanted {
+pub(super) enum Proposal {
     /// A new session.
     Open,
     /// Revalidation of an existing session.
@@ -61,14 +61,14 @@ pub(super) enum Wanted {
     Write(Rc<Request>),
 }
 
-impl Wish {
+impl ForwardedRequest {
     /// The message's label in the diagram.
     pub fn name(&self) -> &'static str {
         match &self.wanted {
-            Wanted::Open => "request connect",
-            Wanted::Validate => "revalidate",
-            Wanted::Sync => "request sync",
-            Wanted::Write(request) => match &**request {
+            Proposal::Open => "request connect",
+            Proposal::Validate => "revalidate",
+            Proposal::Sync => "request sync",
+            Proposal::Write(request) => match &**request {
                 Request::Create { .. } => "request create",
                 Request::Delete { .. } => "request delete",
                 Request::SetData { .. } => "request setData",
@@ -81,22 +81,22 @@ impl Wish {
 
 impl Server {
     /// Handles a change of role.
-    pub(super) fn became(&mut self, cx: &mut Cx<'_, Locks>, role: Role) {
+    pub(super) fn became(&mut self, cx: &mut Cx<'_, Locks>, role: MemberRole) {
         self.lead = None;
-        if role == Role::Looking {
+        if role == MemberRole::Looking {
             self.connect_anew(cx);
         }
-        self.serve(cx, role != Role::Looking);
+        self.serve(cx, role != MemberRole::Looking);
         self.say_standing(cx, role);
-        if role == Role::Leading {
+        if role == MemberRole::Leading {
             let now = Server::now(cx);
             if let Some(next) = self.member.next() {
                 // A leader's zxid starts at its epoch, even before the first transaction.
                 self.last = self.last.max(Zxid(u64::from(next.term) << 32));
             }
-            self.lead = Some(Lead {
+            self.lead = Some(LeaderState {
                 sessions: Tracker::new(self.start.timing.tick, &self.tree, now),
-                ahead: Ahead::default(),
+                ahead: OutstandingChanges::default(),
                 proposed: self.last,
                 decided: self.last,
                 syncs: Vec::new(),
@@ -106,12 +106,16 @@ impl Server {
     }
 
     /// Testifies to the server's role, unless the server is standalone.
-    fn say_standing(&self, cx: &mut Cx<'_, Locks>, role: Role) {
+    fn say_standing(&self, cx: &mut Cx<'_, Locks>, role: MemberRole) {
         let lane = |peer: Peer| self.start.servers.get(usize::from(peer.0)).copied();
         let standing = match role {
-            Role::Leading => ServerRole::Leads(self.member.next().map_or(0, |next| next.term)),
-            Role::Following(leader) => lane(leader).map_or(ServerRole::Seeks, ServerRole::Follows),
-            Role::Looking => ServerRole::Seeks,
+            MemberRole::Leading => {
+                ServerRole::Leads(self.member.next().map_or(0, |next| next.term))
+            }
+            MemberRole::Following(leader) => {
+                lane(leader).map_or(ServerRole::Seeks, ServerRole::Follows)
+            }
+            MemberRole::Looking => ServerRole::Seeks,
         };
         if self.start.servers.len() > 1 {
             cx.note(Testimony::Stand(standing));
@@ -137,30 +141,35 @@ impl Server {
     }
 
     /// Handles a client's request from a follower's connection, or from the leader itself.
-    pub(super) fn wish(&mut self, cx: &mut Cx<'_, Locks>, link: Option<Link>, wish: Wish) {
+    pub(super) fn wish(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        link: Option<LeaderLink>,
+        wish: ForwardedRequest,
+    ) {
         let from = link.map_or(self.me(), |link| link.by);
         let now = Server::now(cx);
         let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
-        let Wish { session, by, timeout, ticket, wanted } = wish;
+        let ForwardedRequest { session, by, timeout, ticket, wanted } = wish;
         let deed = match wanted {
-            Wanted::Open => {
+            Proposal::Open => {
                 lead.sessions.track(session, timeout, now);
                 lead.sessions.own(session, from);
-                Deed::Open { timeout }
+                TxnOp::Open { timeout }
             }
-            Wanted::Validate => {
+            Proposal::Validate => {
                 let valid = lead.sessions.touch(session, timeout, now);
                 lead.sessions.own(session, from);
                 let reply = if valid { Reply::Done } else { Reply::Expired };
                 return self.say_word(cx, link, ticket, reply);
             }
-            Wanted::Sync => match link {
+            Proposal::Sync => match link {
                 Some(link) if lead.proposed > self.last => {
                     return lead.syncs.push((lead.proposed, link, ticket));
                 }
                 _ => return self.say_word(cx, link, ticket, Reply::Done),
             },
-            Wanted::Write(request) => {
+            Proposal::Write(request) => {
                 let checked = match *request {
                     // Only a session's owner closes it.
                     Request::CloseSession => {
@@ -179,7 +188,13 @@ impl Server {
         self.propose(cx, Txn { session: Some(session), by, asker, deed });
     }
 
-    fn say_word(&mut self, cx: &mut Cx<'_, Locks>, to: Option<Link>, ticket: u64, reply: Reply) {
+    fn say_word(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        to: Option<LeaderLink>,
+        ticket: u64,
+        reply: Reply,
+    ) {
         match to {
             Some(link) => self.tell_word(cx, link, ticket, reply),
             None => self.word(cx, ticket, reply),
@@ -190,11 +205,11 @@ impl Server {
     pub(super) fn settled(&mut self, cx: &mut Cx<'_, Locks>, decided: Zxid, txn: &Txn) {
         let Some(lead) = &mut self.lead else { return };
         lead.ahead.settle(decided);
-        if let (Deed::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
+        if let (TxnOp::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
             lead.sessions.remove(session);
         }
-        let due = |sync: &(Zxid, Link, u64)| sync.0 <= decided;
-        let told: Vec<(Zxid, Link, u64)> = lead.syncs.iter().copied().filter(due).collect();
+        let due = |sync: &(Zxid, LeaderLink, u64)| sync.0 <= decided;
+        let told: Vec<(Zxid, LeaderLink, u64)> = lead.syncs.iter().copied().filter(due).collect();
         lead.syncs.retain(|sync| !due(sync));
         for (_, to, ticket) in told {
             if self.member.is_linked(to) {
@@ -244,12 +259,12 @@ impl Server {
 }
 
 /// The error transaction for a request whose session has moved or expired.
-fn refused(code: Code, request: &Request) -> Deed {
+fn refused(code: Code, request: &Request) -> TxnOp {
     match request {
         Request::Multi(parts) => {
-            let rest = parts.iter().skip(1).map(|_| Deed::Error(Code::RuntimeInconsistency));
-            Deed::Multi(std::iter::once(Deed::Error(code)).chain(rest).collect())
+            let rest = parts.iter().skip(1).map(|_| TxnOp::Error(Code::RuntimeInconsistency));
+            TxnOp::Multi(std::iter::once(TxnOp::Error(code)).chain(rest).collect())
         }
-        _ => Deed::Error(code),
+        _ => TxnOp::Error(code),
     }
 }

@@ -23,7 +23,7 @@ mod watches;
 mod wording;
 
 pub use client::options::CLIENT_SETTINGS;
-pub use observer::Queues;
+pub use observer::QueueObserver;
 pub use path::{Path, number_of};
 pub use presets::PROFILES;
 pub use request::{
@@ -38,5 +38,5 @@ use crate::sim::ProcId;
 
 /// Creates a client library that uses these servers.
 pub fn client(settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-    Box::new(client::lock::Library::new(settings, servers))
+    Box::new(client::lock::ZooKeeperClient::new(settings, servers))
 }

@@ -6,7 +6,7 @@
 use super::path::{Path, number_of};
 use super::request::{SessionId, Zxid};
 use super::tree::{Tree, Znode};
-use super::txn::{Deed, Owner, Txn};
+use super::txn::{Txn, TxnOp, ZnodeOwner};
 use std::rc::Rc;
 
 use crate::judge::{self, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
@@ -15,7 +15,7 @@ use crate::systems::Locks;
 
 /// Which number of a znode is its token.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) enum TokenRule {
+pub(super) enum TokenSource {
     /// The transaction that created the znode.
     #[default]
     Czxid,
@@ -29,34 +29,34 @@ pub(super) enum TokenRule {
     Later,
 }
 
-impl TokenRule {
+impl TokenSource {
     /// Parses the `lock.token` setting.
-    pub fn of(word: &str) -> TokenRule {
+    pub fn of(word: &str) -> TokenSource {
         match word {
-            "sequence" => TokenRule::Sequence,
-            "version" => TokenRule::Version,
-            "session" => TokenRule::Session,
-            "cversion" | "pzxid" => TokenRule::Later,
+            "sequence" => TokenSource::Sequence,
+            "version" => TokenSource::Version,
+            "session" => TokenSource::Session,
+            "cversion" | "pzxid" => TokenSource::Later,
             // No client sets a lock znode's data, so mzxid equals czxid.
-            _ => TokenRule::Czxid,
+            _ => TokenSource::Czxid,
         }
     }
 
     /// The token of a znode.
     pub fn token(self, path: &Path, made: Zxid, session: Option<SessionId>) -> Option<Token> {
         match self {
-            TokenRule::Czxid => Some(made.token()),
-            TokenRule::Sequence => number_of(path.name()).map(|number| Token(number.into())),
-            TokenRule::Version => Some(Token(0)),
-            TokenRule::Session => session.map(SessionId::token),
-            TokenRule::Later => None,
+            TokenSource::Czxid => Some(made.token()),
+            TokenSource::Sequence => number_of(path.name()).map(|number| Token(number.into())),
+            TokenSource::Version => Some(Token(0)),
+            TokenSource::Session => session.map(SessionId::token),
+            TokenSource::Later => None,
         }
     }
 }
 
 /// A znode in the queue of a lock.
 #[derive(Clone, Debug)]
-struct Seat {
+struct QueuedZnode {
     path: Path,
     made: Zxid,
     session: Option<SessionId>,
@@ -70,15 +70,15 @@ struct Seat {
 
 /// The queues of all locks.
 #[derive(Clone, Default, Debug)]
-pub struct Queues {
+pub struct QueueObserver {
     /// The last reported transaction.
     told: Zxid,
     clients: Table<SessionId, ProcId>,
-    of: Table<LockId, Vec<Seat>>,
+    of: Table<LockId, Vec<QueuedZnode>>,
 }
 
 /// A queue change caused by a log entry.
-enum Said {
+enum QueueChange {
     Free(Grant, TruthEnd),
     /// A client waits: the lock, the waiter and the holder.
     Queued(LockId, ProcId, ProcId),
@@ -125,7 +125,7 @@ fn holding(modes: impl Iterator<Item = Mode>) -> usize {
     shared
 }
 
-impl Queues {
+impl QueueObserver {
     /// The newest grant that this znode stands for, and its token.
     pub fn grant_of(&self, lock: LockId, path: &Path) -> Option<(Grant, Option<Token>)> {
         let seats = self.of.get(&lock)?;
@@ -147,17 +147,17 @@ impl Queues {
 
     fn hear(
         &mut self,
-        (parents, rule): (&[Path], TokenRule),
+        (parents, rule): (&[Path], TokenSource),
         now: Micros,
         zxid: Zxid,
         txn: &Txn,
-    ) -> Vec<Said> {
+    ) -> Vec<QueueChange> {
         if zxid <= self.told {
             return Vec::new();
         }
         self.told = zxid;
         let mut said = Vec::new();
-        if let (Deed::Open { .. }, Some(session)) = (&txn.deed, txn.session) {
+        if let (TxnOp::Open { .. }, Some(session)) = (&txn.deed, txn.session) {
             self.clients.insert(session, txn.by);
         }
         let before = self.sizes();
@@ -166,20 +166,21 @@ impl Queues {
             let live = || seats.iter().enumerate().filter(|(_, seat)| !seat.gone);
             let holding = holding(live().map(|(_, seat)| seat.mode));
             let first = live().take(holding).filter(|(_, seat)| seat.grant.is_none());
-            said.extend(first.map(|(place, _)| Said::Granted(*lock, place)));
+            said.extend(first.map(|(place, _)| QueueChange::Granted(*lock, place)));
             let rest = live().skip(holding).filter(|(_, seat)| seat.made == zxid);
-            let held =
-                |client| live().next().map(|(_, first)| Said::Queued(*lock, client, first.client));
+            let held = |client| {
+                live().next().map(|(_, first)| QueueChange::Queued(*lock, client, first.client))
+            };
             said.extend(rest.filter_map(|(_, seat)| held(seat.client)));
         }
         let now = self.sizes().into_iter().filter(|size| !before.contains(size));
-        said.extend(now.map(|size| Said::Changed(size.0)));
+        said.extend(now.map(|size| QueueChange::Changed(size.0)));
         said
     }
 
     /// For each lock, how many znodes have joined and left its queue.
     fn sizes(&self) -> Vec<(LockId, usize, usize)> {
-        let gone = |seats: &[Seat]| seats.iter().filter(|seat| seat.gone).count();
+        let gone = |seats: &[QueuedZnode]| seats.iter().filter(|seat| seat.gone).count();
         self.of.iter().map(|(lock, seats)| (*lock, seats.len(), gone(seats))).collect()
     }
 
@@ -196,29 +197,29 @@ impl Queues {
 
     fn act(
         &mut self,
-        (parents, rule): (&[Path], TokenRule),
+        (parents, rule): (&[Path], TokenSource),
         now: Micros,
         zxid: Zxid,
         txn: &Txn,
-        deed: &Deed,
-        said: &mut Vec<Said>,
+        deed: &TxnOp,
+        said: &mut Vec<QueueChange>,
     ) {
         match deed {
-            Deed::Create { path, owner, .. } => {
+            TxnOp::Create { path, owner, .. } => {
                 let parent = path.parent();
                 let lock = parents.iter().position(|p| Some(p) == parent.as_ref());
                 let Some((lock, mode)) = lock.zip(mode_of(path.name())) else { return };
                 let session = match owner {
-                    Owner::Session(session) => Some(*session),
+                    ZnodeOwner::Session(session) => Some(*session),
                     _ => None,
                 };
                 let (path, client, made) = (path.clone(), txn.by, zxid);
                 let token = rule.token(&path, made, session);
                 let (grant, gone) = (None, false);
-                let seat = Seat { path, made, session, client, mode, token, grant, gone };
+                let seat = QueuedZnode { path, made, session, client, mode, token, grant, gone };
                 self.of.entry(LockId(lock as u16)).or_default().push(seat);
             }
-            Deed::Delete(path) => said.extend(self.leave(path, |seat| {
+            TxnOp::Delete(path) => said.extend(self.leave(path, |seat| {
                 // Deleting one's own znode is a release, even from another session.
                 let own = seat.session.is_some()
                     && (seat.session == txn.session || seat.client == txn.by);
@@ -228,11 +229,11 @@ impl Queues {
                     None => TruthEnd::Forgotten,
                 }
             })),
-            Deed::Close { gone, expired } => {
+            TxnOp::Close { gone, expired } => {
                 let why = if *expired { TruthEnd::Expired(now) } else { TruthEnd::Released };
                 gone.iter().for_each(|path| said.extend(self.leave(path, |_| why)));
             }
-            Deed::Multi(deeds) if !deeds.iter().any(|d| matches!(d, Deed::Error(_))) => {
+            TxnOp::Multi(deeds) if !deeds.iter().any(|d| matches!(d, TxnOp::Error(_))) => {
                 for deed in deeds.iter() {
                     self.act((parents, rule), now, zxid, txn, deed, said);
                 }
@@ -242,32 +243,36 @@ impl Queues {
     }
 
     /// A znode leaves its queue.
-    fn leave(&mut self, path: &Path, why: impl Fn(&Seat) -> TruthEnd) -> Option<Said> {
+    fn leave(
+        &mut self,
+        path: &Path,
+        why: impl Fn(&QueuedZnode) -> TruthEnd,
+    ) -> Option<QueueChange> {
         let mut seats = self.of.values_mut().flatten();
         let seat = seats.find(|seat| seat.path == *path && !seat.gone)?;
         seat.gone = true;
-        seat.grant.map(|grant| Said::Free(grant.0, why(seat)))
+        seat.grant.map(|grant| QueueChange::Free(grant.0, why(seat)))
     }
 }
 
 /// Testifies to a committed entry's effects, if this server is the first to commit it.
 pub(super) fn tell(
     cx: &mut Cx<'_, Locks>,
-    (parents, rule): (&[Path], TokenRule),
+    (parents, rule): (&[Path], TokenSource),
     zxid: Zxid,
     txn: &Txn,
 ) {
     let now = cx.now();
     for said in cx.commons().queues.hear((parents, rule), now, zxid, txn) {
         match said {
-            Said::Free(grant, why) => {
+            QueueChange::Free(grant, why) => {
                 cx.note(Testimony::Free(grant, why));
             }
-            Said::Queued(lock, client, holder) => {
+            QueueChange::Queued(lock, client, holder) => {
                 cx.note(Testimony::Queue(lock, client, Reason::Held(holder)));
             }
-            Said::Granted(lock, place) => grant(cx, lock, place, zxid),
-            Said::Changed(lock) => {
+            QueueChange::Granted(lock, place) => grant(cx, lock, place, zxid),
+            QueueChange::Changed(lock) => {
                 let line = cx.commons().queues.line(lock);
                 cx.note(Testimony::Line(lock, line));
             }

@@ -3,18 +3,18 @@
 //! A follower opens a connection to its leader. Both use it until one closes it. Elections use
 //! separate connections.
 
-use super::leader::Wish;
+use super::leader::ForwardedRequest;
 use super::request::{Reply, SessionId};
 use super::server::Server;
 use super::txn::{Txn, zxid};
 use crate::judge::Token;
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
-use crate::systems::consensus::{Link, Message, Peer, QuorumPacket, Role};
+use crate::systems::consensus::{LeaderLink, MemberRole, Message, Peer, QuorumPacket};
 use crate::systems::{Body, Locks};
 
 /// A message between servers.
 #[derive(Clone, Debug)]
-pub(super) enum Peered {
+pub(super) enum PeerMessage {
     /// A message of the replicated log.
     Log(Message<Txn>),
     /// A follower's reply to the leader's ping. The reply lists the sessions active since the last
@@ -23,25 +23,25 @@ pub(super) enum Peered {
     /// Source: `Follower.ping`, `LearnerHandler`.
     Touched(Message<Txn>, Vec<(SessionId, Micros)>),
     /// A client's request that a follower forwards to the leader.
-    Wish(Link, Wish),
+    Wish(LeaderLink, ForwardedRequest),
     /// The leader's reply, if no log entry carries it.
-    Word(Link, u64, Reply),
+    Word(LeaderLink, u64, Reply),
 }
 
-impl Peered {
-    fn link(&self) -> Option<Link> {
+impl PeerMessage {
+    fn link(&self) -> Option<LeaderLink> {
         match self {
-            Peered::Wish(link, _) | Peered::Word(link, ..) => Some(*link),
-            Peered::Log(Message::Linked(link, _))
-            | Peered::Touched(Message::Linked(link, _), _) => Some(*link),
-            Peered::Log(Message::Notification(_))
-            | Peered::Touched(Message::Notification(_), _) => None,
+            PeerMessage::Wish(link, _) | PeerMessage::Word(link, ..) => Some(*link),
+            PeerMessage::Log(Message::Linked(link, _))
+            | PeerMessage::Touched(Message::Linked(link, _), _) => Some(*link),
+            PeerMessage::Log(Message::Notification(_))
+            | PeerMessage::Touched(Message::Notification(_), _) => None,
         }
     }
 
     fn packet(&self) -> Option<&QuorumPacket<Txn>> {
         match self {
-            Peered::Log(Message::Linked(_, packet)) => Some(packet),
+            PeerMessage::Log(Message::Linked(_, packet)) => Some(packet),
             _ => None,
         }
     }
@@ -67,7 +67,13 @@ impl Peered {
 
 impl Server {
     /// Sends a message to another server.
-    fn tell_peer(&mut self, cx: &mut Cx<'_, Locks>, to: Peer, name: &'static str, said: Peered) {
+    fn tell_peer(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        to: Peer,
+        name: &'static str,
+        said: PeerMessage,
+    ) {
         let Some(proc) = self.start.servers.get(usize::from(to.0)).copied() else { return };
         if said.opens() {
             cx.abandon(proc);
@@ -101,9 +107,9 @@ impl Server {
     /// Uses a new connection to reply to a looking server, unless the two are leader and follower.
     fn answers_anew(&self, cx: &mut Cx<'_, Locks>, peer: Peer, proc: ProcId) {
         let linked = match self.member.role() {
-            Role::Looking => true,
-            Role::Following(leader) => leader == peer,
-            Role::Leading => self.member.followers().any(|follower| follower == peer),
+            MemberRole::Looking => true,
+            MemberRole::Following(leader) => leader == peer,
+            MemberRole::Leading => self.member.followers().any(|follower| follower == peer),
         };
         if !linked {
             cx.abandon(proc);
@@ -123,22 +129,27 @@ impl Server {
             self.say_decided(cx, *stamp);
         }
         let answers = matches!(message, Message::Linked(_, QuorumPacket::Ping));
-        let follows = matches!(self.member.role(), Role::Following(_));
+        let follows = matches!(self.member.role(), MemberRole::Following(_));
         let said = match answers && follows {
             true => {
                 let touched = std::mem::take(&mut self.touched).into_iter().collect();
-                Peered::Touched(message, touched)
+                PeerMessage::Touched(message, touched)
             }
-            false => Peered::Log(message),
+            false => PeerMessage::Log(message),
         };
         self.tell_peer(cx, to, name, said);
     }
 
     /// Forwards a request to the leader.
-    pub(super) fn tell_wish(&mut self, cx: &mut Cx<'_, Locks>, leader: Peer, wish: Wish) {
+    pub(super) fn tell_wish(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        leader: Peer,
+        wish: ForwardedRequest,
+    ) {
         if let Some(link) = self.member.link() {
             let name = wish.name();
-            self.tell_peer(cx, leader, name, Peered::Wish(link, wish));
+            self.tell_peer(cx, leader, name, PeerMessage::Wish(link, wish));
         }
     }
 
@@ -146,11 +157,11 @@ impl Server {
     pub(super) fn tell_word(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        link: Link,
+        link: LeaderLink,
         ticket: u64,
         reply: Reply,
     ) {
-        self.tell_peer(cx, link.by, reply.name(), Peered::Word(link, ticket, reply));
+        self.tell_peer(cx, link.by, reply.name(), PeerMessage::Word(link, ticket, reply));
     }
 
     fn peer(&self, proc: ProcId) -> Option<Peer> {
@@ -164,7 +175,7 @@ impl Server {
         cx: &mut Cx<'_, Locks>,
         from: ProcId,
         conn: ConnId,
-        said: Peered,
+        said: PeerMessage,
     ) {
         let Some(peer) = self.peer(from) else { return };
         let now = Server::now(cx);
@@ -178,14 +189,14 @@ impl Server {
             self.part(cx, peer, from);
         }
         match said {
-            Peered::Log(message) => {
+            PeerMessage::Log(message) => {
                 if matches!(message, Message::Notification(_)) {
                     self.answers_anew(cx, peer, from);
                 }
                 let effects = self.member.receive(now, peer, message);
                 self.carry_out(cx, effects);
             }
-            Peered::Touched(message, touched) => {
+            PeerMessage::Touched(message, touched) => {
                 let effects = self.member.receive(now, peer, message.clone());
                 self.carry_out(cx, effects);
                 let Message::Linked(link, _) = message else { return };
@@ -196,13 +207,13 @@ impl Server {
                 }
             }
             // Ignore stale messages from abandoned connections.
-            Peered::Wish(link, wish) if self.member.is_linked(link) => {
+            PeerMessage::Wish(link, wish) if self.member.is_linked(link) => {
                 self.wish(cx, Some(link), wish);
             }
-            Peered::Word(link, ticket, reply) if self.member.link() == Some(link) => {
+            PeerMessage::Word(link, ticket, reply) if self.member.link() == Some(link) => {
                 self.word(cx, ticket, reply);
             }
-            Peered::Wish(..) | Peered::Word(..) => {}
+            PeerMessage::Wish(..) | PeerMessage::Word(..) => {}
         }
     }
 

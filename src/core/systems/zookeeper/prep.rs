@@ -9,29 +9,29 @@ use std::rc::Rc;
 use super::path::Path;
 use super::request::{Code, CreateMode, Request, SessionId, Zxid};
 use super::tree::Tree;
-use super::txn::{Deed, Owner};
+use super::txn::{TxnOp, ZnodeOwner};
 use crate::sim::{Set, Table};
 
 /// A znode's future metadata, as far as later requests depend on it.
 #[derive(Clone, Copy, Debug)]
-struct Books {
+struct ProposedStat {
     version: i32,
     counter: i32,
     children: usize,
-    owner: Owner,
+    owner: ZnodeOwner,
 }
 
 /// A proposed change to a path, with its transaction. A deletion has no metadata.
 #[derive(Clone, Copy, Debug)]
-struct Change {
+struct ChangeRecord {
     zxid: Zxid,
-    books: Option<Books>,
+    books: Option<ProposedStat>,
 }
 
 /// All proposed changes that are not committed yet.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Ahead {
-    changes: Table<Path, Change>,
+pub(super) struct OutstandingChanges {
+    changes: Table<Path, ChangeRecord>,
 }
 
 /// Paths that nobody may delete.
@@ -39,7 +39,7 @@ pub(super) struct Ahead {
 /// Source: `ZKDatabase.isSpecialPath`.
 const KEPT: [&str; 4] = ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"];
 
-impl Ahead {
+impl OutstandingChanges {
     /// Turns a request into a transaction. An invalid request becomes an error transaction.
     pub fn prepare(
         &mut self,
@@ -47,13 +47,13 @@ impl Ahead {
         zxid: Zxid,
         session: SessionId,
         request: &Request,
-    ) -> Deed {
+    ) -> TxnOp {
         let parts = match request {
             Request::Multi(parts) => parts,
             Request::CloseSession => return self.close(tree, zxid, session, false),
             request => {
                 let deed = self.one(tree, zxid, session, request);
-                return deed.unwrap_or_else(Deed::Error);
+                return deed.unwrap_or_else(TxnOp::Error);
             }
         };
         let before = self.changes.clone();
@@ -65,21 +65,21 @@ impl Ahead {
                 false => self.one(tree, zxid, session, part),
             };
             failed |= deed.is_err();
-            deeds.push(deed.unwrap_or_else(Deed::Error));
+            deeds.push(deed.unwrap_or_else(TxnOp::Error));
         }
         if failed {
             self.changes = before;
         }
-        Deed::Multi(deeds.into())
+        TxnOp::Multi(deeds.into())
     }
 
     /// Closes a session. One transaction deletes all its znodes, including uncommitted ones.
-    pub fn close(&mut self, tree: &Tree, zxid: Zxid, session: SessionId, expired: bool) -> Deed {
+    pub fn close(&mut self, tree: &Tree, zxid: Zxid, session: SessionId, expired: bool) -> TxnOp {
         let mut gone: Set<Path> = tree.ephemerals(session).cloned().collect();
         for (path, change) in &self.changes {
             match change.books {
                 None => _ = gone.remove(path),
-                Some(books) if books.owner == Owner::Session(session) => {
+                Some(books) if books.owner == ZnodeOwner::Session(session) => {
                     gone.insert(path.clone());
                 }
                 Some(_) => {}
@@ -89,17 +89,17 @@ impl Ahead {
         for path in gone.iter() {
             self.delete(tree, zxid, path);
         }
-        Deed::Close { gone, expired }
+        TxnOp::Close { gone, expired }
     }
 
     /// Deletes a container that was found empty. Fails if the container has a child again.
-    pub fn empty(&mut self, tree: &Tree, zxid: Zxid, path: &Path) -> Deed {
+    pub fn empty(&mut self, tree: &Tree, zxid: Zxid, path: &Path) -> TxnOp {
         match self.look(tree, path) {
-            None => Deed::Error(Code::NoNode),
-            Some(books) if books.children > 0 => Deed::Error(Code::NotEmpty),
+            None => TxnOp::Error(Code::NoNode),
+            Some(books) if books.children > 0 => TxnOp::Error(Code::NotEmpty),
             Some(_) => {
                 self.delete(tree, zxid, path);
-                Deed::Delete(path.clone())
+                TxnOp::Delete(path.clone())
             }
         }
     }
@@ -112,10 +112,10 @@ impl Ahead {
         }
     }
 
-    fn look(&self, tree: &Tree, path: &Path) -> Option<Books> {
+    fn look(&self, tree: &Tree, path: &Path) -> Option<ProposedStat> {
         match self.changes.get(path) {
             Some(change) => change.books,
-            None => tree.get(path).map(|node| Books {
+            None => tree.get(path).map(|node| ProposedStat {
                 version: node.version,
                 counter: node.counter,
                 children: node.children.len(),
@@ -124,14 +124,14 @@ impl Ahead {
         }
     }
 
-    fn change(&mut self, path: &Path, zxid: Zxid, books: Option<Books>) {
-        self.changes.insert(path.clone(), Change { zxid, books });
+    fn change(&mut self, path: &Path, zxid: Zxid, books: Option<ProposedStat>) {
+        self.changes.insert(path.clone(), ChangeRecord { zxid, books });
     }
 
     fn delete(&mut self, tree: &Tree, zxid: Zxid, path: &Path) {
         let parent = path.parent();
         if let Some((parent, books)) = parent.and_then(|p| Some((self.look(tree, &p)?, p))) {
-            let left = Books { children: parent.children.saturating_sub(1), ..parent };
+            let left = ProposedStat { children: parent.children.saturating_sub(1), ..parent };
             self.change(&books, zxid, Some(left));
         }
         self.change(path, zxid, None);
@@ -143,7 +143,7 @@ impl Ahead {
         zxid: Zxid,
         session: SessionId,
         request: &Request,
-    ) -> Result<Deed, Code> {
+    ) -> Result<TxnOp, Code> {
         match request {
             Request::Create { path, data, mode, .. } => {
                 self.create(tree, zxid, session, (path, data, *mode))
@@ -158,23 +158,23 @@ impl Ahead {
                     return Err(Code::NotEmpty);
                 }
                 self.delete(tree, zxid, path);
-                Ok(Deed::Delete(path.clone()))
+                Ok(TxnOp::Delete(path.clone()))
             }
             Request::SetData { path, data, version } => {
                 let books = self.known(tree, path, *version)?;
                 let version = books.version.wrapping_add(1);
-                self.change(path, zxid, Some(Books { version, ..books }));
-                Ok(Deed::SetData { path: path.clone(), data: data.clone(), version })
+                self.change(path, zxid, Some(ProposedStat { version, ..books }));
+                Ok(TxnOp::SetData { path: path.clone(), data: data.clone(), version })
             }
             Request::Check { path, version } => {
-                self.known(tree, path, *version).map(|_| Deed::Check)
+                self.known(tree, path, *version).map(|_| TxnOp::Check)
             }
             _ => Err(Code::BadArguments),
         }
     }
 
     /// Looks up a znode, and checks that its path is valid and its version matches.
-    fn known(&self, tree: &Tree, path: &Path, version: Option<i32>) -> Result<Books, Code> {
+    fn known(&self, tree: &Tree, path: &Path, version: Option<i32>) -> Result<ProposedStat, Code> {
         if !can_be(path.as_str()) {
             return Err(Code::BadArguments);
         }
@@ -190,7 +190,7 @@ impl Ahead {
         zxid: Zxid,
         session: SessionId,
         (path, data, mode): (&Path, &Rc<str>, CreateMode),
-    ) -> Result<Deed, Code> {
+    ) -> Result<TxnOp, Code> {
         let parent = match path.as_str() {
             // The root is its own parent.
             "/" => Path::new("/"),
@@ -206,24 +206,24 @@ impl Ahead {
         if self.look(tree, &path).is_some() {
             return Err(Code::NodeExists);
         }
-        if let Owner::Session(_) = above.owner {
+        if let ZnodeOwner::Session(_) = above.owner {
             return Err(Code::NoChildrenForEphemerals);
         }
         let owner = match mode {
-            CreateMode::Persistent | CreateMode::PersistentSequential => Owner::Nobody,
-            CreateMode::Ephemeral | CreateMode::EphemeralSequential => Owner::Session(session),
-            CreateMode::Container => Owner::Container,
+            CreateMode::Persistent | CreateMode::PersistentSequential => ZnodeOwner::Nobody,
+            CreateMode::Ephemeral | CreateMode::EphemeralSequential => ZnodeOwner::Session(session),
+            CreateMode::Container => ZnodeOwner::Container,
         };
         let counter = above.counter.wrapping_add(1);
         let children = above.children + 1;
-        self.change(&parent, zxid, Some(Books { counter, children, ..above }));
-        let books = Books { version: 0, counter: 0, children: 0, owner };
+        self.change(&parent, zxid, Some(ProposedStat { counter, children, ..above }));
+        let books = ProposedStat { version: 0, counter: 0, children: 0, owner };
         self.change(&path, zxid, Some(books));
-        Ok(Deed::Create { path, data: data.clone(), owner, counter })
+        Ok(TxnOp::Create { path, data: data.clone(), owner, counter })
     }
 }
 
-fn compare(version: Option<i32>, books: Books) -> Result<(), Code> {
+fn compare(version: Option<i32>, books: ProposedStat) -> Result<(), Code> {
     match version {
         Some(version) if version != books.version => Err(Code::BadVersion),
         _ => Ok(()),

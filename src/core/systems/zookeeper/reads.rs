@@ -4,7 +4,7 @@ use super::path::Path;
 use super::request::{Change, Code, Packet, Reply, Request, Zxid};
 use super::server::Server;
 use super::tree::Znode;
-use super::watches::On;
+use super::watches::WatchTarget;
 use crate::judge::{LockId, Testimony};
 use crate::sim::{ConnId, Cx};
 use crate::systems::{Body, Locks};
@@ -28,7 +28,7 @@ impl Server {
             Request::Exists { path, watch } => {
                 // A watch on a missing znode reports its creation.
                 if *watch {
-                    self.watch(cx, On::Node, path, conn);
+                    self.watch(cx, WatchTarget::Node, path, conn);
                 }
                 self.node(path).map_or(missing, |node| Reply::Stat(node.stat()))
             }
@@ -36,7 +36,7 @@ impl Server {
                 let Some(node) = self.node(path) else { return missing };
                 let reply = Reply::Data(node.data.clone(), node.stat());
                 if *watch {
-                    self.watch(cx, On::Node, path, conn);
+                    self.watch(cx, WatchTarget::Node, path, conn);
                 }
                 reply
             }
@@ -45,7 +45,7 @@ impl Server {
                 let names = node.children.iter().cloned().collect();
                 let reply = Reply::Children(names, stat.then(|| node.stat()));
                 if *watch {
-                    self.watch(cx, On::Children, path, conn);
+                    self.watch(cx, WatchTarget::Children, path, conn);
                 }
                 reply
             }
@@ -66,11 +66,11 @@ impl Server {
     }
 
     /// Sets a watch. Testifies if the watch is on a lock queue or one of its entries.
-    fn watch(&mut self, cx: &mut Cx<'_, Locks>, on: On, path: &Path, conn: ConnId) {
+    fn watch(&mut self, cx: &mut Cx<'_, Locks>, on: WatchTarget, path: &Path, conn: ConnId) {
         self.watches.set(on, path, conn);
         let watcher = self.links.iter().find(|link| link.conn == conn).map(|link| link.peer);
         let (Some(lock), Some(watcher)) = (self.lock_of(path), watcher) else { return };
-        let whole = on == On::Children && self.start.locks.contains(path);
+        let whole = on == WatchTarget::Children && self.start.locks.contains(path);
         let of = self.tree.get(path).and_then(|node| self.client(node.owner));
         if whole || of.is_some() {
             cx.note(Testimony::Watched { lock, watcher, of: of.filter(|_| !whole) });
@@ -92,13 +92,13 @@ impl Server {
             match self.node(path) {
                 None => self.tell_watcher(cx, conn, Change::Deleted, path),
                 Some(n) if n.mzxid > seen => self.tell_watcher(cx, conn, Change::DataChanged, path),
-                Some(_) => self.watch(cx, On::Node, path, conn),
+                Some(_) => self.watch(cx, WatchTarget::Node, path, conn),
             }
         }
         for path in exist {
             match self.node(path) {
                 Some(_) => self.tell_watcher(cx, conn, Change::Created, path),
-                None => self.watch(cx, On::Node, path, conn),
+                None => self.watch(cx, WatchTarget::Node, path, conn),
             }
         }
         for path in child {
@@ -107,7 +107,7 @@ impl Server {
                 Some(n) if n.pzxid > seen => {
                     self.tell_watcher(cx, conn, Change::ChildrenChanged, path);
                 }
-                Some(_) => self.watch(cx, On::Children, path, conn),
+                Some(_) => self.watch(cx, WatchTarget::Children, path, conn),
             }
         }
     }

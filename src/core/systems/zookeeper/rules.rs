@@ -10,7 +10,7 @@ pub const RULES: Rules =
 /// The release of the recorded server.
 const ASKED: &str = "ZooKeeper 3.8.0";
 
-const fn recorded(says: &'static str, steps: &'static [crate::systems::Steps]) -> Rule {
+const fn recorded(says: &'static str, steps: &'static [crate::systems::TranscriptSteps]) -> Rule {
     Rule::recorded(says, ASKED, steps)
 }
 

@@ -4,19 +4,19 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::leader::{Lead, Wanted, Wish};
-use super::observer::{self, TokenRule};
+use super::leader::{ForwardedRequest, LeaderState, Proposal};
+use super::observer::{self, TokenSource};
 use super::path::Path;
-use super::peers::Peered;
+use super::peers::PeerMessage;
 use super::request::{Code, CreateMode, Packet, Reply, Request, SessionId, Zxid};
 use super::session_tracker::password;
 use super::tree::Tree;
-use super::txn::{Asker, Deed, Txn, zxid};
+use super::txn::{Asker, Txn, TxnOp, zxid};
 use super::watches::Watches;
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, Table, TimerId,
 };
-use crate::systems::consensus::{Effect, Entry, Member, Peer, Role, Stamp, Timing};
+use crate::systems::consensus::{LogEntry, Member, MemberEffect, MemberRole, Peer, Stamp, Timing};
 use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
 /// A server's start-up configuration.
@@ -49,7 +49,7 @@ enum Needs {
 
 /// A request that is not answered yet.
 #[derive(Clone, Debug)]
-struct Work {
+struct QueuedRequest {
     number: u64,
     request: Rc<Request>,
     needs: Needs,
@@ -59,18 +59,18 @@ struct Work {
 
 /// A client's connection.
 #[derive(Clone, Debug)]
-pub(super) struct Guest {
+pub(super) struct ClientConnection {
     pub conn: ConnId,
     pub peer: ProcId,
     pub session: SessionId,
     timeout: Micros,
     /// Pending requests in arrival order, which is also reply order.
-    works: VecDeque<Work>,
+    works: VecDeque<QueuedRequest>,
 }
 
 /// The active timers and their deadlines.
 #[derive(Clone, Copy, Default, Debug)]
-pub(super) struct Alarms {
+pub(super) struct Timers {
     set: [Option<(Local, TimerId)>; 3],
 }
 
@@ -81,7 +81,7 @@ const CONTAINERS: u64 = 2;
 
 /// Whether a server runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Life {
+pub(super) enum Lifecycle {
     /// The run has not begun, but the server counts as already established.
     Before,
     Up,
@@ -91,20 +91,20 @@ pub(super) enum Life {
 /// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(super) life: Life,
+    pub(super) life: Lifecycle,
     pub(super) start: Start,
     pub(super) member: Member<Txn>,
     pub(super) tree: Tree,
     /// The last applied transaction.
     pub(super) last: Zxid,
     /// The leader state, if this server leads.
-    pub(super) lead: Option<Lead>,
+    pub(super) lead: Option<LeaderState>,
     /// The server answers clients, because it leads or follows.
     pub(super) serves: bool,
-    pub(super) links: Vec<Guest>,
+    pub(super) links: Vec<ClientConnection>,
     /// Uncommitted requests from closed connections. They get no reply. The session's next
     /// connection to this server waits for them.
-    left: Vec<(SessionId, Work)>,
+    left: Vec<(SessionId, QueuedRequest)>,
     pub(super) watches: Watches,
     /// Active sessions that a follower will report in its next ping reply.
     pub(super) touched: Table<SessionId, Micros>,
@@ -114,8 +114,8 @@ pub struct Server {
     tickets: u64,
     /// The number of session ids issued.
     numbered: u64,
-    token: TokenRule,
-    alarms: Alarms,
+    token: TokenSource,
+    alarms: Timers,
 }
 
 impl Server {
@@ -124,7 +124,7 @@ impl Server {
         let member = member(&start);
         let tree = Tree::new(start.runs_over);
         Server {
-            life: Life::Before,
+            life: Lifecycle::Before,
             start,
             member,
             tree,
@@ -138,8 +138,8 @@ impl Server {
             opened: Table::new(),
             tickets: 0,
             numbered: 0,
-            token: TokenRule::default(),
-            alarms: Alarms::default(),
+            token: TokenSource::default(),
+            alarms: Timers::default(),
         }
     }
 
@@ -151,7 +151,7 @@ impl Server {
     }
 
     /// The server's role in the ensemble.
-    pub fn role(&self) -> Role {
+    pub fn role(&self) -> MemberRole {
         self.member.role()
     }
 
@@ -163,7 +163,7 @@ impl Server {
         cx.clock(ClockKind::Mono)
     }
 
-    fn link(&mut self, conn: ConnId) -> Option<&mut Guest> {
+    fn link(&mut self, conn: ConnId) -> Option<&mut ClientConnection> {
         self.links.iter_mut().find(|link| link.conn == conn)
     }
 
@@ -187,7 +187,8 @@ impl Server {
             let session = link.session;
             let works = std::mem::take(&mut link.works).into_iter();
             let asked = works.filter(|w| matches!(w.needs, Needs::Ticket(_)) && w.request.writes());
-            let left: Vec<_> = asked.map(|work| (session, Work { left: true, ..work })).collect();
+            let left: Vec<_> =
+                asked.map(|work| (session, QueuedRequest { left: true, ..work })).collect();
             self.left.extend(left);
         }
         self.links.retain(|link| link.conn != conn);
@@ -249,7 +250,7 @@ impl Server {
         timeout: Micros,
     ) {
         let (session, wanted) = match known {
-            None => (self.new_session(cx), Wanted::Open),
+            None => (self.new_session(cx), Proposal::Open),
             Some((session, shown)) => {
                 // Close the session's old connection before any check.
                 let links = self.links.iter().filter(|link| link.session == session);
@@ -259,14 +260,14 @@ impl Server {
                     self.send(cx, conn, number, Reply::Expired);
                     return self.hang_up(cx, conn);
                 }
-                (session, Wanted::Validate)
+                (session, Proposal::Validate)
             }
         };
         let (before, left) =
             std::mem::take(&mut self.left).into_iter().partition(|left| left.0 == session);
         self.left = left;
         let works = Vec::into_iter(before).map(|left| left.1).collect();
-        self.links.push(Guest { conn, peer, session, timeout, works });
+        self.links.push(ClientConnection { conn, peer, session, timeout, works });
         if self.lead.is_none() {
             self.touched.insert(session, timeout);
         }
@@ -303,14 +304,16 @@ impl Server {
         let leads = self.lead.is_some();
         match &*request {
             asked if asked.writes() => {
-                let wanted = Wanted::Write(request.clone());
+                let wanted = Proposal::Write(request.clone());
                 self.want(cx, conn, (number, request), wanted);
             }
-            Request::Sync { .. } if !leads => self.want(cx, conn, (number, request), Wanted::Sync),
+            Request::Sync { .. } if !leads => {
+                self.want(cx, conn, (number, request), Proposal::Sync)
+            }
             _ => {
                 let needs = refused.map_or(Needs::Nothing, Needs::Refused);
                 if let Some(link) = self.link(conn) {
-                    link.works.push_back(Work { number, request, needs, left: false });
+                    link.works.push_back(QueuedRequest { number, request, needs, left: false });
                 }
                 self.go_on(cx, conn);
             }
@@ -323,25 +326,25 @@ impl Server {
         cx: &mut Cx<'_, Locks>,
         conn: ConnId,
         (number, request): (u64, Rc<Request>),
-        wanted: Wanted,
+        wanted: Proposal,
     ) {
         self.tickets += 1;
         let ticket = self.tickets;
         let Some(link) = self.link(conn) else { return };
         let needs = Needs::Ticket(ticket);
-        link.works.push_back(Work { number, request, needs, left: false });
+        link.works.push_back(QueuedRequest { number, request, needs, left: false });
         let (session, by, timeout) = (link.session, link.peer, link.timeout);
-        let wish = Wish { session, by, timeout, ticket, wanted };
+        let wish = ForwardedRequest { session, by, timeout, ticket, wanted };
         match self.member.role() {
-            Role::Leading => self.wish(cx, None, wish),
-            Role::Following(leader) => self.tell_wish(cx, leader, wish),
-            Role::Looking => {}
+            MemberRole::Leading => self.wish(cx, None, wish),
+            MemberRole::Following(leader) => self.tell_wish(cx, leader, wish),
+            MemberRole::Looking => {}
         }
     }
 
     /// Handles the leader's reply to a ticket. The leader decides whether a session is valid.
     pub(super) fn word(&mut self, cx: &mut Cx<'_, Locks>, ticket: u64, reply: Reply) {
-        let has = |work: &Work| work.needs == Needs::Ticket(ticket);
+        let has = |work: &QueuedRequest| work.needs == Needs::Ticket(ticket);
         self.left.retain(|left| !has(&left.1));
         let Some(link) = self.links.iter_mut().find(|link| link.works.iter().any(has)) else {
             return;
@@ -386,7 +389,10 @@ impl Server {
     /// Answers the requests that are ready, in order.
     fn go_on(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         while let Some(link) = self.link(conn) {
-            if matches!(link.works.front(), None | Some(Work { needs: Needs::Ticket(_), .. })) {
+            if matches!(
+                link.works.front(),
+                None | Some(QueuedRequest { needs: Needs::Ticket(_), .. })
+            ) {
                 return;
             }
             let Some(work) = link.works.pop_front() else { return };
@@ -402,7 +408,7 @@ impl Server {
     }
 
     /// Applies a committed log entry.
-    pub(super) fn commit(&mut self, cx: &mut Cx<'_, Locks>, entry: &Entry<Txn>) {
+    pub(super) fn commit(&mut self, cx: &mut Cx<'_, Locks>, entry: &LogEntry<Txn>) {
         let (zxid, txn) = (zxid(entry.stamp), &entry.command);
         self.last = zxid;
         observer::tell(cx, (&self.start.locks, self.token), zxid, txn);
@@ -413,7 +419,7 @@ impl Server {
             }
         }
         let own = txn.asker.filter(|asker| asker.server == self.me());
-        if let (Deed::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
+        if let (TxnOp::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
             let links = self.links.iter().filter(|link| link.session == session);
             let gone: Vec<ConnId> = links.map(|link| link.conn).collect();
             if own.is_none() {
@@ -427,12 +433,12 @@ impl Server {
     }
 
     /// Performs the replicated log's effects.
-    pub(super) fn carry_out(&mut self, cx: &mut Cx<'_, Locks>, effects: Vec<Effect<Txn>>) {
+    pub(super) fn carry_out(&mut self, cx: &mut Cx<'_, Locks>, effects: Vec<MemberEffect<Txn>>) {
         for effect in effects {
             match effect {
-                Effect::Send(to, message) => self.tell_log(cx, to, message),
-                Effect::Commit(entry) => self.commit(cx, &entry),
-                Effect::Became(role) => self.became(cx, role),
+                MemberEffect::Send(to, message) => self.tell_log(cx, to, message),
+                MemberEffect::Commit(entry) => self.commit(cx, &entry),
+                MemberEffect::Became(role) => self.became(cx, role),
             }
         }
     }
@@ -466,9 +472,9 @@ fn member(start: &Start) -> Member<Txn> {
     let term = u32::from(of > 1);
     let by = start.servers.first().copied().unwrap_or(ProcId(0));
     let entry = |(index, (path, counter)): (usize, &(Path, i32))| {
-        let deed = Deed::Install { path: path.clone(), counter: *counter };
+        let deed = TxnOp::Install { path: path.clone(), counter: *counter };
         let command = Txn { session: None, by, asker: None, deed };
-        Entry { stamp: Stamp { term, index: index as u32 + 1 }, command }
+        LogEntry { stamp: Stamp { term, index: index as u32 + 1 }, command }
     };
     let log = start.installed.iter().enumerate().map(entry).collect();
     let leader = Peer(of.saturating_sub(1));
@@ -501,14 +507,14 @@ impl Actor<Locks> for Server {
     }
 
     fn on_start(&mut self, cx: &mut Cx<'_, Locks>) {
-        self.life = Life::Up;
+        self.life = Lifecycle::Up;
         let effects = self.member.start(Server::now(cx));
         self.carry_out(cx, effects);
         self.plan(cx);
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
-        if let Some(peered) = body.get::<Peered>() {
+        if let Some(peered) = body.get::<PeerMessage>() {
             self.heard_peer(cx, from, conn, peered.clone());
         } else if let Some(Inquiry::Holds(lock, token)) = body.get::<Inquiry>() {
             let (name, answer) = match self.serves && self.holds(*lock, *token, self.token) {
@@ -558,7 +564,7 @@ impl Actor<Locks> for Server {
     }
 
     fn on_crash(&mut self, _cx: &mut Cx<'_, Locks>, _how: CrashKind) {
-        self.life = Life::Down;
+        self.life = Lifecycle::Down;
         self.member.crash();
         self.tree = Tree::new(self.start.runs_over);
         self.last = Zxid(0);
@@ -568,11 +574,11 @@ impl Actor<Locks> for Server {
         self.watches.clear();
         self.touched = Table::new();
         self.opened = Table::new();
-        self.alarms = Alarms::default();
+        self.alarms = Timers::default();
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.token = TokenRule::of(settings.word("lock.token"));
+        self.token = TokenSource::of(settings.word("lock.token"));
     }
 
     fn busy(&self) -> bool {

@@ -11,7 +11,8 @@ use crate::sim::{Actor, Micros, ProcId};
 use crate::systems::client::LockClient;
 use crate::systems::consensus::Timing;
 use crate::systems::{
-    Figures, Group, Kind, Locks, Order, Preset, Rules, Settings, Spec, System, Traffic,
+    AdminCommand, Group, Locks, NumberFormat, Preset, Rules, Setting, SettingKind, Settings,
+    System, Traffic,
 };
 
 /// An ensemble of ZooKeeper servers, as nodes `zk-a` to `zk-e`.
@@ -19,55 +20,55 @@ use crate::systems::{
 pub struct ZooKeeper;
 
 /// The settings of the servers. They hold for the whole run.
-const SERVER_SETTINGS: &[Spec] = &[
-    Spec {
+const SERVER_SETTINGS: &[Setting] = &[
+    Setting {
         key: "zookeeper.servers",
-        kind: Kind::Choice(&["1", "3", "5"]),
+        kind: SettingKind::Choice(&["1", "3", "5"]),
         default: "3",
         about: "How many servers there are, as nodes `zk-a` to `zk-e`. The last of them leads at first.",
     },
-    Spec {
+    Setting {
         key: "zookeeper.tick",
-        kind: Kind::Least(SHORTEST_TICK),
+        kind: SettingKind::Least(SHORTEST_TICK),
         default: "2s",
         about: "The unit of all that servers count (`tickTime`), at least 100 ms: a session lasts from 2 \
                 to 20 of it, and its end is rounded up to the next.",
     },
-    Spec {
+    Setting {
         key: "zookeeper.sync_limit",
-        kind: Kind::Choice(&["2", "5", "10"]),
+        kind: SettingKind::Choice(&["2", "5", "10"]),
         default: "5",
         about: "After how many ticks of silence a leader and a follower give each other up (`syncLimit`).",
     },
-    Spec {
+    Setting {
         key: "zookeeper.init_limit",
-        kind: Kind::Choice(&["5", "10", "20"]),
+        kind: SettingKind::Choice(&["5", "10", "20"]),
         default: "10",
         about: "How many ticks a follower may take until it knows what a new leader knows \
                 (`initLimit`).",
     },
-    Spec {
+    Setting {
         key: "zookeeper.version",
-        kind: Kind::Choice(&["zookeeper-3.5", "zookeeper-3.8", "zookeeper-3.9.3"]),
+        kind: SettingKind::Choice(&["zookeeper-3.5", "zookeeper-3.8", "zookeeper-3.9.3"]),
         default: "zookeeper-3.8",
         about: "Which release it is, where they differ: up to 3.5 the number behind a name goes on below \
                 0 after the largest one, and from 3.6 on it stays there; from 3.9.3 on a client takes its \
                 session for over by itself after four thirds of its time-out.",
     },
-    Spec {
+    Setting {
         key: "zookeeper.created",
-        kind: Kind::UpTo(i32::MAX as u64),
+        kind: SettingKind::UpTo(i32::MAX as u64),
         default: "0",
         about: "How many children each lock’s parent has had before the run: the number behind the next \
                 name. There is room for 2147483647.",
     },
 ];
 
-const SETTINGS: &[Spec] =
+const SETTINGS: &[Setting] =
     &joined::<{ SERVER_SETTINGS.len() + CLIENT_SETTINGS.len() }>(SERVER_SETTINGS, CLIENT_SETTINGS);
 
 /// Both lists as one.
-const fn joined<const N: usize>(first: &[Spec], then: &[Spec]) -> [Spec; N] {
+const fn joined<const N: usize>(first: &[Setting], then: &[Setting]) -> [Setting; N] {
     let mut all = [first[0]; N];
     let mut place = 0;
     while place < N {
@@ -102,15 +103,15 @@ impl System for ZooKeeper {
         }
     }
 
-    fn figures_under(&self, settings: &Settings) -> Figures {
+    fn figures_under(&self, settings: &Settings) -> NumberFormat {
         match settings.word("lock.token") {
-            "sequence" | "version" | "cversion" => Figures::Decimal,
-            "session" => Figures::Hex,
-            _ => Figures::Pair,
+            "sequence" | "version" | "cversion" => NumberFormat::Decimal,
+            "session" => NumberFormat::Hex,
+            _ => NumberFormat::Pair,
         }
     }
 
-    fn settings(&self) -> &'static [Spec] {
+    fn settings(&self) -> &'static [Setting] {
         SETTINGS
     }
 
@@ -128,19 +129,25 @@ impl System for ZooKeeper {
 
     fn traffic(&self) -> Traffic {
         let round = Some(["proposal", "ack", "commit"]);
-        Traffic { beats: &["ping"], round, change: "zxid", figures: Figures::Pair, term: "epoch" }
+        Traffic {
+            beats: &["ping"],
+            round,
+            change: "zxid",
+            figures: NumberFormat::Pair,
+            term: "epoch",
+        }
     }
 
     fn stepless(&self) -> Option<&'static str> {
         None
     }
 
-    fn cannot(&self, _settings: &Settings, order: Order) -> Option<&'static str> {
+    fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         Some(match order {
-            Order::Lead { .. } => {
+            AdminCommand::Lead { .. } => {
                 "its servers elect their leader themselves; crash the one that leads, or cut it off"
             }
-            Order::Evict(_) => "its servers throw out nothing that they were told",
+            AdminCommand::Evict(_) => "its servers throw out nothing that they were told",
         })
     }
 

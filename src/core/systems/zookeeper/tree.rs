@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::path::Path;
 use super::request::{Code, Reply, SessionId, Stat, Zxid};
-use super::txn::{Deed, Owner, Txn};
+use super::txn::{Txn, TxnOp, ZnodeOwner};
 use crate::sim::{Micros, ProcId, Set, Table};
 
 /// A znode.
@@ -23,13 +23,13 @@ pub struct Znode {
     /// The number of children ever created. Deletions do not count.
     pub counter: i32,
     /// The znode's owner.
-    pub owner: Owner,
+    pub owner: ZnodeOwner,
     /// The names of its children.
     pub children: Set<Rc<str>>,
 }
 
 impl Znode {
-    fn new(data: Rc<str>, owner: Owner, zxid: Zxid) -> Znode {
+    fn new(data: Rc<str>, owner: ZnodeOwner, zxid: Zxid) -> Znode {
         let (czxid, mzxid, pzxid) = (zxid, zxid, zxid);
         let (version, counter, children) = (0, 0, Set::new());
         Znode { data, czxid, mzxid, pzxid, version, counter, owner, children }
@@ -48,10 +48,10 @@ impl Znode {
             version: self.version,
             cversion: self.counter.wrapping_mul(2).wrapping_sub(children),
             owner: match self.owner {
-                Owner::Session(session) => Some(session),
+                ZnodeOwner::Session(session) => Some(session),
                 // The real server stores a container marker here but hides it. Recorded in
                 // `containers`.
-                Owner::Nobody | Owner::Container => None,
+                ZnodeOwner::Nobody | ZnodeOwner::Container => None,
             },
             length: self.data.len() as i32,
             children,
@@ -72,7 +72,7 @@ pub struct Session {
 
 /// A znode change that can trigger watches.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happening {
+pub enum ZnodeEvent {
     /// The znode was created.
     Made(Path),
     /// The znode was deleted.
@@ -98,7 +98,7 @@ impl Tree {
     pub fn new(runs_over: bool) -> Tree {
         let mut nodes = Table::new();
         for path in ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"] {
-            nodes.insert(Path::new(path), Znode::new("".into(), Owner::Nobody, Zxid(0)));
+            nodes.insert(Path::new(path), Znode::new("".into(), ZnodeOwner::Nobody, Zxid(0)));
         }
         let (sessions, opened) = (Table::new(), Table::new());
         let mut tree = Tree { nodes, sessions, opened, runs_over };
@@ -122,7 +122,7 @@ impl Tree {
 
     /// The znodes that end with a session.
     pub fn ephemerals(&self, session: SessionId) -> impl Iterator<Item = &Path> {
-        let owner = Owner::Session(session);
+        let owner = ZnodeOwner::Session(session);
         self.nodes.iter().filter(move |(_, node)| node.owner == owner).map(|(path, _)| path)
     }
 
@@ -131,14 +131,14 @@ impl Tree {
     /// Source: `ContainerManager.getCandidates`: one that never had any is left alone for a while.
     pub fn empty_containers(&self) -> Vec<Path> {
         let empty = |node: &Znode| {
-            node.owner == Owner::Container && node.counter > 0 && node.children.is_empty()
+            node.owner == ZnodeOwner::Container && node.counter > 0 && node.children.is_empty()
         };
         self.nodes.iter().filter(|(_, node)| empty(node)).map(|(path, _)| path.clone()).collect()
     }
 
     /// Whether there is any container.
     pub fn has_containers(&self) -> bool {
-        self.nodes.values().any(|node| node.owner == Owner::Container)
+        self.nodes.values().any(|node| node.owner == ZnodeOwner::Container)
     }
 
     /// A session.
@@ -152,10 +152,10 @@ impl Tree {
     }
 
     /// Applies a transaction. Returns the reply and the znode changes.
-    pub fn apply(&mut self, zxid: Zxid, txn: &Txn) -> (Reply, Vec<Happening>) {
+    pub fn apply(&mut self, zxid: Zxid, txn: &Txn) -> (Reply, Vec<ZnodeEvent>) {
         let mut happened = Vec::new();
         let reply = match &txn.deed {
-            Deed::Open { timeout } => {
+            TxnOp::Open { timeout } => {
                 if let Some(session) = txn.session {
                     let which = self.opened.entry(txn.by).or_default();
                     *which = which.saturating_add(1);
@@ -164,7 +164,7 @@ impl Tree {
                 }
                 Reply::Done
             }
-            Deed::Close { gone, .. } => {
+            TxnOp::Close { gone, .. } => {
                 gone.iter().for_each(|path| self.delete(zxid, path, &mut happened));
                 if let Some(session) = txn.session {
                     self.sessions.remove(&session);
@@ -176,39 +176,39 @@ impl Tree {
         (reply, happened)
     }
 
-    fn act(&mut self, zxid: Zxid, deed: &Deed, happened: &mut Vec<Happening>) -> Reply {
+    fn act(&mut self, zxid: Zxid, deed: &TxnOp, happened: &mut Vec<ZnodeEvent>) -> Reply {
         match deed {
-            Deed::Create { path, data, owner, counter } => {
+            TxnOp::Create { path, data, owner, counter } => {
                 let node = Znode::new(data.clone(), *owner, zxid);
                 let stat = node.stat();
                 self.insert(zxid, path, node, *counter);
-                happened.push(Happening::Made(path.clone()));
+                happened.push(ZnodeEvent::Made(path.clone()));
                 Reply::Created(path.clone(), Some(stat))
             }
-            Deed::Install { path, counter } => {
+            TxnOp::Install { path, counter } => {
                 let parent = path.parent().and_then(|parent| self.nodes.get(&parent));
                 let count = parent.map_or(0, |parent| parent.counter) + 1;
-                let node = Znode::new("".into(), Owner::Nobody, zxid);
+                let node = Znode::new("".into(), ZnodeOwner::Nobody, zxid);
                 self.insert(zxid, path, Znode { counter: *counter, ..node }, count);
                 Reply::Done
             }
-            Deed::Delete(path) => {
+            TxnOp::Delete(path) => {
                 self.delete(zxid, path, happened);
                 Reply::Done
             }
-            Deed::SetData { path, data, version } => {
+            TxnOp::SetData { path, data, version } => {
                 let Some(node) = self.nodes.get_mut(path) else {
                     return Reply::Error(Code::NoNode);
                 };
                 node.data = data.clone();
                 (node.version, node.mzxid) = (*version, zxid);
                 let stat = node.stat();
-                happened.push(Happening::Set(path.clone()));
+                happened.push(ZnodeEvent::Set(path.clone()));
                 Reply::Stat(stat)
             }
-            Deed::Multi(deeds) => self.act_all(zxid, deeds, happened),
-            Deed::Error(code) => Reply::Error(*code),
-            Deed::Check | Deed::Open { .. } | Deed::Close { .. } => Reply::Done,
+            TxnOp::Multi(deeds) => self.act_all(zxid, deeds, happened),
+            TxnOp::Error(code) => Reply::Error(*code),
+            TxnOp::Check | TxnOp::Open { .. } | TxnOp::Close { .. } => Reply::Done,
         }
     }
 
@@ -216,15 +216,15 @@ impl Tree {
     /// part.
     ///
     /// Source: `DataTree.processTxn`; recorded in `multi_fencing`.
-    fn act_all(&mut self, zxid: Zxid, deeds: &[Deed], happened: &mut Vec<Happening>) -> Reply {
-        let Some(at) = deeds.iter().position(|deed| matches!(deed, Deed::Error(_))) else {
+    fn act_all(&mut self, zxid: Zxid, deeds: &[TxnOp], happened: &mut Vec<ZnodeEvent>) -> Reply {
+        let Some(at) = deeds.iter().position(|deed| matches!(deed, TxnOp::Error(_))) else {
             let parts = deeds.iter().map(|deed| self.act(zxid, deed, happened));
             return Reply::Multi(parts.collect());
         };
         let parts = deeds.iter().enumerate().map(|(place, deed)| {
             Reply::Error(match deed {
                 _ if place < at => Code::Ok,
-                Deed::Error(code) if place == at => *code,
+                TxnOp::Error(code) if place == at => *code,
                 _ => Code::RuntimeInconsistency,
             })
         });
@@ -243,7 +243,7 @@ impl Tree {
         }
     }
 
-    fn delete(&mut self, zxid: Zxid, path: &Path, happened: &mut Vec<Happening>) {
+    fn delete(&mut self, zxid: Zxid, path: &Path, happened: &mut Vec<ZnodeEvent>) {
         if self.nodes.remove(path).is_none() {
             return;
         }
@@ -251,6 +251,6 @@ impl Tree {
             parent.children.remove(&path.name().into());
             parent.pzxid = parent.pzxid.max(zxid);
         }
-        happened.push(Happening::Gone(path.clone()));
+        happened.push(ZnodeEvent::Gone(path.clone()));
     }
 }

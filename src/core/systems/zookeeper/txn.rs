@@ -9,7 +9,7 @@ use crate::systems::consensus::{Peer, Stamp};
 
 /// The owner of a znode.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Owner {
+pub enum ZnodeOwner {
     /// The znode has no owner and stays until it is deleted.
     Nobody,
     /// The znode ends with this session.
@@ -28,7 +28,7 @@ pub struct Txn {
     /// The waiting request. `None` if the leader started the transaction.
     pub asker: Option<Asker>,
     /// The operation.
-    pub deed: Deed,
+    pub deed: TxnOp,
 }
 
 /// Identifies the client request that waits for a transaction.
@@ -42,7 +42,7 @@ pub struct Asker {
 
 /// A transaction's operation. The leader has validated it, so applying it cannot fail.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Deed {
+pub enum TxnOp {
     /// Opens a session.
     Open {
         /// The session timeout.
@@ -62,7 +62,7 @@ pub enum Deed {
         /// The znode's data.
         data: Rc<str>,
         /// The znode's owner.
-        owner: Owner,
+        owner: ZnodeOwner,
         /// The parent's new stored counter.
         counter: i32,
     },
@@ -80,7 +80,7 @@ pub enum Deed {
     /// A version check that passed.
     Check,
     /// Several operations, applied atomically.
-    Multi(Rc<[Deed]>),
+    Multi(Rc<[TxnOp]>),
     /// A failed request. A failure also consumes a zxid.
     Error(Code),
     /// A znode that an administrator created, with a given count of past children.

@@ -4,12 +4,12 @@
 
 use super::path::Path;
 use super::request::{AddWatch, Change, WatchKind};
-use super::tree::Happening;
+use super::tree::ZnodeEvent;
 use crate::sim::{ConnId, Set, Table};
 
 /// The target of a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum On {
+pub(super) enum WatchTarget {
     /// The znode's existence and data.
     Node,
     /// The znode's children.
@@ -18,7 +18,7 @@ pub(super) enum On {
 
 /// How long a watch stays, and what it covers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stay {
+enum WatchMode {
     /// The watch fires once.
     Once,
     /// The watch stays until it is removed.
@@ -28,30 +28,30 @@ enum Stay {
 }
 
 /// The watches of one kind. A connection has one watch per path, and the last mode set wins.
-type Kind = Table<(Path, ConnId), Stay>;
+type WatchTable = Table<(Path, ConnId), WatchMode>;
 
 /// All watches.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Watches {
-    node: Kind,
-    children: Kind,
+    node: WatchTable,
+    children: WatchTable,
 }
 
 impl Watches {
     /// Sets a watch that fires once.
-    pub fn set(&mut self, on: On, path: &Path, conn: ConnId) {
+    pub fn set(&mut self, on: WatchTarget, path: &Path, conn: ConnId) {
         let kind = match on {
-            On::Node => &mut self.node,
-            On::Children => &mut self.children,
+            WatchTarget::Node => &mut self.node,
+            WatchTarget::Children => &mut self.children,
         };
-        kind.insert((path.clone(), conn), Stay::Once);
+        kind.insert((path.clone(), conn), WatchMode::Once);
     }
 
     /// Sets a persistent watch.
     pub fn add(&mut self, path: &Path, conn: ConnId, mode: AddWatch) {
         let stay = match mode {
-            AddWatch::Persistent => Stay::Long,
-            AddWatch::PersistentRecursive => Stay::Below,
+            AddWatch::Persistent => WatchMode::Long,
+            AddWatch::PersistentRecursive => WatchMode::Below,
         };
         self.node.insert((path.clone(), conn), stay);
         self.children.insert((path.clone(), conn), stay);
@@ -91,16 +91,16 @@ impl Watches {
     }
 
     /// Fires the watches for a change. Returns the events in delivery order.
-    pub fn fire(&mut self, happened: &Happening) -> Vec<(ConnId, Change, Path)> {
+    pub fn fire(&mut self, happened: &ZnodeEvent) -> Vec<(ConnId, Change, Path)> {
         let mut told = Vec::new();
         let (path, changed) = match happened {
-            Happening::Set(path) => (path, false),
-            Happening::Made(path) | Happening::Gone(path) => (path, true),
+            ZnodeEvent::Set(path) => (path, false),
+            ZnodeEvent::Made(path) | ZnodeEvent::Gone(path) => (path, true),
         };
         let change = match happened {
-            Happening::Made(_) => Change::Created,
-            Happening::Gone(_) => Change::Deleted,
-            Happening::Set(_) => Change::DataChanged,
+            ZnodeEvent::Made(_) => Change::Created,
+            ZnodeEvent::Gone(_) => Change::Deleted,
+            ZnodeEvent::Set(_) => Change::DataChanged,
         };
         let mut tell = |conns: &Set<ConnId>, but: &Set<ConnId>, change, path: &Path| {
             let conns = conns.iter().filter(|conn| !but.contains(conn));
@@ -124,22 +124,22 @@ impl Watches {
 
 /// Returns the connections whose watches of one kind match, including recursive watches on
 /// ancestors. Removes the matching one-time watches.
-fn trigger(kind: &mut Kind, path: &Path, change: Change) -> Set<ConnId> {
+fn trigger(kind: &mut WatchTable, path: &Path, change: Change) -> Set<ConnId> {
     let covers = |above: &Path| {
         let rest = path.as_str().strip_prefix(above.as_str());
         rest.is_some_and(|rest| rest.starts_with('/') || above.as_str() == "/")
     };
-    let hears = |(at, _): &(Path, ConnId), stay: &Stay| match stay {
-        Stay::Below => change != Change::ChildrenChanged && (at == path || covers(at)),
-        Stay::Once | Stay::Long => at == path,
+    let hears = |(at, _): &(Path, ConnId), stay: &WatchMode| match stay {
+        WatchMode::Below => change != Change::ChildrenChanged && (at == path || covers(at)),
+        WatchMode::Once | WatchMode::Long => at == path,
     };
-    let heard: Vec<((Path, ConnId), Stay)> = kind
+    let heard: Vec<((Path, ConnId), WatchMode)> = kind
         .iter()
         .filter(|(key, stay)| hears(key, stay))
         .map(|(key, stay)| (key.clone(), *stay))
         .collect();
     for (key, stay) in &heard {
-        if *stay == Stay::Once {
+        if *stay == WatchMode::Once {
             kind.remove(key);
         }
     }

@@ -27,7 +27,7 @@ pub struct Vote {
 
 /// The sender's state in an election message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum State {
+pub enum ElectionState {
     /// The sender looks for a leader.
     Looking,
     /// The sender follows the server it voted for.
@@ -44,14 +44,14 @@ pub struct Notification {
     /// The election round. Each server counts the elections it takes part in.
     pub round: u32,
     /// Whether the sender is looking, following or leading.
-    pub state: State,
+    pub state: ElectionState,
 }
 
 impl Notification {
     /// Whether both votes name the same leader. If both senders have a leader, its last entry is
     /// ignored (`Vote.equals`).
     fn agrees(&self, other: &Notification) -> bool {
-        if self.state == State::Looking || other.state == State::Looking {
+        if self.state == ElectionState::Looking || other.state == ElectionState::Looking {
             (self.vote, self.round) == (other.vote, other.round)
         } else {
             (self.vote.leader, self.vote.epoch) == (other.vote.leader, other.vote.epoch)
@@ -61,7 +61,7 @@ impl Notification {
 
 /// The recipients of a server's vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Tell {
+pub(crate) enum Recipients {
     Nobody,
     Only(Peer),
     All,
@@ -115,7 +115,7 @@ impl Election {
 
     /// The notification that this server sends.
     pub fn says(&self) -> Notification {
-        Notification { vote: self.proposed, round: self.round, state: State::Looking }
+        Notification { vote: self.proposed, round: self.round, state: ElectionState::Looking }
     }
 
     /// Whether to reply directly. A server that is looking in an earlier round always gets a reply.
@@ -127,12 +127,18 @@ impl Election {
         let missed = heard.round == self.round
             && heard.vote < self.proposed
             && self.votes.get(&from) == Some(heard);
-        heard.state == State::Looking && (heard.round < self.round || missed)
+        heard.state == ElectionState::Looking && (heard.round < self.round || missed)
     }
 
     /// Handles another server's vote.
-    pub fn hear(&mut self, now: Local, from: Peer, heard: Notification) -> (Tell, Option<Elected>) {
-        let answer = if self.answers(from, &heard) { Tell::Only(from) } else { Tell::Nobody };
+    pub fn hear(
+        &mut self,
+        now: Local,
+        from: Peer,
+        heard: Notification,
+    ) -> (Recipients, Option<Elected>) {
+        let answer =
+            if self.answers(from, &heard) { Recipients::Only(from) } else { Recipients::Nobody };
         if self.finalize.is_some() {
             if heard.vote <= self.proposed {
                 self.finalize = Some(now.plus(FINALIZE));
@@ -141,7 +147,7 @@ impl Election {
             self.finalize = None;
         }
         self.repeat = now.plus(self.patience);
-        if heard.state != State::Looking {
+        if heard.state != ElectionState::Looking {
             return (answer, self.join(from, heard));
         }
         if heard.round < self.round {
@@ -160,7 +166,7 @@ impl Election {
         if self.count(&self.votes, &says) {
             self.finalize = Some(now.plus(FINALIZE));
         }
-        (if says == before { answer } else { Tell::All }, None)
+        (if says == before { answer } else { Recipients::All }, None)
     }
 
     fn count(&self, votes: &Table<Peer, Notification>, vote: &Notification) -> bool {
@@ -175,7 +181,7 @@ impl Election {
             if leader == election.me {
                 return heard.round == election.round;
             }
-            votes.get(&leader).is_some_and(|v| v.state == State::Leading)
+            votes.get(&leader).is_some_and(|v| v.state == ElectionState::Leading)
         };
         if heard.round == self.round {
             self.votes.insert(from, heard);
@@ -194,15 +200,15 @@ impl Election {
     }
 
     /// Handles the timer: finalizes the election, or resends the vote after silence.
-    pub fn alarm(&mut self, now: Local) -> (Tell, Option<Elected>) {
+    pub fn alarm(&mut self, now: Local) -> (Recipients, Option<Elected>) {
         if now < self.next_alarm() {
-            return (Tell::Nobody, None);
+            return (Recipients::Nobody, None);
         }
         if self.finalize.is_some() {
-            return (Tell::Nobody, Some(Elected { vote: self.proposed, round: self.round }));
+            return (Recipients::Nobody, Some(Elected { vote: self.proposed, round: self.round }));
         }
         self.patience = Micros(self.patience.0 * 2).min(LONGEST);
         self.repeat = now.plus(self.patience);
-        (Tell::All, None)
+        (Recipients::All, None)
     }
 }

@@ -1,11 +1,11 @@
 //! One server's Zab state machine: takes messages and timers, returns effects.
 
-use super::election::{Elected, Election, Notification, State, Tell, Vote};
+use super::election::{Elected, Election, ElectionState, Notification, Recipients, Vote};
 use super::follower::Following;
 use super::leader::Leading;
 use crate::sim::{Local, Micros, Table};
 use crate::systems::consensus::log::Log;
-use crate::systems::consensus::{Entry, Link, Message, Peer, QuorumPacket, Stamp};
+use crate::systems::consensus::{LeaderLink, LogEntry, Message, Peer, QuorumPacket, Stamp};
 
 /// How long servers wait for one another.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -34,7 +34,7 @@ impl Timing {
 
 /// A server's role in the ensemble.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Role {
+pub enum MemberRole {
     /// The server has no leader, or is not active yet.
     Looking,
     /// The server follows this peer.
@@ -45,19 +45,19 @@ pub enum Role {
 
 /// An action that the member's caller must perform.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Effect<C> {
+pub enum MemberEffect<C> {
     /// Send this message.
     Send(Peer, Message<C>),
     /// Apply this committed entry. Entries come in order, once per process lifetime. A restarted
     /// process applies them again once it knows which logged entries are committed.
-    Commit(Entry<C>),
+    Commit(LogEntry<C>),
     /// The role has changed. A server leads or follows only once it knows all committed entries.
-    Became(Role),
+    Became(MemberRole),
 }
 
 /// The state that all roles share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Own<C> {
+pub(crate) struct MemberState<C> {
     pub me: Peer,
     pub of: u8,
     pub timing: Timing,
@@ -72,7 +72,7 @@ pub(crate) struct Own<C> {
     pub opened: u32,
 
     // Volatile state: lost in a crash.
-    pub role: Role,
+    pub role: MemberRole,
     /// The number of connections opened before this process started.
     before: u32,
     /// The number of applied log entries.
@@ -87,42 +87,42 @@ pub(crate) struct Own<C> {
 }
 
 /// The context of one step: the server's state, the time and the effects so far.
-pub(crate) struct Turn<'a, C> {
-    pub own: &'a mut Own<C>,
+pub(crate) struct StepContext<'a, C> {
+    pub own: &'a mut MemberState<C>,
     pub now: Local,
-    pub effects: Vec<Effect<C>>,
+    pub effects: Vec<MemberEffect<C>>,
 }
 
 /// The state transition after a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Then {
+pub(crate) enum Transition {
     /// Keep the current role.
     Stay,
     /// Look for a leader.
     Look,
 }
 
-impl<C: Clone> Turn<'_, C> {
+impl<C: Clone> StepContext<'_, C> {
     /// Sends a packet on a connection.
-    pub fn say(&mut self, to: Peer, link: Link, packet: QuorumPacket<C>) {
-        self.effects.push(Effect::Send(to, Message::Linked(link, packet)));
+    pub fn say(&mut self, to: Peer, link: LeaderLink, packet: QuorumPacket<C>) {
+        self.effects.push(MemberEffect::Send(to, Message::Linked(link, packet)));
     }
 
     /// Opens a connection to a leader.
-    pub fn open(&mut self, leader: Peer) -> Link {
+    pub fn open(&mut self, leader: Peer) -> LeaderLink {
         self.own.opened += 1;
-        let link = Link { by: self.own.me, number: self.own.opened };
+        let link = LeaderLink { by: self.own.me, number: self.own.opened };
         self.say(leader, link, QuorumPacket::FollowerInfo(self.own.accepted));
         link
     }
 
     /// Marks a peer's connection as closed, so that later packets on it count as stale.
-    pub fn shut(&mut self, link: Link) {
+    pub fn shut(&mut self, link: LeaderLink) {
         self.own.shut.insert(link.by, link.number);
     }
 
     /// Answers a packet on an unknown connection with a close, like a TCP reset (RST).
-    pub fn reset(&mut self, from: Peer, link: Link, packet: &QuorumPacket<C>) {
+    pub fn reset(&mut self, from: Peer, link: LeaderLink, packet: &QuorumPacket<C>) {
         let known = if link.by == self.own.me {
             link.number > self.own.before
         } else {
@@ -138,21 +138,21 @@ impl<C: Clone> Turn<'_, C> {
         for entry in self.own.log.range(self.own.applied, decided) {
             self.own.applied += 1;
             self.own.processed = entry.stamp.max(self.own.processed);
-            self.effects.push(Effect::Commit(entry.clone()));
+            self.effects.push(MemberEffect::Commit(entry.clone()));
         }
     }
 
-    pub fn become_role(&mut self, role: Role) {
+    pub fn become_role(&mut self, role: MemberRole) {
         if self.own.role != role {
             self.own.role = role;
-            self.effects.push(Effect::Became(role));
+            self.effects.push(MemberEffect::Became(role));
         }
     }
 
-    fn tell(&mut self, whom: Tell, what: Notification) {
+    fn tell(&mut self, whom: Recipients, what: Notification) {
         let others = (0..self.own.of).map(Peer).filter(|p| *p != self.own.me);
-        let told = |p: &Peer| whom == Tell::All || whom == Tell::Only(*p);
-        let send = |p| Effect::Send(p, Message::Notification(what));
+        let told = |p: &Peer| whom == Recipients::All || whom == Recipients::Only(*p);
+        let send = |p| MemberEffect::Send(p, Message::Notification(what));
         self.effects.extend(others.filter(told).map(send));
     }
 }
@@ -163,13 +163,13 @@ impl<C: Clone> Turn<'_, C> {
 /// promise.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Member<C> {
-    own: Own<C>,
-    part: Part<C>,
+    own: MemberState<C>,
+    part: RoleState<C>,
 }
 
 /// The server's current mode and its state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-enum Part<C> {
+enum RoleState<C> {
     /// The server is not running.
     Down,
     /// The server will start already established under this leader.
@@ -185,7 +185,7 @@ impl<C: Clone> Member<C> {
     /// A server that has never started, in an ensemble of size `of`.
     pub fn new(me: Peer, of: u8, timing: Timing) -> Member<C> {
         let vote = Vote { epoch: 0, last: Stamp::default(), leader: me };
-        let own = Own {
+        let own = MemberState {
             me,
             of,
             timing,
@@ -193,7 +193,7 @@ impl<C: Clone> Member<C> {
             accepted: 0,
             current: 0,
             opened: 0,
-            role: Role::Looking,
+            role: MemberRole::Looking,
             before: 0,
             applied: 0,
             processed: Stamp::default(),
@@ -201,7 +201,7 @@ impl<C: Clone> Member<C> {
             vote,
             shut: Table::new(),
         };
-        Member { own, part: Part::Down }
+        Member { own, part: RoleState::Down }
     }
 
     /// A server whose ensemble elected its leader before the run. All servers have `log`, fully
@@ -213,7 +213,7 @@ impl<C: Clone> Member<C> {
         me: Peer,
         of: u8,
         leader: Peer,
-        log: Vec<Entry<C>>,
+        log: Vec<LogEntry<C>>,
         timing: Timing,
     ) -> Member<C> {
         let mut member = Member::new(me, of, timing);
@@ -225,13 +225,13 @@ impl<C: Clone> Member<C> {
             (member.own.accepted, member.own.current) = (term, term);
             let last = member.own.log.last();
             (member.own.round, member.own.vote) = (1, Vote { epoch: term, last, leader });
-            member.part = Part::Before(leader);
+            member.part = RoleState::Before(leader);
         }
         member
     }
 
     /// The server's role.
-    pub fn role(&self) -> Role {
+    pub fn role(&self) -> MemberRole {
         self.own.role
     }
 
@@ -274,7 +274,7 @@ impl<C: Clone> Member<C> {
     /// This leader's active followers, excluding itself. Empty on other servers.
     pub fn followers(&self) -> impl Iterator<Item = Peer> {
         let leading = match &self.part {
-            Part::Leading(leading) => Some(leading),
+            RoleState::Leading(leading) => Some(leading),
             _ => None,
         };
         leading.into_iter().flat_map(Leading::followers)
@@ -282,13 +282,13 @@ impl<C: Clone> Member<C> {
 
     /// Whether the server is still in an election.
     pub fn elects(&self) -> bool {
-        matches!(self.part, Part::Looking(_))
+        matches!(self.part, RoleState::Looking(_))
     }
 
     /// For each server by index, whether it has acknowledged this entry. Empty except on a leader.
     pub fn have(&self, stamp: Stamp) -> impl Iterator<Item = bool> {
         let leading = match &self.part {
-            Part::Leading(leading) => Some(leading),
+            RoleState::Leading(leading) => Some(leading),
             _ => None,
         };
         let entries = self.own.log.up_to(stamp);
@@ -296,84 +296,90 @@ impl<C: Clone> Member<C> {
     }
 
     /// A follower's connection to its leader. `None` on other servers.
-    pub fn link(&self) -> Option<Link> {
+    pub fn link(&self) -> Option<LeaderLink> {
         match &self.part {
-            Part::Following(following) if self.own.role != Role::Looking => Some(following.link),
+            RoleState::Following(following) if self.own.role != MemberRole::Looking => {
+                Some(following.link)
+            }
             _ => None,
         }
     }
 
     /// Whether the connection belongs to an active follower of this leader. Packets on other
     /// connections are stale: their sender has abandoned the connection.
-    pub fn is_linked(&self, link: Link) -> bool {
-        matches!(&self.part, Part::Leading(leading) if leading.is_linked(link))
+    pub fn is_linked(&self, link: LeaderLink) -> bool {
+        matches!(&self.part, RoleState::Leading(leading) if leading.is_linked(link))
     }
 
     fn turn(
         &mut self,
         now: Local,
-        act: impl FnOnce(&mut Part<C>, &mut Turn<C>) -> Then,
-    ) -> Vec<Effect<C>> {
-        let mut turn = Turn { own: &mut self.own, now, effects: Vec::new() };
-        if act(&mut self.part, &mut turn) == Then::Look {
+        act: impl FnOnce(&mut RoleState<C>, &mut StepContext<C>) -> Transition,
+    ) -> Vec<MemberEffect<C>> {
+        let mut turn = StepContext { own: &mut self.own, now, effects: Vec::new() };
+        if act(&mut self.part, &mut turn) == Transition::Look {
             self.part = look(&mut turn);
         }
         turn.effects
     }
 
     /// The process starts, for the first time or again.
-    pub fn start(&mut self, now: Local) -> Vec<Effect<C>> {
+    pub fn start(&mut self, now: Local) -> Vec<MemberEffect<C>> {
         self.turn(now, |part, turn| {
             match part {
-                Part::Down if turn.own.of > 1 => return Then::Look,
-                Part::Down => {
+                RoleState::Down if turn.own.of > 1 => return Transition::Look,
+                RoleState::Down => {
                     turn.carry_out(turn.own.log.len());
-                    turn.become_role(Role::Leading);
-                    *part = Part::Alone;
+                    turn.become_role(MemberRole::Leading);
+                    *part = RoleState::Alone;
                 }
-                Part::Before(leader) if *leader == turn.own.me => {
+                RoleState::Before(leader) if *leader == turn.own.me => {
                     turn.own.opened = 1;
-                    *part = Part::Leading(Leading::established(turn));
+                    *part = RoleState::Leading(Leading::established(turn));
                 }
-                Part::Before(leader) => {
+                RoleState::Before(leader) => {
                     let leader = *leader;
                     turn.own.opened = 1;
                     turn.carry_out(turn.own.log.len());
-                    turn.become_role(Role::Following(leader));
-                    *part = Part::Following(Following::established(turn, leader));
+                    turn.become_role(MemberRole::Following(leader));
+                    *part = RoleState::Following(Following::established(turn, leader));
                 }
                 _ => {}
             }
-            Then::Stay
+            Transition::Stay
         })
     }
 
     /// The stamp of the next proposal. Only a leader has one.
     pub fn next(&self) -> Option<Stamp> {
         match &self.part {
-            Part::Alone => Some(self.own.log.last().next()),
-            Part::Leading(leading) if leading.is_established() => Some(leading.next(&self.own)),
+            RoleState::Alone => Some(self.own.log.last().next()),
+            RoleState::Leading(leading) if leading.is_established() => {
+                Some(leading.next(&self.own))
+            }
             _ => None,
         }
     }
 
     /// Proposes an entry with the stamp from [`Member::next`]. If the indexes run out, the entry is
     /// lost. The leader then resigns, so that a new term begins.
-    pub fn propose(&mut self, now: Local, command: C) -> Vec<Effect<C>> {
+    pub fn propose(&mut self, now: Local, command: C) -> Vec<MemberEffect<C>> {
         self.turn(now, |part, turn| match part {
-            Part::Alone => {
+            RoleState::Alone => {
                 let stamp = turn.own.log.last().next();
-                turn.own.log.push(Entry { stamp, command });
+                turn.own.log.push(LogEntry { stamp, command });
                 turn.carry_out(turn.own.log.len());
-                Then::Stay
+                Transition::Stay
             }
-            Part::Leading(leading) if leading.is_established() => leading.propose(turn, command),
-            _ => Then::Stay,
+            RoleState::Leading(leading) if leading.is_established() => {
+                leading.propose(turn, command)
+            }
+            _ => Transition::Stay,
         })
     }
 
     /// Handles a message from another server.
-    pub fn receive(&mut self, now: Local, from: Peer, message: Message<C>) -> Vec<Effect<C>> {
+    pub fn receive(&mut self, now: Local, from: Peer, message: Message<C>) -> Vec<MemberEffect<C>> {
         self.turn(now, |part, turn| match message {
             Message::Notification(heard) => vote(part, turn, from, heard),
             Message::Linked(link, packet) => linked(part, turn, from, link, packet),
@@ -381,46 +387,46 @@ impl<C: Clone> Member<C> {
     }
 
     /// The connection to another server is gone.
-    pub fn lost(&mut self, now: Local, peer: Peer) -> Vec<Effect<C>> {
+    pub fn lost(&mut self, now: Local, peer: Peer) -> Vec<MemberEffect<C>> {
         self.turn(now, |part, turn| {
             match part {
-                Part::Following(f) if f.leader == peer => return f.refused(turn),
-                Part::Leading(leading) => leading.lose(turn, peer),
+                RoleState::Following(f) if f.leader == peer => return f.refused(turn),
+                RoleState::Leading(leading) => leading.lose(turn, peer),
                 _ => {}
             }
-            Then::Stay
+            Transition::Stay
         })
     }
 
     /// When [`Member::alarm`] is to be called, on the process's monotonic clock.
     pub fn next_alarm(&self) -> Option<Local> {
         match &self.part {
-            Part::Down | Part::Before(_) | Part::Alone => None,
-            Part::Looking(election) => Some(election.next_alarm()),
-            Part::Following(following) => Some(following.next_alarm()),
-            Part::Leading(leading) => Some(leading.next_alarm(&self.own)),
+            RoleState::Down | RoleState::Before(_) | RoleState::Alone => None,
+            RoleState::Looking(election) => Some(election.next_alarm()),
+            RoleState::Following(following) => Some(following.next_alarm()),
+            RoleState::Leading(leading) => Some(leading.next_alarm(&self.own)),
         }
     }
 
     /// Handles the timer. An early call does nothing.
-    pub fn alarm(&mut self, now: Local) -> Vec<Effect<C>> {
+    pub fn alarm(&mut self, now: Local) -> Vec<MemberEffect<C>> {
         self.turn(now, |part, turn| match part {
-            Part::Looking(election) => {
+            RoleState::Looking(election) => {
                 let (whom, elected) = election.alarm(turn.now);
                 turn.tell(whom, election.says());
                 settle(part, turn, elected)
             }
-            Part::Following(following) => following.alarm(turn),
-            Part::Leading(leading) => leading.alarm(turn),
-            _ => Then::Stay,
+            RoleState::Following(following) => following.alarm(turn),
+            RoleState::Leading(leading) => leading.alarm(turn),
+            _ => Transition::Stay,
         })
     }
 
     /// Crashes the process. Only the durable state survives.
     pub fn crash(&mut self) {
         let own = &mut self.own;
-        self.part = Part::Down;
-        (own.role, own.round, own.before) = (Role::Looking, 0, own.opened);
+        self.part = RoleState::Down;
+        (own.role, own.round, own.before) = (MemberRole::Looking, 0, own.opened);
         (own.applied, own.processed, own.shut) = (0, Stamp::default(), Table::new());
         own.vote = Vote { epoch: own.current, last: own.log.last(), leader: own.me };
     }
@@ -428,64 +434,73 @@ impl<C: Clone> Member<C> {
 
 /// Starts an election. The vote carries the last logged entry, or the start of a later term this
 /// server led (`QuorumPeer.getLastLoggedZxid`).
-fn look<C: Clone>(turn: &mut Turn<C>) -> Part<C> {
-    turn.become_role(Role::Looking);
+fn look<C: Clone>(turn: &mut StepContext<C>) -> RoleState<C> {
+    turn.become_role(MemberRole::Looking);
     let own = &mut turn.own;
     own.round = own.round.saturating_add(1);
     let last = own.log.last().max(own.processed);
     let vote = Vote { epoch: own.current, last, leader: own.me };
     let election = Election::new(own.of, vote, own.round, turn.now);
-    turn.tell(Tell::All, election.says());
-    Part::Looking(election)
+    turn.tell(Recipients::All, election.says());
+    RoleState::Looking(election)
 }
 
 /// Handles a vote. A server that has a leader names it to servers that are still looking.
-fn vote<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, from: Peer, heard: Notification) -> Then {
+fn vote<C: Clone>(
+    part: &mut RoleState<C>,
+    turn: &mut StepContext<C>,
+    from: Peer,
+    heard: Notification,
+) -> Transition {
     let state = match part {
-        Part::Looking(election) => {
+        RoleState::Looking(election) => {
             let (whom, elected) = election.hear(turn.now, from, heard);
             turn.tell(whom, election.says());
             return settle(part, turn, elected);
         }
-        Part::Following(_) => State::Following,
-        Part::Leading(_) => State::Leading,
-        Part::Down | Part::Before(_) | Part::Alone => return Then::Stay,
+        RoleState::Following(_) => ElectionState::Following,
+        RoleState::Leading(_) => ElectionState::Leading,
+        RoleState::Down | RoleState::Before(_) | RoleState::Alone => return Transition::Stay,
     };
-    if heard.state == State::Looking {
+    if heard.state == ElectionState::Looking {
         let says = Notification { vote: turn.own.vote, round: turn.own.round, state };
-        turn.tell(Tell::Only(from), says);
+        turn.tell(Recipients::Only(from), says);
     }
-    Then::Stay
+    Transition::Stay
 }
 
 /// If the election is over, the server leads or follows.
-fn settle<C: Clone>(part: &mut Part<C>, turn: &mut Turn<C>, elected: Option<Elected>) -> Then {
+fn settle<C: Clone>(
+    part: &mut RoleState<C>,
+    turn: &mut StepContext<C>,
+    elected: Option<Elected>,
+) -> Transition {
     if let Some(Elected { vote, round }) = elected {
         (turn.own.vote, turn.own.round) = (vote, round);
         *part = if vote.leader == turn.own.me {
-            Part::Leading(Leading::begin(turn))
+            RoleState::Leading(Leading::begin(turn))
         } else {
-            Part::Following(Following::begin(turn, vote.leader))
+            RoleState::Following(Following::begin(turn, vote.leader))
         };
     }
-    Then::Stay
+    Transition::Stay
 }
 
 /// Handles a packet on a connection between leader and follower.
 fn linked<C: Clone>(
-    part: &mut Part<C>,
-    turn: &mut Turn<C>,
+    part: &mut RoleState<C>,
+    turn: &mut StepContext<C>,
     from: Peer,
-    link: Link,
+    link: LeaderLink,
     packet: QuorumPacket<C>,
-) -> Then {
+) -> Transition {
     match part {
-        Part::Down | Part::Before(_) => Then::Stay,
-        Part::Following(f) if f.link == link && f.leader == from => f.hear(turn, packet),
-        Part::Leading(leading) if link.by == from => leading.hear(turn, link, packet),
+        RoleState::Down | RoleState::Before(_) => Transition::Stay,
+        RoleState::Following(f) if f.link == link && f.leader == from => f.hear(turn, packet),
+        RoleState::Leading(leading) if link.by == from => leading.hear(turn, link, packet),
         _ => {
             turn.reset(from, link, &packet);
-            Then::Stay
+            Transition::Stay
         }
     }
 }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::election::Notification;
-use crate::systems::consensus::{Entry, Peer, Stamp};
+use crate::systems::consensus::{LogEntry, Peer, Stamp};
 
 /// A connection from a follower to its leader. Each has its own number, so that servers recognise
 /// stale packets from older connections.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Link {
+pub struct LeaderLink {
     /// The follower that opened the connection.
     pub by: Peer,
     /// The connection's number at that follower, from 1.
@@ -21,7 +21,7 @@ pub enum Message<C> {
     /// A vote for the sender's current or proposed leader.
     Notification(Notification),
     /// A packet between a leader and its follower.
-    Linked(Link, QuorumPacket<C>),
+    Linked(LeaderLink, QuorumPacket<C>),
 }
 
 /// A packet between leader and follower, named as in the wire protocol.
@@ -50,14 +50,14 @@ pub enum QuorumPacket<C> {
         /// The last entry that the follower keeps.
         keep: Stamp,
         /// The entries after `keep`.
-        entries: Rc<[Entry<C>]>,
+        entries: Rc<[LogEntry<C>]>,
     },
     /// Ends the synchronisation. The follower must log the entries and adopt this epoch.
     NewLeader(u32),
     /// A majority is in sync, and the follower may serve.
     UpToDate,
     /// The leader proposes an entry.
-    Propose(Entry<C>),
+    Propose(LogEntry<C>),
     /// The follower has logged the entry. The beginning of an epoch acknowledges
     /// [`QuorumPacket::NewLeader`].
     Ack(Stamp),

@@ -4,40 +4,40 @@
 //! the client holds the lock. Otherwise it watches the predecessor and lists again when that znode
 //! is gone. Programs can run the same steps as `enter`, `list`, `watch` and `await`.
 
-use super::options::{Doubting, Naming, Options};
-use super::session::{Handle, Heard};
+use super::options::{ClientOptions, Doubting, Naming};
+use super::session::{Handle, SessionEvent};
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Reason, SessionState, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Waiting};
 use crate::systems::client::{LockClient, Requests, asks};
 use crate::systems::zookeeper::path::Path;
 use crate::systems::zookeeper::request::{Packet, Request, SessionId, Stat};
-use crate::systems::{Body, Desk, Fact, Locks, Piece, Settings, Step};
+use crate::systems::{Body, ClientState, Fact, LockStep, Locks, Piece, Settings};
 
 /// A program's lock instruction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Word {
+pub(crate) enum LockInstruction {
     Acquire,
-    Step(Step),
+    Step(LockStep),
     Renew,
     Release,
 }
 
-impl Word {
+impl LockInstruction {
     const fn verb(self) -> &'static str {
         match self {
-            Word::Acquire => "acquire",
-            Word::Step(step) => step.word(),
-            Word::Renew => "renew",
-            Word::Release => "release",
+            LockInstruction::Acquire => "acquire",
+            LockInstruction::Step(step) => step.word(),
+            LockInstruction::Renew => "renew",
+            LockInstruction::Release => "release",
         }
     }
 }
 
 /// A running instruction, with its task and lock.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Turn {
+pub(crate) struct LockAttempt {
     pub(crate) id: u64,
-    pub(crate) word: Word,
+    pub(crate) word: LockInstruction,
     pub(crate) task: usize,
     pub(crate) lock: LockId,
     /// The request whose timeout ends the instruction.
@@ -48,7 +48,7 @@ pub(crate) struct Turn {
 
 /// The purpose of a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Aim {
+pub(crate) enum RequestPurpose {
     /// Create the client's znode.
     Create,
     /// Create the missing parent.
@@ -75,16 +75,16 @@ pub(crate) enum Aim {
 
 /// A request that waits for its answer, or for a connection.
 #[derive(Clone, Debug)]
-pub(crate) struct Open {
+pub(crate) struct PendingRequest {
     /// The id of the waiting instruction, or 0 for a background request.
     pub(crate) turn: u64,
     pub(crate) lock: LockId,
-    pub(crate) aim: Aim,
+    pub(crate) aim: RequestPurpose,
 }
 
 /// A znode of this client in a lock's queue.
 #[derive(Clone, Debug)]
-pub(crate) struct Znode {
+pub(crate) struct OwnZnode {
     pub(crate) path: Path,
     /// The owning session.
     pub(crate) session: SessionId,
@@ -96,23 +96,23 @@ pub(crate) struct Znode {
 /// A queue entry that a client retains while it requests the same lock in the other mode. Libraries
 /// use a pair of lock objects. The holder of one keeps its znode while waiting for the other.
 #[derive(Clone, Debug)]
-pub(crate) struct Kept {
+pub(crate) struct RetainedPlace {
     pub(crate) mode: Mode,
-    pub(crate) znode: Znode,
+    pub(crate) znode: OwnZnode,
     /// The client believed that it held the lock through this entry.
     pub(crate) held: bool,
 }
 
 /// A client's place in the queue of one lock.
 #[derive(Clone, Debug)]
-pub(crate) struct Place {
+pub(crate) struct QueueEntry {
     pub(crate) lock: LockId,
     pub(crate) mode: Mode,
     /// The znode's path without the sequence number.
     pub(crate) stem: Path,
-    pub(crate) znode: Option<Znode>,
+    pub(crate) znode: Option<OwnZnode>,
     /// The retained entries, newest last.
-    pub(crate) kept: Vec<Kept>,
+    pub(crate) kept: Vec<RetainedPlace>,
     /// The znode's name prefix, while the client tries to create it.
     pub(crate) letters: Option<String>,
     /// A create got no reply, so an unknown znode may exist.
@@ -131,17 +131,17 @@ pub(crate) struct Place {
 
 /// The library of one client.
 #[derive(Clone, Debug)]
-pub(crate) struct Library {
+pub(crate) struct ZooKeeperClient {
     pub(crate) handle: Handle,
-    pub(crate) options: Options,
+    pub(crate) options: ClientOptions,
     /// The parents of all locks.
     parents: Vec<Path>,
-    pub(crate) places: Vec<Place>,
-    turns: Vec<Turn>,
+    pub(crate) places: Vec<QueueEntry>,
+    turns: Vec<LockAttempt>,
     counted: u64,
-    pub(crate) open: Vec<(u64, Open)>,
+    pub(crate) open: Vec<(u64, PendingRequest)>,
     /// Requests that wait for a connection.
-    parked: Vec<Open>,
+    parked: Vec<PendingRequest>,
     limits: Requests<u64>,
     pub(crate) names: u64,
     /// The outcome of the latest instruction.
@@ -149,10 +149,10 @@ pub(crate) struct Library {
     me: Option<ProcId>,
 }
 
-impl Library {
-    pub(crate) fn new(settings: &Settings, servers: &[ProcId]) -> Library {
-        let options = Options::of(settings);
-        Library {
+impl ZooKeeperClient {
+    pub(crate) fn new(settings: &Settings, servers: &[ProcId]) -> ZooKeeperClient {
+        let options = ClientOptions::of(settings);
+        ZooKeeperClient {
             handle: Handle::new(servers, options),
             options,
             parents: settings.locks().iter().map(|name| Path::of_lock(name)).collect(),
@@ -174,11 +174,11 @@ impl Library {
         known.unwrap_or_else(|| Path::of_lock("lock"))
     }
 
-    pub(crate) fn place(&mut self, lock: LockId) -> &mut Place {
+    pub(crate) fn place(&mut self, lock: LockId) -> &mut QueueEntry {
         let place = self.places.iter().position(|place| place.lock == lock);
         let place = place.unwrap_or_else(|| {
             let stem = self.parent(lock);
-            self.places.push(Place {
+            self.places.push(QueueEntry {
                 lock,
                 mode: Mode::Exclusive,
                 stem,
@@ -197,15 +197,15 @@ impl Library {
         &mut self.places[place]
     }
 
-    pub(crate) fn turn(&self, id: u64) -> Option<Turn> {
+    pub(crate) fn turn(&self, id: u64) -> Option<LockAttempt> {
         self.turns.iter().find(|turn| turn.id == id).copied()
     }
 
     fn begin(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        (task, lock, word): (usize, LockId, Word),
+        desk: &mut ClientState,
+        (task, lock, word): (usize, LockId, LockInstruction),
         within: Option<Micros>,
     ) -> u64 {
         self.counted += 1;
@@ -214,7 +214,7 @@ impl Library {
         if let Some(number) = limit {
             self.limits.add(cx, number, within, id);
         }
-        self.turns.push(Turn { id, word, task, lock, limit, awaits: false });
+        self.turns.push(LockAttempt { id, word, task, lock, limit, awaits: false });
         id
     }
 
@@ -238,8 +238,8 @@ impl Library {
     pub(crate) fn ask(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        open: Open,
+        desk: &mut ClientState,
+        open: PendingRequest,
         request: Request,
         note: Option<Testimony>,
     ) {
@@ -248,7 +248,7 @@ impl Library {
     }
 
     /// Makes an instruction wait for its watch, unless the watch has already fired.
-    pub(crate) fn await_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    pub(crate) fn await_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let place = self.place(turn.lock);
         if std::mem::take(&mut place.fired) {
@@ -259,39 +259,39 @@ impl Library {
         }
     }
 
-    fn woken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
+    fn woken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
         for turn in self.turns.iter_mut().filter(|other| other.id == turn.id) {
             turn.awaits = false;
         }
         match turn.word {
-            Word::Acquire => self.list(cx, desk, turn.id),
+            LockInstruction::Acquire => self.list(cx, desk, turn.id),
             _ => self.finish(cx, turn.id, Outcome::Ok),
         }
     }
 
     /// Handles the session's events.
-    fn hear(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: Vec<Heard>) {
+    fn hear(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, heard: Vec<SessionEvent>) {
         for heard in heard {
             match heard {
-                Heard::Answer(number, reply) => {
+                SessionEvent::Answer(number, reply) => {
                     if let Some(open) = self.take(number) {
                         self.answered(cx, desk, open, &reply);
                     }
                 }
-                Heard::Broken(number) => {
+                SessionEvent::Broken(number) => {
                     if let Some(open) = self.take(number) {
                         self.broken(cx, open);
                     }
                 }
-                Heard::Event(path) => self.fired(cx, desk, Some(&path)),
-                Heard::Connected(fresh) => {
+                SessionEvent::Event(path) => self.fired(cx, desk, Some(&path)),
+                SessionEvent::Connected(fresh) => {
                     let state = if fresh { SessionState::Begun } else { SessionState::Resumed };
                     cx.note(Testimony::Session(state));
                     for open in std::mem::take(&mut self.parked) {
                         self.resume(cx, desk, open);
                     }
                 }
-                Heard::Disconnected => {
+                SessionEvent::Disconnected => {
                     cx.note(Testimony::Session(SessionState::Unsure));
                     if self.options.doubting == Doubting::Disconnected {
                         self.doubt_all(cx, desk);
@@ -300,17 +300,17 @@ impl Library {
                         self.fired(cx, desk, None);
                     }
                 }
-                Heard::Expired => self.expired(cx, desk),
+                SessionEvent::Expired => self.expired(cx, desk),
             }
         }
     }
 
-    fn take(&mut self, number: u64) -> Option<Open> {
+    fn take(&mut self, number: u64) -> Option<PendingRequest> {
         let place = self.open.iter().position(|open| open.0 == number)?;
         Some(self.open.remove(place).1)
     }
 
-    fn doubt_all(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn doubt_all(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         let locks: Vec<LockId> = self.places.iter().map(|place| place.lock).collect();
         for lock in locks {
             desk.doubt(cx, lock, BeliefEnd::Notice);
@@ -319,7 +319,7 @@ impl Library {
 
     /// Wakes the waiters on `path`, so that they check again. `None` means a lost connection and
     /// wakes all waiters.
-    fn fired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, path: Option<&Path>) {
+    fn fired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, path: Option<&Path>) {
         for place in 0..self.places.len() {
             let place = &mut self.places[place];
             let lock = place.lock;
@@ -327,7 +327,7 @@ impl Library {
             if place.watching.take_if(|watching| tells(&watching.0)).is_none() {
                 continue;
             }
-            let waits = |turn: &&Turn| turn.awaits && turn.lock == lock;
+            let waits = |turn: &&LockAttempt| turn.awaits && turn.lock == lock;
             match self.turns.iter().find(waits).copied() {
                 Some(turn) => self.woken(cx, desk, turn),
                 None => self.place(lock).fired = true,
@@ -336,7 +336,7 @@ impl Library {
     }
 
     /// Handles session expiry. All the session's znodes are gone or will be.
-    fn expired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn expired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         cx.note(Testimony::Session(SessionState::Over));
         for place in &mut self.places {
             (place.znode, place.before, place.watching) = (None, None, None);
@@ -346,14 +346,19 @@ impl Library {
         if self.options.doubting != Doubting::Never {
             self.doubt_all(cx, desk);
         }
-        let waiting: Vec<Turn> = self.turns.iter().filter(|turn| turn.awaits).copied().collect();
+        let waiting: Vec<LockAttempt> =
+            self.turns.iter().filter(|turn| turn.awaits).copied().collect();
         for turn in waiting {
             match turn.word {
-                Word::Acquire => {
+                LockInstruction::Acquire => {
                     for turn in self.turns.iter_mut().filter(|other| other.id == turn.id) {
                         turn.awaits = false;
                     }
-                    self.park(Open { turn: turn.id, lock: turn.lock, aim: Aim::Create });
+                    self.park(PendingRequest {
+                        turn: turn.id,
+                        lock: turn.lock,
+                        aim: RequestPurpose::Create,
+                    });
                 }
                 _ => self.lose(cx, turn),
             }
@@ -361,7 +366,7 @@ impl Library {
     }
 
     /// Fails a step whose znode is gone. The program must start over.
-    pub(crate) fn lose(&mut self, cx: &mut Cx<'_, Locks>, turn: Turn) {
+    pub(crate) fn lose(&mut self, cx: &mut Cx<'_, Locks>, turn: LockAttempt) {
         self.told(cx, turn.lock, Outcome::Lost);
         self.finish(cx, turn.id, Outcome::Lost);
     }
@@ -374,12 +379,12 @@ impl Library {
     }
 
     /// Queues a request for retry on the next connection.
-    pub(crate) fn park(&mut self, open: Open) {
+    pub(crate) fn park(&mut self, open: PendingRequest) {
         self.parked.push(open);
     }
 
     /// Leaves the queue when the program's wait times out.
-    fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         self.told(cx, turn.lock, Outcome::Timeout);
         self.finish(cx, id, Outcome::Timeout);
@@ -393,7 +398,7 @@ impl Library {
         if let Some(znode) = znode {
             self.clean(cx, desk, lock, znode.path);
         } else if unsure && self.options.naming != Naming::Plain {
-            self.park(Open { turn: 0, lock, aim: Aim::FindToClean });
+            self.park(PendingRequest { turn: 0, lock, aim: RequestPurpose::FindToClean });
         }
     }
 
@@ -401,15 +406,15 @@ impl Library {
     fn say(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        whose: (usize, LockId, Word),
+        desk: &mut ClientState,
+        whose: (usize, LockId, LockInstruction),
         mode: Mode,
         within: Option<Micros>,
     ) -> Flow {
         let id = self.begin(cx, desk, whose, within);
         let (lock, word) = (whose.1, whose.2);
         match word {
-            Word::Acquire | Word::Step(Step::Enter) => {
+            LockInstruction::Acquire | LockInstruction::Step(LockStep::Enter) => {
                 let place = self.place(lock);
                 place.wants = true;
                 if !place.unsure {
@@ -419,11 +424,11 @@ impl Library {
                 let note = asks(lock, Ask::Acquire, true, within);
                 self.enter(cx, desk, id, mode, note);
             }
-            Word::Step(Step::List) => self.list(cx, desk, id),
-            Word::Step(Step::Watch) => self.watch(cx, desk, id),
-            Word::Step(Step::Await) => self.await_it(cx, desk, id),
-            Word::Renew => self.renew_it(cx, desk, id),
-            Word::Release => self.delete(cx, desk, id),
+            LockInstruction::Step(LockStep::List) => self.list(cx, desk, id),
+            LockInstruction::Step(LockStep::Watch) => self.watch(cx, desk, id),
+            LockInstruction::Step(LockStep::Await) => self.await_it(cx, desk, id),
+            LockInstruction::Renew => self.renew_it(cx, desk, id),
+            LockInstruction::Release => self.delete(cx, desk, id),
         }
         match self.ended.filter(|ended| ended.0 == id) {
             None => self.waiting(cx, word.verb(), within),
@@ -433,63 +438,63 @@ impl Library {
     }
 }
 
-impl LockClient for Library {
+impl LockClient for ZooKeeperClient {
     fn boxed(&self) -> Box<dyn LockClient> {
         Box::new(self.clone())
     }
 
-    fn on_start(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn on_start(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         self.me = Some(cx.me());
         self.handle.open(cx, desk);
     }
 
-    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, _desk: &mut Desk) {
+    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, _desk: &mut ClientState) {
         self.handle.close(cx);
     }
 
     fn acquire(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         mode: Mode,
         within: Option<Micros>,
     ) -> Flow {
-        self.say(cx, desk, (task, lock, Word::Acquire), mode, within)
+        self.say(cx, desk, (task, lock, LockInstruction::Acquire), mode, within)
     }
 
     fn step(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
         mode: Mode,
-        step: Step,
+        step: LockStep,
     ) -> Flow {
         let place = self.place(lock);
         let ready = match step {
-            Step::Enter => true,
-            Step::List if place.znode.is_none() => {
+            LockStep::Enter => true,
+            LockStep::List if place.znode.is_none() => {
                 self.told(cx, lock, Outcome::Lost);
                 return Flow::Done(Outcome::Lost);
             }
-            Step::List => true,
-            Step::Watch => place.before.is_some(),
-            Step::Await => place.watching.is_some() || place.fired,
+            LockStep::List => true,
+            LockStep::Watch => place.before.is_some(),
+            LockStep::Await => place.watching.is_some() || place.fired,
         };
         match step {
             _ if !ready => Flow::Done(Outcome::Refused),
-            Step::Await if std::mem::take(&mut place.fired) => Flow::Done(Outcome::Ok),
-            _ => self.say(cx, desk, (task, lock, Word::Step(step)), mode, None),
+            LockStep::Await if std::mem::take(&mut place.fired) => Flow::Done(Outcome::Ok),
+            _ => self.say(cx, desk, (task, lock, LockInstruction::Step(step)), mode, None),
         }
     }
 
     fn renew(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -498,13 +503,13 @@ impl LockClient for Library {
             desk.doubt(cx, lock, BeliefEnd::Refused);
             return Flow::Done(Outcome::Refused);
         }
-        self.say(cx, desk, (task, lock, Word::Renew), Mode::Exclusive, None)
+        self.say(cx, desk, (task, lock, LockInstruction::Renew), Mode::Exclusive, None)
     }
 
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         task: usize,
         lock: LockId,
     ) -> Flow {
@@ -516,13 +521,13 @@ impl LockClient for Library {
             cx.note(Testimony::Refuse(lock, cx.me(), Ask::Release, Reason::Nothing));
             return Flow::Done(Outcome::Refused);
         }
-        self.say(cx, desk, (task, lock, Word::Release), Mode::Exclusive, None)
+        self.say(cx, desk, (task, lock, LockInstruction::Release), Mode::Exclusive, None)
     }
 
     fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         (_, conn): (ProcId, ConnId),
         body: &Body,
     ) {
@@ -530,7 +535,7 @@ impl LockClient for Library {
         self.hear(cx, desk, heard);
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, request: u64) {
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
         if let Some(heard) = self.handle.on_timer(cx, desk, request) {
             self.hear(cx, desk, heard);
         } else if let Some(turn) = self.limits.take(cx, request) {
@@ -538,7 +543,13 @@ impl LockClient for Library {
         }
     }
 
-    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, peer: ProcId, conn: ConnId) {
+    fn on_closed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        peer: ProcId,
+        conn: ConnId,
+    ) {
         let heard = self.handle.on_closed(cx, desk, (peer, conn));
         self.hear(cx, desk, heard);
     }
@@ -551,7 +562,7 @@ impl LockClient for Library {
 
     fn task_told(&self, body: &Body) -> Option<usize> {
         let Some(Packet::Event(_, path)) = body.get::<Packet>() else { return None };
-        let watches = |place: &&Place| place.watching.as_ref().is_some_and(|w| w.0 == *path);
+        let watches = |place: &&QueueEntry| place.watching.as_ref().is_some_and(|w| w.0 == *path);
         let lock = self.places.iter().find(watches)?.lock;
         let turn = self.turns.iter().find(|turn| turn.awaits && turn.lock == lock)?;
         Some(turn.task)
@@ -567,7 +578,7 @@ impl LockClient for Library {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.options = Options::of(settings);
+        self.options = ClientOptions::of(settings);
         self.handle.configure(self.options);
     }
 

@@ -2,7 +2,10 @@
 
 use std::rc::Rc;
 
-use super::lock::{Aim, Kept, Library, Open, Turn, Word, Znode};
+use super::lock::{
+    LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
+    ZooKeeperClient,
+};
 use super::options::{Adopting, Naming, TokenOf, Watching};
 use super::queue::{before, stem};
 use crate::judge::{Ask, Grant, LockId, Mode, Testimony, Token, TruthEnd};
@@ -10,14 +13,14 @@ use crate::sim::{Cx, Micros, Outcome, Purpose};
 use crate::systems::client::{asks, refused};
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::request::{Code, CreateMode, Reply, Request, SessionId, Stat};
-use crate::systems::{Desk, Locks, Step};
+use crate::systems::{ClientState, LockStep, Locks};
 
-impl Library {
+impl ZooKeeperClient {
     /// Joins the queue. Reuses this session's znode if there is one.
     pub(crate) fn enter(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         id: u64,
         mode: Mode,
         note: Option<Testimony>,
@@ -37,7 +40,7 @@ impl Library {
 
     /// Switches the lock mode and retains the current znode. The client then creates another znode,
     /// or reuses a retained one.
-    fn change_mode(&mut self, desk: &Desk, lock: LockId, mode: Mode) {
+    fn change_mode(&mut self, desk: &ClientState, lock: LockId, mode: Mode) {
         let held = desk.believes(lock);
         let session = self.handle.session();
         let place = self.place(lock);
@@ -50,7 +53,7 @@ impl Library {
         if let Some(znode) = std::mem::replace(&mut place.znode, earlier)
             && Some(znode.session) == session
         {
-            place.kept.push(Kept { mode: before, znode, held });
+            place.kept.push(RetainedPlace { mode: before, znode, held });
         }
     }
 
@@ -59,7 +62,7 @@ impl Library {
     fn create(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         id: u64,
         note: Option<Testimony>,
     ) {
@@ -71,14 +74,18 @@ impl Library {
             {
                 cx.note(note);
             }
-            return self.find(cx, desk, id, Aim::Find);
+            return self.find(cx, desk, id, RequestPurpose::Find);
         }
         if naming == Naming::Session && self.handle.session().is_none() {
             // The name needs a session id.
             if let Some(note) = note {
                 cx.note(note);
             }
-            return self.park(Open { turn: id, lock: turn.lock, aim: Aim::Create });
+            return self.park(PendingRequest {
+                turn: id,
+                lock: turn.lock,
+                aim: RequestPurpose::Create,
+            });
         }
         let kept = self.place(turn.lock).letters.take();
         let first = kept.unwrap_or_else(|| self.first_part(cx));
@@ -92,7 +99,7 @@ impl Library {
         let stat = matches!(self.options.token, TokenOf::Czxid | TokenOf::Version | TokenOf::Mzxid);
         let mode = CreateMode::EphemeralSequential;
         let request = Request::Create { path, data: "".into(), mode, stat };
-        let open = Open { turn: id, lock: turn.lock, aim: Aim::Create };
+        let open = PendingRequest { turn: id, lock: turn.lock, aim: RequestPurpose::Create };
         self.ask(cx, desk, open, request, note);
     }
 
@@ -121,18 +128,24 @@ impl Library {
         }
     }
 
-    fn find(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64, aim: Aim) {
+    fn find(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        id: u64,
+        aim: RequestPurpose,
+    ) {
         let Some(turn) = self.turn(id) else { return };
         let lock = turn.lock;
         let request = Request::GetChildren { path: self.parent(lock), watch: false, stat: false };
         let note = asks(lock, Ask::Find, true, None);
-        self.ask(cx, desk, Open { turn: id, lock, aim }, request, note);
+        self.ask(cx, desk, PendingRequest { turn: id, lock, aim }, request, note);
     }
 
     /// Continues once the client's znode is in the queue.
-    fn entered(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
+    fn entered(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
         match turn.word {
-            Word::Acquire => self.list(cx, desk, turn.id),
+            LockInstruction::Acquire => self.list(cx, desk, turn.id),
             _ => {
                 cx.note(Testimony::Answer(turn.lock, Ask::Enter, Outcome::Ok));
                 self.finish(cx, turn.id, Outcome::Ok);
@@ -141,7 +154,7 @@ impl Library {
     }
 
     /// Lists the queue without a watch. A watch here would wake the client on every change.
-    pub(crate) fn list(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    pub(crate) fn list(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let (lock, session) = (turn.lock, self.handle.session());
         let place = self.place(lock);
@@ -152,14 +165,20 @@ impl Library {
         let stat = matches!(self.options.token, TokenOf::Cversion | TokenOf::Pzxid);
         let request = Request::GetChildren { path: self.parent(lock), watch: false, stat };
         let note = asks(lock, Ask::List, true, None);
-        self.ask(cx, desk, Open { turn: id, lock, aim: Aim::List }, request, note);
+        self.ask(
+            cx,
+            desk,
+            PendingRequest { turn: id, lock, aim: RequestPurpose::List },
+            request,
+            note,
+        );
     }
 
     /// Handles the loss of the client's znode. `acquire` creates another, and a single step reports
     /// the loss.
-    fn gone(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
+    fn gone(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
         match turn.word {
-            Word::Acquire => {
+            LockInstruction::Acquire => {
                 // Start over with a new prefix, as Curator's `LockInternals` does.
                 self.place(turn.lock).letters = None;
                 let note = asks(turn.lock, Ask::Acquire, false, None);
@@ -170,48 +189,60 @@ impl Library {
     }
 
     /// Sets a watch to learn when the blocking znode is gone.
-    pub(crate) fn watch(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    pub(crate) fn watch(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let (lock, parent) = (turn.lock, self.parent(turn.lock));
         let Some(path) = self.place(lock).before.clone() else { return };
         let (aim, request) = match self.options.watching {
             Watching::Parent => {
                 let request = Request::GetChildren { path: parent, watch: true, stat: false };
-                (Aim::WatchAll, request)
+                (RequestPurpose::WatchAll, request)
             }
-            _ => (Aim::Watch, Request::Exists { path, watch: true }),
+            _ => (RequestPurpose::Watch, Request::Exists { path, watch: true }),
         };
         let note = asks(lock, self.options.watching.asked(), true, None);
-        self.ask(cx, desk, Open { turn: id, lock, aim }, request, note);
+        self.ask(cx, desk, PendingRequest { turn: id, lock, aim }, request, note);
     }
 
     /// Checks that the client's znode still exists.
-    pub(crate) fn renew_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    pub(crate) fn renew_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         let Some(path) = self.place(turn.lock).znode.as_ref().map(|z| z.path.clone()) else {
             return;
         };
         let (lock, note) = (turn.lock, asks(turn.lock, Ask::Renew, true, None));
-        let open = Open { turn: id, lock, aim: Aim::Renew };
+        let open = PendingRequest { turn: id, lock, aim: RequestPurpose::Renew };
         self.ask(cx, desk, open, Request::Exists { path, watch: false }, note);
     }
 
     /// Deletes the client's znode to leave the queue.
-    pub(crate) fn delete(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, id: u64) {
+    pub(crate) fn delete(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
         let Some(turn) = self.turn(id) else { return };
         self.delete_again(cx, desk, turn, true);
     }
 
-    fn delete_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, first: bool) {
+    fn delete_again(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        first: bool,
+    ) {
         let Some(path) = self.place(turn.lock).znode.as_ref().map(|z| z.path.clone()) else {
             return self.released(cx, desk, turn, Outcome::Refused);
         };
         let (lock, note) = (turn.lock, asks(turn.lock, Ask::Release, first, None));
-        let open = Open { turn: turn.id, lock, aim: Aim::Delete };
+        let open = PendingRequest { turn: turn.id, lock, aim: RequestPurpose::Delete };
         self.ask(cx, desk, open, Request::Delete { path, version: None }, note);
     }
 
-    fn released(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, outcome: Outcome) {
+    fn released(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        outcome: Outcome,
+    ) {
         let place = self.place(turn.lock);
         (place.znode, place.before, place.watching) = (None, None, None);
         place.fired = false;
@@ -229,18 +260,24 @@ impl Library {
     pub(crate) fn clean(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         lock: LockId,
         path: Path,
     ) {
-        let open = Open { turn: 0, lock, aim: Aim::Clean(path.clone()) };
+        let open = PendingRequest { turn: 0, lock, aim: RequestPurpose::Clean(path.clone()) };
         self.ask(cx, desk, open, Request::Delete { path, version: None }, None);
     }
 
-    fn tidy(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, lock: LockId) {
+    fn tidy(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, lock: LockId) {
         if self.options.deletes_parent {
             let request = Request::Delete { path: self.parent(lock), version: None };
-            self.ask(cx, desk, Open { turn: 0, lock, aim: Aim::Tidy }, request, None);
+            self.ask(
+                cx,
+                desk,
+                PendingRequest { turn: 0, lock, aim: RequestPurpose::Tidy },
+                request,
+                None,
+            );
         }
     }
 
@@ -248,18 +285,18 @@ impl Library {
     pub(crate) fn answered(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        open: Open,
+        desk: &mut ClientState,
+        open: PendingRequest,
         reply: &Reply,
     ) {
         match (open.aim, reply) {
-            (Aim::Clean(_), _) => self.tidy(cx, desk, open.lock),
-            (Aim::FindToClean, Reply::Children(names, _)) => {
+            (RequestPurpose::Clean(_), _) => self.tidy(cx, desk, open.lock),
+            (RequestPurpose::FindToClean, Reply::Children(names, _)) => {
                 if let Some(path) = self.found(open.lock, names) {
                     self.clean(cx, desk, open.lock, path);
                 }
             }
-            (Aim::Create, Reply::Created(path, books)) => {
+            (RequestPurpose::Create, Reply::Created(path, books)) => {
                 self.created(cx, desk, (open.turn, open.lock), path, *books);
             }
             (aim, reply) => {
@@ -274,68 +311,72 @@ impl Library {
     fn answer(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        turn: Turn,
-        aim: Aim,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        aim: RequestPurpose,
         reply: &Reply,
     ) {
         let lock = turn.lock;
         match (aim, reply) {
-            (Aim::Create, Reply::Error(Code::NoNode)) => {
+            (RequestPurpose::Create, Reply::Error(Code::NoNode)) => {
                 let path = self.parent(lock);
                 let mode = CreateMode::Persistent;
                 let request = Request::Create { path, data: "".into(), mode, stat: false };
-                let open = Open { turn: turn.id, lock, aim: Aim::Parent };
+                let open = PendingRequest { turn: turn.id, lock, aim: RequestPurpose::Parent };
                 self.ask(cx, desk, open, request, None);
             }
-            (Aim::Create, _) => {
+            (RequestPurpose::Create, _) => {
                 self.told(cx, lock, Outcome::Refused);
                 self.finish(cx, turn.id, Outcome::Refused);
             }
-            (Aim::Parent, _) => {
+            (RequestPurpose::Parent, _) => {
                 self.create(cx, desk, turn.id, asks(lock, Ask::Acquire, false, None))
             }
-            (Aim::Find, reply) => self.looked(cx, desk, turn, reply),
-            (Aim::Owner(path), Reply::Stat(stat)) => self.adopt(cx, desk, turn, path, *stat),
-            (Aim::Owner(_), _) => self.anew(cx, desk, turn),
-            (Aim::Books, Reply::Stat(stat)) => {
+            (RequestPurpose::Find, reply) => self.looked(cx, desk, turn, reply),
+            (RequestPurpose::Owner(path), Reply::Stat(stat)) => {
+                self.adopt(cx, desk, turn, path, *stat)
+            }
+            (RequestPurpose::Owner(_), _) => self.anew(cx, desk, turn),
+            (RequestPurpose::Books, Reply::Stat(stat)) => {
                 cx.note(Testimony::Answer(lock, Ask::Token, Outcome::Ok));
                 if let Some(znode) = &mut self.place(lock).znode {
                     znode.books = Some(*stat);
                 }
                 self.hold(cx, desk, turn);
             }
-            (Aim::Books, _) => {
+            (RequestPurpose::Books, _) => {
                 cx.note(Testimony::Answer(lock, Ask::Token, Outcome::Refused));
                 self.gone(cx, desk, turn);
             }
-            (Aim::List, Reply::Children(names, books)) => {
+            (RequestPurpose::List, Reply::Children(names, books)) => {
                 self.place(lock).parent = *books;
                 self.listed(cx, desk, turn, names);
             }
-            (Aim::List, _) => self.gone(cx, desk, turn),
-            (Aim::Watch | Aim::WatchAll, reply) => self.set(cx, desk, turn, reply),
-            (Aim::Renew, Reply::Stat(stat)) if stat.owner == self.handle.session() => {
+            (RequestPurpose::List, _) => self.gone(cx, desk, turn),
+            (RequestPurpose::Watch | RequestPurpose::WatchAll, reply) => {
+                self.set(cx, desk, turn, reply)
+            }
+            (RequestPurpose::Renew, Reply::Stat(stat)) if stat.owner == self.handle.session() => {
                 cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Ok));
                 self.finish(cx, turn.id, Outcome::Ok);
             }
-            (Aim::Renew, _) => {
+            (RequestPurpose::Renew, _) => {
                 self.place(lock).znode = None;
                 refused(cx, desk, turn.task, lock, Ask::Renew);
                 self.finish(cx, turn.id, Outcome::Refused);
             }
-            (Aim::Delete, reply) => {
+            (RequestPurpose::Delete, reply) => {
                 let done = if *reply == Reply::Done { Outcome::Ok } else { Outcome::Refused };
                 self.released(cx, desk, turn, done);
             }
-            (Aim::Clean(_) | Aim::FindToClean | Aim::Tidy, _) => {}
+            (RequestPurpose::Clean(_) | RequestPurpose::FindToClean | RequestPurpose::Tidy, _) => {}
         }
     }
 
     fn created(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         (id, lock): (u64, LockId),
         path: &Path,
         books: Option<Stat>,
@@ -345,11 +386,11 @@ impl Library {
             return self.clean(cx, desk, lock, path.clone());
         };
         let Some(session) = self.handle.session() else { return };
-        self.own(turn.lock, Znode { path: path.clone(), session, books, strange: false });
+        self.own(turn.lock, OwnZnode { path: path.clone(), session, books, strange: false });
         self.entered(cx, desk, turn);
     }
 
-    fn own(&mut self, lock: LockId, znode: Znode) {
+    fn own(&mut self, lock: LockId, znode: OwnZnode) {
         let place = self.place(lock);
         place.unsure = false;
         place.znode = Some(znode);
@@ -362,7 +403,13 @@ impl Library {
         Some(self.parent(lock).child(name))
     }
 
-    fn looked(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, reply: &Reply) {
+    fn looked(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        reply: &Reply,
+    ) {
         let names = if let Reply::Children(names, _) = reply { &names[..] } else { &[] };
         let found = self.found(turn.lock, names);
         let outcome = if found.is_some() { Outcome::Ok } else { Outcome::Refused };
@@ -373,19 +420,20 @@ impl Library {
             Some(path) if self.options.adopting != Adopting::OwnSession => {
                 if let Some(session) = self.handle.session() {
                     let strange = self.options.adopting == Adopting::AsAnothers;
-                    self.own(lock, Znode { path, session, books: None, strange });
+                    self.own(lock, OwnZnode { path, session, books: None, strange });
                     self.entered(cx, desk, turn);
                 }
             }
             Some(path) => {
-                let open = Open { turn: id, lock, aim: Aim::Owner(path.clone()) };
+                let open =
+                    PendingRequest { turn: id, lock, aim: RequestPurpose::Owner(path.clone()) };
                 self.ask(cx, desk, open, Request::Exists { path, watch: false }, None);
             }
         }
     }
 
     /// Retries the create, because the unanswered one left no znode.
-    fn anew(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
+    fn anew(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
         self.place(turn.lock).unsure = false;
         self.create(cx, desk, turn.id, asks(turn.lock, Ask::Acquire, false, None));
     }
@@ -395,14 +443,14 @@ impl Library {
     fn adopt(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
-        turn: Turn,
+        desk: &mut ClientState,
+        turn: LockAttempt,
         path: Path,
         books: Stat,
     ) {
         match self.handle.session() {
             Some(session) if books.owner == Some(session) => {
-                self.own(turn.lock, Znode { path, session, books: Some(books), strange: false });
+                self.own(turn.lock, OwnZnode { path, session, books: Some(books), strange: false });
                 self.entered(cx, desk, turn);
             }
             _ => {
@@ -412,7 +460,13 @@ impl Library {
         }
     }
 
-    fn listed(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, names: &[Rc<str>]) {
+    fn listed(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        names: &[Rc<str>],
+    ) {
         let lock = turn.lock;
         let Some(line) = self.line(lock, names) else {
             self.place(lock).znode = None;
@@ -425,7 +479,7 @@ impl Library {
         }
         cx.note(Testimony::Answer(lock, Ask::List, Outcome::Refused));
         match turn.word {
-            Word::Acquire => self.watch(cx, desk, turn.id),
+            LockInstruction::Acquire => self.watch(cx, desk, turn.id),
             _ => self.finish(cx, turn.id, Outcome::Refused),
         }
     }
@@ -437,7 +491,7 @@ impl Library {
         let (mine, strange) = place.znode.as_ref().map(|own| (own.path.clone(), own.strange))?;
         let mut line = before(names, mine.name(), options.sorting)?;
         line.extend(strange.then_some(mine.name()));
-        let owns = |kept: &Kept| kept.held && kept.mode == Mode::Exclusive;
+        let owns = |kept: &RetainedPlace| kept.held && kept.mode == Mode::Exclusive;
         if place.mode == Mode::Shared && place.kept.iter().any(owns) {
             // An exclusive holder may also read (Curator's `InterProcessReadWriteLock`). But a
             // writer waits for every reader, including itself.
@@ -453,7 +507,13 @@ impl Library {
     }
 
     /// Handles a watch reply: either the watch is set, or its target is already gone.
-    fn set(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn, reply: &Reply) {
+    fn set(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        turn: LockAttempt,
+        reply: &Reply,
+    ) {
         let lock = turn.lock;
         // The reply to a parent watch lists the current children.
         let first = match reply {
@@ -471,14 +531,14 @@ impl Library {
         }
         cx.note(Testimony::Answer(lock, self.options.watching.asked(), outcome));
         match (turn.word, set) {
-            (Word::Acquire, true) => self.await_it(cx, desk, turn.id),
-            (Word::Acquire, false) => self.list(cx, desk, turn.id),
+            (LockInstruction::Acquire, true) => self.await_it(cx, desk, turn.id),
+            (LockInstruction::Acquire, false) => self.list(cx, desk, turn.id),
             _ => self.finish(cx, turn.id, outcome),
         }
     }
 
     /// Starts the client's belief that it holds the lock, once no znode blocks it.
-    fn hold(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, turn: Turn) {
+    fn hold(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
         let (lock, session) = (turn.lock, self.handle.session());
         let rule = self.options.token;
         let place = self.place(lock);
@@ -488,7 +548,7 @@ impl Library {
         if own && znode.books.is_none() {
             let request = Request::Exists { path: znode.path, watch: false };
             let note = asks(lock, Ask::Token, true, None);
-            let open = Open { turn: turn.id, lock, aim: Aim::Books };
+            let open = PendingRequest { turn: turn.id, lock, aim: RequestPurpose::Books };
             return self.ask(cx, desk, open, request, note);
         }
         if !cx.waits(turn.task) {
@@ -496,7 +556,7 @@ impl Library {
             self.told(cx, lock, Outcome::Closed);
             return self.finish(cx, turn.id, Outcome::Closed);
         }
-        let owns = |kept: &Kept| kept.held && kept.mode == Mode::Exclusive;
+        let owns = |kept: &RetainedPlace| kept.held && kept.mode == Mode::Exclusive;
         if self.place(lock).kept.iter().any(owns) && desk.believes(lock) {
             // The client already holds the lock exclusively and keeps it that way.
             self.told(cx, lock, Outcome::Ok);
@@ -520,34 +580,34 @@ impl Library {
     }
 
     /// Handles a request whose connection broke before the reply.
-    pub(crate) fn broken(&mut self, cx: &mut Cx<'_, Locks>, open: Open) {
+    pub(crate) fn broken(&mut self, cx: &mut Cx<'_, Locks>, open: PendingRequest) {
         let lock = open.lock;
-        if open.aim == Aim::Create {
+        if open.aim == RequestPurpose::Create {
             let lives = self.turn(open.turn).is_some();
             self.place(lock).unsure = lives;
             if !lives && self.options.naming != Naming::Plain {
-                return self.park(Open { aim: Aim::FindToClean, ..open });
+                return self.park(PendingRequest { aim: RequestPurpose::FindToClean, ..open });
             }
         }
         let Some(turn) = self.turn(open.turn) else {
-            if !self.options.releases_once && open.aim != Aim::Tidy {
+            if !self.options.releases_once && open.aim != RequestPurpose::Tidy {
                 self.park(open);
             }
             return;
         };
         let again = match turn.word {
-            Word::Acquire => true,
-            Word::Release => !self.options.releases_once,
+            LockInstruction::Acquire => true,
+            LockInstruction::Release => !self.options.releases_once,
             _ => false,
         };
         if again {
             return self.park(open);
         }
         let ask = match turn.word {
-            Word::Release => Ask::Release,
-            Word::Renew => Ask::Renew,
-            Word::Step(Step::List) => Ask::List,
-            Word::Step(Step::Watch) => self.options.watching.asked(),
+            LockInstruction::Release => Ask::Release,
+            LockInstruction::Renew => Ask::Renew,
+            LockInstruction::Step(LockStep::List) => Ask::List,
+            LockInstruction::Step(LockStep::Watch) => self.options.watching.asked(),
             _ => Ask::Enter,
         };
         match ask {
@@ -568,21 +628,32 @@ impl Library {
     }
 
     /// Retries a pending request after a reconnect.
-    pub(crate) fn resume(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, open: Open) {
+    pub(crate) fn resume(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        open: PendingRequest,
+    ) {
         let (lock, id) = (open.lock, open.turn);
         match (open.aim, self.turn(id)) {
-            (Aim::Clean(path), _) => self.clean(cx, desk, lock, path),
-            (Aim::FindToClean, _) => {
+            (RequestPurpose::Clean(path), _) => self.clean(cx, desk, lock, path),
+            (RequestPurpose::FindToClean, _) => {
                 let path = self.parent(lock);
                 let request = Request::GetChildren { path, watch: false, stat: false };
-                let open = Open { turn: 0, lock, aim: Aim::FindToClean };
+                let open = PendingRequest { turn: 0, lock, aim: RequestPurpose::FindToClean };
                 self.ask(cx, desk, open, request, None);
             }
             (_, None) => {}
-            (Aim::Create | Aim::Parent | Aim::Find | Aim::Owner(_), Some(_)) => {
+            (
+                RequestPurpose::Create
+                | RequestPurpose::Parent
+                | RequestPurpose::Find
+                | RequestPurpose::Owner(_),
+                Some(_),
+            ) => {
                 self.create(cx, desk, id, asks(lock, Ask::Acquire, false, None));
             }
-            (Aim::Delete, Some(turn)) => self.delete_again(cx, desk, turn, false),
+            (RequestPurpose::Delete, Some(turn)) => self.delete_again(cx, desk, turn, false),
             _ => self.list(cx, desk, id),
         }
     }
@@ -591,7 +662,7 @@ impl Library {
 /// The token that the client sends to the resource.
 fn shown(
     rule: TokenOf,
-    znode: &Znode,
+    znode: &OwnZnode,
     parent: Option<Stat>,
     session: Option<SessionId>,
 ) -> Option<Token> {

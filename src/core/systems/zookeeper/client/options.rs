@@ -2,7 +2,7 @@
 
 use crate::judge::Ask;
 use crate::sim::Micros;
-use crate::systems::{Kind, Settings, Spec};
+use crate::systems::{Setting, SettingKind, Settings};
 
 /// The znode that a waiter watches.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -96,7 +96,7 @@ pub(crate) enum TokenOf {
 
 /// All client options.
 #[derive(Clone, Copy, Default, Debug)]
-pub(crate) struct Options {
+pub(crate) struct ClientOptions {
     pub(crate) watching: Watching,
     pub(crate) naming: Naming,
     pub(crate) sorting: Sorting,
@@ -117,10 +117,10 @@ pub(crate) struct Options {
     pub(crate) expires_itself: bool,
 }
 
-impl Options {
-    pub(crate) fn of(settings: &Settings) -> Options {
+impl ClientOptions {
+    pub(crate) fn of(settings: &Settings) -> ClientOptions {
         let word = |key| settings.word(key);
-        Options {
+        ClientOptions {
             watching: match word("lock.watch") {
                 "parent" => Watching::Parent,
                 "lowest" => Watching::Lowest,
@@ -166,67 +166,67 @@ impl Options {
 }
 
 /// The settings of a client, beside those of the servers.
-pub const CLIENT_SETTINGS: &[Spec] = &[
-    Spec {
+pub const CLIENT_SETTINGS: &[Setting] = &[
+    Setting {
         key: "zookeeper.profile",
-        kind: Kind::Choice(crate::systems::zookeeper::presets::WORDS),
+        kind: SettingKind::Choice(crate::systems::zookeeper::presets::WORDS),
         default: "by-the-book",
         about: "Which client library it is. It sets `lock.watch`, `lock.name`, `lock.sort`, \
                 `lock.disconnected`, `lock.adopt` and `lock.release`; what a scenario sets beside it \
                 holds.",
     },
-    Spec {
+    Setting {
         key: "session.timeout",
-        kind: Kind::Term,
+        kind: SettingKind::Term,
         default: "10s",
         about: "For how long a client asks the servers to keep its session without hearing of it. They \
                 grant between 2 and 20 of their ticks.",
     },
-    Spec {
+    Setting {
         key: "session.backoff",
-        kind: Kind::Span,
+        kind: SettingKind::Span,
         default: "1s",
         about: "The most that a client waits before it turns to the next server, drawn anew each time. Before \
                 it turns again to the one that it was connected to last, it waits as long once more.",
     },
-    Spec {
+    Setting {
         key: "lock.watch",
-        kind: Kind::Choice(&["predecessor", "parent", "lowest"]),
+        kind: SettingKind::Choice(&["predecessor", "parent", "lowest"]),
         default: "predecessor",
         about: "What a waiter watches: the znode before its own; the parent of all of them, which wakes \
                 every waiter each time; the first of them, which wakes every waiter when it goes.",
     },
-    Spec {
+    Setting {
         key: "lock.name",
-        kind: Kind::Choice(&["guid", "plain", "session"]),
+        kind: SettingKind::Choice(&["guid", "plain", "session"]),
         default: "guid",
         about: "What stands before the number in a znode’s name: letters of which there are no others, \
                 by which a client finds it again when it lost the answer; nothing; the session’s number.",
     },
-    Spec {
+    Setting {
         key: "lock.sort",
-        kind: Kind::Choice(&["number", "name", "digits"]),
+        kind: SettingKind::Choice(&["number", "name", "digits"]),
         default: "number",
         about: "In which order a client reads the queue: by the number behind each name; by the whole \
                 name, which whatever stands in front decides; by the number as text.",
     },
-    Spec {
+    Setting {
         key: "lock.disconnected",
-        kind: Kind::Choice(&["stop", "wait", "ignore"]),
+        kind: SettingKind::Choice(&["stop", "wait", "ignore"]),
         default: "stop",
         about: "When a holder stops believing: when its connection is lost; when it hears that its \
                 session is over; at its release, whatever it hears.",
     },
-    Spec {
+    Setting {
         key: "lock.rewatch",
-        kind: Kind::Choice(&["again", "forget"]),
+        kind: SettingKind::Choice(&["again", "forget"]),
         default: "again",
         about: "What becomes of a client’s watches when its connection breaks: whoever waits is told, and \
                 looks again, and on the next connection they are set again; they are forgotten.",
     },
-    Spec {
+    Setting {
         key: "lock.token",
-        kind: Kind::Choice(&[
+        kind: SettingKind::Choice(&[
             "czxid", "sequence", "version", "mzxid", "cversion", "pzxid", "session",
         ]),
         default: "czxid",
@@ -234,24 +234,24 @@ pub const CLIENT_SETTINGS: &[Spec] = &[
                 its name; how often its data was set; the transaction that last did; how often a child of \
                 the parent came or went; the transaction in which one last did; its session.",
     },
-    Spec {
+    Setting {
         key: "lock.parent",
-        kind: Kind::Choice(&["keep", "delete"]),
+        kind: SettingKind::Choice(&["keep", "delete"]),
         default: "keep",
         about: "What becomes of a lock’s parent that is empty after a release: it stays; the releaser \
                 deletes it, and the next client makes it anew, with numbers from 0.",
     },
-    Spec {
+    Setting {
         key: "lock.adopt",
-        kind: Kind::Choice(&["own-session", "any", "as-anothers"]),
+        kind: SettingKind::Choice(&["own-session", "any", "as-anothers"]),
         default: "own-session",
         about: "Which znode with its own letters a client takes for its own: one of its present session; \
                 any, also that of a session which is over; any, and then it waits for it as if it was \
                 another’s.",
     },
-    Spec {
+    Setting {
         key: "lock.release",
-        kind: Kind::Choice(&["again", "once"]),
+        kind: SettingKind::Choice(&["again", "once"]),
         default: "again",
         about: "What a client does about a release whose answer was lost with the connection: it sends \
                 it again; nothing.",

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::options::Options;
+use super::options::ClientOptions;
 use crate::judge::{Ask, Testimony};
 use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Local, Micros, ProcId, Purpose, Set, TimerId, up_to,
@@ -15,7 +15,7 @@ use crate::systems::zookeeper::request::{
     Change, Code, Packet, Password, Reply, Request, SessionId, Zxid,
 };
 use crate::systems::zookeeper::wording::spell;
-use crate::systems::{Body, Desk, Fact, Locks, Piece};
+use crate::systems::{Body, ClientState, Fact, Locks, Piece};
 
 /// After this idle time a client pings at the next opportunity, regardless of its timeout.
 const MOST_SILENCE: Micros = Micros::from_secs(10);
@@ -24,7 +24,7 @@ const HURRY: Micros = Micros::from_secs(1);
 
 /// An event that the handle delivers to its program, in order.
 #[derive(Clone, Debug)]
-pub(crate) enum Heard {
+pub(crate) enum SessionEvent {
     /// The answer to a request.
     Answer(u64, Rc<Reply>),
     /// `ConnectionLoss`: the connection broke before the reply. The server may have executed the
@@ -41,7 +41,7 @@ pub(crate) enum Heard {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum State {
+enum HandleState {
     /// The handle was never opened, or is closed for good.
     Closed,
     /// The handle backs off until this time, then tries the next server.
@@ -61,7 +61,7 @@ enum Watch {
 
 /// A request, with the testimony to record when it is sent.
 #[derive(Clone, Debug)]
-struct Asked {
+struct SentRequest {
     number: u64,
     request: Rc<Request>,
     note: Option<Testimony>,
@@ -72,7 +72,7 @@ pub(crate) struct Handle {
     servers: Vec<ProcId>,
     /// The index of the current or next server.
     at: usize,
-    state: State,
+    state: HandleState,
     conn: Option<ConnId>,
     session: Option<(SessionId, Password)>,
     /// The previous session has expired.
@@ -82,7 +82,7 @@ pub(crate) struct Handle {
     /// The latest transaction that the client has seen.
     seen: Zxid,
     /// Pending requests in order: in flight, or waiting for a connection.
-    asked: Vec<Asked>,
+    asked: Vec<SentRequest>,
     watches: Set<(Path, Watch)>,
     /// The index of the last connected server.
     last: usize,
@@ -97,16 +97,16 @@ pub(crate) struct Handle {
     lost: Option<Local>,
     alarm: Option<(u64, Local, TimerId)>,
     rests: u64,
-    options: Options,
+    options: ClientOptions,
 }
 
 impl Handle {
-    pub(crate) fn new(servers: &[ProcId], options: Options) -> Handle {
+    pub(crate) fn new(servers: &[ProcId], options: ClientOptions) -> Handle {
         Handle {
             servers: servers.to_vec(),
             at: 0,
             last: 0,
-            state: State::Closed,
+            state: HandleState::Closed,
             conn: None,
             session: None,
             expired: false,
@@ -125,7 +125,7 @@ impl Handle {
         }
     }
 
-    pub(crate) fn configure(&mut self, options: Options) {
+    pub(crate) fn configure(&mut self, options: ClientOptions) {
         self.options = options;
     }
 
@@ -140,12 +140,12 @@ impl Handle {
     }
 
     pub(crate) fn is_connected(&self) -> bool {
-        self.state == State::Connected
+        self.state == HandleState::Connected
     }
 
     /// Opens the handle. Each client starts at a different server, in lane order. Real clients
     /// shuffle their server list.
-    pub(crate) fn open(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    pub(crate) fn open(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         self.at = usize::from(cx.me().0) % self.servers.len().max(1);
         self.last = self.at;
         self.begin(cx, desk);
@@ -163,22 +163,22 @@ impl Handle {
             // An exiting client reads no reply. Request number 0 says that it expects none.
             self.send(cx, 0, Rc::new(Request::CloseSession), None);
         }
-        self.state = State::Closed;
+        self.state = HandleState::Closed;
     }
 
     /// Requests a new session.
-    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         (self.session, self.seen, self.watches) = (None, Zxid(0), Set::new());
         (self.timeout, self.lost) = (self.options.timeout, None);
         self.connect(cx, desk);
     }
 
-    fn connect(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn connect(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         let now = cx.clock(ClockKind::Mono);
         let (session, timeout, seen) = (self.session, self.options.timeout, self.seen);
         let number = desk.request();
         self.send(cx, number, Rc::new(Request::Connect { session, timeout, seen }), None);
-        self.state = State::Connecting(now);
+        self.state = HandleState::Connecting(now);
         self.arm(cx, desk);
     }
 
@@ -203,14 +203,14 @@ impl Handle {
     pub(crate) fn ask(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         request: Request,
         note: Option<Testimony>,
     ) -> u64 {
         let (number, request) = (desk.request(), Rc::new(request));
         if self.is_connected() {
             self.send(cx, number, request.clone(), note);
-            self.asked.push(Asked { number, request, note: None });
+            self.asked.push(SentRequest { number, request, note: None });
             return number;
         }
         let note = match note {
@@ -220,7 +220,7 @@ impl Handle {
             }
             note => note,
         };
-        self.asked.push(Asked { number, request, note });
+        self.asked.push(SentRequest { number, request, note });
         number
     }
 
@@ -228,22 +228,22 @@ impl Handle {
     pub(crate) fn on_message(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         conn: ConnId,
         body: &Body,
-    ) -> Vec<Heard> {
+    ) -> Vec<SessionEvent> {
         let mut heard = Vec::new();
         let Some(packet) = body.get::<Packet>().filter(|_| self.conn == Some(conn)) else {
             return heard;
         };
         match packet {
             Packet::Close => {
-                if matches!(self.state, State::Connecting(_)) {
+                if matches!(self.state, HandleState::Connecting(_)) {
                     self.reached = cx.clock(ClockKind::Mono);
                 }
                 self.drop_it(cx, false, &mut heard);
             }
-            Packet::Answer(reply, _) if matches!(self.state, State::Connecting(_)) => {
+            Packet::Answer(reply, _) if matches!(self.state, HandleState::Connecting(_)) => {
                 self.let_in(cx, desk, reply, &mut heard);
             }
             Packet::Answer(reply, zxid) => {
@@ -254,7 +254,7 @@ impl Handle {
             Packet::Event(change, path) => {
                 self.heard = cx.clock(ClockKind::Mono);
                 self.fired(*change, path);
-                heard.push(Heard::Event(path.clone()));
+                heard.push(SessionEvent::Event(path.clone()));
             }
             Packet::Ask(_) => {}
         }
@@ -267,17 +267,17 @@ impl Handle {
     fn let_in(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         reply: &Reply,
-        heard: &mut Vec<Heard>,
+        heard: &mut Vec<SessionEvent>,
     ) {
         match reply {
             Reply::Connected { session, password, timeout } => {
                 let fresh = self.session.is_none();
                 (self.session, self.timeout) = (Some((*session, *password)), *timeout);
-                (self.state, self.lost, self.last) = (State::Connected, None, self.at);
+                (self.state, self.lost, self.last) = (HandleState::Connected, None, self.at);
                 self.heard = cx.clock(ClockKind::Mono);
-                heard.push(Heard::Connected(fresh));
+                heard.push(SessionEvent::Connected(fresh));
                 self.watch_again(cx, desk);
                 for asked in self.asked.clone() {
                     self.send(cx, asked.number, asked.request, asked.note);
@@ -290,7 +290,7 @@ impl Handle {
     }
 
     /// Restores the previous connection's watches before any other request.
-    fn watch_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn watch_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         if self.options.forgets_watches {
             self.watches = Set::new();
         }
@@ -313,7 +313,7 @@ impl Handle {
         cx: &mut Cx<'_, Locks>,
         number: u64,
         reply: &Rc<Reply>,
-        heard: &mut Vec<Heard>,
+        heard: &mut Vec<SessionEvent>,
     ) {
         if let Reply::Error(Code::SessionMoved | Code::SessionExpired) = **reply {
             // The session has moved or expired. Another server will tell the client which.
@@ -324,7 +324,7 @@ impl Handle {
         };
         let asked = self.asked.remove(place);
         self.watched(&asked.request, reply);
-        heard.push(Heard::Answer(number, reply.clone()));
+        heard.push(SessionEvent::Answer(number, reply.clone()));
     }
 
     /// Registers a watch when its reply arrives. Only `exists` sets a watch on a missing znode.
@@ -358,20 +358,20 @@ impl Handle {
 
     /// Drops the connection, which leaves the outcome of pending requests unknown. The handle tries
     /// the next server after a random backoff.
-    fn drop_it(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool, heard: &mut Vec<Heard>) {
+    fn drop_it(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool, heard: &mut Vec<SessionEvent>) {
         let (was, now) = (self.state, cx.clock(ClockKind::Mono));
         self.hang_up(cx, by_me);
-        heard.extend(self.asked.drain(..).map(|asked| Heard::Broken(asked.number)));
-        if was == State::Connected {
+        heard.extend(self.asked.drain(..).map(|asked| SessionEvent::Broken(asked.number)));
+        if was == HandleState::Connected {
             self.lost = Some(now);
-            heard.push(Heard::Disconnected);
+            heard.push(SessionEvent::Disconnected);
         }
         self.rests += 1;
         let draw = cx.random(Purpose::Backoff, self.rests);
         self.at = (self.at + 1) % self.servers.len().max(1);
         let once_more = if self.at == self.last { self.options.backoff } else { Micros::ZERO };
         let rest = Micros(up_to(draw, self.options.backoff.0)).plus(once_more);
-        self.state = State::Resting(now.plus(rest));
+        self.state = HandleState::Resting(now.plus(rest));
     }
 
     fn hang_up(&mut self, cx: &mut Cx<'_, Locks>, by_me: bool) {
@@ -383,10 +383,15 @@ impl Handle {
     }
 
     /// Handles session expiry and starts a new session at the same server.
-    fn expire(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
+    fn expire(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        heard: &mut Vec<SessionEvent>,
+    ) {
         self.hang_up(cx, false);
-        heard.extend(self.asked.drain(..).map(|asked| Heard::Broken(asked.number)));
-        heard.push(Heard::Expired);
+        heard.extend(self.asked.drain(..).map(|asked| SessionEvent::Broken(asked.number)));
+        heard.push(SessionEvent::Expired);
         self.begin(cx, desk);
         self.expired = true;
     }
@@ -395,9 +400,9 @@ impl Handle {
     pub(crate) fn on_closed(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         (peer, conn): (ProcId, ConnId),
-    ) -> Vec<Heard> {
+    ) -> Vec<SessionEvent> {
         let mut heard = Vec::new();
         if self.server() == Some(peer) && self.conn.is_some_and(|mine| mine <= conn) {
             self.drop_it(cx, false, &mut heard);
@@ -410,9 +415,9 @@ impl Handle {
     pub(crate) fn on_timer(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        desk: &mut Desk,
+        desk: &mut ClientState,
         number: u64,
-    ) -> Option<Vec<Heard>> {
+    ) -> Option<Vec<SessionEvent>> {
         self.alarm.take_if(|alarm| alarm.0 == number)?;
         let mut heard = Vec::new();
         self.tend(cx, desk, &mut heard);
@@ -420,19 +425,24 @@ impl Handle {
     }
 
     /// Runs the work that is due: a ping, a reconnect or a timeout.
-    fn tend(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk, heard: &mut Vec<Heard>) {
+    fn tend(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        desk: &mut ClientState,
+        heard: &mut Vec<SessionEvent>,
+    ) {
         let now = cx.clock(ClockKind::Mono);
         if self.own_end().is_some_and(|end| end <= now) {
             self.hang_up(cx, true);
             return self.expire(cx, desk, heard);
         }
         match self.state {
-            State::Resting(until) if until <= now => return self.connect(cx, desk),
-            State::Connecting(_) | State::Connected if self.patience() <= now => {
+            HandleState::Resting(until) if until <= now => return self.connect(cx, desk),
+            HandleState::Connecting(_) | HandleState::Connected if self.patience() <= now => {
                 self.drop_it(cx, true, heard);
                 return self.tend(cx, desk, heard);
             }
-            State::Connected if self.ping <= now => {
+            HandleState::Connected if self.ping <= now => {
                 let number = desk.request();
                 self.send(cx, number, Rc::new(Request::Ping), None);
             }
@@ -452,7 +462,7 @@ impl Handle {
     /// the limit is the timeout divided by the number of servers.
     fn patience(&self) -> Local {
         match self.state {
-            State::Connecting(since) => {
+            HandleState::Connecting(since) => {
                 since.plus(Micros(self.timeout.0 / self.servers.len().max(1) as u64))
             }
             _ => self.heard.plus(Micros(self.timeout.0 * 2 / 3)),
@@ -471,14 +481,14 @@ impl Handle {
     }
 
     /// Sets the timer for the next deadline. An early timer does no harm.
-    fn arm(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut Desk) {
+    fn arm(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
         let next = match self.state {
-            State::Closed => None,
-            State::Resting(until) => Some(until),
-            State::Connecting(_) => Some(self.patience()),
-            State::Connected => Some(self.patience().min(self.ping)),
+            HandleState::Closed => None,
+            HandleState::Resting(until) => Some(until),
+            HandleState::Connecting(_) => Some(self.patience()),
+            HandleState::Connected => Some(self.patience().min(self.ping)),
         };
-        let own = self.own_end().filter(|_| self.state != State::Closed);
+        let own = self.own_end().filter(|_| self.state != HandleState::Closed);
         let Some(next) = next.into_iter().chain(own).min() else { return };
         if let Some((_, at, timer)) = self.alarm {
             if at <= next {
@@ -487,7 +497,7 @@ impl Handle {
             cx.cancel(timer);
         }
         let number = desk.request();
-        let timer = cx.timer(ClockKind::Mono, next, Desk::key(number));
+        let timer = cx.timer(ClockKind::Mono, next, ClientState::key(number));
         self.alarm = Some((number, next, timer));
     }
 
@@ -496,28 +506,28 @@ impl Handle {
         let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
         let server = self.server().map(Piece::Client);
         let mut state = match (self.state, self.session) {
-            (State::Closed, None) if self.expired => vec![word("expired")],
-            (State::Closed, None) => vec![word("not opened yet")],
+            (HandleState::Closed, None) if self.expired => vec![word("expired")],
+            (HandleState::Closed, None) => vec![word("not opened yet")],
             // Without a connection the client could not ask to close the session.
-            (State::Closed, _) if self.lost.is_some() => {
+            (HandleState::Closed, _) if self.lost.is_some() => {
                 vec![word("given up without a connection: it ends when its time is over")]
             }
-            (State::Closed, _) => vec![word("closed")],
-            (State::Connected, _) => {
+            (HandleState::Closed, _) => vec![word("closed")],
+            (HandleState::Connected, _) => {
                 [Some(word("connected to")), server].into_iter().flatten().collect()
             }
             (_, None) => [Some(word("asks for one at")), server].into_iter().flatten().collect(),
-            (State::Connecting(_), _) => {
+            (HandleState::Connecting(_), _) => {
                 [Some(word("disconnected, tries")), server].into_iter().flatten().collect()
             }
             _ => vec![word("disconnected")],
         };
-        if let Some(lost) = self.lost.filter(|_| self.state != State::Closed) {
+        if let Some(lost) = self.lost.filter(|_| self.state != HandleState::Closed) {
             state.extend([word("since"), Piece::Span(lost.until(clock.read(now)))]);
         }
         let row = |key, value| Fact::Row { key: vec![Piece::Word(key)], value };
         let mut facts = vec![row("session", state)];
-        if self.session.is_some() && self.state != State::Closed {
+        if self.session.is_some() && self.state != HandleState::Closed {
             let left = clock.read(now).until(self.heard.plus(self.timeout));
             facts.push(row("by my own count it lasts", vec![Piece::Span(left)]));
         }
