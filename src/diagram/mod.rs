@@ -25,6 +25,7 @@ pub use paint::thumbnail::{miniature, miniature_x};
 pub use palette::Role;
 pub use perspective::through_eyes;
 pub use picture::{
-    Anchor, Area, Fate, Head, Knot, Lane, Layout, Mark, Picture, Point, Saying, Scale, Shape, Words,
+    Anchor, Area, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture, Point, Scale,
+    Shape, Words,
 };
 pub use topology::{Spot, Topology, topology};

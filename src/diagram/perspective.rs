@@ -30,7 +30,8 @@ const SLANT: i32 = 10;
 pub fn through_eyes(run: &Run, node: ProcId, seen: &[Observation], width: i32) -> Picture {
     let (lanes, width) = lanes(run, width);
     let own = lanes.iter().find(|l| l.node == node).map_or(AXIS, |l| l.x);
-    let mut drawn = Drawn { run, node, lanes, own, width, marks: Vec::new(), y: HEADER + 20 };
+    let mut drawn =
+        PerspectiveBuilder { run, node, lanes, own, width, marks: Vec::new(), y: HEADER + 20 };
     let mut last: Option<Local> = None;
     let mut belief: Option<(i32, usize)> = None;
     for (index, seen) in seen.iter().enumerate() {
@@ -86,7 +87,7 @@ fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
     (lanes.collect(), width)
 }
 
-struct Drawn<'r> {
+struct PerspectiveBuilder<'r> {
     run: &'r Run,
     node: ProcId,
     lanes: Vec<Lane>,
@@ -97,7 +98,7 @@ struct Drawn<'r> {
     y: i32,
 }
 
-impl Drawn<'_> {
+impl PerspectiveBuilder<'_> {
     fn push(&mut self, index: usize, role: Role, shape: Shape) {
         let (event, bounds) = (EventId(index as u32), shape.bounds());
         let from = Micros::ZERO;

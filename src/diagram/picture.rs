@@ -66,7 +66,7 @@ impl Area {
 
 /// The status line under a lane's name, from a given time on.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Saying {
+pub struct LaneStatus {
     /// The time at which the status begins.
     pub from: Micros,
     /// The event that set the status.
@@ -77,18 +77,18 @@ pub struct Saying {
 
 /// The shared header of a group of lanes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Head {
+pub struct GroupHeader {
     /// The box around the names of its lanes.
     pub area: Area,
     /// The group's name.
     pub label: String,
     /// The status texts beside the name, in time order.
-    pub sayings: Vec<Saying>,
+    pub sayings: Vec<LaneStatus>,
 }
 
-impl Head {
+impl GroupHeader {
     /// The status at that time, with its start.
-    pub fn saying(&self, at: Micros) -> Option<&Saying> {
+    pub fn saying(&self, at: Micros) -> Option<&LaneStatus> {
         let next = self.sayings.partition_point(|s| s.from <= at);
         next.checked_sub(1).and_then(|i| self.sayings.get(i))
     }
@@ -110,7 +110,7 @@ pub struct Lane {
     /// Whether the lane is under a group header.
     pub grouped: bool,
     /// The status lines, in time order.
-    pub sayings: Vec<Saying>,
+    pub sayings: Vec<LaneStatus>,
     /// The server's consensus roles, each with its start time.
     pub stands: Vec<(Micros, ServerRole)>,
 }
@@ -540,7 +540,7 @@ pub struct Picture {
     /// The lanes, from left to right.
     pub lanes: Vec<Lane>,
     /// The headers of lane groups.
-    pub heads: Vec<Head>,
+    pub heads: Vec<GroupHeader>,
     /// The marks, in drawing order.
     pub marks: Vec<Mark>,
     /// Events that have no mark of their own, each with the event whose mark shows them, sorted.

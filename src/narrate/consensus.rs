@@ -1,14 +1,14 @@
 //! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
 use super::format::{change, ordinal, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{LockId, Seat, ServerRole, Testimony};
 use crate::sim::{EventId, Micros, ProcId};
 
 /// The maximum number of waiting clients that a sentence names.
 const NAMED: usize = 4;
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The sentence for testimony from a consensus server.
     pub fn one_of_an_ensemble(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);

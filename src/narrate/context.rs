@@ -1,14 +1,14 @@
 //! Context clauses for sentences: counts, blame, the client's knowledge, and orphaned locks.
 
 use super::format::{and, capital, count, one_line, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{
     BeliefEnd, Finding, Interval, IntervalKind, Mode, Operation, Orphaned, Rejection, Testimony,
     Token, TruthEnd, Unmet,
 };
 use crate::sim::{EventId, Micros, What};
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// Assigns blame: `Lock service broke its promise to Client A and granted the lock twice`. The
     /// service must have done both. If a client only assumed its grant, the clause blames that
     /// client instead.
@@ -102,7 +102,7 @@ impl Teller<'_> {
         (!held && !self.is_late(event)).then(|| format!(", made although {who} held {lock}"))
     }
 
-    /// The clause from [`Teller::among`] with a closing comma, so that a verb can follow.
+    /// The clause from [`Narrator::among`] with a closing comma, so that a verb can follow.
     pub fn aside(&self, event: EventId) -> String {
         let aside = self.among(event);
         if aside.is_empty() { aside } else { format!("{aside},") }

@@ -1,7 +1,7 @@
 //! Sentences for the judge's findings, either standalone or appended to an event's sentence.
 
 use super::format::{and, capital, count, one_line, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{
     Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
 };
@@ -10,7 +10,7 @@ use crate::sim::{EventId, Micros, ProcId};
 
 /// Each finding in words, with the event that shows it, in the order of the events.
 pub fn findings(run: &Run) -> Vec<(EventId, String)> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let found = run.judgement.findings.iter();
     let mut said: Vec<_> = found.map(|f| (f.event(), teller.finding(f))).collect();
     said.dedup();
@@ -19,7 +19,7 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     said
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The findings attached to an event.
     pub fn found_at(&self, id: EventId) -> &[Finding] {
         let found = &self.judged.findings;

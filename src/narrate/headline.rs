@@ -1,7 +1,7 @@
 //! The headline: summarises a run's verdict in one sentence.
 
 use super::format::{and, capital, count, one_line, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict};
 use crate::run::{NodeKind, Run};
 use crate::sim::{Event, EventId, Micros, ProcId, sort};
@@ -32,7 +32,7 @@ pub struct Headline {
 
 /// The verdict in one sentence. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let (tone, mut word, mut rest) = teller.outcome();
     if let Some(ended) = teller.ended_early() {
         rest.push_str(&ended);
@@ -62,7 +62,7 @@ pub fn headline(run: &Run) -> Headline {
 /// the end of the run.
 pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
-    let (tone, word, rest) = Teller { run, judged, events, now }.outcome();
+    let (tone, word, rest) = Narrator { run, judged, events, now }.outcome();
     let word = match word {
         NOBODY => "Nobody has the lock yet.",
         word => so_far(word),
@@ -81,11 +81,11 @@ fn so_far(word: &'static str) -> &'static str {
 
 const NOBODY: &str = "Nobody got the lock.";
 
-type Said = (Tone, &'static str, String);
+type HeadlineParts = (Tone, &'static str, String);
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The outcome in one sentence.
-    fn outcome(&self) -> Said {
+    fn outcome(&self) -> HeadlineParts {
         let found = self.harm().or_else(|| self.in_vain());
         let (tone, word, what) = found.unwrap_or_else(|| self.no_harm(&self.judged.verdict));
         let said = [self.service_fault(), self.stranger(), self.overlap(), Some(what)];
@@ -161,7 +161,7 @@ impl Teller<'_> {
     }
 
     /// Describes the most severe harm and its further consequences.
-    fn harm(&self) -> Option<Said> {
+    fn harm(&self) -> Option<HeadlineParts> {
         let verdict = &self.judged.verdict;
         if !verdict.harmed() {
             return None;
@@ -290,7 +290,7 @@ impl Teller<'_> {
     }
 
     /// The headline of a harmless run: a near miss, prevented harm, or no incident.
-    fn no_harm(&self, v: &Verdict) -> Said {
+    fn no_harm(&self, v: &Verdict) -> HeadlineParts {
         let accepted = self.find(|f| match f {
             Finding::StaleAccepted { event } => Some(*event),
             _ => None,
@@ -405,7 +405,7 @@ impl Teller<'_> {
     }
 
     /// The headline of a run in which no client got the lock or made progress.
-    fn in_vain(&self) -> Option<Said> {
+    fn in_vain(&self) -> Option<HeadlineParts> {
         let judged = self.judged;
         let of = |how: Stall| {
             let who: Vec<String> =
@@ -430,7 +430,7 @@ impl Teller<'_> {
         Some((Tone::Near, word, format!("no harm, but {what}{kept}{}", self.what_keeps())))
     }
 
-    fn calm(&self, v: &Verdict) -> Said {
+    fn calm(&self, v: &Verdict) -> HeadlineParts {
         if v.stalled > 0 {
             let stalled = &self.judged.stalled;
             let who: Vec<String> = stalled.iter().map(|s| self.label(s.0)).collect();

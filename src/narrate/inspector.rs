@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::format::{and, change, hex, moment, one_line, span, stopped};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{IntervalKind, LockId};
 use crate::run::{NodeKind, Run};
 use crate::sim::{
@@ -16,7 +16,7 @@ pub const PROGRAM: &str = "program";
 
 /// One node's state at one time, as a small table.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Knows {
+pub struct NodeReport {
     /// The node.
     pub node: ProcId,
     /// `Client A knows`.
@@ -28,21 +28,21 @@ pub struct Knows {
 }
 
 /// The state table of every node, in lane order.
-pub fn knows(run: &Run, world: &World<Locks>) -> Vec<Knows> {
+pub fn knows(run: &Run, world: &World<Locks>) -> Vec<NodeReport> {
     let nodes = (0..run.names().nodes.len()).map(|lane| ProcId(lane as u16));
     nodes.map(|node| knows_of(run, world, node)).collect()
 }
 
 /// The state table of one node.
-pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> Knows {
-    let teller = Teller::of(run);
+pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> NodeReport {
+    let teller = Narrator::of(run);
     let (lines, seats) = teller.lines(world, node);
-    Knows { node, title: format!("{} knows", teller.label(node)), lines, seats }
+    NodeReport { node, title: format!("{} knows", teller.label(node)), lines, seats }
 }
 
 /// Clients whose programs are at the same place.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Alike {
+pub struct ClientGroup {
     /// The group's size, as in `38 clients`, or a single client's label.
     pub who: String,
     /// The shared program line or state.
@@ -53,8 +53,8 @@ pub struct Alike {
 
 /// Groups clients by program position, largest group first. Fifty separate tables would be
 /// unreadable.
-pub fn alike(run: &Run, world: &World<Locks>) -> Vec<Alike> {
-    let teller = Teller::of(run);
+pub fn alike(run: &Run, world: &World<Locks>) -> Vec<ClientGroup> {
+    let teller = Narrator::of(run);
     let mut places: Vec<(String, Vec<ProcId>)> = Vec::new();
     for client in run.names().of_kind(NodeKind::Client) {
         let place = teller.place(world, client);
@@ -70,14 +70,14 @@ pub fn alike(run: &Run, world: &World<Locks>) -> Vec<Alike> {
             several => format!("{} clients", several.len()),
         };
         let which = if clients.len() > 1 { teller.ranges(&clients) } else { String::new() };
-        Alike { who, place, which }
+        ClientGroup { who, place, which }
     };
     places.into_iter().map(told).collect()
 }
 
 /// `Client A believes it holds generation 41; Lock service says …; Resource has seen …`.
 pub fn summary(run: &Run, world: &World<Locks>) -> String {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let mut parts = Vec::new();
     if let Some(last) = world.events().checked_sub(1).map(EventId) {
         for lock in 0..run.names().locks.len() {
@@ -151,7 +151,7 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
     lines.into_iter().map(told).collect()
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     fn lines(&self, world: &World<Locks>, node: ProcId) -> (Vec<(String, String)>, Vec<usize>) {
         let (mut lines, mut seats) = (Vec::new(), Vec::new());
         if world.is_down(node) {

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
 use super::mermaid::mermaid;
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use super::sentence::sentence;
 use super::verdict_counts::{Count, counts};
 use crate::judge::{Ask, Interval, IntervalKind, Testimony};
@@ -41,7 +41,7 @@ const LEAST_FOLDED: usize = 4;
 /// How many grants of a long log are printed at its beginning, and at its end.
 const GRANTS_AT_EACH_END: usize = 10;
 
-fn written(run: &Run, lines: Vec<Line>, grants: Vec<Vec<String>>, note: &str) -> String {
+fn written(run: &Run, lines: Vec<LogLine>, grants: Vec<Vec<String>>, note: &str) -> String {
     let rows: Vec<Vec<String>> = lines.into_iter().map(|line| line.row).collect();
     let mut text = table(&rows, &[Align::Right, Align::Left, Align::Left], "");
     let headline = headline(run);
@@ -55,9 +55,9 @@ fn written(run: &Run, lines: Vec<Line>, grants: Vec<Vec<String>>, note: &str) ->
 }
 
 /// Folds each stretch that repeats earlier lines, ignoring numbers, into one line.
-fn folded(lines: Vec<Line>) -> Vec<Line> {
+fn folded(lines: Vec<LogLine>) -> Vec<LogLine> {
     let mut told: BTreeMap<String, usize> = BTreeMap::new();
-    let (mut out, mut again): (Vec<Line>, Vec<Line>) = (Vec::new(), Vec::new());
+    let (mut out, mut again): (Vec<LogLine>, Vec<LogLine>) = (Vec::new(), Vec::new());
     for line in lines {
         let words = line.row.get(2).map_or("", String::as_str);
         let times = told.entry(words.replace(|c: char| c.is_ascii_digit(), "")).or_default();
@@ -73,12 +73,12 @@ fn folded(lines: Vec<Line>) -> Vec<Line> {
     out
 }
 
-fn fold(again: &mut Vec<Line>, out: &mut Vec<Line>) {
+fn fold(again: &mut Vec<LogLine>, out: &mut Vec<LogLine>) {
     let ends = again.first().zip(again.last());
     match ends.and_then(|(first, last)| Some((first.row.first()?, last.row.first()?))) {
         Some((from, to)) if again.len() >= LEAST_FOLDED => {
             let words = format!("More of the same until {to}: {} lines.", again.len());
-            out.push(Line { row: vec![from.clone(), "...".into(), words], own: true });
+            out.push(LogLine { row: vec![from.clone(), "...".into(), words], own: true });
             again.clear();
         }
         _ => out.append(again),
@@ -162,11 +162,11 @@ fn matters(run: &Run, id: EventId) -> bool {
         None => matches!(event.what, What::End(_)),
         _ => false,
     };
-    unknown || !Teller::of(run).found_at(id).is_empty()
+    unknown || !Narrator::of(run).found_at(id).is_empty()
 }
 
 /// A line of the log.
-struct Line {
+struct LogLine {
     /// `time  node  sentence`.
     row: Vec<String>,
     /// Whether the event is the node's own action.
@@ -180,8 +180,8 @@ fn story(run: &Run) -> String {
 }
 
 /// One line per relevant event.
-fn lines(run: &Run) -> Vec<Line> {
-    let teller = Teller::of(run);
+fn lines(run: &Run) -> Vec<LogLine> {
+    let teller = Narrator::of(run);
     let ids: Vec<EventId> =
         (0..run.record.events.len() as u32).map(EventId).filter(|id| matters(run, *id)).collect();
     let exact = ids.iter().all(|id| fits_two_decimals(run.record.event(*id).at));
@@ -196,7 +196,7 @@ fn lines(run: &Run) -> Vec<Line> {
             // Faults, settings and the end of a run are never folded.
             let own =
                 event.note().is_some() || matches!(event.what, What::Sleep(_) | What::Work(_));
-            Line { row: vec![at, who, sentence(run, id)], own }
+            LogLine { row: vec![at, who, sentence(run, id)], own }
         })
         .collect()
 }
@@ -219,7 +219,7 @@ fn verdict_table(run: &Run) -> String {
 
 /// One row per grant: client, token, and the intervals of truth, promise and belief.
 fn grants(run: &Run) -> Vec<Vec<String>> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let several = run.names().locks.len() > 1;
     let intervals = &run.judgement.intervals;
     let truths = intervals.iter().filter(|i| i.kind == IntervalKind::Truth);

@@ -6,7 +6,7 @@
 //! arrived late appears late.
 
 use super::format::{and, capital, count, one_line, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{
     Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd,
 };
@@ -16,8 +16,8 @@ use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
 /// Renders a run as a Mermaid sequence diagram, with participants in lane order. Requests are solid
 /// arrows, replies are dashed, and lost messages end in a cross. Other events are notes.
 pub fn mermaid(run: &Run) -> String {
-    let teller = Teller::of(run);
-    let mut sketch = Sketch::new(teller);
+    let teller = Narrator::of(run);
+    let mut sketch = MermaidWriter::new(teller);
     for index in 0..run.record.events.len() as u32 {
         sketch.event(EventId(index));
     }
@@ -55,15 +55,15 @@ fn id(node: ProcId) -> String {
 
 /// A line of the diagram; arrows may fold into loops.
 #[derive(Clone, PartialEq, Eq)]
-enum Line {
+enum MermaidLine {
     Arrow(String),
     Note(String),
 }
 
 /// Requests that were repeated with the same answer become one loop.
-fn folded(lines: Vec<Line>) -> Vec<String> {
+fn folded(lines: Vec<MermaidLine>) -> Vec<String> {
     let pair = |i: usize| match lines.get(i..i + 2) {
-        Some([Line::Arrow(a), Line::Arrow(b)]) => Some((a, b)),
+        Some([MermaidLine::Arrow(a), MermaidLine::Arrow(b)]) => Some((a, b)),
         _ => None,
     };
     let mut out = Vec::new();
@@ -80,7 +80,7 @@ fn folded(lines: Vec<Line>) -> Vec<String> {
                 out.extend([format!("        {a}"), format!("        {b}"), "    end".into()]);
                 i += 2 * times;
             }
-            (_, Line::Arrow(line) | Line::Note(line)) => {
+            (_, MermaidLine::Arrow(line) | MermaidLine::Note(line)) => {
                 out.push(format!("    {line}"));
                 i += 1;
             }
@@ -94,9 +94,9 @@ fn is_at_the_start(run: &Run, id: EventId) -> bool {
     run.record.event(id).at == Micros::ZERO
 }
 
-struct Sketch<'r> {
-    teller: Teller<'r>,
-    lines: Vec<Line>,
+struct MermaidWriter<'r> {
+    teller: Narrator<'r>,
+    lines: Vec<MermaidLine>,
     /// Messages of writes that came late.
     late: Vec<MsgId>,
     /// `lease` if grants expire, otherwise `lock`.
@@ -105,8 +105,8 @@ struct Sketch<'r> {
     granted: Table<(ProcId, ProcId, u64), EventId>,
 }
 
-impl<'r> Sketch<'r> {
-    fn new(teller: Teller<'r>) -> Sketch<'r> {
+impl<'r> MermaidWriter<'r> {
+    fn new(teller: Narrator<'r>) -> MermaidWriter<'r> {
         let run = teller.run;
         let late = run.judgement.findings.iter().filter_map(|f| {
             let late = matches!(f, Finding::StaleAccepted { .. } | Finding::StaleRejected { .. });
@@ -120,7 +120,7 @@ impl<'r> Sketch<'r> {
             matches!(e.note(), Some(Testimony::Grant { term: Some(_), .. }))
         };
         let by_time = run.record.events.iter().any(ends_by_time);
-        let mut sketch = Sketch {
+        let mut sketch = MermaidWriter {
             teller,
             lines: Vec::new(),
             late: late.collect(),
@@ -144,12 +144,12 @@ impl<'r> Sketch<'r> {
             [one] => id(one),
             [first, .., last] => format!("{},{}", id(first), id(last)),
         };
-        self.lines.push(Line::Note(format!("Note over {place}: {}", escape(text))));
+        self.lines.push(MermaidLine::Note(format!("Note over {place}: {}", escape(text))));
     }
 
     fn self_arrow(&mut self, node: ProcId, text: &str) {
         let id = id(node);
-        self.lines.push(Line::Note(format!("{id}->>{id}: {}", escape(text))));
+        self.lines.push(MermaidLine::Note(format!("{id}->>{id}: {}", escape(text))));
     }
 
     fn event(&mut self, id: EventId) {
@@ -333,7 +333,7 @@ impl<'r> Sketch<'r> {
         let head = if lost { "x" } else { ">>" };
         let label = escape(&self.label(msg));
         let gone = if lost { " (lost)" } else { "" };
-        self.lines.push(Line::Arrow(format!("{from}{line}{head}{to}: {label}{gone}")));
+        self.lines.push(MermaidLine::Arrow(format!("{from}{line}{head}{to}: {label}{gone}")));
     }
 
     /// The cause of a reply: the note that its sender made just before.

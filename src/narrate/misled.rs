@@ -1,10 +1,10 @@
 //! Explains why a client misread the lock queue.
 
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::run::why as causes;
 use crate::sim::EventId;
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// A trailing clause on why a client assumed a lock that another client holds. Empty if the
     /// client has not listed a queue.
     pub fn misled(&self, id: EventId) -> String {

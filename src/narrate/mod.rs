@@ -32,7 +32,7 @@ pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
 pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};
 pub use headline::{Headline, Tone, headline, headline_at};
-pub use inspector::{Alike, Knows, PROGRAM, alike, knows, knows_of, line_of, summary};
+pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, knows_of, line_of, summary};
 pub use json::json;
 pub use log::{folded_log, log, markdown};
 pub use mermaid::mermaid;

@@ -13,7 +13,7 @@ use crate::systems::UNORDERED;
 /// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
 /// is cheap.
 #[derive(Clone, Copy)]
-pub(super) struct Teller<'r> {
+pub(super) struct Narrator<'r> {
     pub run: &'r Run,
     /// The judge's result for `events`.
     pub judged: &'r Judgement,
@@ -23,10 +23,10 @@ pub(super) struct Teller<'r> {
     pub now: Micros,
 }
 
-impl<'r> Teller<'r> {
+impl<'r> Narrator<'r> {
     /// A narrator for a whole run.
-    pub fn of(run: &'r Run) -> Teller<'r> {
-        Teller { run, judged: &run.judgement, events: &run.record.events, now: run.end }
+    pub fn of(run: &'r Run) -> Narrator<'r> {
+        Narrator { run, judged: &run.judgement, events: &run.record.events, now: run.end }
     }
 
     /// Whether the narrator covers the whole run.

@@ -2,8 +2,8 @@
 //! are omitted.
 
 use super::format::{capital, carried, moment, one_line, span};
-use super::inspector::{Knows, last_of};
-use super::narrator::Teller;
+use super::inspector::{NodeReport, last_of};
+use super::narrator::Narrator;
 use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
 use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
@@ -18,7 +18,7 @@ pub fn reading(at: Local) -> String {
 
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     capital(&match seen.what {
         ObservationKind::Got(msg) => teller.arrives(msg),
         ObservationKind::Gone(peer) => {
@@ -30,7 +30,7 @@ pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
 
 /// A short label for a seen event, if it deserves a mark beside the node's lane.
 pub fn seen_words(run: &Run, seen: &Observation) -> Option<String> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     match seen.what {
         ObservationKind::Got(_) | ObservationKind::Sent(_) => None,
         ObservationKind::Gone(peer) => Some(format!("connection to {} gone", teller.label(peer))),
@@ -57,8 +57,8 @@ pub fn worth_telling(run: &Run, seen: &Observation) -> bool {
 }
 
 /// A node's knowledge when it last ran, in its local time. Empty if the node is down.
-pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Knows {
-    let teller = Teller::of(run);
+pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> NodeReport {
+    let teller = Narrator::of(run);
     let node = eyes.node;
     let title = format!("{} knows", teller.label(node));
     let lines = match eyes.until(run, last).last() {
@@ -70,7 +70,7 @@ pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Kno
         }
         None => Vec::new(),
     };
-    Knows { node, title, lines, seats: Vec::new() }
+    NodeReport { node, title, lines, seats: Vec::new() }
 }
 
 /// The node's clock reading when it last ran.
@@ -102,7 +102,7 @@ fn as_it_was(
     (world, at)
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// A sentence limited to the node's own statement or action.
     fn own(&self, id: EventId, node: ProcId) -> String {
         let (event, me) = (self.run.record.event(id), self.label(node));

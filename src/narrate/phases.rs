@@ -1,7 +1,7 @@
 //! Splits a run into phases by lock holders and beliefs. The log uses the phases as headings.
 
 use super::format::{and, one_line};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
@@ -18,7 +18,7 @@ pub struct Phase {
 /// The phases of a run from its first event on. Adjacent phases differ. A state inside a step is
 /// not a phase: it has no duration, and the diagram shows whole steps.
 pub fn phases(run: &Run) -> Vec<Phase> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let mut turns = vec![EventId(0)];
     for interval in &run.judgement.intervals {
         if interval.kind == IntervalKind::Truth {
@@ -59,7 +59,7 @@ fn first_from(run: &Run, at: Micros) -> EventId {
     EventId(run.record.events.partition_point(|e| e.at < at) as u32)
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The phase title after an event.
     fn phase(&self, id: EventId) -> String {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);

@@ -1,7 +1,7 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
 use super::format::{capital, moment, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use super::sentence::{UNKNOWN, queued};
 use super::why::{Missing, waits};
 use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
@@ -9,7 +9,7 @@ use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};
 use crate::systems::{CLOSED, Fact, Locks, Piece};
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// `Lock service refuses the lock to Client B: Client A holds it (generation 41).`
     pub fn refuse(
         &self,

@@ -1,7 +1,7 @@
 //! Builds the sentence for each event: the actor, the action and the consequences.
 
 use super::format::{and, capital, carried, moment, one_line, span, thousands};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, Operation, Rejection, SectionEnd,
     SessionState, Testimony, Token, TruthEnd,
@@ -14,16 +14,16 @@ use crate::sim::{
 
 /// An event's sentence, followed by its consequences. The event's time is omitted.
 pub fn sentence(run: &Run, id: EventId) -> String {
-    told_by(Teller::of(run), id)
+    told_by(Narrator::of(run), id)
 }
 
 /// Like `sentence`, but as of the event's time. The future duration of an overlap is omitted.
 pub fn sentence_then(run: &Run, id: EventId) -> String {
     let now = run.record.events.get(id.0 as usize).map_or(run.end, |e| e.at);
-    told_by(Teller { now, ..Teller::of(run) }, id)
+    told_by(Narrator { now, ..Narrator::of(run) }, id)
 }
 
-fn told_by(teller: Teller<'_>, id: EventId) -> String {
+fn told_by(teller: Narrator<'_>, id: EventId) -> String {
     let Some(event) = teller.run.record.events.get(id.0 as usize) else {
         return "Nothing happens.".into();
     };
@@ -38,7 +38,7 @@ fn told_by(teller: Teller<'_>, id: EventId) -> String {
     capital(&text)
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     pub fn testimony(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {

@@ -1,14 +1,14 @@
 //! Explains why a client cannot make progress: a server majority or a watch is missing.
 
 use super::format::and;
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use super::why::Missing;
 use crate::judge::{LockId, Testimony};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, ProcId, Table, Waiting, What, World};
 use crate::systems::{Fact, Locks};
 
-impl Teller<'_> {
+impl Narrator<'_> {
     fn servers(&self) -> Vec<ProcId> {
         self.run.names().of_kind(NodeKind::Service).collect()
     }

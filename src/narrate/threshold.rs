@@ -1,6 +1,6 @@
 //! Describes a threshold: the two events that swap order when a fault lasts one millisecond longer.
 
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::Testimony;
 use crate::run::Run;
 use crate::search::Threshold;
@@ -15,7 +15,7 @@ pub fn turned(edge: &Threshold) -> Option<String> {
 }
 
 fn thing(run: &Run, id: EventId) -> Option<String> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     match run.record.event(id).note()? {
         Testimony::Grant { client, token, .. } => {
             let of = token.map_or_else(String::new, |t| format!(" of {}", teller.token(t)));

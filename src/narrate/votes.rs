@@ -2,11 +2,11 @@
 //! count.
 
 use super::format::{moment, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use crate::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
 use crate::sim::{EventId, Micros, ProcId};
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The sentence for testimony from a voting server or from the counting client.
     pub fn one_of_several(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);

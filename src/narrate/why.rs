@@ -2,7 +2,7 @@
 //! for.
 
 use super::format::{and, moment, one_line, span};
-use super::narrator::Teller;
+use super::narrator::Narrator;
 use super::sentence::sentence;
 use crate::judge::{
     Ask, Interval, IntervalKind, LockId, Operation, Reason, Rejection, SessionState, Testimony,
@@ -67,7 +67,7 @@ pub fn why_text(run: &Run, event: EventId) -> String {
 
 /// The unmet condition behind a refusal or an unsuccessful wait.
 pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let event = run.record.events.get(id.0 as usize)?;
     match event.note()? {
         Testimony::Reject(op, _, why) => {
@@ -115,7 +115,7 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
 
 /// Explains what a blocked node is waiting for. `None` if the node is not blocked.
 pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let last = EventId(world.events().checked_sub(1)?);
     let me = teller.label(node);
     if world.is_down(node) {
@@ -147,7 +147,7 @@ pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
 
 /// The rule behind each belief that a client has at a moment, and the event that it rests on.
 pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
-    let teller = Teller::of(run);
+    let teller = Narrator::of(run);
     let Some(last) = world.events().checked_sub(1).map(EventId) else { return Vec::new() };
     let open = teller.open_at(IntervalKind::Belief, last);
     let own = open.filter(|i| i.client == node && i.ended != Some(last));
@@ -159,7 +159,7 @@ pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
     .collect()
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     pub fn previous(
         &self,
         node: ProcId,

@@ -1,7 +1,7 @@
 //! Marks for consensus systems: replication rounds, leader changes and session timeouts.
 
 use super::Composer;
-use super::labels::{Face, Line, Want, blocks};
+use super::labels::{LabelRequest, LabelText, TextLine, blocks};
 use super::queue::BURST;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};
@@ -13,7 +13,7 @@ use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 
 /// The replication of one change: the leader's proposal, the acknowledgements and the commit.
 #[derive(Clone, Debug)]
-pub(crate) struct Round {
+pub(crate) struct ReplicationRound {
     pub leader: ProcId,
     /// The first send event. Its mark also represents the events in `others`.
     pub event: EventId,
@@ -36,7 +36,7 @@ pub(crate) struct Decision {
 
 /// A server's role from a given time on.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Stand {
+pub(crate) struct RoleChange {
     pub node: ProcId,
     pub at: Micros,
     pub standing: ServerRole,
@@ -56,19 +56,19 @@ pub(crate) struct Lapse {
 }
 
 /// Looks up the send and arrival times of undisturbed messages.
-struct Ways<'r> {
+struct TravelTimes<'r> {
     run: &'r Run,
     held: Set<MsgId>,
     slow: Micros,
 }
 
-impl<'r> Ways<'r> {
-    fn of(run: &'r Run, slow: Micros) -> Ways<'r> {
+impl<'r> TravelTimes<'r> {
+    fn of(run: &'r Run, slow: Micros) -> TravelTimes<'r> {
         let held = run.record.events.iter().filter_map(|event| match event.what {
             What::Hold(id) => Some(id),
             _ => None,
         });
-        Ways { run, held: held.collect(), slow }
+        TravelTimes { run, held: held.collect(), slow }
     }
 
     fn quick(&self, id: MsgId) -> Option<(Micros, Micros)> {
@@ -88,7 +88,7 @@ pub(crate) fn beats(run: &Run, slow: Micros) -> Set<MsgId> {
     if names.is_empty() {
         return beats;
     }
-    let ways = Ways::of(run, slow);
+    let ways = TravelTimes::of(run, slow);
     let mut asked: Set<(ProcId, ProcId, u64)> = Set::new();
     for (index, info) in run.record.messages.iter().enumerate() {
         let (id, body) = (MsgId(index as u32), &info.body);
@@ -126,12 +126,16 @@ pub(crate) fn late(run: &Run) -> Set<MsgId> {
 }
 
 /// Finds the replication rounds, their commits and the messages that belong to them.
-pub(crate) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set<MsgId>) {
-    let (mut rounds, mut decisions, mut messages) = (Vec::<Round>::new(), Vec::new(), Set::new());
+pub(crate) fn rounds(
+    run: &Run,
+    slow: Micros,
+) -> (Vec<ReplicationRound>, Vec<Decision>, Set<MsgId>) {
+    let (mut rounds, mut decisions, mut messages) =
+        (Vec::<ReplicationRound>::new(), Vec::new(), Set::new());
     let Some(names) = run.names().traffic.round.filter(|_| run.names().led()) else {
         return (rounds, decisions, messages);
     };
-    let ways = Ways::of(run, slow);
+    let ways = TravelTimes::of(run, slow);
     let mut open: Table<(ProcId, Token), usize> = Table::new();
     for (index, info) in run.record.messages.iter().enumerate() {
         let id = MsgId(index as u32);
@@ -152,7 +156,7 @@ pub(crate) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set
                 open.insert((leader, token), rounds.len());
                 let (event, others, words) = (info.sent, Vec::new(), Vec::new());
                 let legs = vec![leg];
-                rounds.push(Round { leader, event, others, legs, words, decides: None });
+                rounds.push(ReplicationRound { leader, event, others, legs, words, decides: None });
             }
             None => continue,
         }
@@ -172,7 +176,7 @@ pub(crate) fn rounds(run: &Run, slow: Micros) -> (Vec<Round>, Vec<Decision>, Set
 }
 
 /// The role changes of all servers, in time order.
-pub(crate) fn stands(run: &Run) -> Vec<Stand> {
+pub(crate) fn stands(run: &Run) -> Vec<RoleChange> {
     let stands = run.record.events.iter().filter_map(|event| {
         let standing = match (event.note(), &event.what) {
             (Some(Testimony::Stand(standing)), _) => *standing,
@@ -180,7 +184,7 @@ pub(crate) fn stands(run: &Run) -> Vec<Stand> {
             (_, What::Crash(_)) => ServerRole::Seeks,
             _ => return None,
         };
-        Some(Stand { node: event.node, at: event.at, standing })
+        Some(RoleChange { node: event.node, at: event.at, standing })
     });
     stands.collect()
 }
@@ -252,11 +256,22 @@ impl Composer<'_> {
             }
             let [yes, of] = decision.have;
             let y = self.y(decision.at);
-            let face =
-                Face::Blocks(vec![vec![Line { text: format!("{yes} of {of}"), strong: true }]]);
+            let face = LabelText::Blocks(vec![vec![TextLine {
+                text: format!("{yes} of {of}"),
+                strong: true,
+            }]]);
             let spots = self.right_of(&face, y);
             let (event, from, role) = (decision.event, decision.at, Role::Ink);
-            self.wants.push(Want { event, role, from, face, spots, turn: 6, y, needed: false });
+            self.wants.push(LabelRequest {
+                event,
+                role,
+                from,
+                face,
+                spots,
+                turn: 6,
+                y,
+                needed: false,
+            });
         }
     }
 
@@ -285,7 +300,16 @@ impl Composer<'_> {
             let face = blocks(&words, false);
             let spots = self.outside(&face, (due + bottom) / 2);
             let (event, from, role, y) = (lapse.event, lapse.at, Role::Muted, due);
-            self.wants.push(Want { event, role, from, face, spots, turn: 5, y, needed: false });
+            self.wants.push(LabelRequest {
+                event,
+                role,
+                from,
+                face,
+                spots,
+                turn: 5,
+                y,
+                needed: false,
+            });
         }
     }
 }

@@ -2,13 +2,13 @@
 //! messages.
 
 use super::Composer;
-use super::labels::{Spots, Want, single};
+use super::labels::{LabelRequest, LabelSlots, single};
 use super::lanes::{BARS, COLUMN};
 use super::queue::{BURST, Woken};
 use crate::diagram::palette::Role;
-use crate::diagram::picture::{Point, Saying, Shape};
+use crate::diagram::picture::{LaneStatus, Point, Shape};
 use crate::diagram::scene::labels::{cut_short, short};
-use crate::diagram::scene::{End, Flight, Story};
+use crate::diagram::scene::{End, Flight, Scene};
 use crate::diagram::text_width::{SIZE, width};
 use crate::judge::Testimony;
 use crate::run::{NodeKind, Run};
@@ -19,7 +19,7 @@ const CROWD: usize = 8;
 
 /// How far the parts of a client's bars lie to the left of its lifeline.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Gauge {
+pub(crate) struct BarOffsets {
     /// The belief's edges.
     pub belief: [i32; 2],
     /// The truth's edges.
@@ -32,14 +32,14 @@ pub(crate) struct Gauge {
     pub column: i32,
 }
 
-impl Gauge {
+impl BarOffsets {
     /// The bar measures for a run.
-    pub fn of(run: &Run) -> Gauge {
+    pub fn of(run: &Run) -> BarOffsets {
         if is_crowd(run) {
-            Gauge { belief: [13, 8], truth: [7, 3], cap: [14, 2], reach: 13, column: 12 }
+            BarOffsets { belief: [13, 8], truth: [7, 3], cap: [14, 2], reach: 13, column: 12 }
         } else {
             let (belief, truth, cap) = ([BARS, 21], [17, 7], [34, 5]);
-            Gauge { belief, truth, cap, reach: BARS, column: COLUMN }
+            BarOffsets { belief, truth, cap, reach: BARS, column: COLUMN }
         }
     }
 }
@@ -59,8 +59,8 @@ pub(crate) fn label(run: &Run) -> String {
 
 /// The running count of woken clients, shown in the crowd's header. The counts beside the servers
 /// are usually off screen while the first clients are visible.
-pub(crate) fn sayings(story: &Story) -> Vec<Saying> {
-    let told = |woken: &Woken| Saying {
+pub(crate) fn sayings(story: &Scene) -> Vec<LaneStatus> {
+    let told = |woken: &Woken| LaneStatus {
         event: woken.event,
         from: woken.at,
         text: format!("{} woken so far", woken.all),
@@ -80,7 +80,7 @@ pub(crate) fn name(run: &Run, node: ProcId, most: i32) -> String {
 
 /// A bundle of messages between many clients and one server, in one instant or burst.
 #[derive(Clone, Debug)]
-pub(crate) struct Many {
+pub(crate) struct MessageBundle {
     /// The first send event. Its mark represents the whole bundle.
     pub event: EventId,
     /// The other send events.
@@ -98,9 +98,9 @@ pub(crate) struct Many {
 /// Bundles the messages that a crowd sends or receives in one burst. Applies to consensus systems
 /// only. Messages between servers become light and unlabelled, because their lanes leave no room
 /// for text.
-pub(crate) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
+pub(crate) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<MessageBundle> {
     let names = run.names();
-    let mut all: Vec<Many> = Vec::new();
+    let mut all: Vec<MessageBundle> = Vec::new();
     if !names.led() {
         return all;
     }
@@ -134,7 +134,7 @@ pub(crate) fn gather(run: &Run, flights: &mut Vec<Flight>) -> Vec<Many> {
                 many.at_once &= many.from == flight.sent;
                 many.from = many.from.min(flight.sent);
             }
-            None => all.push(Many {
+            None => all.push(MessageBundle {
                 event: flight.event,
                 others: Vec::new(),
                 legs: vec![leg],
@@ -184,7 +184,7 @@ pub(crate) fn behind(
 
 impl Composer<'_> {
     /// Lays out a message bundle: thin lines and one label with the count.
-    pub(crate) fn many(&mut self, many: &Many) {
+    pub(crate) fn many(&mut self, many: &MessageBundle) {
         let point = |node: ProcId, at: Micros| Point { x: self.x(node), y: self.y(at) };
         let leg = |(from, to, sent, at): &(ProcId, ProcId, Micros, Micros)| {
             let (from, to) = (point(*from, *sent), point(*to, *at));
@@ -200,10 +200,10 @@ impl Composer<'_> {
         self.board.draw(near[0], near[1]);
         let track = near.to_vec();
         let face = single(&format!("{} ×{}", many.words, many.legs.len()));
-        let spots = Spots::Along { stretches: self.stretches(&track), track };
+        let spots = LabelSlots::Along { stretches: self.stretches(&track), track };
         let role = if many.wakes { Role::Ink } else { Role::Muted };
         let (event, from, y) = (many.event, many.from, near[0].y);
-        self.wants.push(Want { event, role, from, face, spots, turn: 3, y, needed: false });
+        self.wants.push(LabelRequest { event, role, from, face, spots, turn: 3, y, needed: false });
         let until = many.legs.iter().map(|leg| leg.3).max();
         self.push(event, role, from, until, Shape::Fan { legs });
     }

@@ -11,14 +11,14 @@ const DOTTED: i32 = 12;
 
 /// A candidate slot for a label.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Place {
+pub(crate) struct LabelSlot {
     pub area: Area,
     pub anchor: Anchor,
     /// The index of the label form that fits this slot.
     pub block: usize,
 }
 
-impl Place {
+impl LabelSlot {
     /// The area that the label reserves, including a small margin.
     pub fn claim(&self) -> Area {
         let area = &self.area;
@@ -27,7 +27,7 @@ impl Place {
 }
 
 /// The occupied areas and lines of a picture.
-pub(crate) struct Board {
+pub(crate) struct LabelSpace {
     limits: Area,
     boxes: Vec<Area>,
     /// Lines with their crossing penalty.
@@ -36,11 +36,11 @@ pub(crate) struct Board {
     line_rows: Vec<Vec<u32>>,
 }
 
-impl Board {
+impl LabelSpace {
     /// An empty board within these limits.
-    pub fn new(limits: Area) -> Board {
+    pub fn new(limits: Area) -> LabelSpace {
         let rows = usize::try_from(limits.bottom / ROW + 2).unwrap_or(1);
-        Board {
+        LabelSpace {
             limits,
             boxes: Vec::new(),
             lines: Vec::new(),
@@ -112,8 +112,8 @@ impl Board {
 
     /// Picks the best free slot by rank and crossing penalty, and returns whether a line crosses
     /// it. `places` is in order of preference. The search stops once no later slot can be better.
-    pub fn choose(&self, places: impl Iterator<Item = Place>) -> Option<(Place, bool)> {
-        let mut best: Option<(i32, Place, bool)> = None;
+    pub fn choose(&self, places: impl Iterator<Item = LabelSlot>) -> Option<(LabelSlot, bool)> {
+        let mut best: Option<(i32, LabelSlot, bool)> = None;
         for (rank, place) in places.enumerate() {
             let rank = rank as i32;
             if best.is_some_and(|b| b.0 <= rank) {

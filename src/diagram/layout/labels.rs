@@ -1,6 +1,6 @@
 //! Label placement: generates candidate slots and gives each label one that is free.
 
-use super::label_space::{Board, Place, height};
+use super::label_space::{LabelSlot, LabelSpace, height};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
 use crate::diagram::text_width::{LINE, SIZE, width};
@@ -14,29 +14,29 @@ pub(crate) const FIGURES: i32 = 13;
 
 /// A line of a label.
 #[derive(Clone, Debug)]
-pub(crate) struct Line {
+pub(crate) struct TextLine {
     pub text: String,
     pub strong: bool,
 }
 
 /// The content of a label.
 #[derive(Clone, Debug)]
-pub(crate) enum Face {
+pub(crate) enum LabelText {
     /// Alternative forms of the same text, with different line breaks. A slot selects one.
-    Blocks(Vec<Vec<Line>>),
+    Blocks(Vec<Vec<TextLine>>),
     /// A token.
     Plate(String),
     /// The visible entries of a queue, and the number of hidden ones.
     Seats(Vec<(String, bool)>, usize),
     /// The votes of several servers, with text below.
-    Ballot(Ballot, Vec<Vec<Line>>),
+    Ballot(Ballot, Vec<Vec<TextLine>>),
 }
 
 /// The candidate slots of a label.
 #[derive(Clone, Debug)]
-pub(crate) enum Spots {
+pub(crate) enum LabelSlots {
     /// Explicit slots, in order of preference.
-    Given(Vec<Place>),
+    Given(Vec<LabelSlot>),
     /// Right or left of a point, at these distances. A span's label may also move down as far as
     /// `down`.
     Beside { at: Point, right: i32, left: i32, down: i32 },
@@ -46,11 +46,11 @@ pub(crate) enum Spots {
     Upon { track: Vec<Point>, stretches: Vec<(i32, i32)> },
 }
 
-impl Spots {
+impl LabelSlots {
     /// The explicit slots. Empty for the other variants.
-    pub fn given(self) -> Vec<Place> {
+    pub fn given(self) -> Vec<LabelSlot> {
         match self {
-            Spots::Given(places) => places,
+            LabelSlots::Given(places) => places,
             _ => Vec::new(),
         }
     }
@@ -58,13 +58,13 @@ impl Spots {
 
 /// A request to place a label.
 #[derive(Clone, Debug)]
-pub(crate) struct Want {
+pub(crate) struct LabelRequest {
     pub event: EventId,
     pub role: Role,
     pub from: Micros,
-    pub face: Face,
+    pub face: LabelText,
     /// The candidate slots.
-    pub spots: Spots,
+    pub spots: LabelSlots,
     /// The priority. Lower values are placed first.
     pub turn: u8,
     /// The y coordinate at which to add room if no slot is free.
@@ -75,19 +75,19 @@ pub(crate) struct Want {
 }
 
 /// Builds a label from alternative forms, each a list of lines.
-pub(crate) fn blocks(words: &[Vec<String>], strong: bool) -> Face {
-    let line = |text: &String| Line { text: text.clone(), strong };
-    Face::Blocks(words.iter().map(|w| w.iter().map(line).collect()).collect())
+pub(crate) fn blocks(words: &[Vec<String>], strong: bool) -> LabelText {
+    let line = |text: &String| TextLine { text: text.clone(), strong };
+    LabelText::Blocks(words.iter().map(|w| w.iter().map(line).collect()).collect())
 }
 
 /// A single line.
-pub(crate) fn single(text: &str) -> Face {
-    Face::Blocks(vec![vec![Line { text: text.into(), strong: false }]])
+pub(crate) fn single(text: &str) -> LabelText {
+    LabelText::Blocks(vec![vec![TextLine { text: text.into(), strong: false }]])
 }
 
 /// Wraps lines at spaces to at most this width, where possible.
-fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
-    let mut out: Vec<Line> = Vec::new();
+fn wrapped(lines: &[TextLine], most: i32) -> Vec<TextLine> {
+    let mut out: Vec<TextLine> = Vec::new();
     for line in lines {
         let mut begun = false;
         for word in line.text.split(' ') {
@@ -101,7 +101,7 @@ fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
                 {
                     last.text = longer;
                 }
-                _ => out.push(Line { text: word.into(), strong: line.strong }),
+                _ => out.push(TextLine { text: word.into(), strong: line.strong }),
             }
             begun = true;
         }
@@ -109,13 +109,13 @@ fn wrapped(lines: &[Line], most: i32) -> Vec<Line> {
     out
 }
 
-impl Face {
+impl LabelText {
     /// Adds a fallback form: the first form wrapped to this width.
-    pub fn or_wrapped(self, most: i32) -> Face {
+    pub fn or_wrapped(self, most: i32) -> LabelText {
         match self {
-            Face::Blocks(mut forms) if forms.len() < FORMS => {
+            LabelText::Blocks(mut forms) if forms.len() < FORMS => {
                 forms.extend(forms.first().map(|lines| wrapped(lines, most)));
-                Face::Blocks(forms)
+                LabelText::Blocks(forms)
             }
             other => other,
         }
@@ -129,15 +129,15 @@ impl Face {
     /// The width and height of one form.
     pub fn size(&self, block: usize) -> (i32, i32) {
         match self {
-            Face::Plate(text) => (width(text, FIGURES, true, true) + 10, PLATE),
-            Face::Seats(seats, more) => (seats_width(seats, *more), SEAT),
-            Face::Ballot(ballot, blocks) => {
+            LabelText::Plate(text) => (width(text, FIGURES, true, true) + 10, PLATE),
+            LabelText::Seats(seats, more) => (seats_width(seats, *more), SEAT),
+            LabelText::Ballot(ballot, blocks) => {
                 let lines = blocks.get(block).map_or(&[][..], Vec::as_slice);
                 let (boxes, under) = boxed(*ballot, block);
                 let wide = lines.iter().map(|l| width(&l.text, SIZE, l.strong, false)).max();
                 (boxes.max(wide.unwrap_or(0)), under + LINE * lines.len() as i32)
             }
-            Face::Blocks(blocks) => {
+            LabelText::Blocks(blocks) => {
                 let lines = blocks.get(block).map_or(&[][..], Vec::as_slice);
                 let wide = lines.iter().map(|l| width(&l.text, SIZE, l.strong, false)).max();
                 (wide.unwrap_or(0), LINE * lines.len() as i32 - 1)
@@ -147,8 +147,8 @@ impl Face {
 
     fn count(&self) -> usize {
         match self {
-            Face::Plate(_) | Face::Seats(..) => 1,
-            Face::Blocks(blocks) | Face::Ballot(_, blocks) => blocks.len(),
+            LabelText::Plate(_) | LabelText::Seats(..) => 1,
+            LabelText::Blocks(blocks) | LabelText::Ballot(_, blocks) => blocks.len(),
         }
     }
 }
@@ -163,10 +163,10 @@ const OFFSETS: [i32; 11] = [0, 8, -8, 14, -14, 20, -20, 28, -28, 38, -38];
 type Sizes = [Option<(i32, i32)>; FORMS];
 
 /// A slot centred on `y`, to the right or left of `x`.
-fn at_side(size: (i32, i32), block: usize, x: i32, y: i32, anchor: Anchor) -> Place {
+fn at_side(size: (i32, i32), block: usize, x: i32, y: i32, anchor: Anchor) -> LabelSlot {
     let (wide, high) = size;
     let (left, top) = (if anchor == Anchor::Start { x } else { x - wide }, y - high / 2);
-    Place { area: Area { left, top, right: left + wide, bottom: top + high }, anchor, block }
+    LabelSlot { area: Area { left, top, right: left + wide, bottom: top + high }, anchor, block }
 }
 
 /// Slots right of a point, then left, nearest to its height first. Slots further down on the right
@@ -177,7 +177,7 @@ fn beside(
     right: i32,
     left: i32,
     down: i32,
-) -> impl Iterator<Item = Place> {
+) -> impl Iterator<Item = LabelSlot> {
     let forms = move |sizes: Sizes, x: i32, y: i32, anchor: Anchor| {
         let known = sizes.into_iter().enumerate();
         known.filter_map(move |(i, size)| Some(at_side(size?, i, x, y, anchor)))
@@ -211,7 +211,7 @@ fn along<'a>(
     (block, (wide, high)): (usize, (i32, i32)),
     track: &'a [Point],
     stretches: &'a [(i32, i32)],
-) -> impl Iterator<Item = Place> + 'a {
+) -> impl Iterator<Item = LabelSlot> + 'a {
     let sides = [false, true].into_iter();
     let places = sides.flat_map(move |below| {
         let fitting = stretches.iter().filter(move |s| s.1 - s.0 >= wide);
@@ -223,7 +223,7 @@ fn along<'a>(
         let (a, b) = ends(track, left, left + wide)?;
         let top = if below { a.max(b) + 3 } else { a.min(b) - 3 - high };
         let area = Area { left, top, right: left + wide, bottom: top + high };
-        Some(Place { area, anchor: Anchor::Middle, block })
+        Some(LabelSlot { area, anchor: Anchor::Middle, block })
     })
 }
 
@@ -232,7 +232,7 @@ fn upon<'a>(
     (wide, high): (i32, i32),
     track: &'a [Point],
     stretches: &'a [(i32, i32)],
-) -> impl Iterator<Item = Place> + 'a {
+) -> impl Iterator<Item = LabelSlot> + 'a {
     let places = stretches.iter().flat_map(move |s| {
         [4, 2, 6, 1, 7, 3, 5, 0, 8].map(|part| s.0 + (s.1 - s.0 - wide).max(0) * part / 8)
     });
@@ -240,7 +240,7 @@ fn upon<'a>(
         let (a, b) = ends(track, left, left + wide)?;
         let top = (a + b) / 2 - high / 2;
         let area = Area { left, top, right: left + wide, bottom: top + high };
-        Some(Place { area, anchor: Anchor::Middle, block: 0 })
+        Some(LabelSlot { area, anchor: Anchor::Middle, block: 0 })
     })
 }
 
@@ -256,8 +256,8 @@ fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
 /// Gives each label the best free slot. Returns the y coordinates of required labels that did not
 /// fit.
 pub(crate) fn place(
-    mut wants: Vec<Want>,
-    board: &mut Board,
+    mut wants: Vec<LabelRequest>,
+    board: &mut LabelSpace,
     bands: &[Area],
     marks: &mut Vec<Mark>,
     time_of: &dyn Fn(i32) -> Micros,
@@ -276,31 +276,31 @@ pub(crate) fn place(
         let inside = bands.iter().any(|b| b.meets(&place.area));
         let role = if inside { Role::Ink } else { want.role };
         // An arrow's label appears when the playhead reaches the label, not when the arrow starts.
-        let rides = matches!(want.spots, Spots::Along { .. } | Spots::Upon { .. });
+        let rides = matches!(want.spots, LabelSlots::Along { .. } | LabelSlots::Upon { .. });
         let middle = (place.area.top + place.area.bottom) / 2;
         let from = if rides { want.from.max(time_of(middle)) } else { want.from };
-        draw(&Want { from, ..want }, &place, role, crossed && !inside, marks);
+        draw(&LabelRequest { from, ..want }, &place, role, crossed && !inside, marks);
     }
     missing
 }
 
-fn choose(want: &Want, board: &Board) -> Option<(Place, bool)> {
+fn choose(want: &LabelRequest, board: &LabelSpace) -> Option<(LabelSlot, bool)> {
     let size = |block| (block < want.face.count()).then(|| want.face.size(block));
     let first = want.face.size(0);
     match &want.spots {
-        Spots::Given(places) => board.choose(places.iter().copied()),
-        Spots::Beside { at, right, left, down } => {
+        LabelSlots::Given(places) => board.choose(places.iter().copied()),
+        LabelSlots::Beside { at, right, left, down } => {
             board.choose(beside([size(0), size(1), size(2)], *at, *right, *left, *down))
         }
-        Spots::Along { track, stretches } => {
+        LabelSlots::Along { track, stretches } => {
             let forms = [0, 1, 2].into_iter().filter_map(|block| Some((block, size(block)?)));
             board.choose(forms.flat_map(|form| along(form, track, stretches)))
         }
-        Spots::Upon { track, stretches } => board.choose(upon(first, track, stretches)),
+        LabelSlots::Upon { track, stretches } => board.choose(upon(first, track, stretches)),
     }
 }
 
-fn draw(want: &Want, place: &Place, role: Role, halo: bool, marks: &mut Vec<Mark>) {
+fn draw(want: &LabelRequest, place: &LabelSlot, role: Role, halo: bool, marks: &mut Vec<Mark>) {
     let area = &place.area;
     let middle = (area.left + area.right) / 2;
     let mut push = |shape: Shape| {
@@ -309,25 +309,25 @@ fn draw(want: &Want, place: &Place, role: Role, halo: bool, marks: &mut Vec<Mark
         marks.push(Mark { event, role, shape, from, until: None, bounds });
     };
     match &want.face {
-        Face::Plate(text) => {
+        LabelText::Plate(text) => {
             let at = Point { x: middle, y: (area.top + area.bottom) / 2 };
             push(Shape::Plate { at, text: text.clone(), width: area.right - area.left });
         }
-        Face::Seats(seats, more) => {
+        LabelText::Seats(seats, more) => {
             let at = Point { x: area.left, y: area.top };
             push(Shape::Seats { at, seats: seats.clone(), more: *more });
         }
-        Face::Ballot(ballot, blocks) => {
+        LabelText::Ballot(ballot, blocks) => {
             let lines = blocks.get(place.block).map_or(&[][..], Vec::as_slice);
             let at = Point { x: area.left, y: area.top };
             let (boxes, under) = boxed(*ballot, place.block);
             if boxes > 0 {
                 push(Shape::Ballot { at, ballot: *ballot });
             }
-            let place = Place { area: Area { top: area.top + under, ..*area }, ..*place };
+            let place = LabelSlot { area: Area { top: area.top + under, ..*area }, ..*place };
             written(lines, &place, halo, push);
         }
-        Face::Blocks(blocks) => {
+        LabelText::Blocks(blocks) => {
             let lines = blocks.get(place.block).map_or(&[][..], Vec::as_slice);
             written(lines, place, halo, push);
         }
@@ -341,7 +341,7 @@ fn boxed(ballot: Ballot, block: usize) -> (i32, i32) {
 }
 
 /// Emits lines of text in a slot.
-fn written(lines: &[Line], place: &Place, halo: bool, mut push: impl FnMut(Shape)) {
+fn written(lines: &[TextLine], place: &LabelSlot, halo: bool, mut push: impl FnMut(Shape)) {
     let area = &place.area;
     let x = match place.anchor {
         Anchor::Start => area.left,

@@ -1,8 +1,8 @@
 //! Lane layout: the x position and header of each node, and its status line over time.
 
-use super::crowd::{self, Gauge, NARROW, is_crowd};
-use crate::diagram::picture::{Area, Head, Lane, Saying};
-use crate::diagram::scene::Story;
+use super::crowd::{self, BarOffsets, NARROW, is_crowd};
+use crate::diagram::picture::{Area, GroupHeader, Lane, LaneStatus};
+use crate::diagram::scene::Scene;
 use crate::diagram::scene::labels::{cut_short, value};
 use crate::diagram::scene::signs::seen;
 use crate::diagram::text_width::{SIZE, fit, width as width_of};
@@ -50,8 +50,8 @@ pub(crate) fn name_face(header: &Area) -> (i32, bool) {
 }
 
 /// How far the marks of a lane reach to the left of its lifeline.
-pub(crate) fn reach(run: &Run, lane: &Lane, story: &Story) -> i32 {
-    let gauge = Gauge::of(run);
+pub(crate) fn reach(run: &Run, lane: &Lane, story: &Scene) -> i32 {
+    let gauge = BarOffsets::of(run);
     if lane.kind != NodeKind::Client {
         let several = (run.names().locks.len() as i32 - 1).clamp(0, 2);
         return if lane.grouped { SLIM + 9 * several } else { 8 };
@@ -91,7 +91,7 @@ struct Spread {
 
 /// Spreads the lanes between the axis and `width`. If they do not fit, they move closer where
 /// allowed. After that the picture grows wider.
-fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Spread {
+fn spread(run: &Run, story: &Scene, axis: i32, width: i32, tight: bool) -> Spread {
     let names = run.names();
     let mut columns = vec![0; names.nodes.len()];
     for bar in &story.bars {
@@ -101,7 +101,7 @@ fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Sprea
     }
     let most = columns.iter().copied().max().unwrap_or(0);
     let own = story.pitch() * columns.first().copied().unwrap_or(0);
-    let bars = Gauge::of(run).reach + story.aside() + own;
+    let bars = BarOffsets::of(run).reach + story.aside() + own;
     let first = axis + if tight { 12 } else { 16 } + bars;
     let (_, members, least) = group(run, tight);
     let inner = (members - 1).max(0);
@@ -147,15 +147,15 @@ fn spread(run: &Run, story: &Story, axis: i32, width: i32, tight: bool) -> Sprea
 /// header.
 pub(crate) fn lanes(
     run: &Run,
-    story: &Story,
+    story: &Scene,
     axis: i32,
     width: i32,
     tight: bool,
-) -> (Vec<Lane>, Vec<Head>, i32) {
+) -> (Vec<Lane>, Vec<GroupHeader>, i32) {
     let names = run.names();
     let spread = spread(run, story, axis, width, tight);
     let Spread { first, spacing, clients, close, narrow, half, crowd, width } = spread;
-    let sayings = Sayings::of(run);
+    let sayings = LaneStatuses::of(run);
     let mut lanes: Vec<Lane> = Vec::new();
     for (index, node) in names.nodes.iter().enumerate() {
         let proc = ProcId(index as u16);
@@ -207,16 +207,21 @@ pub(crate) fn lanes(
 }
 
 /// The box around the names of a group.
-fn head(lanes: &[Lane], kind: NodeKind, label: String, sayings: Vec<Saying>) -> Option<Head> {
+fn head(
+    lanes: &[Lane],
+    kind: NodeKind,
+    label: String,
+    sayings: Vec<LaneStatus>,
+) -> Option<GroupHeader> {
     let own = lanes.iter().filter(|lane| lane.grouped && lane.kind == kind);
     let mut grouped = own.map(|lane| lane.header);
     let first = grouped.next()?;
     let right = grouped.next_back().unwrap_or(first).right;
-    Some(Head { area: Area { right, ..first }, label, sayings })
+    Some(GroupHeader { area: Area { right, ..first }, label, sayings })
 }
 
 /// Shortens a status line to fit its header.
-fn shorten(saying: &mut Saying, most: i32) {
+fn shorten(saying: &mut LaneStatus, most: i32) {
     // Drop the equals sign first.
     if width_of(&saying.text, SIZE, false, false) > most {
         saying.text = saying.text.replace(" = ", " ");
@@ -242,9 +247,9 @@ pub(crate) fn tick(at: Micros) -> String {
 }
 
 /// Builds the status line of each lane, event by event.
-struct Sayings<'r> {
+struct LaneStatuses<'r> {
     run: &'r Run,
-    said: Table<ProcId, Vec<Saying>>,
+    said: Table<ProcId, Vec<LaneStatus>>,
     tokens: Table<Grant, (ProcId, ProcId, Option<Token>)>,
     believed: Table<ProcId, Grant>,
     held: Table<ProcId, Vec<Grant>>,
@@ -252,9 +257,9 @@ struct Sayings<'r> {
     down: Set<ProcId>,
 }
 
-impl Sayings<'_> {
-    fn of(run: &Run) -> Table<ProcId, Vec<Saying>> {
-        let mut sayings = Sayings {
+impl LaneStatuses<'_> {
+    fn of(run: &Run) -> Table<ProcId, Vec<LaneStatus>> {
+        let mut sayings = LaneStatuses {
             run,
             said: Table::new(),
             tokens: Table::new(),
@@ -327,7 +332,7 @@ impl Sayings<'_> {
         let from = self.run.record.events.get(event.0 as usize).map_or(Micros::ZERO, |e| e.at);
         let said = self.said.entry(node).or_default();
         if said.last().is_none_or(|s| s.text != text) {
-            said.push(Saying { from, event, text });
+            said.push(LaneStatus { from, event, text });
         }
     }
 

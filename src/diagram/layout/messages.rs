@@ -1,11 +1,11 @@
 //! Lays out message arrows and network cuts.
 
 use super::Composer;
-use super::labels::{Face, Spots, Want, blocks, single};
+use super::labels::{LabelRequest, LabelSlots, LabelText, blocks, single};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Fate, Point, Shape};
 use crate::diagram::scene::labels::short;
-use crate::diagram::scene::{End, Flight, Severed};
+use crate::diagram::scene::{CutSpan, End, Flight};
 use crate::narrate;
 use crate::sim::{EventId, Micros, MsgId, ProcId, sort_by_key};
 
@@ -36,7 +36,7 @@ impl Composer<'_> {
         [a, b].into_iter().find(|node| self.run.names().member(*node).is_some())
     }
 
-    pub(crate) fn cut(&mut self, cut: &Severed) {
+    pub(crate) fn cut(&mut self, cut: &CutSpan) {
         let member = self.member_of(cut.from, cut.to);
         let both = [cut.from, cut.to].iter().all(|n| self.run.names().member(*n).is_some());
         let x = self.between(cut.from, cut.to);
@@ -71,14 +71,14 @@ impl Composer<'_> {
             }
         };
         let spots =
-            Spots::Beside { at: Point { x, y: top + 6 }, right: 10, left: 10, down: bottom };
+            LabelSlots::Beside { at: Point { x, y: top + 6 }, right: 10, left: 10, down: bottom };
         let spots = if member.is_some() { self.outside(&face, top + 6) } else { spots };
         let (event, role, from) = (cut.event, Role::Ink, cut.at);
-        self.wants.push(Want { event, role, from, face, spots, turn: 5, y: top, needed });
+        self.wants.push(LabelRequest { event, role, from, face, spots, turn: 5, y: top, needed });
     }
 
     /// One label for all simultaneous cuts between servers: `A cut from B, C`.
-    fn cut_apart(&self, cut: &Severed) -> Option<Face> {
+    fn cut_apart(&self, cut: &CutSpan) -> Option<LabelText> {
         let names = self.run.names();
         let pairs = self.story.cuts.iter().filter_map(|c| {
             let pair = names.member(c.from).zip(names.member(c.to))?;
@@ -102,9 +102,9 @@ impl Composer<'_> {
     }
 
     /// One label for all servers cut off from a client at once: `D, E cut from A`.
-    fn cut_off(&self, cut: &Severed, member: ProcId) -> Option<Face> {
+    fn cut_off(&self, cut: &CutSpan, member: ProcId) -> Option<LabelText> {
         let client = if member == cut.from { cut.to } else { cut.from };
-        let one_way = |c: &Severed| if c.both { 0 } else { 1 + u8::from(c.from == client) };
+        let one_way = |c: &CutSpan| if c.both { 0 } else { 1 + u8::from(c.from == client) };
         let same = self.story.cuts.iter().filter(|c| {
             let of = self.member_of(c.from, c.to);
             let other = if of == Some(c.from) { c.to } else { c.from };
@@ -198,9 +198,9 @@ impl Composer<'_> {
     /// Requests a label beside a point between lanes.
     fn remark(&mut self, event: EventId, from: Micros, at: Point, words: &str, turn: u8) {
         let face = single(words);
-        let spots = Spots::Beside { at, right: 12, left: 12, down: 0 };
+        let spots = LabelSlots::Beside { at, right: 12, left: 12, down: 0 };
         let (role, y) = (Role::Muted, at.y);
-        self.wants.push(Want { event, role, from, face, spots, turn, y, needed: true });
+        self.wants.push(LabelRequest { event, role, from, face, spots, turn, y, needed: true });
     }
 
     /// The gaps between lanes that a track crosses, ordered from sender to receiver.
@@ -231,13 +231,13 @@ impl Composer<'_> {
         let mut stretches = self.stretches(track);
         let (event, from, y) = (flight.event, flight.sent, track.first().map_or(0, |p| p.y));
         if let Some(token) = flight.plate {
-            let face = Face::Plate(narrate::figure(self.run.names(), token));
+            let face = LabelText::Plate(narrate::figure(self.run.names(), token));
             let middle = (stretches.len().saturating_sub(1)) / 2;
             let mut order = stretches.clone();
             let place = |s: &(i32, i32)| stretches.iter().position(|o| o == s);
             sort_by_key(&mut order, |s| place(s).map(|i| i.abs_diff(middle)));
-            let spots = Spots::Upon { track: track.to_vec(), stretches: order };
-            self.wants.push(Want {
+            let spots = LabelSlots::Upon { track: track.to_vec(), stretches: order };
+            self.wants.push(LabelRequest {
                 event,
                 role: Role::Ink,
                 from,
@@ -252,7 +252,7 @@ impl Composer<'_> {
         let role = if flight.soft { Role::Muted } else { Role::Ink };
         if !flight.words.is_empty() {
             let face = single(&flight.words);
-            let spots = Spots::Along { track: track.to_vec(), stretches };
+            let spots = LabelSlots::Along { track: track.to_vec(), stretches };
             let needed = !flight.soft && !flight.spare;
             let turn = match flight.many {
                 // A shared label has only one possible position, so place it early.
@@ -260,7 +260,7 @@ impl Composer<'_> {
                 false if flight.soft => 6,
                 false => 5,
             };
-            self.wants.push(Want { event, role, from, face, spots, turn, y, needed });
+            self.wants.push(LabelRequest { event, role, from, face, spots, turn, y, needed });
         }
         if let (End::Arrives(at), None) = (flight.end, flight.held)
             && at.since(flight.sent) > self.slow
@@ -275,9 +275,18 @@ impl Composer<'_> {
             let forms = [vec![format!("{what} {takes}")], vec![what.into(), takes]];
             let face = blocks(&forms, false);
             let stretches = self.stretches(track);
-            let spots = Spots::Along { track: track.to_vec(), stretches };
+            let spots = LabelSlots::Along { track: track.to_vec(), stretches };
             let (role, turn) = (Role::Muted, 6);
-            self.wants.push(Want { event, role, from, face, spots, turn, y, needed: false });
+            self.wants.push(LabelRequest {
+                event,
+                role,
+                from,
+                face,
+                spots,
+                turn,
+                y,
+                needed: false,
+            });
         }
         if fate != Fate::Arrives
             && !flight.hushed

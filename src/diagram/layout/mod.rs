@@ -14,14 +14,14 @@ pub(super) mod votes;
 use super::palette::Role;
 use super::picture::{Anchor, Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
 use super::scene::signs::{Sign, signs};
-use super::scene::{Bar, Fold, Story, Stretch, slow};
+use super::scene::{Bar, Fold, Scene, Stretch, slow};
 use crate::judge::{Finding, IntervalKind};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Set, What, sort, sort_by_key};
-use crowd::{Gauge, is_crowd};
-use label_space::{Board, Place};
-use labels::{Face, Line, Spots, Want, blocks, place, single};
+use crowd::{BarOffsets, is_crowd};
+use label_space::{LabelSlot, LabelSpace};
+use labels::{LabelRequest, LabelSlots, LabelText, TextLine, blocks, place, single};
 use lanes::{HEADER, reach};
 use retries::apart;
 use time_axis::{Frozen, axis, knots};
@@ -56,7 +56,7 @@ pub fn layout_both(runs: [&Run; 2], layout: &Layout) -> [Picture; 2] {
 }
 
 fn laid_out(run: &Run, layout: &Layout, frozen: Option<(&Frozen, Micros)>) -> Picture {
-    let story = Story::of(run);
+    let story = Scene::of(run);
     let signs = signs(run);
     let mut extra = vec![0; story.moments.len()];
     let knots = |extra: &[i32]| knots(&story, HEADER + 22, extra, frozen);
@@ -79,11 +79,11 @@ fn laid_out(run: &Run, layout: &Layout, frozen: Option<(&Frozen, Micros)>) -> Pi
 /// Builds a picture.
 pub(super) struct Composer<'r> {
     pub(super) run: &'r Run,
-    pub(super) story: &'r Story,
+    pub(super) story: &'r Scene,
     pub(super) picture: Picture,
-    pub(super) board: Board,
+    pub(super) board: LabelSpace,
     marks: Vec<Mark>,
-    pub(super) wants: Vec<Want>,
+    pub(super) wants: Vec<LabelRequest>,
     bands: Vec<Area>,
     pub(super) reaches: Vec<i32>,
     /// A message slower than this is labelled with its travel time.
@@ -94,13 +94,13 @@ pub(super) struct Composer<'r> {
     pub(super) tight: bool,
     /// The run has many clients, so their lanes are close together.
     pub(super) crowd: bool,
-    gauge: Gauge,
+    gauge: BarOffsets,
 }
 
 impl<'r> Composer<'r> {
     fn compose(
         run: &'r Run,
-        story: &'r Story,
+        story: &'r Scene,
         signs: &[Sign],
         layout: &Layout,
         knots: Vec<Knot>,
@@ -133,7 +133,7 @@ impl<'r> Composer<'r> {
         (picture, missing)
     }
 
-    fn new(run: &'r Run, story: &'r Story, layout: &Layout, knots: Vec<Knot>) -> Composer<'r> {
+    fn new(run: &'r Run, story: &'r Scene, layout: &Layout, knots: Vec<Knot>) -> Composer<'r> {
         let asked = match layout.scale {
             Scale::Page => layout.width,
             Scale::Wall => layout.width * 3 / 5,
@@ -157,10 +157,10 @@ impl<'r> Composer<'r> {
             knots,
         };
         let limits = Area { left: left + 4, top: HEADER + 2, right: width - 4, bottom: height };
-        let board = Board::new(limits);
+        let board = LabelSpace::new(limits);
         let (marks, wants, bands) = (Vec::new(), Vec::new(), Vec::new());
         let slow = slow(run);
-        let gauge = Gauge::of(run);
+        let gauge = BarOffsets::of(run);
         Composer {
             run,
             story,
@@ -264,9 +264,9 @@ impl<'r> Composer<'r> {
     ) {
         let first = format!("{} believers", clients.len());
         let second = format!("for {}", narrate::span(to.since(from)));
-        let line = |text: &str, strong| Line { text: text.into(), strong };
+        let line = |text: &str, strong| TextLine { text: text.into(), strong };
         let lasts = narrate::span(to.since(from));
-        let face = Face::Blocks(vec![
+        let face = LabelText::Blocks(vec![
             vec![line(&first, true), line(&second, false)],
             vec![line(&format!("{first} {second}"), true)],
             vec![
@@ -286,14 +286,23 @@ impl<'r> Composer<'r> {
                     let area = Area { left, top, right: left + wide, bottom: top + high };
                     let inside = area.top > band.top + 2 && area.bottom < band.bottom - 2;
                     if inside && area.right < band.right {
-                        places.push(Place { area, anchor: Anchor::Start, block });
+                        places.push(LabelSlot { area, anchor: Anchor::Start, block });
                     }
                 }
             }
         }
         // Show the duration only after the overlap ends.
-        let (role, y, spots) = (Role::Ink, band.top, Spots::Given(places));
-        self.wants.push(Want { event, role, from: to, face, spots, turn: 2, y, needed: true });
+        let (role, y, spots) = (Role::Ink, band.top, LabelSlots::Given(places));
+        self.wants.push(LabelRequest {
+            event,
+            role,
+            from: to,
+            face,
+            spots,
+            turn: 2,
+            y,
+            needed: true,
+        });
     }
 
     fn bars(&mut self) {
@@ -383,7 +392,7 @@ impl<'r> Composer<'r> {
     }
 
     /// Adds a wrapped form to a label if the lanes are compressed.
-    pub(super) fn face(&self, face: Face) -> Face {
+    pub(super) fn face(&self, face: LabelText) -> LabelText {
         if self.tight || self.across() { face.or_wrapped(SHORT_LINE) } else { face }
     }
 
@@ -398,8 +407,17 @@ impl<'r> Composer<'r> {
         let at = Point { x: self.x(stretch.node), y: top + 2 };
         let left = self.reach(stretch.node) + 2;
         let (event, role, face) = (stretch.event, Role::Muted, self.face(single(words)));
-        let spots = Spots::Beside { at, right, left, down };
-        self.wants.push(Want { event, role, from, face, spots, turn, y: top, needed: true });
+        let spots = LabelSlots::Beside { at, right, left, down };
+        self.wants.push(LabelRequest {
+            event,
+            role,
+            from,
+            face,
+            spots,
+            turn,
+            y: top,
+            needed: true,
+        });
     }
 
     fn spans(&mut self) {
@@ -472,13 +490,22 @@ impl<'r> Composer<'r> {
                 let top = y + off - high / 2;
                 let area = Area { left, top, right: left + wide, bottom: top + high };
                 if left >= from {
-                    places.push(Place { area, anchor: Anchor::Middle, block });
+                    places.push(LabelSlot { area, anchor: Anchor::Middle, block });
                 }
             }
         }
         let (event, role, y) = (fold.event, Role::Muted, self.y(fold.from));
-        let spots = Spots::Given(places);
-        self.wants.push(Want { event, role, from: at, face, spots, turn: 1, y, needed: true });
+        let spots = LabelSlots::Given(places);
+        self.wants.push(LabelRequest {
+            event,
+            role,
+            from: at,
+            face,
+            spots,
+            turn: 1,
+            y,
+            needed: true,
+        });
     }
 
     /// Places each sign on its lane at its time, or just below an earlier sign. Returns the end
@@ -508,7 +535,7 @@ impl<'r> Composer<'r> {
                 continue;
             }
             let (face, spots) = self.signed(sign, at, reach);
-            self.wants.push(Want {
+            self.wants.push(LabelRequest {
                 event: sign.event,
                 role: sign.role,
                 from: sign.at,

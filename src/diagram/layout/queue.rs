@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::Composer;
-use super::labels::{Face, Line, Want};
+use super::labels::{LabelRequest, LabelText, TextLine};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Lane, Point, SEAT, Shape, seat_width};
 use crate::diagram::scene::labels::short;
@@ -18,7 +18,7 @@ pub(crate) const BURST: Micros = Micros::from_millis(150);
 
 /// The queue of a lock from one moment on.
 #[derive(Clone, Debug)]
-pub(crate) struct Turn {
+pub(crate) struct QueueState {
     pub event: EventId,
     pub at: Micros,
     pub seats: Rc<[Seat]>,
@@ -26,7 +26,7 @@ pub(crate) struct Turn {
 
 /// A client's watch on another client's queue entry, or on the whole queue.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Glance {
+pub(crate) struct QueueWatch {
     pub event: EventId,
     pub at: Micros,
     pub watcher: ProcId,
@@ -46,12 +46,12 @@ pub(crate) struct Woken {
 }
 
 /// The queue states of all locks, in time order.
-pub(crate) fn turns(run: &Run) -> Vec<Turn> {
+pub(crate) fn turns(run: &Run) -> Vec<QueueState> {
     let events = run.record.events.iter().enumerate();
     let turns = events.filter_map(|(index, event)| match event.note() {
         Some(Testimony::Line(_, seats)) => {
             let (event, at) = (EventId(index as u32), event.at);
-            Some(Turn { event, at, seats: seats.clone() })
+            Some(QueueState { event, at, seats: seats.clone() })
         }
         _ => None,
     });
@@ -59,16 +59,16 @@ pub(crate) fn turns(run: &Run) -> Vec<Turn> {
 }
 
 /// All watches, in time order.
-pub(crate) fn glances(run: &Run) -> Vec<Glance> {
+pub(crate) fn glances(run: &Run) -> Vec<QueueWatch> {
     let mut open: Table<(LockId, ProcId), usize> = Table::new();
-    let mut glances: Vec<Glance> = Vec::new();
+    let mut glances: Vec<QueueWatch> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let (id, server, at) = (EventId(index as u32), event.node, event.at);
         match event.note() {
             Some(Testimony::Watched { lock, watcher, of }) => {
                 open.insert((*lock, *watcher), glances.len());
                 let (watcher, of, event) = (*watcher, *of, id);
-                glances.push(Glance { event, at, watcher, server, of, fired: None });
+                glances.push(QueueWatch { event, at, watcher, server, of, fired: None });
             }
             Some(Testimony::Wake(lock, watcher)) => {
                 let message = event.message().map(|m| run.record.message(m));
@@ -116,14 +116,14 @@ pub(crate) fn woken(run: &Run) -> Vec<Woken> {
 
 /// Watches that are drawn as one mark.
 #[derive(Default)]
-struct Sight {
+struct WatchGroup {
     first: Option<EventId>,
     /// The time of the latest watch event in the mark.
     shown: Micros,
     ends: Vec<[Point; 2]>,
 }
 
-impl Sight {
+impl WatchGroup {
     fn add(&mut self, event: EventId, at: Micros, ends: [Point; 2]) {
         self.first.get_or_insert(event);
         self.shown = self.shown.max(at);
@@ -137,7 +137,7 @@ impl Composer<'_> {
     /// one burst do.
     pub(crate) fn glances(&mut self) {
         let burst = |at: Micros| Micros(if self.crowd { at.0 / BURST.0 } else { at.0 });
-        let mut marks: Table<(bool, Micros, ProcId, bool), Sight> = Table::new();
+        let mut marks: Table<(bool, Micros, ProcId, bool), WatchGroup> = Table::new();
         for glance in &self.story.glances {
             let x = self.x(glance.watcher);
             let far = self.x(glance.of.unwrap_or(glance.server));
@@ -157,7 +157,7 @@ impl Composer<'_> {
             let key = (true, burst(came), glance.server, whole);
             marks.entry(key).or_default().add(event, came, [from, to]);
         }
-        for ((fired, ..), Sight { first, shown, ends }) in marks {
+        for ((fired, ..), WatchGroup { first, shown, ends }) in marks {
             let (Some(event), role) = (first, if fired { Role::Ink } else { Role::Muted }) else {
                 continue;
             };
@@ -199,24 +199,24 @@ impl Composer<'_> {
             let all = turn.seats.len();
             let shown = if all <= most + 1 { all } else { most };
             let seats: Vec<(String, bool)> = turn.seats.iter().take(shown).map(seat).collect();
-            let face = Face::Seats(seats, all - shown);
+            let face = LabelText::Seats(seats, all - shown);
             let y = self.y(turn.at);
             let spots = self.in_column(&face, y + 18);
             let (event, from, role, needed) = (turn.event, turn.at, Role::Hold, !self.crowd);
-            self.wants.push(Want { event, role, from, face, spots, turn: 1, y, needed });
+            self.wants.push(LabelRequest { event, role, from, face, spots, turn: 1, y, needed });
         }
         let most = self.story.woken.iter().map(|w| w.count).max();
         for woken in &self.story.woken {
-            let line = |text: String, strong| Line { text, strong };
+            let line = |text: String, strong| TextLine { text, strong };
             let first = line(format!("{} woken", woken.count), true);
             let second = line(format!("{} in all", woken.all), false);
-            let face = Face::Blocks(vec![vec![first, second]]);
+            let face = LabelText::Blocks(vec![vec![first, second]]);
             let y = self.y(woken.at);
             let spots = self.in_column(&face, y + 24);
             let (event, from, role) = (woken.event, woken.at, Role::Ink);
             // The count is optional if no change wakes more than one client.
             let needed = most > Some(1);
-            self.wants.push(Want { event, role, from, face, spots, turn: 2, y, needed });
+            self.wants.push(LabelRequest { event, role, from, face, spots, turn: 2, y, needed });
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Marks for a client's retry delays, shown when they vary through jitter or backoff.
 
 use super::Composer;
-use super::labels::{Spots, Want, single};
+use super::labels::{LabelRequest, LabelSlots, single};
 use super::lanes::BARS;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};
@@ -73,10 +73,19 @@ impl Composer<'_> {
             let (top, down) = (self.y(rest.from), self.y(rest.to));
             let at = Point { x, y: (top + down) / 2 };
             let (left, face) = (self.reach(rest.node) + 2, self.face(single(&words)));
-            let spots = Spots::Beside { at, right: 12, left, down };
+            let spots = LabelSlots::Beside { at, right: 12, left, down };
             let (event, role, from, turn) = (rest.event, Role::Muted, rest.to, 7);
             // The label is optional, because the line already shows the retry.
-            self.wants.push(Want { event, role, from, face, spots, turn, y: top, needed: false });
+            self.wants.push(LabelRequest {
+                event,
+                role,
+                from,
+                face,
+                spots,
+                turn,
+                y: top,
+                needed: false,
+            });
         }
     }
 }

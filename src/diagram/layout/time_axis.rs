@@ -4,7 +4,7 @@
 use super::lanes::tick;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words};
-use crate::diagram::scene::Story;
+use crate::diagram::scene::Scene;
 use crate::diagram::text_width::SIZE;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, Set};
@@ -27,7 +27,7 @@ impl Frozen {
     /// the edge never occurs.
     pub fn of(picture: &Picture, edge: Micros, beyond: &Run) -> Frozen {
         let mut kept: Vec<Knot> = picture.knots.iter().copied().filter(|k| k.at <= edge).collect();
-        let story = Story::of(beyond);
+        let story = Scene::of(beyond);
         let own = knots(&story, 0, &[], None);
         // Ignore the end of that run. After its last event the axis is linear.
         let all = own.len().saturating_sub(1);
@@ -118,7 +118,7 @@ pub(crate) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
 /// Computes the knots of a run. `extra` is the room that labels need after each moment. A frozen
 /// map takes precedence up to the moment paired with it.
 pub(crate) fn knots(
-    story: &Story,
+    story: &Scene,
     top: i32,
     extra: &[i32],
     frozen: Option<(&Frozen, Micros)>,
@@ -142,7 +142,7 @@ pub(crate) fn knots(
 }
 
 /// The axis: whole seconds first, finer moments where there is room, nothing inside of folds.
-pub(crate) fn axis(run: &Run, story: &Story, picture: &Picture, right: i32, marks: &mut Vec<Mark>) {
+pub(crate) fn axis(run: &Run, story: &Scene, picture: &Picture, right: i32, marks: &mut Vec<Mark>) {
     let mut taken: Set<i32> = Set::new();
     let folded: Set<Micros> = story.folds.iter().map(|f| f.from).collect();
     for (step, distance) in [(10_000_000, 18), (1_000_000, 18), (500_000, 30), (100_000, 34)] {

@@ -1,7 +1,7 @@
 //! Marks for majority locks such as Redlock: each master's record, and the client's vote count.
 
-use super::label_space::Place;
-use super::labels::{Face, Line, Spots, Want, blocks};
+use super::label_space::LabelSlot;
+use super::labels::{LabelRequest, LabelSlots, LabelText, TextLine, blocks};
 use super::lanes::{ASIDE, BARS};
 use super::{Composer, SHORT_LINE};
 use crate::diagram::palette::Role;
@@ -17,7 +17,7 @@ use crate::sim::{EventId, Micros, ProcId, Table, sort_by_key};
 
 /// An interval in which one server records a client as the holder.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Kept {
+pub(crate) struct HeldBy {
     pub node: ProcId,
     pub lock: LockId,
     pub client: ProcId,
@@ -30,7 +30,7 @@ pub(crate) struct Kept {
 
 /// A client's vote count, from its request to its decision.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Tally {
+pub(crate) struct VoteCount {
     pub node: ProcId,
     pub asked: EventId,
     pub from: Micros,
@@ -46,8 +46,8 @@ pub(crate) struct Tally {
 }
 
 /// The lock records of all servers, in time order.
-pub(crate) fn kept(run: &Run) -> Vec<Kept> {
-    let mut open: Table<(ProcId, LockId), (Kept, Option<Micros>)> = Table::new();
+pub(crate) fn kept(run: &Run) -> Vec<HeldBy> {
+    let mut open: Table<(ProcId, LockId), (HeldBy, Option<Micros>)> = Table::new();
     let mut all = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let (id, node, at) = (EventId(index as u32), event.node, event.at);
@@ -64,11 +64,11 @@ pub(crate) fn kept(run: &Run) -> Vec<Kept> {
                     };
                     let to = ends.map_or(said, |end| end.min(said));
                     let cap = (*ended != Some(TruthEnd::Released)).then_some(id);
-                    all.push(Kept { to, cap, ..kept });
+                    all.push(HeldBy { to, cap, ..kept });
                 }
                 if let Some((client, _)) = of {
                     let (lock, client, to) = (*lock, *client, run.end);
-                    let kept = Kept { node, lock, client, event: id, from: at, to, cap: None };
+                    let kept = HeldBy { node, lock, client, event: id, from: at, to, cap: None };
                     open.insert((node, lock), (kept, *until));
                 }
             }
@@ -83,7 +83,7 @@ pub(crate) fn kept(run: &Run) -> Vec<Kept> {
     for (_, (kept, ends)) in open {
         // The record may have expired without a later request noticing it.
         let over = ends.filter(|end| *end <= run.end);
-        all.push(Kept { to: over.unwrap_or(run.end), cap: over.map(|_| kept.event), ..kept });
+        all.push(HeldBy { to: over.unwrap_or(run.end), cap: over.map(|_| kept.event), ..kept });
     }
     all.retain(|kept| kept.from < kept.to);
     sort_by_key(&mut all, |kept| kept.event);
@@ -91,9 +91,9 @@ pub(crate) fn kept(run: &Run) -> Vec<Kept> {
 }
 
 /// All vote counts of a run, in time order.
-pub(crate) fn tallies(run: &Run) -> Vec<Tally> {
+pub(crate) fn tallies(run: &Run) -> Vec<VoteCount> {
     let mut asked: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
-    let mut all: Vec<(Tally, LockId)> = Vec::new();
+    let mut all: Vec<(VoteCount, LockId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let (id, node, at) = (EventId(index as u32), event.node, event.at);
         match event.note() {
@@ -111,7 +111,7 @@ pub(crate) fn tallies(run: &Run) -> Vec<Tally> {
                 }
                 let good = left.and_then(|left| until(run, (node, *lock), at, left));
                 let (ballot, elapsed, left) = (*ballot, *elapsed, *left);
-                let tally = Tally {
+                let tally = VoteCount {
                     node,
                     asked: began,
                     from,
@@ -239,13 +239,13 @@ impl Composer<'_> {
     }
 
     /// Requests the label with a client's vote count and its result.
-    fn verdict(&mut self, tally: &Tally, x: i32, y: i32) {
-        let face = Face::Ballot(tally.ballot, told(tally));
+    fn verdict(&mut self, tally: &VoteCount, x: i32, y: i32) {
+        let face = LabelText::Ballot(tally.ballot, told(tally));
         let far = x - self.reach(tally.node) - 2;
         let mut places = Vec::new();
         for block in 0..face.forms() {
             let (wide, high) = face.size(block);
-            let place = |(left, top): (i32, i32)| Place {
+            let place = |(left, top): (i32, i32)| LabelSlot {
                 area: Area { left, top, right: left + wide, bottom: top + high },
                 anchor: Anchor::Start,
                 block,
@@ -257,14 +257,14 @@ impl Composer<'_> {
             places.extend(under.chain(beside.flat_map(|y| [(right, y), (left, y)])).map(place));
         }
         let (event, from, role) = (tally.event, tally.at, Role::Ink);
-        let (spots, turn) = (Spots::Given(places), 2);
-        self.wants.push(Want { event, role, from, face, spots, turn, y, needed: true });
+        let (spots, turn) = (LabelSlots::Given(places), 2);
+        self.wants.push(LabelRequest { event, role, from, face, spots, turn, y, needed: true });
     }
 }
 
 impl Composer<'_> {
     /// A sign's label and its candidate slots.
-    pub(crate) fn signed(&self, sign: &Sign, at: Point, reach: i32) -> (Face, Spots) {
+    pub(crate) fn signed(&self, sign: &Sign, at: Point, reach: i32) -> (LabelText, LabelSlots) {
         if let Some(name) = self.run.names().member(sign.node) {
             // Labels do not fit between grouped lanes, so each label names its server. In a
             // consensus system, grants and their ends belong to no single server.
@@ -286,11 +286,11 @@ impl Composer<'_> {
         let face = self.face(blocks(&sign.words, sign.strong));
         let left = self.reach(sign.node).max(reach + 6);
         let (right, left) = (reach.max(6) + 6, left + 2);
-        (face, Spots::Beside { at, right, left, down: 0 })
+        (face, LabelSlots::Beside { at, right, left, down: 0 })
     }
 
     /// Slots across the lanes of a group, usable where the gaps are empty.
-    fn among(&self, face: &Face, y: i32, left: i32) -> Vec<Place> {
+    fn among(&self, face: &LabelText, y: i32, left: i32) -> Vec<LabelSlot> {
         let mut places = Vec::new();
         for block in 0..face.forms() {
             let (wide, high) = face.size(block);
@@ -298,7 +298,7 @@ impl Composer<'_> {
                 for step in 0..12 {
                     let (left, top) = (left + 12 * step, y + off - high / 2);
                     let area = Area { left, top, right: left + wide, bottom: top + high };
-                    places.push(Place { area, anchor: Anchor::Start, block });
+                    places.push(LabelSlot { area, anchor: Anchor::Start, block });
                 }
             }
         }
@@ -306,11 +306,11 @@ impl Composer<'_> {
     }
 
     /// Slots to the right of the servers only.
-    pub(crate) fn right_of(&self, face: &Face, y: i32) -> Spots {
+    pub(crate) fn right_of(&self, face: &LabelText, y: i32) -> LabelSlots {
         match self.outside(face, y) {
-            Spots::Given(places) => {
+            LabelSlots::Given(places) => {
                 let right = places.into_iter().filter(|place| place.anchor == Anchor::Start);
-                Spots::Given(right.collect())
+                LabelSlots::Given(right.collect())
             }
             other => other,
         }
@@ -318,23 +318,23 @@ impl Composer<'_> {
 
     /// Slots that prefer the right of the servers, even further down. Readers expect these labels
     /// in one column.
-    pub(crate) fn in_column(&self, face: &Face, y: i32) -> Spots {
+    pub(crate) fn in_column(&self, face: &LabelText, y: i32) -> LabelSlots {
         let mut places = self.outside(face, y).given();
         if !self.crowd {
             let right = places.iter().find(|place| place.anchor == Anchor::Start).copied();
             let lower = right.into_iter().flat_map(|place| {
                 [0, 8, -8, 14, 20, 28, 38, 48, 58, 68, 80, 92].map(|off| {
                     let (top, bottom) = (place.area.top + off, place.area.bottom + off);
-                    Place { area: Area { top, bottom, ..place.area }, ..place }
+                    LabelSlot { area: Area { top, bottom, ..place.area }, ..place }
                 })
             });
             places = lower.chain(places.clone()).collect();
         }
-        Spots::Given(places)
+        LabelSlots::Given(places)
     }
 
     /// Slots to the right of a lane group, then to its left.
-    pub(crate) fn outside(&self, face: &Face, y: i32) -> Spots {
+    pub(crate) fn outside(&self, face: &LabelText, y: i32) -> LabelSlots {
         let servers = |lane: &&crate::diagram::picture::Lane| lane.kind == NodeKind::Service;
         let grouped = || self.picture.lanes.iter().filter(servers);
         let first = grouped().next().map_or(0, |lane| lane.x - self.reach(lane.node) - 8);
@@ -346,21 +346,21 @@ impl Composer<'_> {
                 for (left, anchor) in [(last, Anchor::Start), (first - wide, Anchor::End)] {
                     let top = y + off - high / 2;
                     let area = Area { left, top, right: left + wide, bottom: top + high };
-                    places.push(Place { area, anchor, block });
+                    places.push(LabelSlot { area, anchor, block });
                 }
             }
         }
         if self.tight {
             places.extend(self.among(face, y, first));
         }
-        Spots::Given(places)
+        LabelSlots::Given(places)
     }
 }
 
 /// The text of a vote count in three widths.
-fn told(tally: &Tally) -> Vec<Vec<Line>> {
+fn told(tally: &VoteCount) -> Vec<Vec<TextLine>> {
     let [yes, _, of] = tally.ballot.counts();
-    let line = |text: String, strong| Line { text, strong };
+    let line = |text: String, strong| TextLine { text, strong };
     let first = || line(format!("{yes} of {of}"), true);
     let elapsed = narrate::span(tally.elapsed);
     match tally.left.map(narrate::span) {

@@ -49,9 +49,9 @@ impl Still {
 /// Renders the header with its current status lines, and below it the marks within the crop.
 pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let at = still.at;
-    let head = at.map(|at| Head::of(picture, at));
+    let head = at.map(|at| Cursor::of(picture, at));
     let y = head.as_ref().map_or(picture.height, |h| h.y);
-    let rule = still.rule.map(|at| Head::of(picture, at));
+    let rule = still.rule.map(|at| Cursor::of(picture, at));
     let covered = |m: &Mark| rule.as_ref().is_some_and(|r| r.covers(m));
     let seen = |m: &&Mark| {
         at.is_none_or(|at| m.from <= at) && head.iter().all(|h| h.leaves(m)) && !covered(m)
@@ -77,7 +77,7 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let heads = || head.iter().chain(&rule);
     let line = heads().map(|h| h.line(picture).element());
     let dots = growing.iter().filter_map(|m| dot(m, at?, y, lit(m)));
-    let front = dots.chain(heads().flat_map(Head::plate)).map(|p| p.element());
+    let front = dots.chain(heads().flat_map(Cursor::plate)).map(|p| p.element());
     let high = names + bottom - top;
     Element::new("svg")
         .with("class", "still")
@@ -119,18 +119,18 @@ fn grows_still(mark: &Mark, at: Option<Micros>) -> bool {
 }
 
 /// A time cursor: a horizontal line and a plate with the time.
-struct Head {
+struct Cursor {
     at: Micros,
     y: i32,
     words: String,
     plate: Area,
 }
 
-impl Head {
-    fn of(picture: &Picture, at: Micros) -> Head {
+impl Cursor {
+    fn of(picture: &Picture, at: Micros) -> Cursor {
         let (y, words) = (picture.y_of(at), narrate::moment(at));
         let right = width(&words, SIZE, true, false) + 12;
-        Head { at, y, words, plate: Area { left: 0, top: y - 10, right, bottom: y + 10 } }
+        Cursor { at, y, words, plate: Area { left: 0, top: y - 10, right, bottom: y + 10 } }
     }
 
     /// Whether the cursor has reached a mark and its plate does not cover the mark.

@@ -4,7 +4,8 @@ use super::primitives::{Dash, Fill, Ink, Pen, Primitive, push_tenths};
 use crate::diagram::layout::lanes::{HEADER, name_face};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{
-    Anchor, Area, Fate, Head, NOBODY, Picture, Point, SEAT, Shape, Words, more_words, seat_width,
+    Anchor, Area, Fate, GroupHeader, NOBODY, Picture, Point, SEAT, Shape, Words, more_words,
+    seat_width,
 };
 use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::judge::ServerRole;
@@ -161,7 +162,7 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
 }
 
 /// Draws a group header: the group's name above the short name of each lane.
-fn common(picture: &Picture, head: &Head, at: Option<Micros>) -> Vec<Primitive> {
+fn common(picture: &Picture, head: &GroupHeader, at: Option<Micros>) -> Vec<Primitive> {
     let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
     let line = |x: i32, y: i32, words: &str, strong: bool| {
         let (text, at) = (words.to_string(), Point { x, y });

@@ -137,7 +137,7 @@ pub fn escape(text: &str) -> String {
 }
 
 /// A legend entry: a sample mark, its width and its meaning.
-struct Entry {
+struct LegendEntry {
     swatch: Swatch,
     wide: i32,
     words: String,
@@ -196,34 +196,34 @@ impl Swatch {
 }
 
 /// The legend entries for majority locks and consensus systems.
-fn several(run: &Run, picture: &Picture) -> Vec<Entry> {
+fn several(run: &Run, picture: &Picture) -> Vec<LegendEntry> {
     let mut entries = Vec::new();
     let has = |wanted: &dyn Fn(&Shape) -> bool| picture.marks.iter().any(|m| wanted(&m.shape));
     for client in run.names().of_kind(NodeKind::Client) {
         if has(&|s| matches!(s, Shape::Kept { whose, .. } if *whose == client.0)) {
             let words = format!("{} has it at that server", short(run, client));
-            entries.push(Entry { swatch: Swatch::Kept(client.0), wide: 9, words });
+            entries.push(LegendEntry { swatch: Swatch::Kept(client.0), wide: 9, words });
         }
     }
     for client in run.names().of_kind(NodeKind::Client) {
         if has(&|s| matches!(s, Shape::Silent { whose, .. } if *whose == client.0)) {
             let words = format!("nothing heard of {}’s session", short(run, client));
-            entries.push(Entry { swatch: Swatch::Silent(client.0), wide: 9, words });
+            entries.push(LegendEntry { swatch: Swatch::Silent(client.0), wide: 9, words });
         }
     }
     for (fired, words) in [(false, "watches"), (true, "its watch fires")] {
         if has(&|s| matches!(s, Shape::Watch { fired: f, .. } if *f == fired)) {
             let words = words.to_string();
-            entries.push(Entry { swatch: Swatch::Eye(fired), wide: 18, words });
+            entries.push(LegendEntry { swatch: Swatch::Eye(fired), wide: 18, words });
         }
     }
     if has(&|s| matches!(s, Shape::Round { decides: Some(_), .. })) {
         let words = "makes the majority".to_string();
-        entries.push(Entry { swatch: Swatch::Decides, wide: 10, words });
+        entries.push(LegendEntry { swatch: Swatch::Decides, wide: 10, words });
     }
     if has(&|s| matches!(s, Shape::Seats { .. })) {
         let words = "the queue: first holds".to_string();
-        entries.push(Entry { swatch: Swatch::Seats, wide: 36, words });
+        entries.push(LegendEntry { swatch: Swatch::Seats, wide: 36, words });
     }
     let answers = [Some(true), Some(false), None].into_iter();
     let over = |m: &Mark| m.role == Role::Stale && matches!(m.shape, Shape::Valid { .. });
@@ -250,7 +250,7 @@ fn several(run: &Run, picture: &Picture) -> Vec<Entry> {
         ),
     ];
     let marks = marks.into_iter().filter(|m| m.0);
-    entries.extend(marks.map(|(_, swatch, wide, words)| Entry {
+    entries.extend(marks.map(|(_, swatch, wide, words)| LegendEntry {
         swatch,
         wide,
         words: words.into(),
@@ -297,14 +297,14 @@ fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
         ),
     ];
     let areas = entries.iter().filter(|e| e.0);
-    let areas = areas.map(|(_, fill, role, words)| Entry {
+    let areas = areas.map(|(_, fill, role, words)| LegendEntry {
         swatch: Swatch::Area(*fill, *role),
         wide: 20,
         words: (*words).to_string(),
     });
     let mut drawn = Vec::new();
     let (mut x, mut y) = (16, picture.height + 8);
-    for Entry { swatch, wide, words } in areas.chain(several(run, picture)) {
+    for LegendEntry { swatch, wide, words } in areas.chain(several(run, picture)) {
         let room = wide + 6 + width(&words, SIZE, false, false) + 22;
         if x + room > picture.width && x > 16 {
             (x, y) = (16, y + ROW);

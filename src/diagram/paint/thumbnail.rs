@@ -2,11 +2,11 @@
 
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive};
 use super::shapes::{filled, level, pen, through};
-use crate::diagram::layout::votes::Kept;
+use crate::diagram::layout::votes::HeldBy;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point};
-use crate::diagram::scene::signs::{Kind, signs};
-use crate::diagram::scene::{Bar, Story};
+use crate::diagram::scene::signs::{SignKind, signs};
+use crate::diagram::scene::{Bar, Scene};
 use crate::judge::{Finding, IntervalKind};
 use crate::run::{NodeKind, Run};
 use crate::sim::Micros;
@@ -30,7 +30,7 @@ pub fn miniature_x(run: &Run, width: i32, at: Micros) -> i32 {
 /// shows pauses, writes and harm. Each primitive comes with the time from which it may appear
 /// without revealing unseen events. Primitives that are clipped at the playhead have time zero.
 pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)> {
-    let story = Story::of(run);
+    let story = Scene::of(run);
     let x = |at: Micros| miniature_x(run, width, at);
     let across = |from: Micros, to: Micros, top: i32, bottom: i32| {
         let left = x(from);
@@ -86,7 +86,7 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
 }
 
 /// The pauses and signs, each with the time at which it appears.
-fn marks(run: &Run, story: &Story, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
+fn marks(run: &Run, story: &Scene, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
     let x = |at: Micros| miniature_x(run, width, at);
     let mut drawn = Vec::new();
     for pause in &story.pauses {
@@ -101,10 +101,10 @@ fn marks(run: &Run, story: &Story, width: i32, y: i32) -> Vec<(Micros, Primitive
         let parts = [filled(&area, None, Fill::Solid(Role::Muted), 0), left, right];
         drawn.extend(parts.map(|part| (pause.from, part)));
     }
-    let mut last: Vec<(Kind, Role, i32)> = Vec::new();
+    let mut last: Vec<(SignKind, Role, i32)> = Vec::new();
     for sign in signs(run) {
         let at = Point { x: x(sign.at).clamp(6, (width - 6).max(6)), y };
-        let hidden = |l: &&mut (Kind, Role, i32)| l.0 == sign.kind && l.1 == sign.role;
+        let hidden = |l: &&mut (SignKind, Role, i32)| l.0 == sign.kind && l.1 == sign.role;
         match last.iter_mut().find(hidden) {
             Some(same) if at.x - same.2 < CLOSE => continue,
             Some(same) => same.2 = at.x,
@@ -116,7 +116,7 @@ fn marks(run: &Run, story: &Story, width: i32, y: i32) -> Vec<(Micros, Primitive
 }
 
 /// The records of a majority lock, one strip per server.
-fn strips<'s>(run: &Run, story: &'s Story) -> Vec<Vec<&'s Kept>> {
+fn strips<'s>(run: &Run, story: &'s Scene) -> Vec<Vec<&'s HeldBy>> {
     if story.kept.is_empty() {
         return Vec::new();
     }
@@ -125,7 +125,7 @@ fn strips<'s>(run: &Run, story: &'s Story) -> Vec<Vec<&'s Kept>> {
 }
 
 /// Draws the strips, starting at `top`.
-fn striped(strips: &[Vec<&Kept>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<Primitive> {
+fn striped(strips: &[Vec<&HeldBy>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<Primitive> {
     let mut drawn = Vec::new();
     for (place, kept) in strips.iter().enumerate() {
         let top = top + STRIP * place as i32;
@@ -165,19 +165,19 @@ fn pause_sign(at: Point) -> [Primitive; 2] {
 }
 
 /// A small icon for a sign. Icons differ in outline as well as in colour.
-fn mark(kind: Kind, role: Role, at: Point) -> Option<Primitive> {
+fn mark(kind: SignKind, role: Role, at: Point) -> Option<Primitive> {
     let thin = Some(pen(role, 15, Dash::Solid));
     let shaped = |points: &[(i32, i32)], pen: Option<Pen>, fill: Fill| {
         Some(Primitive::Path { data: through(at, points, true), pen, fill })
     };
     match kind {
-        Kind::Accepted => {
+        SignKind::Accepted => {
             shaped(&[(-30, -30), (30, -30), (30, 30), (-30, 30)], None, Fill::Solid(role))
         }
-        Kind::StaleAccepted | Kind::Duplicate => {
+        SignKind::StaleAccepted | SignKind::Duplicate => {
             shaped(&[(-30, -30), (30, -30), (30, 30), (-30, 30)], thin, Fill::Ground)
         }
-        Kind::Rejected => {
+        SignKind::Rejected => {
             let octagon = [
                 (-20, -50),
                 (20, -50),
@@ -190,16 +190,23 @@ fn mark(kind: Kind, role: Role, at: Point) -> Option<Primitive> {
             ];
             shaped(&octagon, thin, Fill::Ground)
         }
-        Kind::Corruption | Kind::Torn => {
+        SignKind::Corruption | SignKind::Torn => {
             let star =
                 [(0, -60), (18, -18), (60, 0), (18, 18), (0, 60), (-18, 18), (-60, 0), (-18, -18)];
             shaped(&star, None, Fill::Solid(role))
         }
-        Kind::Crash => {
+        SignKind::Crash => {
             let bolt = [(10, -60), (-30, 8), (-3, 8), (-14, 60), (32, -14), (3, -14)];
             shaped(&bolt, None, Fill::Solid(role))
         }
-        Kind::Expired => shaped(&[(-30, -40), (30, -40), (-30, 40), (30, 40)], thin, Fill::Ground),
-        Kind::Restart | Kind::Notice | Kind::Clock | Kind::Yes | Kind::No | Kind::Bare => None,
+        SignKind::Expired => {
+            shaped(&[(-30, -40), (30, -40), (-30, 40), (30, 40)], thin, Fill::Ground)
+        }
+        SignKind::Restart
+        | SignKind::Notice
+        | SignKind::Clock
+        | SignKind::Yes
+        | SignKind::No
+        | SignKind::Bare => None,
     }
 }

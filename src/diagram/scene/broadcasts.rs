@@ -3,13 +3,13 @@
 
 use super::exchanges::{Exchange, Routine};
 use super::{End, Flight};
-use crate::diagram::layout::votes::Tally;
+use crate::diagram::layout::votes::VoteCount;
 use crate::judge::{Ask, LockId, Testimony, Token};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, MsgId, ProcId, Table, What};
 
 /// A client's request to several servers, and their replies.
-pub(crate) struct Fan {
+pub(crate) struct Broadcast {
     client: ProcId,
     /// The kind of request, whether it is the first attempt, and the lock.
     ask: Option<(Ask, bool, LockId)>,
@@ -22,9 +22,9 @@ pub(crate) struct Fan {
 }
 
 /// All fan-outs of a run, in time order. Empty unless the system is a majority lock.
-pub(crate) fn fans(run: &Run) -> Vec<Fan> {
+pub(crate) fn fans(run: &Run) -> Vec<Broadcast> {
     let names = run.names();
-    let mut fans: Vec<Fan> = Vec::new();
+    let mut fans: Vec<Broadcast> = Vec::new();
     if !names.counted() {
         return fans;
     }
@@ -49,7 +49,7 @@ pub(crate) fn fans(run: &Run) -> Vec<Fan> {
             let fan = same.unwrap_or(fans.len());
             if same.is_none() {
                 let (client, sent, out, back) = (from, event.at, Vec::new(), Vec::new());
-                fans.push(Fan { client, ask, sent, name, token, out, back });
+                fans.push(Broadcast { client, ask, sent, name, token, out, back });
             }
             last.insert(from, fan);
             asked.insert((from, to, request), fan);
@@ -66,7 +66,7 @@ pub(crate) fn fans(run: &Run) -> Vec<Fan> {
 
 /// Finds refused acquire retries that changed nothing. Each includes the request, the client's
 /// cleanup and all replies.
-pub(crate) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
+pub(crate) fn refused(run: &Run, fans: &[Broadcast]) -> Vec<Exchange> {
     let record = &run.record;
     // For each message: the server's refusals, and whether its record of the lock changed.
     let mut said: Table<MsgId, (Vec<EventId>, bool)> = Table::new();
@@ -117,7 +117,7 @@ pub(crate) fn refused(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
 /// Gives the arrows of each fan-out a shared label. Replies slower than `slow` keep their own.
 pub(crate) fn unite(
     run: &Run,
-    (fans, tallies): (&[Fan], &[Tally]),
+    (fans, tallies): (&[Broadcast], &[VoteCount]),
     slow: Micros,
     flights: &mut [Flight],
 ) {

@@ -1,7 +1,7 @@
 //! Finds repeated request-reply exchanges and decides which ones to hide in folds of the time axis.
 
 use super::IDLE;
-use super::broadcasts::Fan;
+use super::broadcasts::Broadcast;
 use crate::judge::{Ask, Testimony};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, sort, sort_by_key};
@@ -114,7 +114,7 @@ fn from_back(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: 
 }
 
 /// Refused polls and accepted renewals in time order, except the first of each kind.
-pub(crate) fn exchanges(run: &Run, fans: &[Fan]) -> Vec<Exchange> {
+pub(crate) fn exchanges(run: &Run, fans: &[Broadcast]) -> Vec<Exchange> {
     let record = &run.record;
     // Request numbers are per client. A reply carries the number of its request.
     let mut answers: Table<(ProcId, ProcId, u64), MsgId> = Table::new();

@@ -6,12 +6,12 @@ pub(super) mod labels;
 pub(super) mod signs;
 pub(super) mod spans;
 
-use super::layout::consensus::{self, Decision, Lapse, Round, Stand};
-use super::layout::crowd::{self, Gauge, Many, is_crowd};
+use super::layout::consensus::{self, Decision, Lapse, ReplicationRound, RoleChange};
+use super::layout::crowd::{self, BarOffsets, MessageBundle, is_crowd};
 use super::layout::lanes::ASIDE;
-use super::layout::queue::{self, Glance, Turn, Woken};
+use super::layout::queue::{self, QueueState, QueueWatch, Woken};
 use super::layout::retries::{range, rests};
-use super::layout::votes::{Kept, Tally, broken, kept, tallies};
+use super::layout::votes::{HeldBy, VoteCount, broken, kept, tallies};
 use crate::judge::{Finding, IntervalKind, SessionState, Testimony, Token};
 use crate::narrate::figure;
 use crate::run::{Run, event};
@@ -93,7 +93,7 @@ pub(super) struct Stretch {
 
 /// A network cut.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Severed {
+pub(super) struct CutSpan {
     pub from: ProcId,
     pub to: ProcId,
     pub both: bool,
@@ -118,7 +118,7 @@ pub(super) struct Fold {
 
 /// The scene: everything that a picture shows, without positions.
 #[derive(Debug, Default)]
-pub(super) struct Story {
+pub(super) struct Scene {
     pub flights: Vec<Flight>,
     pub bars: Vec<Bar>,
     pub waits: Vec<Stretch>,
@@ -126,29 +126,29 @@ pub(super) struct Story {
     pub sections: Vec<Stretch>,
     pub pauses: Vec<Stretch>,
     pub downs: Vec<Stretch>,
-    pub cuts: Vec<Severed>,
+    pub cuts: Vec<CutSpan>,
     pub folds: Vec<Fold>,
     /// The remainders of broken promises.
     pub broken: Vec<Bar>,
     /// Each server's records of a majority lock.
-    pub kept: Vec<Kept>,
+    pub kept: Vec<HeldBy>,
     /// The clients' vote counts.
-    pub tallies: Vec<Tally>,
+    pub tallies: Vec<VoteCount>,
     /// The retry delays of clients whose delays vary.
     pub rests: Vec<Stretch>,
     /// The replication rounds of a consensus system.
-    pub rounds: Vec<Round>,
+    pub rounds: Vec<ReplicationRound>,
     pub decisions: Vec<Decision>,
-    pub stands: Vec<Stand>,
+    pub stands: Vec<RoleChange>,
     pub lapses: Vec<Lapse>,
     /// Queue states, watches and wake-up counts.
-    pub turns: Vec<Turn>,
-    pub glances: Vec<Glance>,
+    pub turns: Vec<QueueState>,
+    pub glances: Vec<QueueWatch>,
     pub woken: Vec<Woken>,
     /// Messages queued behind a held message, each paired with that message.
     behind: Vec<(EventId, EventId)>,
     /// Message bundles between a crowd and one server.
-    pub crowded: Vec<Many>,
+    pub crowded: Vec<MessageBundle>,
     /// Moments at which many messages are sent. They get extra room below.
     pub wide: Set<Micros>,
     /// Hidden heartbeat messages.
@@ -163,12 +163,12 @@ pub(super) struct Story {
     pub moments: Vec<Micros>,
 }
 
-impl Story {
+impl Scene {
     /// Builds the scene of a run.
-    pub fn of(run: &Run) -> Story {
+    pub fn of(run: &Run) -> Scene {
         let hop = if is_crowd(run) { CLOSE_HOP } else { HOP };
-        let (column, beats) = (Gauge::of(run).column, consensus::beats(run, slow(run)));
-        let mut story = Story { column, hop, beats, ..Story::default() };
+        let (column, beats) = (BarOffsets::of(run).column, consensus::beats(run, slow(run)));
+        let mut story = Scene { column, hop, beats, ..Scene::default() };
         let within;
         (story.rounds, story.decisions, within) = consensus::rounds(run, slow(run));
         (story.stands, story.lapses) = (consensus::stands(run), consensus::lapses(run));

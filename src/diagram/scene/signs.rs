@@ -14,7 +14,7 @@ use crate::sim::{CrashKind, Event, EventId, Limit, Micros, MsgId, ProcId, Set, T
 
 /// The kind of icon.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Kind {
+pub(crate) enum SignKind {
     Accepted,
     StaleAccepted,
     Duplicate,
@@ -36,7 +36,7 @@ pub(crate) enum Kind {
 /// An event's icon and label.
 #[derive(Clone, Debug)]
 pub(crate) struct Sign {
-    pub kind: Kind,
+    pub kind: SignKind,
     pub role: Role,
     pub event: EventId,
     pub at: Micros,
@@ -52,46 +52,46 @@ pub(crate) struct Sign {
     pub needed: bool,
 }
 
-impl Kind {
+impl SignKind {
     /// Half the width of the sign.
     pub fn reach(self) -> i32 {
         match self {
-            Kind::Accepted | Kind::StaleAccepted => 8,
-            Kind::Duplicate => 11,
-            Kind::Rejected => 13,
-            Kind::Corruption => 16,
-            Kind::Torn | Kind::Expired | Kind::Restart | Kind::Clock => 9,
-            Kind::Crash => 11,
-            Kind::Notice => 6,
-            Kind::Yes | Kind::No => 5,
-            Kind::Bare => 0,
+            SignKind::Accepted | SignKind::StaleAccepted => 8,
+            SignKind::Duplicate => 11,
+            SignKind::Rejected => 13,
+            SignKind::Corruption => 16,
+            SignKind::Torn | SignKind::Expired | SignKind::Restart | SignKind::Clock => 9,
+            SignKind::Crash => 11,
+            SignKind::Notice => 6,
+            SignKind::Yes | SignKind::No => 5,
+            SignKind::Bare => 0,
         }
     }
 
     /// The icon's shape at a position.
     pub fn shape(self, at: Point) -> Option<Shape> {
         Some(match self {
-            Kind::Accepted => Shape::Accepted { at },
-            Kind::StaleAccepted => Shape::StaleAccepted { at },
-            Kind::Duplicate => Shape::Duplicate { at },
-            Kind::Rejected => Shape::Rejected { at },
-            Kind::Corruption => Shape::Corruption { at },
-            Kind::Torn => Shape::Torn { at },
-            Kind::Expired => Shape::Hourglass { at },
-            Kind::Crash => Shape::Crash { at },
-            Kind::Restart => Shape::Restart { at },
-            Kind::Notice => Shape::Notice { at },
-            Kind::Clock => Shape::ClockFace { at },
-            Kind::Yes => Shape::Yes { at },
-            Kind::No => Shape::No { at },
-            Kind::Bare => return None,
+            SignKind::Accepted => Shape::Accepted { at },
+            SignKind::StaleAccepted => Shape::StaleAccepted { at },
+            SignKind::Duplicate => Shape::Duplicate { at },
+            SignKind::Rejected => Shape::Rejected { at },
+            SignKind::Corruption => Shape::Corruption { at },
+            SignKind::Torn => Shape::Torn { at },
+            SignKind::Expired => Shape::Hourglass { at },
+            SignKind::Crash => Shape::Crash { at },
+            SignKind::Restart => Shape::Restart { at },
+            SignKind::Notice => Shape::Notice { at },
+            SignKind::Clock => Shape::ClockFace { at },
+            SignKind::Yes => Shape::Yes { at },
+            SignKind::No => Shape::No { at },
+            SignKind::Bare => return None,
         })
     }
 }
 
 /// The judge's findings, indexed by event.
 #[derive(Default)]
-struct Clues {
+struct FindingIndex {
     harmed: Set<EventId>,
     lost: Set<EventId>,
     stale: Set<EventId>,
@@ -103,9 +103,9 @@ struct Clues {
     others: Table<EventId, Vec<Finding>>,
 }
 
-impl Clues {
-    fn of(run: &Run) -> Clues {
-        let mut clues = Clues::default();
+impl FindingIndex {
+    fn of(run: &Run) -> FindingIndex {
+        let mut clues = FindingIndex::default();
         for finding in &run.judgement.findings {
             let event = finding.event();
             match finding {
@@ -150,7 +150,7 @@ impl Clues {
 
 /// The signs of a run, in the order of their events.
 pub(crate) fn signs(run: &Run) -> Vec<Sign> {
-    let clues = Clues::of(run);
+    let clues = FindingIndex::of(run);
     let mut signs = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let id = EventId(index as u32);
@@ -166,7 +166,7 @@ pub(crate) fn signs(run: &Run) -> Vec<Sign> {
     signs
 }
 
-fn sign(id: EventId, event: &Event<Testimony>, kind: Kind, role: Role, words: &[&str]) -> Sign {
+fn sign(id: EventId, event: &Event<Testimony>, kind: SignKind, role: Role, words: &[&str]) -> Sign {
     let lines: Vec<String> = words.iter().map(|w| w.to_string()).collect();
     let words = match lines.len() {
         0 => Vec::new(),
@@ -181,15 +181,18 @@ fn sign(id: EventId, event: &Event<Testimony>, kind: Kind, role: Role, words: &[
         node: event.node,
         message: None,
         words,
-        strong: matches!(kind, Kind::Accepted | Kind::Rejected | Kind::Corruption | Kind::Torn),
+        strong: matches!(
+            kind,
+            SignKind::Accepted | SignKind::Rejected | SignKind::Corruption | SignKind::Torn
+        ),
         by_hand: matches!(event.note(), Some(Testimony::Hand(..))),
-        needed: kind != Kind::Bare,
+        needed: kind != SignKind::Bare,
     }
 }
 
 fn of_note(
     run: &Run,
-    clues: &Clues,
+    clues: &FindingIndex,
     id: EventId,
     event: &Event<Testimony>,
     note: &Testimony,
@@ -201,58 +204,58 @@ fn of_note(
             Some(Sign { message: Some(*msg), ..accepted(run, clues, id, event, op, write) })
         }
         Testimony::Serve(..) | Testimony::Learn(_) if clues.harmed.contains(&id) => {
-            make(Kind::Corruption, Role::Danger, &["no order", "explains it"])
+            make(SignKind::Corruption, Role::Danger, &["no order", "explains it"])
         }
         Testimony::Reject(op, write, why) => {
             let rightful = clues.rightful.contains(&id);
             let [reason, word] = refusal(run, op.token, *why, rightful);
             let role = if rightful { Role::Stale } else { Role::Fenced };
-            let made = sign(id, event, Kind::Rejected, role, &[&reason, &word]);
+            let made = sign(id, event, SignKind::Rejected, role, &[&reason, &word]);
             Some(Sign { message: write.map(|w| w.1), ..made })
         }
         Testimony::Mark(op) => {
             let token = op.token.map_or_else(|| "claim".into(), |t| format!("claim {}", figure(t)));
-            make(Kind::Accepted, Role::Hold, &[&token])
+            make(SignKind::Accepted, Role::Hold, &[&token])
         }
         Testimony::Admit(op, ..) => {
             let token = op.token.map_or_else(String::new, |t| figure(t) + " ");
-            make(Kind::Bare, Role::Ink, &[&format!("{token}passes,"), "not written"])
+            make(SignKind::Bare, Role::Ink, &[&format!("{token}passes,"), "not written"])
                 .map(|made| Sign { needed: true, ..made })
         }
-        Testimony::Void(..) => make(Kind::Notice, Role::Stale, &["write", "forgotten"]),
+        Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "forgotten"]),
         Testimony::Hand(_, token, None) => {
             let words = [format!("{} by hand,", figure(*token)), "passes".to_string()];
-            make(Kind::Accepted, Role::Hold, &[&words[0], &words[1]])
+            make(SignKind::Accepted, Role::Hold, &[&words[0], &words[1]])
         }
         Testimony::Hand(_, token, Some(why)) => {
             let [reason, word] = refusal(run, Some(*token), *why, false);
-            make(Kind::Rejected, Role::Fenced, &[&format!("by hand {reason}"), &word])
+            make(SignKind::Rejected, Role::Fenced, &[&format!("by hand {reason}"), &word])
         }
         Testimony::Free(grant, why @ TruthEnd::Expired(at)) => {
             let words = [ending(run, id, *grant, *why), narrate::moment(*at)];
-            let made = sign(id, event, Kind::Expired, Role::Ink, &[&words[0], &words[1]]);
+            let made = sign(id, event, SignKind::Expired, Role::Ink, &[&words[0], &words[1]]);
             // A paused service reports the expiry only on resume. The truth ended at the deadline.
             Some(Sign { at: *at, strong: true, ..made })
         }
         Testimony::Free(grant, why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten)) => {
             let role = if clues.broken.contains(&id) { Role::Danger } else { Role::Ink };
-            make(Kind::Notice, role, &[&ending(run, id, *grant, *why)])
+            make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
         }
-        Testimony::Lead(_) => make(Kind::Notice, Role::Ink, &["leads now"]),
-        Testimony::Evict(_) => make(Kind::Notice, Role::Ink, &["evicted"]),
+        Testimony::Lead(_) => make(SignKind::Notice, Role::Ink, &["leads now"]),
+        Testimony::Evict(_) => make(SignKind::Notice, Role::Ink, &["evicted"]),
         Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
             if clues.regress.contains(&id) =>
         {
             let words = [format!("{} is not", figure(*token)), "a higher number".into()];
-            make(Kind::Notice, Role::Danger, &[&words[0], &words[1]])
+            make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
         }
         Testimony::Grant { .. } if clues.double.contains(&id) => {
-            make(Kind::Notice, Role::Danger, &["granted twice"])
+            make(SignKind::Notice, Role::Danger, &["granted twice"])
         }
         Testimony::Grant { asked: false, .. } => {
-            make(Kind::Notice, Role::Stale, &["set again,", "nobody asked"])
+            make(SignKind::Notice, Role::Stale, &["set again,", "nobody asked"])
         }
-        Testimony::Doubt(_, why) => make(Kind::Bare, Role::Ink, no_longer(*why)?),
+        Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(*why)?),
         _ => of_several(run, id, event, note).or_else(|| of_ensemble(run, id, event, note)),
     }
 }
@@ -263,17 +266,25 @@ fn of_ensemble(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimon
     match note {
         // The lane header already shows the initial leader.
         Testimony::Stand(_) if event.at == Micros::ZERO => None,
-        Testimony::Stand(ServerRole::Leads(term)) => {
-            make(Kind::Notice, Role::Ink, &["leads,", &format!("{} {term}", run.names().term())])
+        Testimony::Stand(ServerRole::Leads(term)) => make(
+            SignKind::Notice,
+            Role::Ink,
+            &["leads,", &format!("{} {term}", run.names().term())],
+        ),
+        Testimony::Stand(ServerRole::Follows(_)) => make(SignKind::Notice, Role::Muted, &[]),
+        Testimony::Stand(ServerRole::Seeks) => {
+            make(SignKind::Notice, Role::Muted, &["seeks a leader"])
+                .map(|made| Sign { needed: false, ..made })
         }
-        Testimony::Stand(ServerRole::Follows(_)) => make(Kind::Notice, Role::Muted, &[]),
-        Testimony::Stand(ServerRole::Seeks) => make(Kind::Notice, Role::Muted, &["seeks a leader"])
-            .map(|made| Sign { needed: false, ..made }),
-        Testimony::Session(SessionState::Unsure) => make(Kind::Bare, Role::Ink, &["disconnected"]),
+        Testimony::Session(SessionState::Unsure) => {
+            make(SignKind::Bare, Role::Ink, &["disconnected"])
+        }
         Testimony::Session(SessionState::Resumed) => {
-            make(Kind::Bare, Role::Muted, &["connected again"])
+            make(SignKind::Bare, Role::Muted, &["connected again"])
         }
-        Testimony::Session(SessionState::Over) => make(Kind::Bare, Role::Ink, &["session over"]),
+        Testimony::Session(SessionState::Over) => {
+            make(SignKind::Bare, Role::Ink, &["session over"])
+        }
         _ => None,
     }
 }
@@ -284,16 +295,16 @@ fn of_several(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony
     match note {
         Testimony::Keep { of: Some(_), .. } => {
             let message = asked(run, event)?;
-            make(Kind::Yes, Role::Hold, &[]).map(|made| Sign { message: Some(message), ..made })
+            make(SignKind::Yes, Role::Hold, &[]).map(|made| Sign { message: Some(message), ..made })
         }
         Testimony::Keep { of: None, ended: Some(TruthEnd::Removed(by)), .. }
             if *by != event.node =>
         {
-            make(Kind::Notice, Role::Ink, &[&format!("{} removes it", short(run, *by))])
+            make(SignKind::Notice, Role::Ink, &[&format!("{} removes it", short(run, *by))])
         }
         Testimony::Decline(_, _, Ask::Acquire | Ask::Renew) => {
             let message = asked(run, event)?;
-            make(Kind::No, Role::Ink, &[]).map(|made| Sign { message: Some(message), ..made })
+            make(SignKind::No, Role::Ink, &[]).map(|made| Sign { message: Some(message), ..made })
         }
         _ => None,
     }
@@ -320,7 +331,7 @@ fn no_longer(why: BeliefEnd) -> Option<&'static [&'static str]> {
 
 fn accepted(
     run: &Run,
-    clues: &Clues,
+    clues: &FindingIndex,
     id: EventId,
     event: &Event<Testimony>,
     op: &Operation,
@@ -330,26 +341,26 @@ fn accepted(
     let make = |kind, role, words: &[&str]| sign(id, event, kind, role, words);
     let harmed = clues.harmed.contains(&id) || clues.lost.contains(&id);
     match (clues.stale.contains(&id), harmed) {
-        (true, true) => make(Kind::Corruption, Role::Danger, &[&late, "accepted"]),
+        (true, true) => make(SignKind::Corruption, Role::Danger, &[&late, "accepted"]),
         (false, true) if clues.lost.contains(&id) => {
-            make(Kind::Corruption, Role::Danger, &["an update", "is lost"])
+            make(SignKind::Corruption, Role::Danger, &["an update", "is lost"])
         }
-        (false, true) => make(Kind::Corruption, Role::Danger, &["no order", "explains it"]),
+        (false, true) => make(SignKind::Corruption, Role::Danger, &["no order", "explains it"]),
         (true, false) if clues.twice.contains(&id) => {
-            make(Kind::Duplicate, Role::Stale, &[&format!("{late} accepted,"), "done twice"])
+            make(SignKind::Duplicate, Role::Stale, &[&format!("{late} accepted,"), "done twice"])
         }
         // If the run has harm, this write cannot safely be called harmless.
         (true, false) if run.judgement.verdict.harmed() => {
-            make(Kind::StaleAccepted, Role::Stale, &[&late, "accepted"])
+            make(SignKind::StaleAccepted, Role::Stale, &[&late, "accepted"])
         }
         (true, false) => {
-            make(Kind::StaleAccepted, Role::Stale, &[&format!("{late} accepted,"), "no harm"])
+            make(SignKind::StaleAccepted, Role::Stale, &[&format!("{late} accepted,"), "no harm"])
         }
         (false, false) if clues.twice.contains(&id) => {
-            make(Kind::Duplicate, Role::Stale, &["done twice"])
+            make(SignKind::Duplicate, Role::Stale, &["done twice"])
         }
         (false, false) => {
-            make(Kind::Accepted, Role::Hold, &[&value(run, "", op.cell, write.value)])
+            make(SignKind::Accepted, Role::Hold, &[&value(run, "", op.cell, write.value)])
         }
     }
 }
@@ -366,12 +377,12 @@ fn late(run: &Run, token: Option<Token>) -> String {
 fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding) -> Option<Sign> {
     match finding {
         Finding::Torn { event: id, section } => {
-            let made = sign(*id, event, Kind::Torn, Role::Danger, &["half of it", "written"]);
+            let made = sign(*id, event, SignKind::Torn, Role::Danger, &["half of it", "written"]);
             Some(Sign { node: section.client, ..made })
         }
         Finding::InvariantBroken { event: id } => {
             let home = run.names().of_kind(NodeKind::Resource).next()?;
-            let made = sign(*id, event, Kind::Notice, Role::Danger, &["invariant", "broken"]);
+            let made = sign(*id, event, SignKind::Notice, Role::Danger, &["invariant", "broken"]);
             Some(Sign { node: home, ..made })
         }
         _ => None,
@@ -392,21 +403,21 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
                 CrashKind::Power => "power off",
                 CrashKind::Clean => "shut down",
             };
-            make(Kind::Crash, Role::Ink, &[word])
+            make(SignKind::Crash, Role::Ink, &[word])
         }
-        What::Restart => make(Kind::Restart, Role::Ink, &["restart"]),
+        What::Restart => make(SignKind::Restart, Role::Ink, &["restart"]),
         What::ClockStep(by) => {
             let sign = if by < 0 { '−' } else { '+' };
             let words = format!("wall clock {sign}{}", narrate::span(Micros(by.unsigned_abs())));
-            make(Kind::Clock, Role::Stale, &[&words])
+            make(SignKind::Clock, Role::Stale, &[&words])
         }
-        What::ClockRate(rate) => make(Kind::Clock, Role::Stale, &[&format!("clocks ×{rate}")]),
+        What::ClockRate(rate) => make(SignKind::Clock, Role::Stale, &[&format!("clocks ×{rate}")]),
         What::PauseTask(task, span) => {
             let words = format!("paused {}", narrate::span(span));
-            make(Kind::Notice, Role::Muted, &[&task_name(run, event.node, task), &words])
+            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), &words])
         }
         What::ResumeTask(task) => {
-            make(Kind::Notice, Role::Muted, &[&task_name(run, event.node, task), "goes on"])
+            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), "goes on"])
         }
         What::Set(_) => {
             let set = run.compiled.edits.iter().find_map(|e| match &e.action {
@@ -418,11 +429,11 @@ fn of_event(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
             let felt =
                 if key.starts_with("resource.") { NodeKind::Resource } else { NodeKind::Service };
             let node = run.names().of_kind(felt).next().unwrap_or(event.node);
-            make(Kind::Notice, Role::Muted, &[key, value]).map(|made| Sign { node, ..made })
+            make(SignKind::Notice, Role::Muted, &[key, value]).map(|made| Sign { node, ..made })
         }
         What::Limit(limit) => {
             let why = if limit == Limit::Steps { "never waits:" } else { "too long:" };
-            make(Kind::Notice, Role::Danger, &[why, "cut off here"])
+            make(SignKind::Notice, Role::Danger, &[why, "cut off here"])
         }
         _ => None,
     }

@@ -1,12 +1,12 @@
 //! Finds the intervals shown on lanes: pauses, downtime, waits, network cuts and work without a
 //! lock.
 
-use super::{Bar, Severed, Story, Stretch};
+use super::{Bar, CutSpan, Scene, Stretch};
 use crate::judge::{Ask, IntervalKind, Section, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
 
-impl Story {
+impl Scene {
     /// Collects pauses, downtime, waits and cuts.
     pub(crate) fn spans(&mut self, run: &Run) {
         let mut open: Table<(u8, ProcId), usize> = Table::new();
@@ -75,10 +75,10 @@ impl Story {
 
     fn cut(&mut self, id: EventId, event: &Event<Testimony>, to: ProcId, end: Micros) {
         let (from, at) = (event.node, event.at);
-        let back = |c: &&mut Severed| c.from == to && c.to == from && c.at == at && !c.both;
+        let back = |c: &&mut CutSpan| c.from == to && c.to == from && c.at == at && !c.both;
         match self.cuts.iter_mut().rev().take(64).find(back) {
             Some(other) => other.both = true,
-            None => self.cuts.push(Severed {
+            None => self.cuts.push(CutSpan {
                 from,
                 to,
                 both: false,
@@ -91,7 +91,7 @@ impl Story {
     }
 
     fn heal(&mut self, id: EventId, event: &Event<Testimony>, to: ProcId) {
-        let same = |c: &&mut Severed| {
+        let same = |c: &&mut CutSpan| {
             let (a, b) = (event.node, to);
             c.healed.is_none() && ((c.from, c.to) == (a, b) || c.both && (c.to, c.from) == (a, b))
         };

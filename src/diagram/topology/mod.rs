@@ -16,7 +16,7 @@ use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, What, World};
 use crate::systems::{Fact, Locks};
-use servers::Said;
+use servers::MessageLabel;
 
 /// The height of a node's box.
 const BOX: i32 = 74;
@@ -418,7 +418,7 @@ impl Plane<'_> {
         let now = self.world.now();
         let messages = &self.run.record.messages;
         let sent = messages.partition_point(|m| m.sent <= last);
-        let mut said: Vec<Said> = Vec::new();
+        let mut said: Vec<MessageLabel> = Vec::new();
         let beats = beats(self.run, slow(self.run));
         for index in 0..sent {
             let Some(info) = messages.get(index) else { continue };
@@ -470,7 +470,7 @@ impl Plane<'_> {
             let of = (asks || tells).then_some(of);
             let way = [tail, head, end];
             let among = asks && tells;
-            Said { event, name, token, held, way, of, count: 1, among }.join(&mut said);
+            MessageLabel { event, name, token, held, way, of, count: 1, among }.join(&mut said);
         }
         self.say(said);
     }

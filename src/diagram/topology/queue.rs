@@ -22,7 +22,7 @@ const LABEL: i32 = 46;
 const CELL: [i32; 2] = [38, 28];
 
 /// A queue entry as one server knows it.
-struct Place {
+struct QueueBox {
     client: ProcId,
     number: i64,
     holds: bool,
@@ -84,10 +84,10 @@ impl Plane<'_> {
         }
         let facts = self.world.facts(server);
         let places = facts.into_iter().filter_map(|fact| match fact {
-            Fact::Seat { client, number, holds, .. } => Some(Place { client, number, holds }),
+            Fact::Seat { client, number, holds, .. } => Some(QueueBox { client, number, holds }),
             _ => None,
         });
-        let places: Vec<Place> = places.collect();
+        let places: Vec<QueueBox> = places.collect();
         let changed = self.previous(|_, what| {
             let note = match what {
                 crate::sim::What::Note(note) | crate::sim::What::Send(_, Some(note)) => note,
@@ -103,7 +103,7 @@ impl Plane<'_> {
         self.arcs(&places);
     }
 
-    fn sit(&mut self, event: EventId, area: Area, place: &Place) {
+    fn sit(&mut self, event: EventId, area: Area, place: &QueueBox) {
         let middle = (area.left + area.right) / 2;
         let number = place.number.to_string();
         let number = fit(&number, WIDE - 6, SIZE, false);
@@ -126,7 +126,7 @@ impl Plane<'_> {
     }
 
     /// Draws the watches above the queue entries. A watch that has just fired is solid.
-    fn arcs(&mut self, places: &[Place]) {
+    fn arcs(&mut self, places: &[QueueBox]) {
         let top = |node: ProcId| {
             let index = places.iter().position(|place| place.client == node)?;
             let area = self.seat(index);

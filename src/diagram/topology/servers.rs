@@ -16,7 +16,7 @@ const CARD: i32 = 64;
 const NAME: i32 = 20;
 
 /// The label of one or more equal messages in flight.
-pub(crate) struct Said {
+pub(crate) struct MessageLabel {
     pub event: EventId,
     pub name: String,
     /// The formatted token that the messages carry.
@@ -30,10 +30,10 @@ pub(crate) struct Said {
     pub among: bool,
 }
 
-impl Said {
+impl MessageLabel {
     /// Adds this label to the list, or increments the count of an equal label.
-    pub fn join(self, said: &mut Vec<Said>) {
-        let same = |s: &Said| (s.of, &s.name, s.held) == (self.of, &self.name, self.held);
+    pub fn join(self, said: &mut Vec<MessageLabel>) {
+        let same = |s: &MessageLabel| (s.of, &s.name, s.held) == (self.of, &self.name, self.held);
         match said.iter_mut().find(|s| s.of.is_some() && same(s)) {
             Some(same) => {
                 same.count += 1;
@@ -46,7 +46,7 @@ impl Said {
 
 impl Plane<'_> {
     /// Draws the labels beside their messages.
-    pub(crate) fn say(&mut self, said: Vec<Said>) {
+    pub(crate) fn say(&mut self, said: Vec<MessageLabel>) {
         // Messages between servers get no label. They have a line, and a sentence in the log.
         let told = said.into_iter().filter(|said| !said.among);
         for (row, said) in told.enumerate() {

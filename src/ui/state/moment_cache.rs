@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::shown_run::Head;
-use crate::narrate::{self, Knows};
+use crate::narrate::{self, NodeReport};
 use crate::run::Run;
 use crate::sim::{EventId, ProcId, World};
 use crate::systems::Locks;
@@ -23,7 +23,7 @@ struct Moment {
     /// The position lies between two events, so simulation must not resume from this world.
     between: bool,
     /// Each node's knowledge, indexed by lane and computed on demand.
-    knows: Vec<Option<Rc<Knows>>>,
+    knows: Vec<Option<Rc<NodeReport>>>,
     summary: Option<Rc<str>>,
 }
 
@@ -40,7 +40,7 @@ impl Moments {
     }
 
     /// A node's knowledge at a playhead position.
-    pub fn knows(&self, run: &Run, head: Head, node: ProcId) -> Rc<Knows> {
+    pub fn knows(&self, run: &Run, head: Head, node: ProcId) -> Rc<NodeReport> {
         self.at(run, head, |moment| {
             let made = || Rc::new(narrate::knows_of(run, &moment.world, node));
             match moment.knows.get_mut(usize::from(node.0)) {

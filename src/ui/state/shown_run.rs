@@ -200,7 +200,7 @@ impl Show {
     }
 
     /// A node's knowledge at the playhead.
-    pub fn knows(&self, head: Head, node: ProcId) -> Rc<narrate::Knows> {
+    pub fn knows(&self, head: Head, node: ProcId) -> Rc<narrate::NodeReport> {
         self.moments.knows(&self.run, head, node)
     }
 

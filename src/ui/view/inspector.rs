@@ -124,7 +124,7 @@ fn places(state: &State) -> Html {
 
 /// A node's knowledge at the playhead and one step earlier. A perspective uses only the node's own
 /// observations.
-fn known(state: &State, node: ProcId) -> [Rc<narrate::Knows>; 2] {
+fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
     let (show, head) = (&state.show, state.head);
     let Some(eyes) = &state.look.eyes else {
         let before = show.stepped(head, Size::Event, false);
