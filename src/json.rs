@@ -34,7 +34,7 @@ impl Json {
     /// # Errors
     /// Reports the position of the first unexpected character, counted from 1.
     pub fn parse(text: &str) -> Result<Json, String> {
-        let mut reader = Reader { text: text.as_bytes(), at: 0 };
+        let mut reader = JsonParser { text: text.as_bytes(), at: 0 };
         let value = reader.value(0)?;
         reader.space();
         if reader.at < reader.text.len() { reader.wrong("the end") } else { Ok(value) }
@@ -134,12 +134,12 @@ fn quote(text: &str, out: &mut String) {
     out.push('"');
 }
 
-struct Reader<'t> {
+struct JsonParser<'t> {
     text: &'t [u8],
     at: usize,
 }
 
-impl Reader<'_> {
+impl JsonParser<'_> {
     fn wrong<T>(&self, expected: &str) -> Result<T, String> {
         let read = self.text.get(..self.at).unwrap_or(self.text);
         let character = String::from_utf8_lossy(read).chars().count() + 1;

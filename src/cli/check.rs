@@ -6,7 +6,7 @@ use std::path::Path;
 use super::args::Args;
 use super::{Report, clean, draft, located};
 use crate::conformance;
-use crate::lesson::{self, Checked, Lesson, Located, Place};
+use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
 
 /// The maximum depth of the folder search.
 const DEEPEST: usize = 8;
@@ -20,7 +20,7 @@ pub fn command(arguments: &[&str]) -> Report {
         Ok(args) => args.plain,
         Err(message) => return Report::usage(message),
     };
-    let mut tally = Tally::default();
+    let mut tally = CheckTotals::default();
     for path in paths {
         tally.path(path);
     }
@@ -28,7 +28,7 @@ pub fn command(arguments: &[&str]) -> Report {
 }
 
 #[derive(Default)]
-struct Tally {
+struct CheckTotals {
     lessons: usize,
     passed: usize,
     failed: usize,
@@ -38,13 +38,13 @@ struct Tally {
     ids: Vec<(String, String)>,
 }
 
-impl Tally {
+impl CheckTotals {
     fn path(&mut self, path: &str) {
         if path == "-" || !Path::new(path).is_dir() {
             self.file(path);
             return;
         }
-        let mut found = Found::default();
+        let mut found = FoundFiles::default();
         if let Err(error) = found.look(Path::new(path), 0) {
             self.refuse(vec![format!("{path}: this folder cannot be read: {error}")]);
         }
@@ -120,7 +120,7 @@ impl Tally {
     }
 
     fn report(self) -> Report {
-        let Tally { lessons, passed, failed, .. } = self;
+        let CheckTotals { lessons, passed, failed, .. } = self;
         let plural = |n: usize| if n == 1 { "" } else { "s" };
         let last = format!(
             "{lessons} lesson{}, {passed} assertion{} passed, {failed} failed\n",
@@ -142,7 +142,7 @@ fn typed(lesson: &Lesson, checked: &mut Checked) {
         for (line, printed) in machine.lines.iter().zip(conformance::typed(RELEASE, &lines)) {
             let expected = line.prints.as_ref().map_or("", |prints| prints.text.as_str());
             let place = line.prints.as_ref().map_or(line.text.place, |prints| prints.place);
-            let mut wrong = |place: Place, message: String| {
+            let mut wrong = |place: SourcePosition, message: String| {
                 checked.failed.push(Located { place, message });
             };
             match printed {
@@ -161,12 +161,12 @@ fn typed(lesson: &Lesson, checked: &mut Checked) {
 
 /// The files under a folder, sorted by name.
 #[derive(Default)]
-struct Found {
+struct FoundFiles {
     lessons: Vec<String>,
     others: Vec<String>,
 }
 
-impl Found {
+impl FoundFiles {
     /// Scans a folder. Skips hidden files and README.md, which is for authors.
     fn look(&mut self, folder: &Path, depth: usize) -> std::io::Result<()> {
         let mut entries = Vec::new();

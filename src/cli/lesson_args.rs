@@ -6,7 +6,7 @@ use crate::lesson::{BASE, Lesson};
 use crate::run::ScenarioError;
 
 /// The arguments that select a run.
-pub struct Asked<'a> {
+pub struct LessonArgs<'a> {
     /// The lesson's file; `-` for standard input.
     pub file: &'a str,
     /// The variant, or the base.
@@ -17,12 +17,12 @@ pub struct Asked<'a> {
     pub seed: Option<u64>,
 }
 
-impl<'a> Asked<'a> {
+impl<'a> LessonArgs<'a> {
     /// Extracts the shared arguments of a command.
     ///
     /// # Errors
     /// Returns a message for a missing or extra file, or for a seed that is not a number.
-    pub fn of(args: &Args<'a>, command: &str) -> Result<Asked<'a>, String> {
+    pub fn of(args: &Args<'a>, command: &str) -> Result<LessonArgs<'a>, String> {
         let [file] = args.plain.as_slice() else {
             return Err(format!(
                 "`lockscope {command}` takes one FILE, found {}.",
@@ -31,7 +31,7 @@ impl<'a> Asked<'a> {
         };
         let wrong = |text| format!("Found `{text}` for --seed, expected a whole number.");
         let seed = args.one("--seed")?.map(|text| text.parse().map_err(|_| wrong(text)));
-        Ok(Asked {
+        Ok(LessonArgs {
             file,
             variant: args.one("--variant")?.unwrap_or(BASE),
             edits: args.all("--edit").map(String::from).collect(),

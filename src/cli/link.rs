@@ -1,7 +1,7 @@
 //! `lockscope link`: prints the URL that opens a run in the page.
 
 use super::args::Args;
-use super::lesson_args::Asked;
+use super::lesson_args::LessonArgs;
 use super::{Report, published};
 use crate::lesson::{BASE, Lesson, Level, anchor};
 use crate::run::{Link, Run, node_ids};
@@ -19,16 +19,16 @@ pub fn command(arguments: &[&str]) -> Report {
 }
 
 /// The parsed arguments.
-struct Wanted<'a> {
-    asked: Asked<'a>,
+struct LinkOptions<'a> {
+    asked: LessonArgs<'a>,
     level: Option<Level>,
     at: Option<&'a str>,
     base: &'a str,
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
+fn wanted<'a>(arguments: &[&'a str]) -> Result<LinkOptions<'a>, String> {
     let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = Asked::of(&args, "link")?;
+    let asked = LessonArgs::of(&args, "link")?;
     let level = args.one("--level")?.map(|text| {
         let level = Level::ALL.into_iter().find(|l| l.word() == text);
         let known = list(Level::ALL.map(Level::word));
@@ -41,7 +41,7 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
              `https://example.org/`."
         ));
     }
-    Ok(Wanted { asked, level: level.transpose()?, at: args.one("--at")?, base })
+    Ok(LinkOptions { asked, level: level.transpose()?, at: args.one("--at")?, base })
 }
 
 /// Whether `base` can be a page's URL. Rejects schemes that a browser might execute, and characters
@@ -53,7 +53,7 @@ fn leads_to_a_page(base: &str) -> bool {
     !base.contains(odd) && scheme.is_none_or(known)
 }
 
-fn carry_out(wanted: &Wanted<'_>) -> Report {
+fn carry_out(wanted: &LinkOptions<'_>) -> Report {
     let asked = &wanted.asked;
     // Load the file with its own seed, because a link omits that seed.
     let mut lesson = match published(asked.file) {
@@ -90,7 +90,7 @@ fn event(run: &Run, at: Option<&str>) -> Result<Option<u32>, String> {
 }
 
 fn link(
-    wanted: &Wanted<'_>,
+    wanted: &LinkOptions<'_>,
     lesson: &Lesson,
     own_seed: u64,
     run: &Run,

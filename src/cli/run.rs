@@ -2,7 +2,7 @@
 
 use super::Report;
 use super::args::Args;
-use super::lesson_args::Asked;
+use super::lesson_args::LessonArgs;
 use crate::lesson::anchor;
 use crate::run::Run;
 use crate::sim::{Micros, list};
@@ -21,8 +21,8 @@ pub fn command(arguments: &[&str]) -> Report {
 }
 
 /// The parsed arguments.
-struct Wanted<'a> {
-    asked: Asked<'a>,
+struct RunOptions<'a> {
+    asked: LessonArgs<'a>,
     own_edits: bool,
     until: Option<&'a str>,
     /// The output format. `None` selects the log with repetitions folded.
@@ -31,9 +31,9 @@ struct Wanted<'a> {
     why: Option<&'a str>,
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
+fn wanted<'a>(arguments: &[&'a str]) -> Result<RunOptions<'a>, String> {
     let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = Asked::of(&args, "run")?;
+    let asked = LessonArgs::of(&args, "run")?;
     let format = args.one("--format")?;
     if let Some(format) = format.filter(|format| !FORMATS.contains(format)) {
         let known = list(FORMATS);
@@ -52,10 +52,10 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
     {
         return Err(format!("Found `{text}` for --until, expected {}.", Micros::wanted(text)));
     }
-    Ok(Wanted { asked, own_edits, until, format, why: args.one("--why")? })
+    Ok(RunOptions { asked, own_edits, until, format, why: args.one("--why")? })
 }
 
-fn carry_out(wanted: &Wanted<'_>) -> Report {
+fn carry_out(wanted: &RunOptions<'_>) -> Report {
     let asked = &wanted.asked;
     let mut lesson = match asked.lesson() {
         Ok(lesson) => lesson,

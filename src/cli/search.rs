@@ -4,7 +4,7 @@ use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use super::args::Args;
-use super::lesson_args::Asked;
+use super::lesson_args::LessonArgs;
 use super::{Report, clean};
 use crate::json::Json;
 use crate::judge::Verdict;
@@ -25,8 +25,8 @@ const UNBUILT: [&str; 7] = ["cut", "crash", "kill", "delay", "drop", "duplicate"
 const MOST_HERE: u32 = 5 * MOST_WORK;
 
 /// The parsed arguments.
-struct Wanted<'a> {
-    asked: Asked<'a>,
+struct SearchOptions<'a> {
+    asked: LessonArgs<'a>,
     goal: &'a str,
     aim: SearchGoal,
     json: bool,
@@ -40,9 +40,9 @@ pub fn command(arguments: &[&str]) -> Report {
     }
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
+fn wanted<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
     let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = Asked::of(&args, "search")?;
+    let asked = LessonArgs::of(&args, "search")?;
     let format = args.one("--format")?.unwrap_or("text");
     if !FORMATS.contains(&format) {
         return Err(format!("There is no format `{format}`; the formats are {}.", list(FORMATS)));
@@ -68,10 +68,10 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<Wanted<'a>, String> {
     let found = SearchGoal::ALL.into_iter().find(|(word, _)| *word == goal);
     let (goal, aim) =
         found.ok_or_else(|| format!("There is no goal `{goal}`; the goals are {}.", known()))?;
-    Ok(Wanted { asked, goal, aim, json: format == "json" })
+    Ok(SearchOptions { asked, goal, aim, json: format == "json" })
 }
 
-fn carry_out(wanted: &Wanted<'_>) -> Report {
+fn carry_out(wanted: &SearchOptions<'_>) -> Report {
     let lesson = match wanted.asked.lesson() {
         Ok(lesson) => lesson,
         Err(report) => return report,
@@ -98,7 +98,10 @@ fn carry_out(wanted: &Wanted<'_>) -> Report {
     }
 }
 
-fn searched(lesson: &Lesson, wanted: &Wanted<'_>) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
+fn searched(
+    lesson: &Lesson,
+    wanted: &SearchOptions<'_>,
+) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
     // Compiling first reports a bad variant name or a bad edit.
     let given = lesson.compile(wanted.asked.variant, &wanted.asked.edits)?;
     let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
@@ -151,7 +154,7 @@ impl Meter {
 }
 
 /// The command that shows a schedule's run.
-fn replay(wanted: &Wanted<'_>, edits: &[String]) -> String {
+fn replay(wanted: &SearchOptions<'_>, edits: &[String]) -> String {
     let mut command = format!("lockscope run {} --own-edits drop", quoted(wanted.asked.file));
     if wanted.asked.variant != BASE {
         command += &format!(" --variant {}", quoted(wanted.asked.variant));
@@ -174,7 +177,7 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-fn text(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> String {
+fn text(wanted: &SearchOptions<'_>, proof: &ExhaustiveSearch) -> String {
     let mut out = String::new();
     for sentence in narrate::without_pause(proof).into_iter().chain(narrate::bounds(proof)) {
         out += &(clean(&sentence)
@@ -206,7 +209,7 @@ fn text(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> String {
     out
 }
 
-fn json(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> Json {
+fn json(wanted: &SearchOptions<'_>, proof: &ExhaustiveSearch) -> Json {
     let rows = proof.rows.iter().enumerate();
     let rows = rows.map(|(index, row)| check(wanted, proof, index, row)).collect();
     let some = |value: Json| Some(value);
@@ -226,7 +229,12 @@ fn json(wanted: &Wanted<'_>, proof: &ExhaustiveSearch) -> Json {
     ])
 }
 
-fn check(wanted: &Wanted<'_>, proof: &ExhaustiveSearch, index: usize, row: &CheckResult) -> Json {
+fn check(
+    wanted: &SearchOptions<'_>,
+    proof: &ExhaustiveSearch,
+    index: usize,
+    row: &CheckResult,
+) -> Json {
     let number = |n: usize| Json::Number(n as u64);
     let kinds = Verdict::HARMS.into_iter().zip(row.kinds).map(|(key, n)| (key, Some(number(n))));
     let replays = |edits: Vec<String>| {

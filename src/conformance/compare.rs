@@ -8,7 +8,7 @@ use crate::sim::Table;
 
 /// The simulated outcome of a step.
 #[derive(Clone, Debug)]
-pub enum Did<S> {
+pub enum StepOutcome<S> {
     /// A server replied, or a client drew a conclusion from replies.
     Answered(S),
     /// No reply came in time.
@@ -100,7 +100,7 @@ pub fn any_order_after(text: &str) -> Option<u64> {
 /// The values differ, or the recording has an unknown form.
 pub fn compare<P: Protocol>(
     recorded: &Value,
-    did: &Did<P::Said>,
+    did: &StepOutcome<P::Said>,
     symbols: &mut Symbols,
 ) -> Result<(), Difference> {
     let kind = recorded.get("type").and_then(Value::as_str).unwrap_or_default();
@@ -109,14 +109,14 @@ pub fn compare<P: Protocol>(
         all_known(recorded, &["type", "ms"], &place).map_err(Difference::NotModelled)?;
     }
     let same = match (kind, did) {
-        ("blocked", Did::Blocked)
-        | ("connection_refused", Did::ConnectionRefused)
-        | ("connection_closed", Did::ConnectionClosed)
-        | ("done", Did::Done) => true,
-        ("client_timeout", Did::TimedOut(ms)) => {
+        ("blocked", StepOutcome::Blocked)
+        | ("connection_refused", StepOutcome::ConnectionRefused)
+        | ("connection_closed", StepOutcome::ConnectionClosed)
+        | ("done", StepOutcome::Done) => true,
+        ("client_timeout", StepOutcome::TimedOut(ms)) => {
             recorded.get("ms").and_then(Value::as_u64) == Some(*ms)
         }
-        (_, Did::Answered(said)) => return P::compare(recorded, said, symbols),
+        (_, StepOutcome::Answered(said)) => return P::compare(recorded, said, symbols),
         _ if FORMS.contains(&kind) || P::knows(kind) => false,
         _ => return Err(unknown_form(kind)),
     };
@@ -178,14 +178,14 @@ pub fn is_within(bounds: &Value, thousand_fold: i64) -> Result<bool, Difference>
 }
 
 /// Formats an outcome as readable text.
-pub fn told<P: Protocol>(did: &Did<P::Said>) -> String {
+pub fn told<P: Protocol>(did: &StepOutcome<P::Said>) -> String {
     match did {
-        Did::Answered(said) => P::told(said),
-        Did::Blocked => "no answer".into(),
-        Did::TimedOut(ms) => format!("no answer within {ms} ms"),
-        Did::ConnectionRefused => "connection refused".into(),
-        Did::ConnectionClosed => "connection closed".into(),
-        Did::Done => "done".into(),
-        Did::Failed(why) => why.clone(),
+        StepOutcome::Answered(said) => P::told(said),
+        StepOutcome::Blocked => "no answer".into(),
+        StepOutcome::TimedOut(ms) => format!("no answer within {ms} ms"),
+        StepOutcome::ConnectionRefused => "connection refused".into(),
+        StepOutcome::ConnectionClosed => "connection closed".into(),
+        StepOutcome::Done => "done".into(),
+        StepOutcome::Failed(why) => why.clone(),
     }
 }

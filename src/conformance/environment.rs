@@ -4,16 +4,16 @@
 
 use serde_json::Value;
 
-use super::compare::Did;
-use super::fields::Args;
+use super::compare::StepOutcome;
+use super::fields::StepFields;
 use super::protocol::{NotModelled, Protocol};
-use super::runner::Drive;
+use super::runner::Runner;
 use super::testbed::span;
 use crate::sim::{CrashKind, Fault, Micros, ProcId};
 
 /// A change or a check of the environment.
 #[derive(Clone, Debug)]
-pub enum Deed {
+pub enum WorldChange {
     /// A comment with no effect.
     Note,
     /// Time passes.
@@ -44,25 +44,28 @@ pub enum Deed {
 ///
 /// # Errors
 /// Names the part that is not modelled.
-pub fn read<P: Protocol>(drive: &Drive<'_, P>, args: &Args<'_>) -> Result<Deed, NotModelled> {
-    let reader = Reader { drive, args };
+pub fn read<P: Protocol>(
+    drive: &Runner<'_, P>,
+    args: &StepFields<'_>,
+) -> Result<WorldChange, NotModelled> {
+    let reader = StepReader { drive, args };
     let deed = match args.of() {
-        "note" => args.word("text").map(|_| Deed::Note)?,
-        "advance" => Deed::Pass(span(args.number("ms")?)?),
-        "no_event_within" => Deed::Silence(reader.client()?, span(args.number("ms")?)?),
-        "kill" => Deed::Crash(reader.running()?, reader.signal()?),
-        "power_off" => Deed::Crash(reader.running()?, CrashKind::Power),
-        "restart" => Deed::Restart(reader.dead()?),
-        "exited" => Deed::Exited(reader.server()?),
-        "suspend" => Deed::Stop(reader.stopped(false, "SIGSTOP")?),
-        "resume" => Deed::GoOn(reader.stopped(true, "SIGCONT")?),
+        "note" => args.word("text").map(|_| WorldChange::Note)?,
+        "advance" => WorldChange::Pass(span(args.number("ms")?)?),
+        "no_event_within" => WorldChange::Silence(reader.client()?, span(args.number("ms")?)?),
+        "kill" => WorldChange::Crash(reader.running()?, reader.signal()?),
+        "power_off" => WorldChange::Crash(reader.running()?, CrashKind::Power),
+        "restart" => WorldChange::Restart(reader.dead()?),
+        "exited" => WorldChange::Exited(reader.server()?),
+        "suspend" => WorldChange::Stop(reader.stopped(false, "SIGSTOP")?),
+        "resume" => WorldChange::GoOn(reader.stopped(true, "SIGCONT")?),
         "clock_step" => {
             let ms = args.number("ms")?;
             span(ms.saturating_abs())?;
-            Deed::ClockStep(reader.server()?, ms)
+            WorldChange::ClockStep(reader.server()?, ms)
         }
-        "partition" => Deed::Cut(reader.turned(true)?),
-        "heal" => Deed::Heal(reader.turned(false)?),
+        "partition" => WorldChange::Cut(reader.turned(true)?),
+        "heal" => WorldChange::Heal(reader.turned(false)?),
         "drop_connection" => reader.hang_up()?,
         other => return Err(format!("the change of the world `{other}`")),
     };
@@ -71,12 +74,12 @@ pub fn read<P: Protocol>(drive: &Drive<'_, P>, args: &Args<'_>) -> Result<Deed, 
 }
 
 /// The parser for one environment step.
-struct Reader<'r, 't, 'a, P: Protocol> {
-    drive: &'r Drive<'t, P>,
-    args: &'r Args<'a>,
+struct StepReader<'r, 't, 'a, P: Protocol> {
+    drive: &'r Runner<'t, P>,
+    args: &'r StepFields<'a>,
 }
 
-impl<P: Protocol> Reader<'_, '_, '_, P> {
+impl<P: Protocol> StepReader<'_, '_, '_, P> {
     /// The server that the step names.
     fn server(&self) -> Result<ProcId, NotModelled> {
         self.drive.node(P::server_named(self.args)?)
@@ -160,7 +163,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
         if ways.is_empty() { Err(self.args.wrong("between")) } else { Ok(ways) }
     }
 
-    fn hang_up(&self) -> Result<Deed, NotModelled> {
+    fn hang_up(&self) -> Result<WorldChange, NotModelled> {
         let (drive, client) = (self.drive, self.client()?);
         if drive.protocol.has_a_mind(client) {
             return Err(self.args.wrong("client"));
@@ -173,7 +176,7 @@ impl<P: Protocol> Reader<'_, '_, '_, P> {
             let name = drive.stage.name(client);
             return Err(format!("a drop_connection of {name}, which has none"));
         }
-        Ok(Deed::HangUp(client, servers))
+        Ok(WorldChange::HangUp(client, servers))
     }
 }
 
@@ -183,46 +186,46 @@ fn pairs(named: &[ProcId]) -> Vec<(ProcId, ProcId)> {
 }
 
 /// Runs an environment step.
-pub fn does<P: Protocol>(drive: &mut Drive<'_, P>, deed: &Deed) -> Did<P::Said> {
+pub fn does<P: Protocol>(drive: &mut Runner<'_, P>, deed: &WorldChange) -> StepOutcome<P::Said> {
     match deed {
-        Deed::Note => {}
-        Deed::Pass(span) => drive.stage.pass(*span),
-        Deed::Silence(client, span) => {
+        WorldChange::Note => {}
+        WorldChange::Pass(span) => drive.stage.pass(*span),
+        WorldChange::Silence(client, span) => {
             return if drive.is_silent(*client, *span) {
-                Did::Done
+                StepOutcome::Done
             } else {
-                Did::Failed("something came meanwhile".into())
+                StepOutcome::Failed("something came meanwhile".into())
             };
         }
-        Deed::Crash(node, how) => {
+        WorldChange::Crash(node, how) => {
             drive.stage.strike(&Fault::Crash(*node, *how));
         }
-        Deed::Restart(node) => {
+        WorldChange::Restart(node) => {
             drive.stage.strike(&Fault::Restart(*node));
         }
-        Deed::Exited(node) => {
+        WorldChange::Exited(node) => {
             if !drive.wait_until(|drive| drive.stage.is_down(*node)) {
-                return Did::Failed("the server still runs".into());
+                return StepOutcome::Failed("the server still runs".into());
             }
         }
-        Deed::Stop(who) => drive.stage.stop(*who),
-        Deed::GoOn(who) => drive.stage.let_go(*who),
-        Deed::ClockStep(node, ms) => {
+        WorldChange::Stop(who) => drive.stage.stop(*who),
+        WorldChange::GoOn(who) => drive.stage.let_go(*who),
+        WorldChange::ClockStep(node, ms) => {
             drive.stage.strike(&Fault::ClockStep(*node, ms * 1_000));
         }
-        Deed::Cut(ways) => {
+        WorldChange::Cut(ways) => {
             drive.stage.strike(&Fault::Cut(ways.clone(), None));
         }
-        Deed::Heal(ways) => {
+        WorldChange::Heal(ways) => {
             drive.stage.strike(&Fault::Heal(ways.clone()));
         }
-        Deed::HangUp(client, servers) => {
+        WorldChange::HangUp(client, servers) => {
             for server in servers {
                 drive.hang_up(*client, *server);
             }
         }
     }
-    Did::Done
+    StepOutcome::Done
 }
 
 /// Checks a recorded object for unknown fields. `place` describes the object in the error.

@@ -11,16 +11,16 @@ use super::protocol::NotModelled;
 
 /// The arguments of a step, or the fields of a part of it.
 #[derive(Debug)]
-pub struct Args<'a> {
+pub struct StepFields<'a> {
     of: &'a str,
     all: &'a Map<String, Value>,
     taken: RefCell<Vec<&'a str>>,
 }
 
-impl<'a> Args<'a> {
+impl<'a> StepFields<'a> {
     /// Wraps the arguments of the operation named `of`.
-    pub fn new(of: &'a str, all: &'a Map<String, Value>) -> Args<'a> {
-        Args { of, all, taken: RefCell::new(Vec::new()) }
+    pub fn new(of: &'a str, all: &'a Map<String, Value>) -> StepFields<'a> {
+        StepFields { of, all, taken: RefCell::new(Vec::new()) }
     }
 
     /// The operation's name.
@@ -29,8 +29,8 @@ impl<'a> Args<'a> {
     }
 
     /// The same fields under another name. A nested operation stores its name in its own fields.
-    pub fn called(self, of: &'a str) -> Args<'a> {
-        Args { of, ..self }
+    pub fn called(self, of: &'a str) -> StepFields<'a> {
+        StepFields { of, ..self }
     }
 
     /// An optional argument of any type.

@@ -21,10 +21,10 @@ mod zookeeper;
 
 pub use display::{answered, asked, came};
 use protocol::Protocol;
-use redis::Redis;
-use runner::{Drive, Verdict};
+use redis::RedisProtocol;
+use runner::{Runner, StepResult};
 pub use transcript::{Malformed, Step, Transcript, read};
-use zookeeper::ZooKeeper;
+use zookeeper::ZooKeeperProtocol;
 
 /// The result of replaying one transcript.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -78,8 +78,8 @@ pub fn replay(transcript: &Transcript) -> Replayed {
         return Replayed::none(transcript, &format!("a `meta` with {field}"));
     }
     match transcript.system.as_str() {
-        "redis" | "redlock" => played::<Redis>(transcript),
-        "zookeeper" => played::<ZooKeeper>(transcript),
+        "redis" | "redlock" => played::<RedisProtocol>(transcript),
+        "zookeeper" => played::<ZooKeeperProtocol>(transcript),
         system => Replayed::none(transcript, &format!("the system `{system}`")),
     }
 }
@@ -89,7 +89,7 @@ fn played<P: Protocol>(transcript: &Transcript) -> Replayed {
     let mut first = None;
     let (mut turn, mut turns) = (0, 1);
     while turn < turns {
-        let mut drive = match Drive::<P>::new(transcript, turn) {
+        let mut drive = match Runner::<P>::new(transcript, turn) {
             Ok(drive) => drive,
             Err(what) => return Replayed::none(transcript, &what),
         };
@@ -104,7 +104,7 @@ fn played<P: Protocol>(transcript: &Transcript) -> Replayed {
     first.unwrap_or_default()
 }
 
-fn one_turn<P: Protocol>(transcript: &Transcript, drive: &mut Drive<'_, P>) -> Replayed {
+fn one_turn<P: Protocol>(transcript: &Transcript, drive: &mut Runner<'_, P>) -> Replayed {
     let mut replayed = Replayed::default();
     let verdicts = drive.play();
     for (step, verdict) in transcript.steps.iter().zip(verdicts) {
@@ -125,15 +125,15 @@ impl Replayed {
         Replayed { not_modelled, differences: vec![(1, said)], ..Replayed::default() }
     }
 
-    fn count(&mut self, line: usize, name: &str, verdict: Verdict) {
+    fn count(&mut self, line: usize, name: &str, verdict: StepResult) {
         match verdict {
-            Verdict::Passed => self.passed += 1,
-            Verdict::Failed(differences) => {
+            StepResult::Passed => self.passed += 1,
+            StepResult::Failed(differences) => {
                 self.failed += 1;
                 let said = |difference| (line, format!("{name}: {difference}"));
                 self.differences.extend(differences.into_iter().map(said));
             }
-            Verdict::NotModelled(what) => {
+            StepResult::NotModelled(what) => {
                 self.not_modelled += 1;
                 self.differences.push((line, format!("{name}: not modelled: {what}")));
             }

@@ -4,12 +4,12 @@ use std::fmt::Debug;
 
 use serde_json::Value;
 
-use super::compare::{Did, Difference, Symbols};
-use super::environment::Deed;
-use super::fields::Args;
-use super::runner::Drive;
-use super::testbed::Stage;
-use super::transcript::{Event, Step, Transcript};
+use super::compare::{Difference, StepOutcome, Symbols};
+use super::environment::WorldChange;
+use super::fields::StepFields;
+use super::runner::Runner;
+use super::testbed::Testbed;
+use super::transcript::{RecordedEvent, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
 
@@ -18,7 +18,7 @@ pub type NotModelled = String;
 
 /// A decoded message to a client.
 #[derive(Clone, Debug)]
-pub enum Word<R, P> {
+pub enum Decoded<R, P> {
     /// The answer to that request.
     Answer(u64, R),
     /// A push message, sent without a request.
@@ -46,7 +46,7 @@ pub trait Protocol: Sized {
     ///
     /// # Errors
     /// Names the part that is not modelled.
-    fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Stage), NotModelled>;
+    fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Testbed), NotModelled>;
 
     /// The number of variants found so far.
     fn turns(&self) -> usize {
@@ -54,7 +54,7 @@ pub trait Protocol: Sized {
     }
 
     /// Decodes a message. `None` if the message does not concern a client.
-    fn word(body: &Body) -> Option<Word<Self::Reply, Self::Push>>;
+    fn word(body: &Body) -> Option<Decoded<Self::Reply, Self::Push>>;
 
     /// The last message on a connection that a client closes.
     fn farewell() -> Body;
@@ -72,24 +72,27 @@ pub trait Protocol: Sized {
     ///
     /// # Errors
     /// Names the part that is not modelled.
-    fn ask(drive: &mut Drive<'_, Self>, step: &Step) -> Result<Did<Self::Said>, NotModelled>;
+    fn ask(
+        drive: &mut Runner<'_, Self>,
+        step: &Step,
+    ) -> Result<StepOutcome<Self::Said>, NotModelled>;
 
     /// Runs an environment step specific to this system. Returns `None` for other steps.
     ///
     /// # Errors
     /// Names the part that is not modelled.
     fn change(
-        drive: &mut Drive<'_, Self>,
+        drive: &mut Runner<'_, Self>,
         step: &Step,
-        args: &Args<'_>,
-    ) -> Result<Option<Did<Self::Said>>, NotModelled>;
+        args: &StepFields<'_>,
+    ) -> Result<Option<StepOutcome<Self::Said>>, NotModelled>;
 
     /// Waits for this system to react to a shared environment step. Returns `None` on success.
     fn changed(
-        _drive: &mut Drive<'_, Self>,
+        _drive: &mut Runner<'_, Self>,
         _step: &Step,
-        _deed: &Deed,
-    ) -> Option<Did<Self::Said>> {
+        _deed: &WorldChange,
+    ) -> Option<StepOutcome<Self::Said>> {
         None
     }
 
@@ -97,7 +100,7 @@ pub trait Protocol: Sized {
     ///
     /// # Errors
     /// The arguments give the server in another form than a name.
-    fn server_named<'a>(args: &Args<'a>) -> Result<Option<&'a str>, NotModelled>;
+    fn server_named<'a>(args: &StepFields<'a>) -> Result<Option<&'a str>, NotModelled>;
 
     /// Whether a client is a process that runs a library. Other clients are raw connections.
     fn has_a_mind(&self, _client: ProcId) -> bool {
@@ -108,7 +111,7 @@ pub trait Protocol: Sized {
     fn is_connected(&self, client: ProcId, server: ProcId) -> bool;
 
     /// The server of that name, or the only one.
-    fn server(drive: &Drive<'_, Self>, name: Option<&str>) -> Option<ProcId> {
+    fn server(drive: &Runner<'_, Self>, name: Option<&str>) -> Option<ProcId> {
         drive.stage.server(name)
     }
 
@@ -147,7 +150,7 @@ pub trait Protocol: Sized {
     /// # Errors
     /// The values differ, or the recording has an unknown form.
     fn compare_push(
-        event: &Event,
+        event: &RecordedEvent,
         push: &Self::Push,
         symbols: &mut Symbols,
     ) -> Result<(), Difference>;

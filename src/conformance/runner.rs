@@ -3,12 +3,12 @@
 
 use serde_json::Value;
 
-use super::compare::{Did, Difference, Symbols, compare, told};
-use super::environment::{self, Deed, all_known};
-use super::fields::Args;
-use super::protocol::{NotModelled, Protocol, Word};
-use super::testbed::{Heard, Stage, span};
-use super::transcript::{Event, Step, Transcript};
+use super::compare::{Difference, StepOutcome, Symbols, compare, told};
+use super::environment::{self, WorldChange, all_known};
+use super::fields::StepFields;
+use super::protocol::{Decoded, NotModelled, Protocol};
+use super::testbed::{Received, Testbed, span};
+use super::transcript::{RecordedEvent, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 
 /// How long the runner waits for an expected message.
@@ -16,7 +16,7 @@ pub const PATIENCE: Micros = Micros::from_secs(60);
 
 /// The result of a step.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Verdict {
+pub enum StepResult {
     /// The step matches the recording.
     Passed,
     /// The differences, one sentence each.
@@ -27,7 +27,7 @@ pub enum Verdict {
 
 /// A step whose reply is pending.
 #[derive(Debug)]
-struct Open {
+struct PendingStep {
     request: u64,
     step: u64,
     client: ProcId,
@@ -38,19 +38,19 @@ struct Open {
 #[derive(Debug)]
 enum Late<P: Protocol> {
     Push(P::Push),
-    Answer(u64, Did<P::Said>),
+    Answer(u64, StepOutcome<P::Said>),
 }
 
 /// The runner for one transcript.
-pub struct Drive<'t, P: Protocol> {
+pub struct Runner<'t, P: Protocol> {
     transcript: &'t Transcript,
     /// The testbed.
-    pub stage: Stage,
+    pub stage: Testbed,
     /// The protocol's own state.
     pub protocol: P,
     /// Values that were recorded by name.
     pub symbols: Symbols,
-    open: Vec<Open>,
+    open: Vec<PendingStep>,
     late: Vec<(ProcId, Late<P>)>,
     /// The answers that came, by request.
     answers: Vec<(u64, P::Said)>,
@@ -59,14 +59,14 @@ pub struct Drive<'t, P: Protocol> {
     unknown_after: Option<u64>,
 }
 
-impl<'t, P: Protocol> Drive<'t, P> {
+impl<'t, P: Protocol> Runner<'t, P> {
     /// Builds the testbed for a transcript.
     ///
     /// # Errors
     /// Names the part that is not modelled.
-    pub fn new(transcript: &'t Transcript, turn: usize) -> Result<Drive<'t, P>, NotModelled> {
+    pub fn new(transcript: &'t Transcript, turn: usize) -> Result<Runner<'t, P>, NotModelled> {
         let (protocol, stage) = P::open(transcript, turn)?;
-        Ok(Drive {
+        Ok(Runner {
             transcript,
             stage,
             protocol,
@@ -80,25 +80,25 @@ impl<'t, P: Protocol> Drive<'t, P> {
     }
 
     /// Plays all steps, each with its verdict.
-    pub fn play(&mut self) -> Vec<Verdict> {
+    pub fn play(&mut self) -> Vec<StepResult> {
         let transcript = self.transcript;
         transcript.steps.iter().map(|step| self.step(step)).collect()
     }
 
     /// Checks the relations in the transcript's last line, with one result each.
-    pub fn relations(&self) -> Vec<Verdict> {
+    pub fn relations(&self) -> Vec<StepResult> {
         let judge = |text: &String| match self.symbols.relation(text, P::function) {
-            Ok(true) => Verdict::Passed,
-            Ok(false) => Verdict::Failed(vec![format!("`{text}` does not hold")]),
-            Err(Difference::NotModelled(what)) => Verdict::NotModelled(what),
-            Err(Difference::Other) => Verdict::Failed(vec![format!("`{text}` does not hold")]),
+            Ok(true) => StepResult::Passed,
+            Ok(false) => StepResult::Failed(vec![format!("`{text}` does not hold")]),
+            Err(Difference::NotModelled(what)) => StepResult::NotModelled(what),
+            Err(Difference::Other) => StepResult::Failed(vec![format!("`{text}` does not hold")]),
         };
         self.transcript.order.iter().map(judge).collect()
     }
 
-    fn step(&mut self, step: &Step) -> Verdict {
+    fn step(&mut self, step: &Step) -> StepResult {
         if let Some(number) = self.unknown_after {
-            return Verdict::NotModelled(format!(
+            return StepResult::NotModelled(format!(
                 "it is after step {number}, which is not modelled"
             ));
         }
@@ -110,7 +110,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
                 if !step.events.is_empty() || !self.protocol.changes_nothing(step) {
                     self.unknown_after = Some(step.number);
                 }
-                return Verdict::NotModelled(name);
+                return StepResult::NotModelled(name);
             }
         };
         self.protocol.played(step);
@@ -133,13 +133,13 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
         match unknown {
             // A definite difference takes precedence over an unmodelled feature.
-            Some(what) if wrong.is_empty() => Verdict::NotModelled(what),
-            _ if wrong.is_empty() => Verdict::Passed,
-            _ => Verdict::Failed(wrong),
+            Some(what) if wrong.is_empty() => StepResult::NotModelled(what),
+            _ if wrong.is_empty() => StepResult::Passed,
+            _ => StepResult::Failed(wrong),
         }
     }
 
-    fn act(&mut self, step: &Step) -> Result<Did<P::Said>, NotModelled> {
+    fn act(&mut self, step: &Step) -> Result<StepOutcome<P::Said>, NotModelled> {
         if let Some(wrong) = &step.wrong {
             return Err(format!("a step {wrong}"));
         }
@@ -162,7 +162,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         client: ProcId,
         server: ProcId,
         request: u64,
-    ) -> Result<Did<P::Said>, NotModelled> {
+    ) -> Result<StepOutcome<P::Said>, NotModelled> {
         let recorded = step.reply.get("type").and_then(Value::as_str).unwrap_or_default();
         let patience = match recorded {
             "blocked" => P::SETTLE,
@@ -173,8 +173,8 @@ impl<'t, P: Protocol> Drive<'t, P> {
             _ => PATIENCE,
         };
         let did = self.wait(client, server, request, patience, recorded == "client_timeout");
-        if matches!(did, Did::Blocked) {
-            self.open.push(Open { request, step: step.number, client, server });
+        if matches!(did, StepOutcome::Blocked) {
+            self.open.push(PendingStep { request, step: step.number, client, server });
         }
         Ok(did)
     }
@@ -187,17 +187,17 @@ impl<'t, P: Protocol> Drive<'t, P> {
         request: u64,
         patience: Micros,
         gives_up: bool,
-    ) -> Did<P::Said> {
+    ) -> StepOutcome<P::Said> {
         self.closed.clear();
         let until = self.stage.now().plus(patience);
         loop {
             let more = self.stage.step_until(until);
             self.listen();
             if let Some(place) = self.answers.iter().position(|a| a.0 == request) {
-                return Did::Answered(self.answers.remove(place).1);
+                return StepOutcome::Answered(self.answers.remove(place).1);
             }
             if self.closed.contains(&(client, server)) {
-                return Did::ConnectionClosed;
+                return StepOutcome::ConnectionClosed;
             }
             if !more {
                 break;
@@ -205,9 +205,9 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
         if gives_up {
             self.stage.hang_up(client, server, Some(P::farewell()));
-            return Did::TimedOut(patience.0 / 1_000);
+            return StepOutcome::TimedOut(patience.0 / 1_000);
         }
-        Did::Blocked
+        StepOutcome::Blocked
     }
 
     /// The number of a client's push messages that no step has consumed.
@@ -251,11 +251,13 @@ impl<'t, P: Protocol> Drive<'t, P> {
     pub fn listen(&mut self) {
         while let Some((client, heard)) = self.stage.hear() {
             match heard {
-                Heard::Closed(server) => self.is_closed(client, server),
-                Heard::Message(server, body) => match P::word(&body) {
-                    Some(Word::Answer(request, reply)) => self.is_answered(client, request, reply),
-                    Some(Word::Push(push)) => self.late.push((client, Late::Push(push))),
-                    Some(Word::Close) => {
+                Received::Closed(server) => self.is_closed(client, server),
+                Received::Message(server, body) => match P::word(&body) {
+                    Some(Decoded::Answer(request, reply)) => {
+                        self.is_answered(client, request, reply)
+                    }
+                    Some(Decoded::Push(push)) => self.late.push((client, Late::Push(push))),
+                    Some(Decoded::Close) => {
                         self.stage.hang_up(client, server, None);
                         self.is_closed(client, server);
                     }
@@ -273,7 +275,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
         match late {
             Some(place) => {
                 let step = self.open.remove(place).step;
-                self.late.push((client, Late::Answer(step, Did::Answered(said))));
+                self.late.push((client, Late::Answer(step, StepOutcome::Answered(said))));
             }
             None => self.answers.push((request, said)),
         }
@@ -282,9 +284,9 @@ impl<'t, P: Protocol> Drive<'t, P> {
     fn is_closed(&mut self, client: ProcId, server: ProcId) {
         self.closed.push((client, server));
         self.protocol.lost(client, server);
-        let mine = |open: &Open| (open.client, open.server) == (client, server);
+        let mine = |open: &PendingStep| (open.client, open.server) == (client, server);
         for open in self.open.extract_if(.., |open| mine(open)) {
-            let closed = Late::Answer(open.step, Did::ConnectionClosed);
+            let closed = Late::Answer(open.step, StepOutcome::ConnectionClosed);
             self.late.push((client, closed));
         }
     }
@@ -339,7 +341,7 @@ impl<'t, P: Protocol> Drive<'t, P> {
     }
 
     /// Whether a message matches a recorded event. Binds no symbol.
-    fn fits(event: &Event, late: &Late<P>) -> bool {
+    fn fits(event: &RecordedEvent, late: &Late<P>) -> bool {
         match late {
             Late::Push(push) => P::compare_push(event, push, &mut Symbols::default()).is_ok(),
             Late::Answer(step, _) => {
@@ -348,7 +350,11 @@ impl<'t, P: Protocol> Drive<'t, P> {
         }
     }
 
-    fn event(&mut self, event: &Event, late: &Late<P>) -> Result<Option<String>, NotModelled> {
+    fn event(
+        &mut self,
+        event: &RecordedEvent,
+        late: &Late<P>,
+    ) -> Result<Option<String>, NotModelled> {
         if let Some(field) = &event.unknown {
             return Err(format!("an event with {field}"));
         }
@@ -381,14 +387,14 @@ impl<'t, P: Protocol> Drive<'t, P> {
     }
 
     /// Runs an environment step.
-    fn change(&mut self, step: &Step) -> Result<Did<P::Said>, NotModelled> {
-        let args = Args::new(&step.name, &step.args);
+    fn change(&mut self, step: &Step) -> Result<StepOutcome<P::Said>, NotModelled> {
+        let args = StepFields::new(&step.name, &step.args);
         if let Some(did) = P::change(self, step, &args)? {
             return Ok(did);
         }
         let deed = environment::read(self, &args)?;
         let did = environment::does(self, &deed);
-        if !matches!((&deed, &did), (Deed::Silence(..), _) | (_, Did::Failed(_))) {
+        if !matches!((&deed, &did), (WorldChange::Silence(..), _) | (_, StepOutcome::Failed(_))) {
             self.stage.settle();
             self.listen();
             return Ok(P::changed(self, step, &deed).unwrap_or(did));

@@ -75,7 +75,7 @@ impl Actor<Locks> for Caller {
 
 /// An event that reached a client.
 #[derive(Clone, Debug)]
-pub enum Heard {
+pub enum Received {
     /// A message from this server.
     Message(ProcId, Body),
     /// The connection to that server is gone.
@@ -84,14 +84,14 @@ pub enum Heard {
 
 /// An event sink that collects the clients' incoming messages.
 #[derive(Default)]
-struct Ears {
+struct ClientSink {
     messages: Vec<(ProcId, Body)>,
     /// For each process, whether it is a raw client. The sink ignores the others.
     clients: Vec<bool>,
-    heard: VecDeque<(ProcId, Heard)>,
+    heard: VecDeque<(ProcId, Received)>,
 }
 
-impl Sink<Locks> for Ears {
+impl Sink<Locks> for ClientSink {
     fn event(&mut self, event: Event<<Locks as crate::sim::Domain>::Note>) {
         if !self.clients.get(usize::from(event.node.0)).is_some_and(|listened| *listened) {
             return;
@@ -99,9 +99,9 @@ impl Sink<Locks> for Ears {
         let heard = match event.what {
             What::Deliver(message) => {
                 let Some((from, body)) = self.messages.get(message.0 as usize) else { return };
-                Heard::Message(*from, body.clone())
+                Received::Message(*from, body.clone())
             }
-            What::Reset(server) => Heard::Closed(server),
+            What::Reset(server) => Received::Closed(server),
             _ => return,
         };
         self.heard.push_back((event.node, heard));
@@ -113,9 +113,9 @@ impl Sink<Locks> for Ears {
 }
 
 /// The testbed for one transcript.
-pub struct Stage {
+pub struct Testbed {
     world: World<Locks>,
-    ears: Ears,
+    ears: ClientSink,
     /// The servers, then the clients, then an observer, by name.
     names: Vec<String>,
     servers: usize,
@@ -124,9 +124,9 @@ pub struct Stage {
     stopped: Set<ProcId>,
 }
 
-impl Stage {
+impl Testbed {
     /// Builds a testbed from servers, raw clients, and clients that run a library (`minds`).
-    pub fn new(servers: Vec<Named>, clients: Vec<String>, minds: Vec<Named>) -> Stage {
+    pub fn new(servers: Vec<Named>, clients: Vec<String>, minds: Vec<Named>) -> Testbed {
         let observer = "observer of the replay".to_string();
         let callers = clients.into_iter().chain([observer]);
         let count = servers.len();
@@ -149,10 +149,10 @@ impl Stage {
             edits: 1,
             until: FOREVER,
         };
-        let ears = Ears { clients, ..Ears::default() };
+        let ears = ClientSink { clients, ..ClientSink::default() };
         let world = World::new(Rc::new(plan));
         let mut stage =
-            Stage { world, ears, names, servers: count, requests: 0, stopped: Set::new() };
+            Testbed { world, ears, names, servers: count, requests: 0, stopped: Set::new() };
         stage.settle();
         stage
     }
@@ -245,7 +245,7 @@ impl Stage {
         self.stopped.contains(&p)
     }
 
-    /// Stops a process until [`Stage::let_go`].
+    /// Stops a process until [`Testbed::let_go`].
     pub fn stop(&mut self, p: ProcId) {
         self.stopped.insert(p);
         self.strike(&Fault::Halt(p, Halt::Pause, FOREVER));
@@ -258,7 +258,7 @@ impl Stage {
     }
 
     /// Takes the next event that reached a client.
-    pub fn hear(&mut self) -> Option<(ProcId, Heard)> {
+    pub fn hear(&mut self) -> Option<(ProcId, Received)> {
         self.ears.heard.pop_front()
     }
 

@@ -43,14 +43,14 @@ pub struct Step {
     /// The recorded reply.
     pub reply: Value,
     /// The events after the step, in file order.
-    pub events: Vec<Event>,
+    pub events: Vec<RecordedEvent>,
     /// An unknown or missing field, as `with …` or `without …`.
     pub wrong: Option<String>,
 }
 
 /// A server's push message or late reply.
 #[derive(Clone, Debug)]
-pub struct Event {
+pub struct RecordedEvent {
     /// The line number in the file.
     pub line: usize,
     /// The receiving client.
@@ -177,7 +177,12 @@ impl Transcript {
                 return malformed(line, format!("there is no step {after} before this event"));
             };
             let unknown = unknown(value, &["event", "after_step", "client"]);
-            step.events.push(Event { line, client: client.into(), what: what.clone(), unknown });
+            step.events.push(RecordedEvent {
+                line,
+                client: client.into(),
+                what: what.clone(),
+                unknown,
+            });
             return Ok(());
         }
         match value.get("order").and_then(Value::as_array) {

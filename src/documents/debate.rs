@@ -4,11 +4,11 @@
 use super::prose::{Prose, plain, said, tag};
 use super::strings;
 use crate::diagram::Element;
-use crate::lesson::{Lesson, Outcome, Point, Shown};
+use crate::lesson::{Lesson, Point, PointRun, RunOutcome};
 
 /// How a reference to a run is rendered.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Ways {
+pub enum RunLinks {
     /// As plain text, for paper.
     Paper,
     /// As a link to the interactive page.
@@ -17,30 +17,30 @@ pub enum Ways {
     Page,
 }
 
-struct Sheet<'l> {
+struct DebateSheet<'l> {
     lesson: &'l Lesson,
-    ways: Ways,
+    ways: RunLinks,
 }
 
 /// The debate and its rulings, if the lesson has a debate.
-pub fn debate(lesson: &Lesson, ways: Ways) -> Option<Element> {
-    let sheet = Sheet { lesson, ways };
+pub fn debate(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
+    let sheet = DebateSheet { lesson, ways };
     let body = tag("div", "debate", [said("p", "quiet", strings::DEBATE_NOTE), sheet.claims()]);
     (!lesson.debate.is_empty()).then(|| body.holding(sheet.rulings()))
 }
 
 /// The debate on a sheet, with its heading.
-pub fn debated(lesson: &Lesson, ways: Ways) -> Option<Element> {
+pub fn debated(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
     let title = || said("h2", "", strings::DEBATE);
     debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
 }
 
 /// A section's CSS class: a separate page on paper, part of the normal flow on screen.
-fn leaf(ways: Ways, class: &'static str) -> &'static str {
-    if ways == Ways::Paper { class } else { "wide" }
+fn leaf(ways: RunLinks, class: &'static str) -> &'static str {
+    if ways == RunLinks::Paper { class } else { "wide" }
 }
 
-impl Sheet<'_> {
+impl DebateSheet<'_> {
     /// One row per claim, with its replies. Replies to no claim come last.
     fn claims(&self) -> Element {
         let lesson = self.lesson;
@@ -74,9 +74,9 @@ impl Sheet<'_> {
     }
 
     fn point(&self, index: usize, point: &Point) -> Element {
-        let prose = Prose { lesson: self.lesson, links: self.ways == Ways::Site };
+        let prose = Prose { lesson: self.lesson, links: self.ways == RunLinks::Site };
         let name = [said("strong", "", &point.id), plain(format!(" {}", point.title))];
-        let mark = (self.ways != Ways::Page).then(|| prose.mark(&point.evidence));
+        let mark = (self.ways != RunLinks::Page).then(|| prose.mark(&point.evidence));
         let runs = point.runs.iter().map(|shown| self.shown(index, shown));
         let gave_up = point.gave_up.as_ref().map(|words| {
             let who = said("strong", "", format!("{} ", strings::GAVE_UP));
@@ -89,7 +89,7 @@ impl Sheet<'_> {
     }
 
     /// A run, what it shows, and its figures.
-    fn shown(&self, point: usize, shown: &Shown) -> Element {
+    fn shown(&self, point: usize, shown: &PointRun) -> Element {
         let variant = &shown.variant.text;
         let figures = self
             .lesson
@@ -98,7 +98,7 @@ impl Sheet<'_> {
         let way = self.way(variant, Some(point));
         // A button wraps as its own block, so the description goes below it.
         let shows = match self.ways {
-            Ways::Page => said("span", "says", &shown.shows),
+            RunLinks::Page => said("span", "says", &shown.shows),
             _ => plain(format!(": {}", shown.shows)),
         };
         tag("li", "", [way, shows]).holding(figures)
@@ -108,10 +108,10 @@ impl Sheet<'_> {
     fn way(&self, variant: &str, point: Option<usize>) -> Element {
         let title = self.lesson.variant(variant).map_or("", |v| v.title.as_str());
         match self.ways {
-            Ways::Paper => said("em", "", title),
-            Ways::Site => said("a", "", title)
+            RunLinks::Paper => said("em", "", title),
+            RunLinks::Site => said("a", "", title)
                 .with("href", format!("../#/lesson/{}?run={variant}", self.lesson.id)),
-            Ways::Page => {
+            RunLinks::Page => {
                 let button = said("button", "link", title).with("type", "button");
                 let button = button.with("data-run", variant);
                 match point {
@@ -148,7 +148,7 @@ fn cell(inside: Element) -> Element {
 
 /// The table of outcomes for each design under each attack. The designs use no defence, each single
 /// defence, all but the essential one, and all.
-pub fn pinned(lesson: &Lesson, ways: Ways) -> Option<Element> {
+pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
     let pin = lesson.pin.as_ref()?;
     let count = lesson.defences.len();
     let needed = lesson.defences.iter().position(|d| d.edit.text == pin.needs.text)?;
@@ -160,17 +160,17 @@ pub fn pinned(lesson: &Lesson, ways: Ways) -> Option<Element> {
     designs.push((strings::all_but(without), (0..count).map(|i| i != needed).collect()));
     designs.push((strings::ALL_DEFENCES.to_string(), vec![true; count]));
     let row = |(name, design): &(String, Vec<bool>)| {
-        let outcomes: Vec<Outcome> = pin
+        let outcomes: Vec<RunOutcome> = pin
             .attacks
             .iter()
             .map(|attack| lesson.outcome_of_attack(&attack.text, design).unwrap_or_default())
             .collect();
-        let stays = !outcomes.iter().any(Outcome::harmed);
+        let stays = !outcomes.iter().any(RunOutcome::harmed);
         let cells = outcomes.iter().map(|o| said("td", "", strings::withstood(o)));
         let label = tag("td", "", [said("strong", "", strings::label(stays))]);
         tag("tr", "", [said("th", "", name).with("scope", "row")]).holding(cells).holding([label])
     };
-    let title = |attack: &crate::lesson::Line| {
+    let title = |attack: &crate::lesson::SourceText| {
         let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
         said("th", "", title).with("scope", "col")
     };

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use super::debate::{self, Ways};
+use super::debate::{self, RunLinks};
 use super::film_strip::{self, Frame};
 use super::prose::{Prose, plain, said, tag};
-use super::questions::Asked;
+use super::questions::PrintedQuestion;
 use super::{cards, real_server, strings};
 use crate::diagram::{Element, Picture, blank, defs};
-use crate::lesson::{Lesson, Report};
+use crate::lesson::{CaseReport, Lesson};
 use crate::run::Run;
 
 /// The height of empty lifelines: they fill a page below its heading.
@@ -16,7 +16,7 @@ const BLANK: i32 = 680;
 
 /// A run shown on the hand-out.
 #[derive(Clone, Debug)]
-pub struct Scene<'l> {
+pub struct PrintedRun<'l> {
     /// The heading.
     pub title: String,
     /// The run.
@@ -30,9 +30,9 @@ pub struct Scene<'l> {
 }
 
 /// Builds a lesson's hand-out. `written` holds the already computed runs, by variant index.
-pub fn handout(lesson: &Lesson, scenes: &[Scene<'_>], written: &[Option<Rc<Run>>]) -> Element {
+pub fn handout(lesson: &Lesson, scenes: &[PrintedRun<'_>], written: &[Option<Rc<Run>>]) -> Element {
     let prose = Prose { lesson, links: false };
-    let asked = Asked::of(lesson, written);
+    let asked = PrintedQuestion::of(lesson, written);
     tag("article", "handout", [patterns()])
         .holding(opening(prose))
         .holding(scenes.iter().map(|scene| shown(prose, scene)))
@@ -43,8 +43,8 @@ pub fn handout(lesson: &Lesson, scenes: &[Scene<'_>], written: &[Option<Rc<Run>>
         .holding(cards::to_cut(lesson))
         .holding(to_answer(&asked))
         .holding(cards::sorted(lesson))
-        .holding(debate::debated(lesson, Ways::Paper))
-        .holding(debate::pinned(lesson, Ways::Paper))
+        .holding(debate::debated(lesson, RunLinks::Paper))
+        .holding(debate::pinned(lesson, RunLinks::Paper))
 }
 
 /// The patterns that hatched areas refer to, once for all pictures.
@@ -68,7 +68,7 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
 }
 
 /// A case's reported symptom and its source thread. The page does not depend on the thread.
-pub fn reported(report: &Report) -> Element {
+pub fn reported(report: &CaseReport) -> Element {
     let thread = match report.address() {
         Some(address) => {
             said("a", "", &report.thread).with("href", address).with("rel", "noreferrer")
@@ -86,7 +86,7 @@ pub fn reported(report: &Report) -> Element {
 }
 
 /// The section for one run: its edits, film strip and verdict.
-pub fn shown(prose: Prose<'_>, scene: &Scene<'_>) -> Element {
+pub fn shown(prose: Prose<'_>, scene: &PrintedRun<'_>) -> Element {
     let more = (scene.left > 0).then(|| said("p", "quiet", strings::more_in_log(scene.left)));
     tag(
         "section",
@@ -101,7 +101,7 @@ pub fn shown(prose: Prose<'_>, scene: &Scene<'_>) -> Element {
     .holding([film_strip::verdict(scene.run)])
 }
 
-fn logged(scene: &Scene<'_>) -> Element {
+fn logged(scene: &PrintedRun<'_>) -> Element {
     tag("section", "", [said("h2", "", strings::LOG), film_strip::log(scene.run)])
 }
 
@@ -125,7 +125,7 @@ pub fn to_draw(picture: &Picture) -> Element {
 }
 
 /// A page of questions, and one of answers.
-pub fn to_answer(asked: &Asked<'_>) -> Vec<Element> {
+pub fn to_answer(asked: &PrintedQuestion<'_>) -> Vec<Element> {
     if asked.each().next().is_none() {
         return Vec::new();
     }

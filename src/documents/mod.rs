@@ -25,12 +25,12 @@ mod strings;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
 
-pub use debate::{Ways, debate};
+pub use debate::{RunLinks, debate};
 #[cfg(not(target_arch = "wasm32"))]
 pub use evidence::{Recording, evidence_page, recording_page};
 pub use evidence_links::{evidence_of, whereabouts};
 pub use film_strip::{Frame, WIDTH, story};
-pub use handout::{Scene, handout, reported};
+pub use handout::{PrintedRun, handout, reported};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
 #[cfg(not(target_arch = "wasm32"))]

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use super::debate::{self, Ways};
+use super::debate::{self, RunLinks};
 use super::film_strip::{self, WIDTH, story};
-use super::handout::{Scene, opening, patterns, shown, sources, to_answer, to_draw};
+use super::handout::{PrintedRun, opening, patterns, shown, sources, to_answer, to_draw};
 use super::html::html;
 use super::prose::{Prose, plain, said, tag};
-use super::questions::{Asked, decided};
+use super::questions::{PrintedQuestion, decided};
 use super::{cards, real_server, strings, teacher};
 use crate::diagram::{Element, Layout, Picture, layout};
 use crate::lesson::{BASE, Lesson, anchor};
@@ -53,15 +53,15 @@ pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let (prose, runs) = (Prose { lesson, links: true }, runs(lesson));
     let pictures = pictures(&runs);
     let scenes = scenes(lesson, &runs, &pictures);
-    let asked = Asked::of(lesson, &runs);
+    let asked = PrintedQuestion::of(lesson, &runs);
     let base = scenes.first();
     let main = tag("main", "handout site", opening(prose))
         .holding([ways(lesson)])
         .holding(asked.each().next().is_some().then(|| decide(&asked)))
         .holding(cards::to_unfold(lesson))
         .holding(scenes.iter().map(|scene| shown(prose, scene)))
-        .holding(debate::debated(lesson, Ways::Site))
-        .holding(debate::pinned(lesson, Ways::Site))
+        .holding(debate::debated(lesson, RunLinks::Site))
+        .holding(debate::pinned(lesson, RunLinks::Site))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding([recall(lesson)])
@@ -87,7 +87,7 @@ fn scenes<'l>(
     lesson: &'l Lesson,
     runs: &'l [Option<Rc<Run>>],
     pictures: &'l [Picture],
-) -> Vec<Scene<'l>> {
+) -> Vec<PrintedRun<'l>> {
     let mut names: Vec<&str> = vec![BASE];
     for beat in &lesson.beats {
         if !names.contains(&beat.variant.as_str()) {
@@ -102,7 +102,7 @@ fn scenes<'l>(
             beats.filter_map(|(i, b)| Some((i, anchor(run, &b.at.text).ok()?))).collect();
         let (frames, left) = story(lesson, run, &told, None);
         let title = strings::the_run(&lesson.variants.get(place)?.title);
-        Some(Scene { title, run, picture: pictures.get(place)?, frames, left })
+        Some(PrintedRun { title, run, picture: pictures.get(place)?, frames, left })
     };
     names.iter().filter_map(scene).collect()
 }
@@ -126,7 +126,7 @@ fn ways(lesson: &Lesson) -> Element {
 }
 
 /// The predictions, each with an answer that stays collapsed until the learner opens it.
-fn decide(asked: &Asked<'_>) -> Element {
+fn decide(asked: &PrintedQuestion<'_>) -> Element {
     let each = asked.each().map(|(question, run)| {
         let answers = question.answers.iter().map(|a| said("li", "", &a.text));
         let answer = run.and_then(|run| decided(question, run));

@@ -1,7 +1,7 @@
 //! Builds document elements, and renders a lesson's prose as elements.
 
 use crate::diagram::Element;
-use crate::lesson::{BASE, Beat, Block, Inline, Lesson, Target, Variant};
+use crate::lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
 use crate::sim::EventId;
 
 /// An element with a class and children.
@@ -103,13 +103,13 @@ impl Prose<'_> {
     }
 
     /// The URL of a link target, relative to the static lesson pages.
-    fn address(&self, target: &Target) -> String {
+    fn address(&self, target: &LinkTarget) -> String {
         let own = &self.lesson.id;
         match target {
-            Target::Beat(id) => format!("#{id}"),
-            Target::Lesson(id) => format!("{id}.html"),
-            Target::Run(name) => format!("../#/lesson/{own}?run={name}"),
-            Target::Level(level) => {
+            LinkTarget::Beat(id) => format!("#{id}"),
+            LinkTarget::Lesson(id) => format!("{id}.html"),
+            LinkTarget::Run(name) => format!("../#/lesson/{own}?run={name}"),
+            LinkTarget::Level(level) => {
                 let task = self.lesson.task(*level).map_or("", |(_, t)| t.variant.as_str());
                 format!("../#/lesson/{own}?run={task}&level={}", level.word())
             }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::prose::{plain, said, tag};
 use super::strings;
 use crate::diagram::Element;
-use crate::lesson::{Claim, Lesson, Predict, anchor};
+use crate::lesson::{Assertion, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::Run;
 
@@ -13,22 +13,22 @@ use crate::run::Run;
 const SURE: [&str; 3] = ["50 %", "70 %", "90 %"];
 
 /// A lesson's predictions, each with the run that decides it.
-pub struct Asked<'l> {
+pub struct PrintedQuestion<'l> {
     lesson: &'l Lesson,
     runs: Vec<Option<Rc<Run>>>,
 }
 
-impl<'l> Asked<'l> {
+impl<'l> PrintedQuestion<'l> {
     /// Finds the run for each prediction. `written` holds the already computed runs, by variant
     /// index.
-    pub fn of(lesson: &'l Lesson, written: &[Option<Rc<Run>>]) -> Asked<'l> {
+    pub fn of(lesson: &'l Lesson, written: &[Option<Rc<Run>>]) -> PrintedQuestion<'l> {
         let run = |question: &Predict| {
             let place = lesson.variants.iter().position(|v| v.name == question.variant)?;
             let there = written.get(place).cloned().flatten();
             let made = || lesson.compile(&question.variant, &[]).ok().map(|c| Rc::new(Run::of(c)));
             there.or_else(made)
         };
-        Asked { lesson, runs: lesson.predictions.iter().map(run).collect() }
+        PrintedQuestion { lesson, runs: lesson.predictions.iter().map(run).collect() }
     }
 
     /// The predictions with the runs that decide them.
@@ -102,7 +102,7 @@ impl<'l> Asked<'l> {
 /// The answer that comes true in a run, by its index.
 pub fn decided(question: &Predict, run: &Run) -> Option<usize> {
     question.answers.iter().position(|answer| {
-        Claim::parse(&answer.when.text, run.names()).is_ok_and(|claim| claim.test(run).is_ok())
+        Assertion::parse(&answer.when.text, run.names()).is_ok_and(|claim| claim.test(run).is_ok())
     })
 }
 

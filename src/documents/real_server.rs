@@ -3,10 +3,10 @@
 use super::prose::{said, tag};
 use super::strings;
 use crate::diagram::Element;
-use crate::lesson::{Lesson, Machine};
+use crate::lesson::{Lesson, RealServer};
 
 /// The commands to type, each followed by its output and a remark.
-pub fn lines(machine: &Machine) -> Element {
+pub fn lines(machine: &RealServer) -> Element {
     let line = |typed: &crate::lesson::Typed| {
         let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
         let note = typed.note.as_ref().map(|note| said("span", "remark", format!("   # {note}")));
@@ -18,7 +18,7 @@ pub fn lines(machine: &Machine) -> Element {
 
 /// The section with all real-server exercises of a lesson.
 pub fn section(lesson: &Lesson) -> Option<Element> {
-    let each = |machine: &Machine| {
+    let each = |machine: &RealServer| {
         [
             said("h3", "", &machine.title),
             said("p", "quiet", format!("{}{}", strings::NEEDS, machine.needs)),

@@ -4,7 +4,7 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 use crate::conformance::Replayed;
-use crate::lesson::{Class, Outcome};
+use crate::lesson::{Class, RunOutcome};
 
 pub const DONE_TO: &str = "What is done to this run: ";
 pub const NOTHING_DONE: &str = "nothing, everybody is punctual.";
@@ -182,29 +182,29 @@ pub const fn label(stays: bool) -> &'static str {
 }
 
 /// A run's outcome in a few words.
-pub fn came(outcome: &Outcome) -> &'static str {
+pub fn came(outcome: &RunOutcome) -> &'static str {
     match outcome {
-        Outcome { wrong: true, .. } => "Something is wrong.",
-        Outcome { twice: true, .. } => "Done twice, and nothing is wrong.",
-        Outcome { refused: 1.., .. } => "The late write is refused; nothing is wrong.",
-        Outcome { rightful: 1.., .. } => "A rightful holder is refused; nothing is wrong.",
+        RunOutcome { wrong: true, .. } => "Something is wrong.",
+        RunOutcome { twice: true, .. } => "Done twice, and nothing is wrong.",
+        RunOutcome { refused: 1.., .. } => "The late write is refused; nothing is wrong.",
+        RunOutcome { rightful: 1.., .. } => "A rightful holder is refused; nothing is wrong.",
         _ => "Nothing is wrong.",
     }
 }
 
 /// The outcome of an attack on a design.
-pub fn withstood(outcome: &Outcome) -> &'static str {
+pub fn withstood(outcome: &RunOutcome) -> &'static str {
     match outcome {
-        Outcome { wrong: true, .. } => "wrong",
-        Outcome { twice: true, .. } => "done twice",
-        Outcome { refused: 1.., .. } => "late write refused",
+        RunOutcome { wrong: true, .. } => "wrong",
+        RunOutcome { twice: true, .. } => "done twice",
+        RunOutcome { refused: 1.., .. } => "late write refused",
         _ => "no harm",
     }
 }
 
 /// The counts that matter in a debate about locks, followed by the outcome.
-pub fn figures(outcome: &Outcome) -> String {
-    let Outcome { broken, outlived, double, .. } = outcome;
+pub fn figures(outcome: &RunOutcome) -> String {
+    let RunOutcome { broken, outlived, double, .. } = outcome;
     let came = came(outcome);
     format!("Promises broken {broken} · outlived {outlived} · granted twice {double}. {came}")
 }

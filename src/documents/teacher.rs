@@ -1,8 +1,8 @@
 //! The teacher's sheet: a plan for teaching a lesson in a few minutes with a projector and a board.
 
-use super::debate::{self, Ways};
+use super::debate::{self, RunLinks};
 use super::prose::{Prose, address, plain, said, tag};
-use super::questions::{Asked, decided};
+use super::questions::{PrintedQuestion, decided};
 use super::{cards, handout, real_server, strings};
 use crate::diagram::{Element, Picture};
 use crate::lesson::{Answer, BASE, Beat, Lesson, Predict, anchor, misconception};
@@ -11,9 +11,9 @@ use crate::run::Run;
 
 /// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.
 pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Picture) -> Element {
-    let sheet = Sheet { lesson, runs };
+    let sheet = TeacherSheet { lesson, runs };
     let prose = Prose { lesson, links: true };
-    let asked = Asked::of(lesson, runs);
+    let asked = PrintedQuestion::of(lesson, runs);
     let heading = |text: &str| said("h2", "", text);
     tag("main", "handout teacher", [])
         .holding([
@@ -33,8 +33,8 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
             let section = tag("section", "", [heading(strings::CARDS_SORTED), table]);
             section.holding(cards::tempting(lesson))
         }))
-        .holding(debate::debated(lesson, Ways::Site))
-        .holding(debate::pinned(lesson, Ways::Site))
+        .holding(debate::debated(lesson, RunLinks::Site))
+        .holding(debate::pinned(lesson, RunLinks::Site))
         .holding([
             heading(strings::DISCUSS),
             sheet.discussion(),
@@ -49,12 +49,12 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
         .holding(cards::to_cut(lesson))
 }
 
-struct Sheet<'l> {
+struct TeacherSheet<'l> {
     lesson: &'l Lesson,
     runs: &'l [Option<std::rc::Rc<Run>>],
 }
 
-impl Sheet<'_> {
+impl TeacherSheet<'_> {
     /// Links to the lesson's presenter mode and to its hand-out.
     fn ways(&self) -> Element {
         let wall = address(self.lesson, BASE, None, true);

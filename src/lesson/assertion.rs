@@ -31,7 +31,7 @@ pub struct EventRef {
 
 /// A fact about an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fact {
+enum EventFact {
     At(Micros),
     Token(i64),
     Value(i64),
@@ -39,16 +39,16 @@ enum Fact {
 
 /// A parsed assertion.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Claim(Form);
+pub struct Assertion(AssertionForm);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Form {
+enum AssertionForm {
     /// The expression is not 0; its variables are figures and then cells.
     Holds(Expr),
     /// The figure at this index is null if the flag is true, and not null otherwise.
     Null(usize, bool),
     /// These events happen in this order, and each has the given facts.
-    Happen(Vec<(EventRef, Vec<Fact>)>),
+    Happen(Vec<(EventRef, Vec<EventFact>)>),
     /// The event does not happen.
     Never(EventRef),
     /// The setting has this value for the whole run.
@@ -143,16 +143,16 @@ pub fn anchor(run: &Run, text: &str) -> Result<EventId, String> {
     event.find(run).ok_or_else(|| event.absence(run))
 }
 
-impl Claim {
+impl Assertion {
     /// Parses an assertion about runs with these names.
     ///
     /// # Errors
     /// A syntax error, with the found text, the expected text and the position in the line.
-    pub fn parse(text: &str, names: &Names) -> Result<Claim, LineError> {
+    pub fn parse(text: &str, names: &Names) -> Result<Assertion, LineError> {
         let mut s = Scanner::new(text);
-        let form = Form::scan(&mut s, names)?;
+        let form = AssertionForm::scan(&mut s, names)?;
         s.end()?;
-        Ok(Claim(form))
+        Ok(Assertion(form))
     }
 
     /// Checks the assertion against a run.
@@ -161,21 +161,21 @@ impl Claim {
     /// The assertion fails. The message gives the actual result.
     pub fn test(&self, run: &Run) -> Result<(), String> {
         match &self.0 {
-            Form::Holds(expr) => holds(expr, run),
-            Form::Null(index, wanted) => {
+            AssertionForm::Holds(expr) => holds(expr, run),
+            AssertionForm::Null(index, wanted) => {
                 let given = figures(&run.judgement).get(*index).copied().flatten();
                 if given.is_none() == *wanted { Ok(()) } else { Err(shown(*index, given)) }
             }
-            Form::Never(event) => match event.find(run) {
+            AssertionForm::Never(event) => match event.find(run) {
                 None => Ok(()),
                 Some(id) => {
                     let at = run.record.event(id).at;
                     Err(format!("`{}` happened at {}", event.words(run.names()), seconds(at)))
                 }
             },
-            Form::Happen(events) => happen(events, run),
-            Form::Setting(key, value) => set(key, value, run),
-            Form::AtMost(most) => {
+            AssertionForm::Happen(events) => happen(events, run),
+            AssertionForm::Setting(key, value) => set(key, value, run),
+            AssertionForm::AtMost(most) => {
                 let given = run.compiled.edits.iter().filter(|edit| edit.is_fault()).count();
                 if given <= *most { Ok(()) } else { Err(format!("{given} faults")) }
             }
@@ -185,19 +185,19 @@ impl Claim {
     /// The event that completes the assertion, if it asserts that events happen.
     pub fn comes_true(&self, run: &Run) -> Option<EventId> {
         match &self.0 {
-            Form::Happen(events) => events.last().and_then(|(event, _)| event.find(run)),
+            AssertionForm::Happen(events) => events.last().and_then(|(event, _)| event.find(run)),
             _ => None,
         }
     }
 
     /// Whether the assertion tests the run's final figures.
     pub fn is_figure(&self) -> bool {
-        matches!(self.0, Form::Holds(_) | Form::Null(..))
+        matches!(self.0, AssertionForm::Holds(_) | AssertionForm::Null(..))
     }
 }
 
-impl Form {
-    fn scan(s: &mut Scanner<'_>, names: &Names) -> Result<Form, LineError> {
+impl AssertionForm {
+    fn scan(s: &mut Scanner<'_>, names: &Names) -> Result<AssertionForm, LineError> {
         if s.peek_text() == "no" {
             s.demand("no")?;
             let event = EventRef::scan(s, names)?;
@@ -209,24 +209,24 @@ impl Form {
                      written `{then} before {first}`"
                 )));
             }
-            return Ok(Form::Never(event));
+            return Ok(AssertionForm::Never(event));
         }
         let second = s.peek_second();
         if s.peek_text() == "setting" && second.starts_with(char::is_alphabetic) {
             s.demand("setting")?;
             let key = s.take("a setting such as `resource.check`")?.text.to_string();
-            return Ok(Form::Setting(key, s.take("its value")?.text.to_string()));
+            return Ok(AssertionForm::Setting(key, s.take("its value")?.text.to_string()));
         }
         if s.peek_text() == "at" && second == "most" {
             s.demand("at")?;
             s.demand("most")?;
             let most = s.number("how many faults, a whole number")? as usize;
             s.demand("faults")?;
-            return Ok(Form::AtMost(most));
+            return Ok(AssertionForm::AtMost(most));
         }
         let joins = ["", "and", "or"].contains(&second);
         if second.starts_with(char::is_alphabetic) && !joins && s.peek_text() != "not" {
-            return Form::scan_event(s, names);
+            return AssertionForm::scan_event(s, names);
         }
         let figure = FIGURES.iter().position(|f| f.key == s.peek_text());
         if let Some(index) = figure {
@@ -237,11 +237,11 @@ impl Form {
                 ahead.take("a comparison")?;
                 ahead.demand("null")?;
                 *s = ahead;
-                return Ok(Form::Null(index, wanted));
+                return Ok(AssertionForm::Null(index, wanted));
             }
         }
         let known: Vec<String> = variables(names).map(String::from).collect();
-        Expr::parse(s, &known).map(Form::Holds).map_err(|error| {
+        Expr::parse(s, &known).map(AssertionForm::Holds).map_err(|error| {
             let event = s.peek_text();
             if event == "no" || event::KINDS.iter().any(|k| k.0 == event) {
                 let rest: String = s.line().chars().skip(error.at).collect();
@@ -251,26 +251,26 @@ impl Form {
         })
     }
 
-    fn scan_event(s: &mut Scanner<'_>, names: &Names) -> Result<Form, LineError> {
+    fn scan_event(s: &mut Scanner<'_>, names: &Names) -> Result<AssertionForm, LineError> {
         let mut events = Vec::new();
         loop {
             let event = EventRef::scan(s, names)?;
-            events.push((event, Form::scan_facts(s)?));
+            events.push((event, AssertionForm::scan_facts(s)?));
             if !s.accept("before") {
-                return Ok(Form::Happen(events));
+                return Ok(AssertionForm::Happen(events));
             }
         }
     }
 
-    fn scan_facts(s: &mut Scanner<'_>) -> Result<Vec<Fact>, LineError> {
+    fn scan_facts(s: &mut Scanner<'_>) -> Result<Vec<EventFact>, LineError> {
         let mut facts = Vec::new();
         while s.peek().is_some() && s.peek_text() != "before" {
             if s.accept("at") {
-                facts.push(Fact::At(s.duration()?));
+                facts.push(EventFact::At(s.duration()?));
             } else if s.accept("token") {
-                facts.push(Fact::Token(s.whole("a token, a whole number")?));
+                facts.push(EventFact::Token(s.whole("a token, a whole number")?));
             } else if s.accept("value") {
-                facts.push(Fact::Value(s.whole("a value, a whole number")?));
+                facts.push(EventFact::Value(s.whole("a value, a whole number")?));
             } else {
                 return Err(s.expected("`before`, `at`, `token`, `value` or the end of the line"));
             }
@@ -337,7 +337,7 @@ fn shown(index: usize, given: Option<u64>) -> String {
 }
 
 /// Checks that these events happen in this order, each with its facts.
-fn happen(events: &[(EventRef, Vec<Fact>)], run: &Run) -> Result<(), String> {
+fn happen(events: &[(EventRef, Vec<EventFact>)], run: &Run) -> Result<(), String> {
     let mut last: Option<(EventRef, EventId)> = None;
     for (event, facts) in events {
         let id = event.find(run).ok_or_else(|| event.absence(run))?;
@@ -359,17 +359,17 @@ fn happen(events: &[(EventRef, Vec<Fact>)], run: &Run) -> Result<(), String> {
 fn facts_hold(
     event: &EventRef,
     found: &Event<Testimony>,
-    facts: &[Fact],
+    facts: &[EventFact],
     run: &Run,
 ) -> Result<(), String> {
     for fact in facts {
         let (holds, given) = match fact {
-            Fact::At(at) => (found.at == *at, format!("at {}", seconds(found.at))),
-            Fact::Token(token) => {
+            EventFact::At(at) => (found.at == *at, format!("at {}", seconds(found.at))),
+            EventFact::Token(token) => {
                 let given = event::token(&run.record, found).map(|t| t.0);
                 (given == Some(*token), or_none("token", given))
             }
-            Fact::Value(value) => {
+            EventFact::Value(value) => {
                 let given = value_of(run, found.note());
                 (given == Some(*value), or_none("value", given))
             }
@@ -434,7 +434,7 @@ mod tests {
         let node = Node { id: "client-a".into(), label: "Client A".into(), kind: client };
         let cells = vec!["balance".to_string()];
         let names = Names { nodes: vec![node], cells, ..Names::default() };
-        match Claim::parse(text, &names) {
+        match Assertion::parse(text, &names) {
             Ok(_) => (usize::MAX, String::new()),
             Err(error) => (error.at, error.message),
         }

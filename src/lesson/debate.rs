@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::model::{Lesson, Line};
+use super::model::{Lesson, SourceText};
 use crate::judge::Verdict;
 use crate::run::{self, Run};
 use crate::systems::Registry;
@@ -20,7 +20,7 @@ pub struct Point {
     /// The claim, paraphrased.
     pub claim: String,
     /// The runs that demonstrate the claim, clearest first.
-    pub runs: Vec<Shown>,
+    pub runs: Vec<PointRun>,
     /// The ids of the opponent's points that this point answers.
     #[serde(default)]
     pub answers: Vec<String>,
@@ -33,9 +33,9 @@ pub struct Point {
 
 /// A run that demonstrates a point.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Shown {
+pub struct PointRun {
     /// The variant.
-    pub variant: Line,
+    pub variant: SourceText,
     /// One sentence about what the run shows.
     pub shows: String,
 }
@@ -46,9 +46,9 @@ pub struct Ruling {
     /// The failure assumption.
     pub when: String,
     /// The variant that shows the outcome when two holders would corrupt data.
-    pub correctness: Line,
+    pub correctness: SourceText,
     /// The variant that shows the outcome when two holders would only waste work.
-    pub efficiency: Line,
+    pub efficiency: SourceText,
     /// The conclusion.
     pub says: String,
 }
@@ -59,14 +59,14 @@ pub struct Pin {
     /// The label's text.
     pub label: String,
     /// The variants whose schedules are tried on the design.
-    pub attacks: Vec<Line>,
+    pub attacks: Vec<SourceText>,
     /// The edit of the defence that is necessary and sufficient to keep the label.
-    pub needs: Line,
+    pub needs: SourceText,
 }
 
 /// The result of a run, reduced to the figures that matter in a debate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Outcome {
+pub struct RunOutcome {
     /// Promises that the service ended too early.
     pub broken: u64,
     /// Promises that ended before an operation of their holder arrived.
@@ -83,11 +83,11 @@ pub struct Outcome {
     pub wrong: bool,
 }
 
-impl Outcome {
+impl RunOutcome {
     /// Extracts the outcome from a verdict.
-    pub fn of(verdict: &Verdict) -> Outcome {
+    pub fn of(verdict: &Verdict) -> RunOutcome {
         let [corrupted, lost, torn, broken, twice] = verdict.harm();
-        Outcome {
+        RunOutcome {
             broken: verdict.broken_promises,
             outlived: verdict.outlived,
             double: verdict.double_grant,
@@ -131,7 +131,8 @@ impl Lesson {
 
     /// The edits of an attack on a design: the variant's schedule plus the enabled defences.
     pub fn attack(&self, variant: &str, design: &[bool]) -> Vec<String> {
-        let is_defence = |edit: &&Line| self.defences.iter().any(|d| d.edit.text == edit.text);
+        let is_defence =
+            |edit: &&SourceText| self.defences.iter().any(|d| d.edit.text == edit.text);
         let done = self.variant(variant).map(|v| v.edits.iter()).into_iter().flatten();
         let schedule = done.filter(|edit| !is_defence(edit));
         let on = self.defences.iter().zip(design).filter(|(_, on)| **on).map(|(d, _)| &d.edit);
@@ -139,21 +140,21 @@ impl Lesson {
     }
 
     /// The outcome of a variant's scenario with these edits, or `None` if they do not compile.
-    pub fn outcome(&self, variant: &str, edits: &[String]) -> Option<Outcome> {
+    pub fn outcome(&self, variant: &str, edits: &[String]) -> Option<RunOutcome> {
         let scenario = self.scenario_of(self.variant(variant)?);
         let compiled = run::compile(&scenario, edits, &Registry::standard()).ok()?;
-        Some(Outcome::of(&Run::of(compiled).judgement.verdict))
+        Some(RunOutcome::of(&Run::of(compiled).judgement.verdict))
     }
 
     /// The outcome of a variant with its own edits.
-    pub fn outcome_of(&self, variant: &str) -> Option<Outcome> {
+    pub fn outcome_of(&self, variant: &str) -> Option<RunOutcome> {
         let edits: Vec<String> =
             self.variant(variant)?.edits.iter().map(|edit| edit.text.clone()).collect();
         self.outcome(variant, &edits)
     }
 
     /// The outcome of an attack on a design.
-    pub fn outcome_of_attack(&self, variant: &str, design: &[bool]) -> Option<Outcome> {
+    pub fn outcome_of_attack(&self, variant: &str, design: &[bool]) -> Option<RunOutcome> {
         self.outcome(variant, &self.attack(variant, design))
     }
 }

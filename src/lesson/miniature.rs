@@ -13,14 +13,14 @@ pub struct Miniature {
     /// The end time in microseconds.
     pub end_us: u64,
     /// Clients in lane order.
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<MiniatureLane>,
     /// The notable events, in time order.
     pub marks: Vec<TinyMark>,
 }
 
 /// A client's lane.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Lane {
+pub struct MiniatureLane {
     /// The client's display name.
     pub label: String,
     /// Intervals in which the client held a lock according to the service.
@@ -88,7 +88,7 @@ fn unit(at: Micros, end: Micros) -> u32 {
     wide as u32
 }
 
-fn lane(run: &Run, client: ProcId) -> Lane {
+fn lane(run: &Run, client: ProcId) -> MiniatureLane {
     let spans = |kind: IntervalKind| {
         let own = run.judgement.intervals.iter().filter(|i| i.kind == kind && i.client == client);
         own.map(|i| (unit(i.from, run.end), unit(i.to, run.end))).collect()
@@ -115,7 +115,7 @@ fn lane(run: &Run, client: ProcId) -> Lane {
             |e| matches!(e.note(), Some(Testimony::Wake(_, watcher)) if *watcher == client),
         );
     let woken = wakes.map(|e| unit(e.at, run.end)).collect();
-    Lane {
+    MiniatureLane {
         label: run.names().node(client).label.clone(),
         truth: spans(IntervalKind::Truth),
         belief,

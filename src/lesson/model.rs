@@ -19,14 +19,14 @@ pub const FAULTS: [&str; 10] =
 
 /// A position in a lesson file. Line and column count from 1, the column in Unicode scalar values.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
-pub struct Place {
+pub struct SourcePosition {
     /// The line, from 1; 0 in a packed lesson, which has no file.
     pub line: usize,
     /// The column, from 1.
     pub column: usize,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for SourcePosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.line, self.column)
     }
@@ -69,7 +69,7 @@ pub struct Lesson {
     pub recall: Vec<Recall>,
     /// Tasks for the learner, at most one per level.
     #[serde(default)]
-    pub tasks: Vec<Task>,
+    pub tasks: Vec<LessonTask>,
     /// Cases to sort into two trays.
     #[serde(default)]
     pub cards: Vec<Card>,
@@ -87,10 +87,10 @@ pub struct Lesson {
     pub evidence: Vec<Evidence>,
     /// Exercises that reproduce the lesson on real servers on the learner's machine.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub machines: Vec<Machine>,
+    pub machines: Vec<RealServer>,
     /// The public report that the lesson retells. A lesson with a report is a case study.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub report: Option<Report>,
+    pub report: Option<CaseReport>,
     /// The teacher's notes. The page does not need them, because the site build generates the
     /// teacher's sheet.
     #[serde(skip)]
@@ -141,17 +141,17 @@ impl Class {
 /// A line of source text that is parsed later, such as an edit or an assertion.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Line {
+pub struct SourceText {
     /// The text as written.
     pub text: String,
     /// The start position in the file.
     #[serde(skip)]
-    pub place: Place,
+    pub place: SourcePosition,
 }
 
 /// An exercise with real servers on the learner's machine.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Machine {
+pub struct RealServer {
     /// The title, which says what the exercise shows.
     pub title: String,
     /// The prerequisites: `Redis 7.0 or later`.
@@ -160,7 +160,7 @@ pub struct Machine {
     pub lines: Vec<Typed>,
 }
 
-impl Machine {
+impl RealServer {
     /// All commands as one text, ready to paste into a terminal.
     pub fn script(&self) -> String {
         self.lines.iter().flat_map(|line| [line.text.text.as_str(), "\n"]).collect()
@@ -172,10 +172,10 @@ impl Machine {
 pub struct Typed {
     /// The command line.
     #[serde(rename = "type")]
-    pub text: Line,
+    pub text: SourceText,
     /// The expected output, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub prints: Option<Line>,
+    pub prints: Option<SourceText>,
     /// A remark shown after the output.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
@@ -204,15 +204,15 @@ pub struct Variant {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gateway: bool,
     /// The edits applied to the scenario.
-    pub edits: Vec<Line>,
+    pub edits: Vec<SourceText>,
     /// The assertions about the variant's run.
-    pub expect: Vec<Line>,
+    pub expect: Vec<SourceText>,
     /// A description of the run, for learners who arrive by a link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shows: Option<String>,
     /// The event that a link to the variant jumps to. Without one, the playhead stays where it is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub at: Option<Line>,
+    pub at: Option<SourceText>,
 }
 
 /// Clients by node id.
@@ -224,7 +224,7 @@ pub struct Defence {
     /// The switch's label: `The resource checks the token`.
     pub title: String,
     /// The edit that the switch adds.
-    pub edit: Line,
+    pub edit: SourceText,
 }
 
 /// A piece of the story.
@@ -235,7 +235,7 @@ pub struct Beat {
     /// The heading text.
     pub title: String,
     /// The event that the beat describes: `grant client-a#1`.
-    pub at: Line,
+    pub at: SourceText,
     /// The variant that the beat belongs to.
     pub variant: String,
     /// The body text.
@@ -251,13 +251,13 @@ pub struct Predict {
     /// The question.
     pub question: String,
     /// The question is asked just after this event.
-    pub at: Line,
+    pub at: SourceText,
     /// The variant in which the question is asked.
     pub variant: String,
     /// Two to four answers.
     pub answers: Vec<Answer>,
     /// The event that shows the answer.
-    pub shown: Line,
+    pub shown: SourceText,
     /// Whether the learner is asked what happened at the resource before it is explained.
     #[serde(default)]
     pub look: bool,
@@ -271,7 +271,7 @@ pub struct Answer {
     /// The answer's text.
     pub text: String,
     /// The answer is right if this assertion holds in the run.
-    pub when: Line,
+    pub when: SourceText,
     /// The misconception behind a wrong answer: `M3`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub misconception: Option<String>,
@@ -314,7 +314,7 @@ impl Level {
 
 /// A goal for the learner. The run on screen decides whether it is reached.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Task {
+pub struct LessonTask {
     /// The level of guidance.
     pub level: Level,
     /// The description of the goal.
@@ -323,23 +323,23 @@ pub struct Task {
     pub variant: String,
     /// The steps towards the goal. A challenge has none.
     #[serde(default)]
-    pub steps: Vec<Step>,
+    pub steps: Vec<TaskStep>,
     /// The assertions that must all hold to complete the task.
-    pub done: Vec<Line>,
+    pub done: Vec<SourceText>,
     /// A hint shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hint: Option<String>,
     /// The full edit list of a run that completes the task.
-    pub solution: Vec<Line>,
+    pub solution: Vec<SourceText>,
 }
 
 /// A step of a task.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Step {
+pub struct TaskStep {
     /// The description of the step.
     pub text: String,
     /// The assertion that must hold to complete the step.
-    pub done: Line,
+    pub done: SourceText,
     /// A hint shown on request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hint: Option<String>,
@@ -353,7 +353,7 @@ pub struct Card {
     /// The correct tray.
     pub tray: Class,
     /// The variant whose run shows the consequence. Its title is also the card's title.
-    pub variant: Line,
+    pub variant: SourceText,
     /// The misconception behind choosing the other tray.
     pub misconception: String,
     /// The explanation, in a sentence or two.
@@ -376,7 +376,7 @@ pub struct Evidence {
 
 /// A public report about real software: an incident, a question, or a fault found in the code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Report {
+pub struct CaseReport {
     /// The discussion thread: `owner/project#number`, a ticket key or a URL.
     pub thread: String,
     /// The reported symptom. For a bug never seen in practice, the symptom that an operator would
@@ -384,7 +384,7 @@ pub struct Report {
     pub symptom: String,
 }
 
-impl Report {
+impl CaseReport {
     /// The thread's URL, if any. The same URL form works for issues and pull requests.
     pub fn address(&self) -> Option<String> {
         if is_address(&self.thread) {
@@ -422,7 +422,7 @@ pub struct Cue {
     pub say: String,
     /// The id of the beat to show meanwhile.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub show: Option<Line>,
+    pub show: Option<SourceText>,
 }
 
 /// A block of text. The page renders only these kinds.
@@ -454,7 +454,7 @@ pub enum Inline {
     /// Code.
     Code(String),
     /// A link whose target is known to exist.
-    Link(Target, Vec<Inline>),
+    Link(LinkTarget, Vec<Inline>),
     /// A citation after a claim, with the id of its evidence.
     Evidence(String),
 }
@@ -462,7 +462,7 @@ pub enum Inline {
 /// The target of a link in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Target {
+pub enum LinkTarget {
     /// A beat of the same lesson, by its id.
     Beat(String),
     /// Another lesson, by its id.
@@ -476,7 +476,7 @@ pub enum Target {
 impl Block {
     /// Whether the block contains a link that runs this variant.
     pub fn links_to(&self, variant: &str) -> bool {
-        self.any(&|i| matches!(i, Inline::Link(Target::Run(name), _) if name == variant))
+        self.any(&|i| matches!(i, Inline::Link(LinkTarget::Run(name), _) if name == variant))
     }
 
     /// Whether the block cites this evidence.
@@ -488,7 +488,7 @@ impl Block {
     pub fn is_row(&self) -> bool {
         let Block::Paragraph(line) = self else { return false };
         line.iter().all(|inline| match inline {
-            Inline::Link(Target::Run(_), _) => true,
+            Inline::Link(LinkTarget::Run(_), _) => true,
             Inline::Text(text) => text.trim().is_empty(),
             _ => false,
         })
@@ -551,7 +551,7 @@ impl Variant {
 
 impl Lesson {
     /// The task of this level.
-    pub fn task(&self, level: Level) -> Option<(usize, &Task)> {
+    pub fn task(&self, level: Level) -> Option<(usize, &LessonTask)> {
         self.tasks.iter().enumerate().find(|(_, t)| t.level == level)
     }
 
@@ -612,7 +612,7 @@ impl Lesson {
     pub fn compile_edited(
         &self,
         variant: &str,
-        edits: &[Line],
+        edits: &[SourceText],
     ) -> Result<Compiled, Vec<ScenarioError>> {
         // An unknown variant was already reported where it is referenced.
         let Some(found) = self.variant(variant) else { return Err(Vec::new()) };

@@ -1,10 +1,11 @@
 //! Parses packed lessons without `serde_json`, which saves about 20 kB of gzipped download. The
 //! serde attributes of the lesson types define the format. A test compares both parsers.
 
-use super::debate::{Pin, Point, Ruling, Shown};
+use super::debate::{Pin, Point, PointRun, Ruling};
 use super::model::{
-    Answer, Beat, Block, Card, Class, Defence, Evidence, Inline, Lesson, Level, Line, Machine,
-    Place, Predict, Recall, Report, Step, Target, Task, Teach, Typed, Variant,
+    Answer, Beat, Block, Card, CaseReport, Class, Defence, Evidence, Inline, Lesson, LessonTask,
+    Level, LinkTarget, Predict, RealServer, Recall, SourcePosition, SourceText, TaskStep, Teach,
+    Typed, Variant,
 };
 use crate::json::Json;
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
@@ -156,9 +157,9 @@ impl<T: Packed> Packed for Table<String, T> {
     }
 }
 
-impl Packed for Line {
-    fn read(json: &Json) -> Result<Line, String> {
-        Ok(Line { text: String::read(json)?, place: Place::default() })
+impl Packed for SourceText {
+    fn read(json: &Json) -> Result<SourceText, String> {
+        Ok(SourceText { text: String::read(json)?, place: SourcePosition::default() })
     }
 }
 
@@ -197,17 +198,17 @@ packed! {
     Predict { id, question, at, variant, answers, shown, look, why }
     Answer { text, when, misconception }
     Recall { question, answer, from }
-    Task { level, goal, variant, steps, done, hint, solution }
-    Step { text, done, hint }
+    LessonTask { level, goal, variant, steps, done, hint, solution }
+    TaskStep { text, done, hint }
     Card { text, tray, variant, misconception, why }
     Point { id, by, title, claim, runs, answers, gave_up, evidence }
-    Shown { variant, shows }
+    PointRun { variant, shows }
     Ruling { when, correctness, efficiency, says }
     Pin { label, attacks, needs }
     Evidence { id, kind, says, place = "where" }
-    Machine { title, needs, lines }
+    RealServer { title, needs, lines }
     Typed { text = "type", prints, note }
-    Report { thread, symptom }
+    CaseReport { thread, symptom }
     Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, clients }
     ResourceSpec { label, cells, lock }
     ClientSpec { label, start, program, tasks, on }
@@ -259,7 +260,7 @@ impl Packed for Inline {
             "emphasis" => Packed::read(value).map(Inline::Emphasis),
             "strong" => Packed::read(value).map(Inline::Strong),
             "code" => Packed::read(value).map(Inline::Code),
-            "link" => <(Target, Vec<Inline>)>::read(value).map(|(to, of)| Inline::Link(to, of)),
+            "link" => <(LinkTarget, Vec<Inline>)>::read(value).map(|(to, of)| Inline::Link(to, of)),
             "evidence" => Packed::read(value).map(Inline::Evidence),
             _ => expected("a kind of words"),
         };
@@ -267,15 +268,15 @@ impl Packed for Inline {
     }
 }
 
-impl Packed for Target {
-    fn read(json: &Json) -> Result<Target, String> {
+impl Packed for LinkTarget {
+    fn read(json: &Json) -> Result<LinkTarget, String> {
         let (kind, value) = case(json)?;
         let id = String::read(value)?;
         match kind {
-            "beat" => Ok(Target::Beat(id)),
-            "lesson" => Ok(Target::Lesson(id)),
-            "run" => Ok(Target::Run(id)),
-            "level" => Packed::read(value).map(Target::Level),
+            "beat" => Ok(LinkTarget::Beat(id)),
+            "lesson" => Ok(LinkTarget::Lesson(id)),
+            "run" => Ok(LinkTarget::Run(id)),
+            "level" => Packed::read(value).map(LinkTarget::Level),
             _ => expected("a kind of link"),
         }
     }

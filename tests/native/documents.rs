@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::support::lessons;
 use lockscope::diagram::{Element, Layout, layout};
-use lockscope::documents::{self, Scene, Shell, WIDTH};
+use lockscope::documents::{self, PrintedRun, Shell, WIDTH};
 use lockscope::lesson::{self, Lesson, anchor, misconception};
 use lockscope::run::Run;
 use lockscope::sim::EventId;
@@ -84,7 +84,7 @@ fn handout(
     let run = Rc::new(Run::of(lesson.compile("base", &edits).expect("it compiles")));
     let picture = layout(&run, &Layout { width: WIDTH, ..Layout::default() });
     let (frames, left) = documents::story(lesson, &run, told, leaves);
-    let scene = Scene { title: "Mine".into(), run: &run, picture: &picture, frames, left };
+    let scene = PrintedRun { title: "Mine".into(), run: &run, picture: &picture, frames, left };
     documents::handout(lesson, &[scene], &[Some(run.clone())])
 }
 

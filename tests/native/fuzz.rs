@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use crate::support::storage::Browser;
 use crate::support::{Draws, RELEASED, busy, lines, race, random_edit};
 use lockscope::json::Json;
-use lockscope::lesson::{self, Claim, Lesson};
+use lockscope::lesson::{self, Assertion, Lesson};
 use lockscope::run::{Run, ScenarioError, compile, lengthen, parse_edit, shorten};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
@@ -390,7 +390,7 @@ fn assertions_are_read_or_refused_at_a_place_inside_them() {
     let run = race().run();
     fuzz("assertions_are_read", 4_000, |draws| {
         let text = mutated(draws, &samples);
-        match Claim::parse(&text, run.names()) {
+        match Assertion::parse(&text, run.names()) {
             Ok(claim) => drop(claim.test(&run)),
             Err(error) => assert!(error.at <= text.chars().count(), "{error:?} in `{text}`"),
         }

@@ -2,23 +2,23 @@
 
 use serde_json::Value;
 
-use super::Redis;
+use super::RedisProtocol;
 use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
 use crate::conformance::environment::all_known;
 use crate::systems::redis::Reply;
 
 /// The value compared with the recording.
 #[derive(Clone, Debug)]
-pub enum Said {
+pub enum ServerAnswer {
     /// A server's reply.
     Reply(Reply),
     /// The client library's conclusion.
-    Decided(Decision),
+    Decided(RedlockDecision),
 }
 
 /// A Redlock library's conclusion from the masters' replies.
 #[derive(Clone, Debug)]
-pub enum Decision {
+pub enum RedlockDecision {
     /// The result of an acquire.
     Acquire {
         /// How many masters said yes.
@@ -40,12 +40,16 @@ pub const FORMS: [&str; 8] =
 ///
 /// # Errors
 /// The values differ, or the recording has an unknown form.
-pub fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
+pub fn compare(
+    recorded: &Value,
+    said: &ServerAnswer,
+    symbols: &mut Symbols,
+) -> Result<(), Difference> {
     let kind = recorded.get("type").and_then(Value::as_str).unwrap_or_default();
     match said {
-        Said::Reply(reply) => answered(recorded, reply, symbols),
-        Said::Decided(decision) if kind == "decision" => decided(recorded, decision),
-        Said::Decided(_) => another_type::<Redis>(kind),
+        ServerAnswer::Reply(reply) => answered(recorded, reply, symbols),
+        ServerAnswer::Decided(decision) if kind == "decision" => decided(recorded, decision),
+        ServerAnswer::Decided(_) => another_type::<RedisProtocol>(kind),
     }
 }
 
@@ -85,7 +89,7 @@ pub fn answered(recorded: &Value, reply: &Reply, symbols: &mut Symbols) -> Resul
             (None, Some(_)) => is_role(recorded, replies)?,
             _ => return Err(Difference::NotModelled("an array without `value`".into())),
         },
-        _ => return another_type::<Redis>(kind),
+        _ => return another_type::<RedisProtocol>(kind),
     };
     if same { Ok(()) } else { Err(Difference::Other) }
 }
@@ -123,22 +127,26 @@ fn is_role(recorded: &Value, replies: &[Reply]) -> Result<bool, Difference> {
     Ok(same)
 }
 
-fn decided(recorded: &Value, decision: &Decision) -> Result<(), Difference> {
+fn decided(recorded: &Value, decision: &RedlockDecision) -> Result<(), Difference> {
     let Some(fields) = recorded.as_object() else { return Err(Difference::Other) };
     let mut same = true;
     for (name, value) in fields {
         same &= match (name.as_str(), decision) {
             ("type", _) => true,
-            ("acquired", Decision::Acquire { validity_us, .. }) => {
+            ("acquired", RedlockDecision::Acquire { validity_us, .. }) => {
                 value.as_bool() == Some(validity_us.is_some())
             }
-            ("votes", Decision::Acquire { votes, .. }) => value.as_u64() == Some(*votes as u64),
-            ("why", Decision::Acquire { why, .. }) => value.as_str() == *why,
-            ("validity_ms", Decision::Acquire { validity_us, .. }) => match validity_us {
+            ("votes", RedlockDecision::Acquire { votes, .. }) => {
+                value.as_u64() == Some(*votes as u64)
+            }
+            ("why", RedlockDecision::Acquire { why, .. }) => value.as_str() == *why,
+            ("validity_ms", RedlockDecision::Acquire { validity_us, .. }) => match validity_us {
                 Some(us) => is_within(value, i64::try_from(*us).unwrap_or(i64::MAX))?,
                 None => false,
             },
-            ("nodes_deleted", Decision::Release(count)) => value.as_u64() == Some(*count as u64),
+            ("nodes_deleted", RedlockDecision::Release(count)) => {
+                value.as_u64() == Some(*count as u64)
+            }
             (other, _) if ["acquired", "votes", "why", "nodes_deleted"].contains(&other) => false,
             (other, _) => return Err(Difference::NotModelled(format!("`{other}` of a decision"))),
         };
@@ -147,16 +155,20 @@ fn decided(recorded: &Value, decision: &Decision) -> Result<(), Difference> {
 }
 
 /// Formats a reply or a conclusion as readable text.
-pub fn told(said: &Said) -> String {
+pub fn told(said: &ServerAnswer) -> String {
     match said {
-        Said::Reply(reply) => reply_told(reply),
-        Said::Decided(Decision::Release(count)) => format!("deleted on {count} nodes"),
-        Said::Decided(Decision::Acquire { votes, validity_us, why }) => match validity_us {
-            Some(us) => {
-                format!("acquired with {votes} votes for {}.{:03} ms", us / 1_000, us % 1_000)
+        ServerAnswer::Reply(reply) => reply_told(reply),
+        ServerAnswer::Decided(RedlockDecision::Release(count)) => {
+            format!("deleted on {count} nodes")
+        }
+        ServerAnswer::Decided(RedlockDecision::Acquire { votes, validity_us, why }) => {
+            match validity_us {
+                Some(us) => {
+                    format!("acquired with {votes} votes for {}.{:03} ms", us / 1_000, us % 1_000)
+                }
+                None => format!("not acquired with {votes} votes: {}", why.unwrap_or("?")),
             }
-            None => format!("not acquired with {votes} votes: {}", why.unwrap_or("?")),
-        },
+        }
     }
 }
 

@@ -27,18 +27,18 @@ pub fn parse(argv: &[String], version: Version, node: &dyn Fn(&str) -> Option<Pr
             }
         }
     }
-    let reader = Reader { name: &name, args: &args, version };
+    let reader = CommandParser { name: &name, args: &args, version };
     reader.keys().or_else(|| reader.scripts()).or_else(|| reader.server(node)).unwrap_or(Err(name))
 }
 
-struct Reader<'a> {
+struct CommandParser<'a> {
     name: &'a str,
     args: &'a [&'a str],
     version: Version,
 }
 
 /// The parsed options of `SET` or `GETEX`.
-struct Options {
+struct SetOptions {
     only: SetCondition,
     /// The expiry keyword, and the index of its number.
     unit: Option<String>,
@@ -46,12 +46,12 @@ struct Options {
     reply: SetReply,
 }
 
-impl Options {
+impl SetOptions {
     fn may_compare(&self, known: bool) -> bool {
         known && self.only == SetCondition::Always
     }
 
-    fn life(&self, reader: &Reader<'_>) -> Result<Lifetime, Refusal> {
+    fn life(&self, reader: &CommandParser<'_>) -> Result<Lifetime, Refusal> {
         match self.unit.as_deref() {
             None | Some("PERSIST") => Ok(Lifetime::Forever),
             Some("KEEPTTL") => Ok(Lifetime::Kept),
@@ -78,7 +78,7 @@ fn settle(result: Result<Command, Refusal>) -> Parsed {
     result.or_else(wrong)
 }
 
-impl Reader<'_> {
+impl CommandParser<'_> {
     fn key(&self) -> Text {
         self.text(0)
     }
@@ -192,10 +192,10 @@ impl Reader<'_> {
     }
 
     /// Parses the options of `SET` or `GETEX` from index `from`. The expiry value is parsed later.
-    fn options(&self, from: usize) -> Result<Options, Refusal> {
+    fn options(&self, from: usize) -> Result<SetOptions, Refusal> {
         let sets = self.name == "SET";
         let mut options =
-            Options { only: SetCondition::Always, unit: None, place: 0, reply: SetReply::Plain };
+            SetOptions { only: SetCondition::Always, unit: None, place: 0, reply: SetReply::Plain };
         let mut place = from;
         while place < self.args.len() {
             let word = self.word(place);

@@ -10,21 +10,21 @@ mod servers;
 
 use serde_json::Value;
 
-use super::compare::{Did, Difference, Symbols};
+use super::compare::{Difference, StepOutcome, Symbols};
 use super::environment::all_known;
-use super::fields::Args;
-use super::protocol::{NotModelled, Protocol, Word};
-use super::runner::{Drive, PATIENCE};
-use super::testbed::{Stage, clients};
-use super::transcript::{Event, Step, Transcript};
+use super::fields::StepFields;
+use super::protocol::{Decoded, NotModelled, Protocol};
+use super::runner::{PATIENCE, Runner};
+use super::testbed::{Testbed, clients};
+use super::transcript::{RecordedEvent, Step, Transcript};
 use crate::sim::{Micros, ProcId, Set};
 use crate::systems::Body;
 use crate::systems::redis::{Command, Packet, Reply, Version};
-use answers::Said;
+use answers::ServerAnswer;
 use redlock::Tries;
 
 /// The adapter's state: open transactions, connections and Redlock vote counts.
-pub struct Redis {
+pub struct RedisProtocol {
     version: Version,
     tries: Tries,
     /// The clients with an open transaction, each with its server.
@@ -33,29 +33,34 @@ pub struct Redis {
     lines: Set<(ProcId, ProcId)>,
 }
 
-impl Protocol for Redis {
+impl Protocol for RedisProtocol {
     type Reply = Reply;
     type Push = Reply;
-    type Said = Said;
+    type Said = ServerAnswer;
 
     const SETTLE: Micros = Micros::from_millis(150);
 
-    fn open(transcript: &Transcript, _: usize) -> Result<(Redis, Stage), NotModelled> {
+    fn open(transcript: &Transcript, _: usize) -> Result<(RedisProtocol, Testbed), NotModelled> {
         let version = servers::version(&transcript.version)?;
         let persistence = servers::persistence(&transcript.server)?;
         let (servers, replicas) = servers::nodes(transcript)?;
         let clients = clients(transcript, &servers);
         let stage = servers::stage(version, &persistence, servers, &replicas, clients);
         Ok((
-            Redis { version, tries: Tries::default(), queueing: Vec::new(), lines: Set::new() },
+            RedisProtocol {
+                version,
+                tries: Tries::default(),
+                queueing: Vec::new(),
+                lines: Set::new(),
+            },
             stage,
         ))
     }
 
-    fn word(body: &Body) -> Option<Word<Reply, Reply>> {
+    fn word(body: &Body) -> Option<Decoded<Reply, Reply>> {
         match body.get::<Packet>()? {
-            Packet::Answer(reply) => Some(Word::Answer(body.request, reply.clone())),
-            Packet::Push(reply) => Some(Word::Push(reply.clone())),
+            Packet::Answer(reply) => Some(Decoded::Answer(body.request, reply.clone())),
+            Packet::Push(reply) => Some(Decoded::Push(reply.clone())),
             _ => None,
         }
     }
@@ -64,8 +69,8 @@ impl Protocol for Redis {
         Body::new("close", 0, Packet::Close)
     }
 
-    fn said(&mut self, _: u64, reply: Reply, _: usize) -> Said {
-        Said::Reply(reply)
+    fn said(&mut self, _: u64, reply: Reply, _: usize) -> ServerAnswer {
+        ServerAnswer::Reply(reply)
     }
 
     fn lost(&mut self, client: ProcId, server: ProcId) {
@@ -81,7 +86,10 @@ impl Protocol for Redis {
     }
 
     /// Runs a client's command, or evaluates its library's conclusion.
-    fn ask(drive: &mut Drive<'_, Redis>, step: &Step) -> Result<Did<Said>, NotModelled> {
+    fn ask(
+        drive: &mut Runner<'_, RedisProtocol>,
+        step: &Step,
+    ) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
         if step.client == "harness" {
             return Err(format!("the experiment {}", step.name));
         }
@@ -100,7 +108,7 @@ impl Protocol for Redis {
         let client = drive.stage.client(&step.client).ok_or("a client without a name")?;
         drive.protocol.tries.asks(step, &command, drive.stage.now());
         if drive.stage.is_down(server) {
-            return Ok(Did::ConnectionRefused);
+            return Ok(StepOutcome::ConnectionRefused);
         }
         drive.protocol.lines.insert((client, server));
         let request = say(&mut drive.stage, client, server, command.clone());
@@ -111,17 +119,17 @@ impl Protocol for Redis {
     }
 
     fn change(
-        drive: &mut Drive<'_, Redis>,
+        drive: &mut Runner<'_, RedisProtocol>,
         step: &Step,
-        args: &Args<'_>,
-    ) -> Result<Option<Did<Said>>, NotModelled> {
+        args: &StepFields<'_>,
+    ) -> Result<Option<StepOutcome<ServerAnswer>>, NotModelled> {
         match step.name.as_str() {
             "replication_established" => replication(drive, args).map(Some),
             _ => Ok(None),
         }
     }
 
-    fn server_named<'a>(args: &Args<'a>) -> Result<Option<&'a str>, NotModelled> {
+    fn server_named<'a>(args: &StepFields<'a>) -> Result<Option<&'a str>, NotModelled> {
         args.text("node")
     }
 
@@ -141,7 +149,11 @@ impl Protocol for Redis {
         concluded || looks && !self.queueing.contains(&(step.client.clone(), step.node.clone()))
     }
 
-    fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
+    fn compare(
+        recorded: &Value,
+        said: &ServerAnswer,
+        symbols: &mut Symbols,
+    ) -> Result<(), Difference> {
         answers::compare(recorded, said, symbols)
     }
 
@@ -149,7 +161,11 @@ impl Protocol for Redis {
         answers::FORMS.contains(&kind)
     }
 
-    fn compare_push(event: &Event, push: &Reply, symbols: &mut Symbols) -> Result<(), Difference> {
+    fn compare_push(
+        event: &RecordedEvent,
+        push: &Reply,
+        symbols: &mut Symbols,
+    ) -> Result<(), Difference> {
         let unknown = Difference::NotModelled;
         all_known(&event.what, &["type", "message"], "an event").map_err(unknown)?;
         let message = event.what.get("message").cloned();
@@ -162,19 +178,19 @@ impl Protocol for Redis {
         kind == "pubsub"
     }
 
-    fn told(said: &Said) -> String {
+    fn told(said: &ServerAnswer) -> String {
         answers::told(said)
     }
 
     fn told_push(push: &Reply) -> String {
-        answers::told(&Said::Reply(push.clone()))
+        answers::told(&ServerAnswer::Reply(push.clone()))
     }
 }
 
 /// Checks that `raw` matches `argv`, since the step would otherwise be ambiguous. The runner plays
 /// `argv`. All other arguments are only for readers.
 fn agree(step: &Step, argv: &[String]) -> Result<(), NotModelled> {
-    let args = Args::new(&step.name, &step.args);
+    let args = StepFields::new(&step.name, &step.args);
     match args.texts("raw")? {
         Some(raw) if raw != argv.get(1..).unwrap_or_default() => Err(args.wrong("raw")),
         _ => Ok(()),
@@ -182,7 +198,7 @@ fn agree(step: &Step, argv: &[String]) -> Result<(), NotModelled> {
 }
 
 /// Sends a command and returns the number that its reply will carry.
-fn say(stage: &mut Stage, client: ProcId, server: ProcId, command: Command) -> u64 {
+fn say(stage: &mut Testbed, client: ProcId, server: ProcId, command: Command) -> u64 {
     let request = stage.next_request();
     let name = command.name();
     stage.say(client, server, Body::new(name, request, Packet::Ask(command.into())));
@@ -190,7 +206,10 @@ fn say(stage: &mut Stage, client: ProcId, server: ProcId, command: Command) -> u
 }
 
 /// Waits until a replica follows its master and has all that the master has.
-fn replication(drive: &mut Drive<'_, Redis>, args: &Args<'_>) -> Result<Did<Said>, NotModelled> {
+fn replication(
+    drive: &mut Runner<'_, RedisProtocol>,
+    args: &StepFields<'_>,
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     let server = |name: &str| drive.node(Some(args.word(name)?));
     let (master, replica) = (server("master")?, server("replica")?);
     args.done()?;
@@ -199,21 +218,21 @@ fn replication(drive: &mut Drive<'_, Redis>, args: &Args<'_>) -> Result<Did<Said
         let of_replica = role(drive, replica);
         let of_master = role(drive, master);
         if follows(&of_replica, master) && is_followed(&of_master, &of_replica) {
-            return Ok(Did::Done);
+            return Ok(StepOutcome::Done);
         }
         drive.stage.pass(Micros::from_millis(10));
     }
-    Ok(Did::Failed("the replica does not follow".into()))
+    Ok(StepOutcome::Failed("the replica does not follow".into()))
 }
 
-fn role(drive: &mut Drive<'_, Redis>, server: ProcId) -> Vec<Reply> {
+fn role(drive: &mut Runner<'_, RedisProtocol>, server: ProcId) -> Vec<Reply> {
     let observer = drive.stage.observer();
     if drive.stage.is_down(server) {
         return Vec::new();
     }
     let request = say(&mut drive.stage, observer, server, Command::Role);
-    match drive.wait(observer, server, request, Redis::SETTLE, true) {
-        Did::Answered(Said::Reply(Reply::Array(replies))) => replies,
+    match drive.wait(observer, server, request, RedisProtocol::SETTLE, true) {
+        StepOutcome::Answered(ServerAnswer::Reply(Reply::Array(replies))) => replies,
         _ => Vec::new(),
     }
 }

@@ -5,10 +5,10 @@
 
 use super::command_parser::parse;
 use super::servers::{persistence, stage, version};
-use super::{Redis, say};
-use crate::conformance::protocol::{NotModelled, Protocol, Word};
+use super::{RedisProtocol, say};
+use crate::conformance::protocol::{Decoded, NotModelled, Protocol};
 use crate::conformance::shell::{Argv, commands, head, seconds};
-use crate::conformance::testbed::{Heard, Stage};
+use crate::conformance::testbed::{Received, Testbed};
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Reply, Version};
 
@@ -35,7 +35,7 @@ pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, NotModelled>> 
 /// The servers and the client that run the lines.
 struct Terminal {
     version: Version,
-    stage: Stage,
+    stage: Testbed,
     ports: Vec<u16>,
     /// Whether each server has been started.
     up: Vec<bool>,
@@ -124,11 +124,11 @@ impl Terminal {
             let more = self.stage.step_until(until);
             while let Some((_, heard)) = self.stage.hear() {
                 // A server that shuts down sends no reply.
-                let Heard::Message(_, body) = heard else { return Ok(None) };
-                if let Some(Word::Answer(answered, reply)) = Redis::word(&body)
+                let Received::Message(_, body) = heard else { return Ok(None) };
+                if let Some(Decoded::Answer(answered, reply)) = RedisProtocol::word(&body)
                     && answered == request
                 {
-                    self.stage.hang_up(self.typist, server, Some(Redis::farewell()));
+                    self.stage.hang_up(self.typist, server, Some(RedisProtocol::farewell()));
                     self.stage.settle();
                     return printed(&reply, "").map(Some);
                 }

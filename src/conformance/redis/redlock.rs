@@ -1,8 +1,8 @@
 //! Computes a Redlock library's decisions from the masters' replies.
 
-use super::answers::{Decision, Said};
-use crate::conformance::compare::{Did, thousandths};
-use crate::conformance::fields::Args;
+use super::answers::{RedlockDecision, ServerAnswer};
+use crate::conformance::compare::{StepOutcome, thousandths};
+use crate::conformance::fields::StepFields;
 use crate::conformance::testbed::span;
 use crate::conformance::transcript::Step;
 use crate::sim::Micros;
@@ -50,8 +50,8 @@ impl Tries {
     }
 
     /// Records a master's reply.
-    pub fn hears(&mut self, step: &Step, command: &Command, did: &Did<Said>) {
-        let Did::Answered(Said::Reply(reply)) = did else { return };
+    pub fn hears(&mut self, step: &Step, command: &Command, did: &StepOutcome<ServerAnswer>) {
+        let StepOutcome::Answered(ServerAnswer::Reply(reply)) = did else { return };
         let node = step.node.clone().unwrap_or_default();
         match (command, reply) {
             (Command::Set(set), Reply::Word("OK")) if set.only == SetCondition::Absent => {
@@ -79,16 +79,18 @@ impl Tries {
         step: &Step,
         masters: usize,
         now: Micros,
-    ) -> Result<Did<Said>, String> {
+    ) -> Result<StepOutcome<ServerAnswer>, String> {
         if !["REDLOCK_DECISION", "REDLOCK_RELEASED"].contains(&step.name.as_str()) {
             return Err(step.name.clone());
         }
-        let args = Args::new("a decision", &step.args);
+        let args = StepFields::new("a decision", &step.args);
         let key = args.word("key")?;
         if step.name == "REDLOCK_RELEASED" {
             args.done()?;
             let of = std::mem::take(self.of(&step.client, key));
-            return Ok(Did::Answered(Said::Decided(Decision::Release(of.deleted.len()))));
+            return Ok(StepOutcome::Answered(ServerAnswer::Decided(RedlockDecision::Release(
+                of.deleted.len(),
+            ))));
         }
         let ttl = span(args.number("ttl_ms")?)?;
         let wanted = args.whole("quorum")?;
@@ -104,11 +106,11 @@ impl Tries {
         args.done()?;
         let of = std::mem::take(self.of(&step.client, key));
         if value.is_some_and(|value| of.value.as_ref().is_some_and(|set| set != value)) {
-            return Ok(Did::Failed(format!("the value that was set is {:?}", of.value)));
+            return Ok(StepOutcome::Failed(format!("the value that was set is {:?}", of.value)));
         }
         if let Some(nodes) = nodes.filter(|nodes| *nodes != of.votes) {
             let why = format!("the votes are of {:?}, recorded were {nodes:?}", of.votes);
-            return Ok(Did::Failed(why));
+            return Ok(StepOutcome::Failed(why));
         }
         let elapsed = of.began.map_or(Micros::ZERO, |began| now.since(began));
         let votes = of.votes.len();
@@ -116,6 +118,10 @@ impl Tries {
         let left = validity(ttl, elapsed, allowed).filter(|_| enough);
         let why = if enough { "validity <= 0" } else { "no quorum" };
         let (validity_us, why) = (left.map(|left| left.0), left.is_none().then_some(why));
-        Ok(Did::Answered(Said::Decided(Decision::Acquire { votes, validity_us, why })))
+        Ok(StepOutcome::Answered(ServerAnswer::Decided(RedlockDecision::Acquire {
+            votes,
+            validity_us,
+            why,
+        })))
     }
 }

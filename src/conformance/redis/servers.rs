@@ -2,7 +2,7 @@
 
 use super::command_parser::{save_points, setting};
 use crate::conformance::protocol::NotModelled;
-use crate::conformance::testbed::{Named, Stage};
+use crate::conformance::testbed::{Named, Testbed};
 use crate::conformance::transcript::Transcript;
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{ConfigParameter, Persistence, Server, Start, Version, default_save};
@@ -14,18 +14,18 @@ pub fn stage(
     servers: Vec<String>,
     replicas: &[usize],
     clients: Vec<String>,
-) -> Stage {
+) -> Testbed {
     let server = |(index, name): (usize, String)| -> Named {
         let master = replicas.contains(&index).then_some(ProcId(0));
         let persistence = persistence.clone();
         let start = Start { version, persistence, master, stays_out: Micros::ZERO };
         (name, Box::new(Server::new(start)))
     };
-    Stage::new(servers.into_iter().enumerate().map(server).collect(), clients, Vec::new())
+    Testbed::new(servers.into_iter().enumerate().map(server).collect(), clients, Vec::new())
 }
 
 /// The server that listens on a port. Ports count up from the first server's.
-pub fn on_port(stage: &Stage, port: &str) -> Option<ProcId> {
+pub fn on_port(stage: &Testbed, port: &str) -> Option<ProcId> {
     let number: usize = port.parse().ok()?;
     let place = (number % 100).checked_sub(1)?;
     (place < stage.servers()).then_some(ProcId(place as u16))

@@ -3,13 +3,13 @@
 
 use serde_json::{Map, Value, json};
 
-use super::ZooKeeper;
+use super::ZooKeeperProtocol;
 use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
 
 /// A simulated result in the transcript format.
 #[derive(Clone, Debug)]
-pub struct Said(pub Value);
+pub struct ServerAnswer(pub Value);
 
 /// The result types in ZooKeeper transcripts: replies, counts and state checks.
 pub const FORMS: [&str; 9] = [
@@ -26,7 +26,7 @@ pub const FORMS: [&str; 9] = [
 
 /// Converts a reply. `zxid` is the server's last applied transaction. `before` counts the
 /// connection's watch events before the reply.
-pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> Said {
+pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> ServerAnswer {
     let mut said = body(request, reply);
     if !matches!(reply, Reply::Connected { .. } | Reply::Expired) {
         said.insert("header_zxid".into(), json!(zxid.0));
@@ -34,7 +34,7 @@ pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> Sa
     if before > 0 {
         said.insert("events_before_reply".into(), json!(before));
     }
-    Said(Value::Object(said))
+    ServerAnswer(Value::Object(said))
 }
 
 fn body(request: &Request, reply: &Reply) -> Map<String, Value> {
@@ -133,11 +133,15 @@ fn stat(books: &Stat) -> Value {
 ///
 /// # Errors
 /// The values differ, or the recording is incomplete or has an unknown form.
-pub fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
+pub fn compare(
+    recorded: &Value,
+    said: &ServerAnswer,
+    symbols: &mut Symbols,
+) -> Result<(), Difference> {
     let kind = |value: &Value| value.get("type").and_then(Value::as_str).map(String::from);
     let wanted = kind(recorded).unwrap_or_default();
     if Some(&wanted) != kind(&said.0).as_ref() {
-        return another_type::<ZooKeeper>(&wanted);
+        return another_type::<ZooKeeperProtocol>(&wanted);
     }
     if wanted == "error" && recorded.get("code").is_none() {
         return Err(Difference::NotModelled("an error without `code`".into()));
@@ -252,7 +256,7 @@ pub fn event(change: Change, path: &Path) -> Value {
 }
 
 /// Formats a reply as readable text.
-pub fn told(said: &Said) -> String {
+pub fn told(said: &ServerAnswer) -> String {
     let Some(fields) = said.0.as_object() else { return said.0.to_string() };
     let one = |(name, value): (&String, &Value)| match (name.as_str(), value) {
         ("type", Value::String(kind)) => kind.clone(),

@@ -3,12 +3,12 @@
 
 use serde_json::{Value, json};
 
-use super::answers::Said;
-use super::{Push, ZooKeeper, say};
-use crate::conformance::compare::Did;
-use crate::conformance::fields::Args;
+use super::answers::ServerAnswer;
+use super::{Push, ZooKeeperProtocol, say};
+use crate::conformance::compare::StepOutcome;
+use crate::conformance::fields::StepFields;
 use crate::conformance::protocol::NotModelled;
-use crate::conformance::runner::{Drive, PATIENCE};
+use crate::conformance::runner::{PATIENCE, Runner};
 use crate::conformance::transcript::{Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
@@ -41,21 +41,24 @@ pub fn most(transcript: &Transcript) -> u64 {
 }
 
 /// One client of a herd.
-struct Waiter {
+struct HerdClient {
     client: ProcId,
     server: ProcId,
     node: Path,
 }
 
 /// Runs an experiment.
-pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<Said>, NotModelled> {
+pub fn experiment(
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    step: &Step,
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     if step.name != "herd_run" {
         return Err(format!("the experiment {}", step.name));
     }
     if step.argv.is_some() || step.node.is_some() {
         return Err("a herd with `argv` or `node`".into());
     }
-    let args = Args::new(&step.name, &step.args);
+    let args = StepFields::new(&step.name, &step.args);
     let count = u64::try_from(args.number("clients")?).ok();
     let count = count.filter(|count| (1..=MOST).contains(count));
     let count = count.ok_or_else(|| format!("a herd of no clients or of more than {MOST}"))?;
@@ -85,7 +88,7 @@ pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<S
         }
         drive.stage.settle();
         drive.listen();
-        let told = |waiter: &Waiter| {
+        let told = |waiter: &HerdClient| {
             let heard = drive.take_unasked(waiter.client).into_iter();
             heard.filter(|push| matches!(push, Push::Watch(c, _) if *c == change)).count()
         };
@@ -104,7 +107,7 @@ pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<S
         let _ = call(drive, waiter, Request::CloseSession);
     }
     let per_release: Vec<usize> = counts.iter().map(|all| all.iter().sum()).collect();
-    Ok(Did::Answered(Said(json!({
+    Ok(StepOutcome::Answered(ServerAnswer(json!({
         "type": "counts",
         "events_per_release": per_release,
         "total": per_release.iter().sum::<usize>(),
@@ -114,24 +117,24 @@ pub fn experiment(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<S
 
 /// Each client gets a session and a place in the queue.
 fn gather(
-    drive: &mut Drive<'_, ZooKeeper>,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
     parent: &Path,
     count: u64,
-) -> Result<Vec<Waiter>, Did<Said>> {
+) -> Result<Vec<HerdClient>, StepOutcome<ServerAnswer>> {
     // In an ensemble the experiment runs on the leader, which commits every change.
-    let server = drive.node(Some("leader")).map_err(Did::Failed)?;
+    let server = drive.node(Some("leader")).map_err(StepOutcome::Failed)?;
     let mut waiters = Vec::new();
     for number in 1..=count {
         let client = drive.stage.find(&name(number));
-        let client = client.ok_or_else(|| Did::Failed("nobody to join the herd".into()))?;
-        let mut waiter = Waiter { client, server, node: parent.clone() };
+        let client = client.ok_or_else(|| StepOutcome::Failed("nobody to join the herd".into()))?;
+        let mut waiter = HerdClient { client, server, node: parent.clone() };
         let connect = Request::Connect { session: None, timeout: TIMEOUT, seen: Zxid(0) };
         call(drive, &waiter, connect)?;
         if number == 1 {
             call(drive, &waiter, create(parent.clone(), CreateMode::Persistent))?;
         }
         let place = create(parent.child("lock-"), CreateMode::EphemeralSequential);
-        let Said(created) = call(drive, &waiter, place)?;
+        let ServerAnswer(created) = call(drive, &waiter, place)?;
         waiter.node = Path::new(created["path"].as_str().unwrap_or_default());
         waiters.push(waiter);
     }
@@ -144,12 +147,12 @@ fn create(path: Path, mode: CreateMode) -> Request {
 
 /// Sets a waiter's watch.
 fn watch(
-    drive: &mut Drive<'_, ZooKeeper>,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
     parent: &Path,
-    waiters: &[Waiter],
+    waiters: &[HerdClient],
     place: usize,
     watched: Watched,
-) -> Result<Said, Did<Said>> {
+) -> Result<ServerAnswer, StepOutcome<ServerAnswer>> {
     let request = match watched {
         Watched::Parent => Request::GetChildren { path: parent.clone(), watch: true, stat: false },
         Watched::Predecessor => {
@@ -160,13 +163,13 @@ fn watch(
 }
 
 fn call(
-    drive: &mut Drive<'_, ZooKeeper>,
-    waiter: &Waiter,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    waiter: &HerdClient,
     request: Request,
-) -> Result<Said, Did<Said>> {
+) -> Result<ServerAnswer, StepOutcome<ServerAnswer>> {
     let number = say(drive, waiter.client, waiter.server, request);
     match drive.wait(waiter.client, waiter.server, number, PATIENCE, false) {
-        Did::Answered(said) => Ok(said),
+        StepOutcome::Answered(said) => Ok(said),
         other => Err(other),
     }
 }

@@ -12,12 +12,12 @@ use std::rc::Rc;
 
 use serde_json::{Value, json};
 
-use super::answers::Said;
-use super::{Push, ZooKeeper, requests};
-use crate::conformance::compare::Did;
-use crate::conformance::fields::Args;
+use super::answers::ServerAnswer;
+use super::{Push, ZooKeeperProtocol, requests};
+use crate::conformance::compare::StepOutcome;
+use crate::conformance::fields::StepFields;
 use crate::conformance::protocol::NotModelled;
-use crate::conformance::runner::Drive;
+use crate::conformance::runner::Runner;
 use crate::conformance::testbed::{Named, span};
 use crate::conformance::transcript::{Step, Transcript};
 use crate::sim::{
@@ -38,7 +38,7 @@ const AGAIN: u64 = 3;
 
 /// The application's log since it last resumed.
 #[derive(Clone, Default, Debug)]
-struct Pages {
+struct AppEntries {
     states: Vec<&'static str>,
     /// The result of the create.
     created: Option<Result<Path, Code>>,
@@ -50,11 +50,11 @@ struct Pages {
 
 /// The application's log, shared with the runner.
 #[derive(Clone, Default, Debug)]
-pub struct Diary(Rc<RefCell<Pages>>);
+pub struct AppLog(Rc<RefCell<AppEntries>>);
 
 /// A command to the application.
 #[derive(Clone, Debug)]
-enum Wish {
+enum AppCommand {
     Create(Micros, Request),
     /// Check the lock znode after resuming.
     Look,
@@ -75,7 +75,7 @@ struct Kazoo {
     works: bool,
     wish: Option<Request>,
     own: Option<Path>,
-    diary: Diary,
+    diary: AppLog,
 }
 
 /// The names of a transcript's kazoo clients.
@@ -90,8 +90,8 @@ pub fn minds(transcript: &Transcript) -> Vec<String> {
 }
 
 /// Creates a kazoo client and its log.
-pub fn mind(name: &str, servers: usize) -> (Named, Diary) {
-    let diary = Diary::default();
+pub fn mind(name: &str, servers: usize) -> (Named, AppLog) {
+    let diary = AppLog::default();
     let kazoo = Kazoo {
         servers,
         at: 0,
@@ -111,20 +111,20 @@ pub fn mind(name: &str, servers: usize) -> (Named, Diary) {
 
 /// Runs an application's call to the library.
 pub fn asked(
-    drive: &mut Drive<'_, ZooKeeper>,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
     step: &Step,
-) -> Result<Did<Said>, NotModelled> {
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     if step.name != "kazoo.create" {
         return Err(step.name.clone());
     }
     let mut fields = step.args.clone();
     // By default the lock znode holds the client's name.
     fields.entry("data").or_insert_with(|| step.client.clone().into());
-    let args = Args::new("create", &fields);
+    let args = StepFields::new("create", &fields);
     let timeout = span(args.number("timeout_ms")?)?;
     let request = requests::request(&args, &|_| Ok(Zxid(0)))?;
-    let wish = Body::new("wish", 0, Wish::Create(timeout, request));
+    let wish = Body::new("wish", 0, AppCommand::Create(timeout, request));
     drive.stage.strike(&Fault::Outside(client, wish));
     let Some(diary) = drive.protocol.diaries.get(&client).cloned() else {
         return Err(step.name.clone());
@@ -133,31 +133,31 @@ pub fn asked(
     drive.stage.settle();
     let pages = diary.0.borrow();
     Ok(match &pages.created {
-        Some(Ok(path)) => Did::Answered(Said(json!({
+        Some(Ok(path)) => StepOutcome::Answered(ServerAnswer(json!({
             "type": "ok", "path": path.as_str(), "states_so_far": pages.states,
         }))),
-        Some(Err(code)) => Did::Answered(Said(json!({
+        Some(Err(code)) => StepOutcome::Answered(ServerAnswer(json!({
             "type": "error", "code": code.number(), "error": code.name(),
         }))),
-        None => Did::Blocked,
+        None => StepOutcome::Blocked,
     })
 }
 
 /// Resets a stopped client's log, so that it covers only the time after the resume.
-pub fn suspended(drive: &Drive<'_, ZooKeeper>, client: ProcId) {
+pub fn suspended(drive: &Runner<'_, ZooKeeperProtocol>, client: ProcId) {
     if let Some(diary) = drive.protocol.diaries.get(&client) {
-        *diary.0.borrow_mut() = Pages { woken: true, ..Pages::default() };
+        *diary.0.borrow_mut() = AppEntries { woken: true, ..AppEntries::default() };
     }
 }
 
 /// Reports a resumed client's log as an event of the step, if the recording has such an event.
-pub fn resumed(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, step: &Step) {
+pub fn resumed(drive: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step: &Step) {
     let name = drive.stage.name(client).to_string();
     let Some(diary) = drive.protocol.diaries.get(&client).cloned() else { return };
     if !step.events.iter().any(|e| e.client == name && text_of(&e.what) == "client_log") {
         return;
     }
-    let look = Body::new("wish", 0, Wish::Look);
+    let look = Body::new("wish", 0, AppCommand::Look);
     drive.stage.strike(&Fault::Outside(client, look));
     drive.wait_until(|_| !diary.0.borrow().woken);
     let pages = diary.0.borrow();
@@ -303,8 +303,8 @@ impl Actor<Locks> for Kazoo {
     }
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        match body.get::<Wish>() {
-            Some(Wish::Create(timeout, request)) => {
+        match body.get::<AppCommand>() {
+            Some(AppCommand::Create(timeout, request)) => {
                 self.wish = Some(request.clone());
                 if self.connected {
                     self.say(cx, request.clone());
@@ -313,7 +313,7 @@ impl Actor<Locks> for Kazoo {
                     self.connect(cx);
                 }
             }
-            Some(Wish::Look) => self.look(cx),
+            Some(AppCommand::Look) => self.look(cx),
             None => {}
         }
     }

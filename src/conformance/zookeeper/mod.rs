@@ -16,18 +16,18 @@ use std::rc::Rc;
 
 use serde_json::{Value, json};
 
-use super::compare::{Did, Difference, Symbols, any_order_after};
-use super::environment::Deed;
-use super::fields::Args;
-use super::protocol::{NotModelled, Protocol, Word};
-use super::runner::{Drive, PATIENCE};
-use super::testbed::{Stage, clients, span};
-use super::transcript::{Event, Step, Transcript};
+use super::compare::{Difference, StepOutcome, Symbols, any_order_after};
+use super::environment::WorldChange;
+use super::fields::StepFields;
+use super::protocol::{Decoded, NotModelled, Protocol};
+use super::runner::{PATIENCE, Runner};
+use super::testbed::{Testbed, clients, span};
+use super::transcript::{RecordedEvent, Step, Transcript};
 use crate::sim::{Micros, ProcId, Table};
 use crate::systems::Body;
 use crate::systems::zookeeper::{Change, Packet, Password, Path, Reply, Request, SessionId, Zxid};
-use answers::Said;
-use kazoo::Diary;
+use answers::ServerAnswer;
+use kazoo::AppLog;
 use roles::Roles;
 
 /// A push message to a client.
@@ -41,7 +41,7 @@ pub enum Push {
 
 /// A client's connection.
 #[derive(Clone, Default, Debug)]
-struct Line {
+struct ClientLink {
     /// The connected server. `None` if the connection is closed.
     server: Option<ProcId>,
     /// The server of the most recent connection.
@@ -57,24 +57,27 @@ struct Line {
 }
 
 /// The adapter's state: connections, passwords and server roles.
-pub struct ZooKeeper {
-    lines: Table<ProcId, Line>,
+pub struct ZooKeeperProtocol {
+    lines: Table<ProcId, ClientLink>,
     passwords: Table<SessionId, Password>,
     /// The pending requests and their clients.
     asked: Table<u64, (ProcId, Rc<Request>)>,
     roles: Roles,
-    diaries: Table<ProcId, Diary>,
+    diaries: Table<ProcId, AppLog>,
 }
 
-impl Protocol for ZooKeeper {
+impl Protocol for ZooKeeperProtocol {
     type Reply = (Rc<Reply>, Zxid);
     type Push = Push;
-    type Said = Said;
+    type Said = ServerAnswer;
 
     /// A reply is immediate unless it waits for another server.
     const SETTLE: Micros = Micros::from_millis(20);
 
-    fn open(transcript: &Transcript, turn: usize) -> Result<(ZooKeeper, Stage), NotModelled> {
+    fn open(
+        transcript: &Transcript,
+        turn: usize,
+    ) -> Result<(ZooKeeperProtocol, Testbed), NotModelled> {
         servers::version(&transcript.version)?;
         let described = servers::described(&transcript.server)?;
         let (servers, modes) = servers::servers(&described);
@@ -85,12 +88,12 @@ impl Protocol for ZooKeeper {
         clients.extend((1..=herd::most(transcript)).map(herd::name));
         let everyone = names.len();
         let minds = minded.iter().map(|name| kazoo::mind(name, everyone));
-        let (minds, diaries): (Vec<_>, Vec<Diary>) = minds.unzip();
-        let mut stage = Stage::new(servers, clients, minds);
+        let (minds, diaries): (Vec<_>, Vec<AppLog>) = minds.unzip();
+        let mut stage = Testbed::new(servers, clients, minds);
         let mut roles = Roles::new(modes, turn);
         roles.begin(&mut stage);
         let found = minded.iter().filter_map(|name| stage.find(name));
-        let zookeeper = ZooKeeper {
+        let zookeeper = ZooKeeperProtocol {
             lines: Table::new(),
             passwords: Table::new(),
             asked: Table::new(),
@@ -104,11 +107,13 @@ impl Protocol for ZooKeeper {
         self.roles.turns()
     }
 
-    fn word(body: &Body) -> Option<Word<Self::Reply, Push>> {
+    fn word(body: &Body) -> Option<Decoded<Self::Reply, Push>> {
         match body.get::<Packet>()? {
-            Packet::Answer(reply, zxid) => Some(Word::Answer(body.request, (reply.clone(), *zxid))),
-            Packet::Event(change, path) => Some(Word::Push(Push::Watch(*change, path.clone()))),
-            Packet::Close => Some(Word::Close),
+            Packet::Answer(reply, zxid) => {
+                Some(Decoded::Answer(body.request, (reply.clone(), *zxid)))
+            }
+            Packet::Event(change, path) => Some(Decoded::Push(Push::Watch(*change, path.clone()))),
+            Packet::Close => Some(Decoded::Close),
             Packet::Ask(_) => None,
         }
     }
@@ -117,7 +122,7 @@ impl Protocol for ZooKeeper {
         Body::new("close", 0, Packet::Close)
     }
 
-    fn said(&mut self, request: u64, (reply, zxid): Self::Reply, before: usize) -> Said {
+    fn said(&mut self, request: u64, (reply, zxid): Self::Reply, before: usize) -> ServerAnswer {
         let Some((client, asked)) = self.asked.remove(&request) else {
             return answers::answer(&Request::Ping, &reply, zxid, before);
         };
@@ -142,7 +147,10 @@ impl Protocol for ZooKeeper {
         self.lines.entry(client).or_default().closed_by_server = false;
     }
 
-    fn ask(drive: &mut Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<Said>, NotModelled> {
+    fn ask(
+        drive: &mut Runner<'_, ZooKeeperProtocol>,
+        step: &Step,
+    ) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
         if step.client == "harness" {
             return herd::experiment(drive, step);
         }
@@ -160,9 +168,9 @@ impl Protocol for ZooKeeper {
             return connect(drive, client, step);
         }
         let seen = |said: &Value| seen(drive, said);
-        let request = requests::request(&Args::new(&step.name, &step.args), &seen)?;
+        let request = requests::request(&StepFields::new(&step.name, &step.args), &seen)?;
         let Some(server) = drive.protocol.lines.get(&client).and_then(|line| line.server) else {
-            return Ok(Did::ConnectionClosed);
+            return Ok(StepOutcome::ConnectionClosed);
         };
         let request = say(drive, client, server, request);
         let did = drive.answer(step, client, server, request)?;
@@ -171,10 +179,10 @@ impl Protocol for ZooKeeper {
     }
 
     fn change(
-        drive: &mut Drive<'_, ZooKeeper>,
+        drive: &mut Runner<'_, ZooKeeperProtocol>,
         step: &Step,
-        args: &Args<'_>,
-    ) -> Result<Option<Did<Said>>, NotModelled> {
+        args: &StepFields<'_>,
+    ) -> Result<Option<StepOutcome<ServerAnswer>>, NotModelled> {
         Ok(Some(match step.name.as_str() {
             "ping" => {
                 let client = connection(drive, args)?;
@@ -186,7 +194,9 @@ impl Protocol for ZooKeeper {
                 args.done()?;
                 let line = drive.protocol.lines.get(&client).filter(|line| line.last.is_some());
                 let closed = line.ok_or("the state of a socket that never was")?.closed_by_server;
-                Did::Answered(Said(json!({ "type": "closed_by_server", "value": closed })))
+                StepOutcome::Answered(ServerAnswer(
+                    json!({ "type": "closed_by_server", "value": closed }),
+                ))
             }
             "wait_for_event" => {
                 let client = connection(drive, args)?;
@@ -209,28 +219,34 @@ impl Protocol for ZooKeeper {
                 let server = drive.node(Some(role(args.word("of")?)))?;
                 args.done()?;
                 match drive.protocol.roles.await_mode(&mut drive.stage, server) {
-                    Some(mode) => Did::Answered(Said(json!({ "type": "role", "value": mode }))),
-                    None => Did::Failed("it knows no leader".into()),
+                    Some(mode) => StepOutcome::Answered(ServerAnswer(
+                        json!({ "type": "role", "value": mode }),
+                    )),
+                    None => StepOutcome::Failed("it knows no leader".into()),
                 }
             }
             _ => return Ok(None),
         }))
     }
 
-    fn changed(drive: &mut Drive<'_, ZooKeeper>, step: &Step, deed: &Deed) -> Option<Did<Said>> {
+    fn changed(
+        drive: &mut Runner<'_, ZooKeeperProtocol>,
+        step: &Step,
+        deed: &WorldChange,
+    ) -> Option<StepOutcome<ServerAnswer>> {
         match deed {
-            Deed::Restart(server) => {
+            WorldChange::Restart(server) => {
                 let (roles, stage) = (&drive.protocol.roles, &mut drive.stage);
                 // Without a live majority no leader is elected, so waiting is useless.
                 let up = !roles.most_live(stage) || roles.await_mode(stage, *server).is_some();
                 drive.listen();
-                (!up).then(|| Did::Failed("it finds no leader".into()))
+                (!up).then(|| StepOutcome::Failed("it finds no leader".into()))
             }
-            Deed::Stop(client) => {
+            WorldChange::Stop(client) => {
                 kazoo::suspended(drive, *client);
                 None
             }
-            Deed::GoOn(client) => {
+            WorldChange::GoOn(client) => {
                 kazoo::resumed(drive, *client, step);
                 None
             }
@@ -238,7 +254,7 @@ impl Protocol for ZooKeeper {
         }
     }
 
-    fn server_named<'a>(args: &Args<'a>) -> Result<Option<&'a str>, NotModelled> {
+    fn server_named<'a>(args: &StepFields<'a>) -> Result<Option<&'a str>, NotModelled> {
         for name in ["role", "server", "node"] {
             if let Some(named) = args.text(name)? {
                 return Ok(Some(role(named)));
@@ -255,7 +271,7 @@ impl Protocol for ZooKeeper {
         self.lines.get(&client).is_some_and(|line| line.server == Some(server))
     }
 
-    fn server(drive: &Drive<'_, ZooKeeper>, name: Option<&str>) -> Option<ProcId> {
+    fn server(drive: &Runner<'_, ZooKeeperProtocol>, name: Option<&str>) -> Option<ProcId> {
         drive.protocol.roles.find(&drive.stage, name)
     }
 
@@ -274,7 +290,11 @@ impl Protocol for ZooKeeper {
         })
     }
 
-    fn compare(recorded: &Value, said: &Said, symbols: &mut Symbols) -> Result<(), Difference> {
+    fn compare(
+        recorded: &Value,
+        said: &ServerAnswer,
+        symbols: &mut Symbols,
+    ) -> Result<(), Difference> {
         answers::compare(recorded, said, symbols)
     }
 
@@ -282,7 +302,11 @@ impl Protocol for ZooKeeper {
         answers::FORMS.contains(&kind)
     }
 
-    fn compare_push(event: &Event, push: &Push, symbols: &mut Symbols) -> Result<(), Difference> {
+    fn compare_push(
+        event: &RecordedEvent,
+        push: &Push,
+        symbols: &mut Symbols,
+    ) -> Result<(), Difference> {
         match push {
             Push::Watch(change, path) => {
                 answers::same("an event", &event.what, &answers::event(*change, path), symbols)
@@ -299,14 +323,14 @@ impl Protocol for ZooKeeper {
         (name == "epoch").then_some(value >> 32)
     }
 
-    fn told(said: &Said) -> String {
+    fn told(said: &ServerAnswer) -> String {
         answers::told(said)
     }
 
     fn told_push(push: &Push) -> String {
         match push {
             Push::Watch(change, path) => format!("{} {}", change.name(), path.as_str()),
-            Push::Log(log) => answers::told(&Said(log.clone())),
+            Push::Log(log) => answers::told(&ServerAnswer(log.clone())),
         }
     }
 }
@@ -317,14 +341,20 @@ fn role(named: &str) -> &str {
 }
 
 /// The raw connection that a step is about.
-fn connection(drive: &Drive<'_, ZooKeeper>, args: &Args<'_>) -> Result<ProcId, NotModelled> {
+fn connection(
+    drive: &Runner<'_, ZooKeeperProtocol>,
+    args: &StepFields<'_>,
+) -> Result<ProcId, NotModelled> {
     let client = drive.stage.client(args.word("client")?);
     let raw = client.filter(|client| !drive.protocol.has_a_mind(*client));
     raw.ok_or_else(|| args.wrong("client"))
 }
 
 /// Waits for a new leader. With `followed`, checks that it followed the previous leader.
-fn new_leader(drive: &mut Drive<'_, ZooKeeper>, followed: bool) -> Did<Said> {
+fn new_leader(
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    followed: bool,
+) -> StepOutcome<ServerAnswer> {
     let before = drive.protocol.roles.followers().to_vec();
     let elected = drive.wait_until(|drive| {
         let (roles, stage) = (&mut drive.protocol.roles, &drive.stage);
@@ -332,14 +362,19 @@ fn new_leader(drive: &mut Drive<'_, ZooKeeper>, followed: bool) -> Did<Said> {
     });
     let leader = drive.protocol.roles.leader();
     match (elected, leader.is_some_and(|leader| before.contains(&leader)) || !followed) {
-        (false, _) => Did::Failed("nobody leads".into()),
-        (true, false) => Did::Failed("whoever leads was no follower".into()),
-        (true, true) => Did::Done,
+        (false, _) => StepOutcome::Failed("nobody leads".into()),
+        (true, false) => StepOutcome::Failed("whoever leads was no follower".into()),
+        (true, true) => StepOutcome::Done,
     }
 }
 
 /// Sends a request and returns the number that its reply will carry.
-fn say(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, server: ProcId, request: Request) -> u64 {
+fn say(
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    client: ProcId,
+    server: ProcId,
+    request: Request,
+) -> u64 {
     let number = drive.stage.next_request();
     let request = Rc::new(request);
     drive.protocol.asked.insert(number, (client, request.clone()));
@@ -353,11 +388,11 @@ fn say(drive: &mut Drive<'_, ZooKeeper>, client: ProcId, server: ProcId, request
 /// Connects a client with a new or a named session. The client retries while servers elect or start
 /// up, as the recorded client did.
 fn connect(
-    drive: &mut Drive<'_, ZooKeeper>,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
     step: &Step,
-) -> Result<Did<Said>, NotModelled> {
-    let args = Args::new(&step.name, &step.args);
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+    let args = StepFields::new(&step.name, &step.args);
     // A negative timeout is clamped like zero.
     let timeout = span(args.number("timeout_ms")?.max(0))?;
     let session = session(drive, &args)?;
@@ -365,10 +400,10 @@ fn connect(
         Some(said) => seen(drive, said)?,
         None => Zxid::default(),
     };
-    let named = ZooKeeper::server_named(&args)?;
+    let named = ZooKeeperProtocol::server_named(&args)?;
     args.done()?;
     if let Some(server) = drive.protocol.lines.get(&client).and_then(|line| line.server) {
-        drive.stage.hang_up(client, server, Some(ZooKeeper::farewell()));
+        drive.stage.hang_up(client, server, Some(ZooKeeperProtocol::farewell()));
         drive.protocol.dropped(client, server);
         drive.stage.settle();
     }
@@ -381,7 +416,7 @@ fn connect(
         let meant = free.or_else(|| drive.protocol.roles.goes_to(&drive.stage, named));
         let server = meant.map_or_else(|| drive.node(named), Ok)?;
         let did = if drive.stage.is_down(server) {
-            Did::ConnectionRefused
+            StepOutcome::ConnectionRefused
         } else {
             let line = drive.protocol.lines.entry(client).or_default();
             (line.server, line.last) = (Some(server), Some(server));
@@ -391,7 +426,7 @@ fn connect(
             drive.answer(step, client, server, request)?
         };
         drive.stage.settle();
-        let refused = matches!(did, Did::ConnectionRefused | Did::ConnectionClosed);
+        let refused = matches!(did, StepOutcome::ConnectionRefused | StepOutcome::ConnectionClosed);
         if !refused || !insists || drive.stage.now() >= until {
             return Ok(did);
         }
@@ -402,8 +437,8 @@ fn connect(
 
 /// The session that a client names, with its password.
 fn session(
-    drive: &Drive<'_, ZooKeeper>,
-    args: &Args<'_>,
+    drive: &Runner<'_, ZooKeeperProtocol>,
+    args: &StepFields<'_>,
 ) -> Result<Option<(SessionId, Password)>, NotModelled> {
     let id = match args.need("session")? {
         Value::Number(number) if number.as_u64() == Some(0) => return Ok(None),
@@ -422,7 +457,7 @@ fn session(
 }
 
 /// Parses a last seen zxid: a symbol, a number, or a client's zxid when its connection dropped.
-fn seen(drive: &Drive<'_, ZooKeeper>, said: &Value) -> Result<Zxid, NotModelled> {
+fn seen(drive: &Runner<'_, ZooKeeperProtocol>, said: &Value) -> Result<Zxid, NotModelled> {
     let unknown = || format!("what a client has seen: {said}");
     let of = |name: &str| drive.stage.find(name).filter(|_| !name.is_empty());
     match said {
@@ -440,23 +475,23 @@ fn seen(drive: &Drive<'_, ZooKeeper>, said: &Value) -> Result<Zxid, NotModelled>
     }
 }
 
-fn ping(drive: &mut Drive<'_, ZooKeeper>, client: ProcId) -> Did<Said> {
+fn ping(drive: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId) -> StepOutcome<ServerAnswer> {
     let Some(server) = drive.protocol.lines.get(&client).and_then(|line| line.server) else {
-        return Did::ConnectionClosed;
+        return StepOutcome::ConnectionClosed;
     };
     let request = say(drive, client, server, Request::Ping);
     match drive.wait(client, server, request, PATIENCE, false) {
-        Did::Answered(_) => Did::Done,
+        StepOutcome::Answered(_) => StepOutcome::Done,
         other => other,
     }
 }
 
 /// Waits for a push message to a client and checks its delay.
 fn wait_for_event(
-    drive: &mut Drive<'_, ZooKeeper>,
+    drive: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
-    args: &Args<'_>,
-) -> Result<Did<Said>, NotModelled> {
+    args: &StepFields<'_>,
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     let mut limits = Vec::new();
     for (name, bounds) in args.rest() {
         let whose = name.strip_prefix("elapsed_since_last_request_of_");
@@ -471,21 +506,24 @@ fn wait_for_event(
         }
     }
     if !drive.wait_until(|drive| drive.unasked(client) > 0) {
-        return Ok(Did::Failed("nothing came".into()));
+        return Ok(StepOutcome::Failed("nothing came".into()));
     }
     for (bounds, asked) in limits {
         let elapsed = drive.stage.now().since(asked);
         let thousandths = i64::try_from(elapsed.0).unwrap_or(i64::MAX);
         if super::compare::is_within(bounds, thousandths) != Ok(true) {
-            return Ok(Did::Failed(format!("it came after {elapsed}")));
+            return Ok(StepOutcome::Failed(format!("it came after {elapsed}")));
         }
     }
     drive.stage.settle();
-    Ok(Did::Done)
+    Ok(StepOutcome::Done)
 }
 
 /// The epochs of two transactions that the record names.
-fn epochs(drive: &Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<Said>, NotModelled> {
+fn epochs(
+    drive: &Runner<'_, ZooKeeperProtocol>,
+    step: &Step,
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     let of = |side: &str| {
         let name = step.reply.get(side).and_then(|side| side.get("of")).and_then(Value::as_str);
         let name = name.ok_or_else(|| format!("epochs without `{side}`"))?;
@@ -494,7 +532,7 @@ fn epochs(drive: &Drive<'_, ZooKeeper>, step: &Step) -> Result<Did<Said>, NotMod
     };
     let (before, after) = (of("before")?, of("after")?);
     let told = |(name, epoch, _): &(String, i128, i128)| json!({ "of": name, "epoch": i64::try_from(*epoch).unwrap_or(i64::MAX) });
-    Ok(Did::Answered(Said(json!({
+    Ok(StepOutcome::Answered(ServerAnswer(json!({
         "type": "zxid_epochs",
         "before": told(&before),
         "after": told(&after),

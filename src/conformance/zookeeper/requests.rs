@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use serde_json::Value;
 
-use crate::conformance::fields::Args;
+use crate::conformance::fields::StepFields;
 use crate::conformance::protocol::NotModelled;
 use crate::systems::zookeeper::{AddWatch, CreateMode, Path, Request, WatchKind, Zxid};
 
@@ -36,7 +36,7 @@ pub fn changes_nothing(name: &str) -> bool {
 /// # Errors
 /// Names the part that is not modelled.
 pub fn request(
-    args: &Args<'_>,
+    args: &StepFields<'_>,
     seen: &dyn Fn(&Value) -> Result<Zxid, NotModelled>,
 ) -> Result<Request, NotModelled> {
     let path = || path(args);
@@ -69,7 +69,7 @@ pub fn request(
 }
 
 /// A request that may be part of a `multi`.
-fn change(args: &Args<'_>) -> Result<Request, NotModelled> {
+fn change(args: &StepFields<'_>) -> Result<Request, NotModelled> {
     Ok(match args.of() {
         "create" | "create2" | "createContainer" => {
             // Only `createContainer` implies its mode.
@@ -92,11 +92,11 @@ fn change(args: &Args<'_>) -> Result<Request, NotModelled> {
     })
 }
 
-fn multi(args: &Args<'_>) -> Result<Rc<[Request]>, NotModelled> {
+fn multi(args: &StepFields<'_>) -> Result<Rc<[Request]>, NotModelled> {
     let ops = args.need("ops")?.as_array().ok_or_else(|| args.wrong("ops"))?;
     let one = |op: &Value| {
         let fields = op.as_object().ok_or("a part of a multi that is no object")?;
-        let args = Args::new("a part of a multi", fields);
+        let args = StepFields::new("a part of a multi", fields);
         let name = args.word("op")?;
         let args = args.called(name);
         let request = change(&args)?;
@@ -117,7 +117,7 @@ fn create_mode(name: &str) -> Result<CreateMode, NotModelled> {
     })
 }
 
-fn watch_mode(args: &Args<'_>) -> Result<AddWatch, NotModelled> {
+fn watch_mode(args: &StepFields<'_>) -> Result<AddWatch, NotModelled> {
     match args.text("mode")? {
         Some("persistent") => Ok(AddWatch::Persistent),
         Some("persistent_recursive") => Ok(AddWatch::PersistentRecursive),
@@ -125,7 +125,7 @@ fn watch_mode(args: &Args<'_>) -> Result<AddWatch, NotModelled> {
     }
 }
 
-fn watch_kind(args: &Args<'_>) -> Result<WatchKind, NotModelled> {
+fn watch_kind(args: &StepFields<'_>) -> Result<WatchKind, NotModelled> {
     match args.text("watcher_type")? {
         None | Some("any") => Ok(WatchKind::Any),
         Some("data") => Ok(WatchKind::Data),
@@ -134,22 +134,22 @@ fn watch_kind(args: &Args<'_>) -> Result<WatchKind, NotModelled> {
     }
 }
 
-fn path(args: &Args<'_>) -> Result<Path, NotModelled> {
+fn path(args: &StepFields<'_>) -> Result<Path, NotModelled> {
     args.word("path").map(Path::new)
 }
 
 /// The watched paths of one kind, if the recording lists them.
-fn paths(args: &Args<'_>, name: &str) -> Result<Option<Rc<[Path]>>, NotModelled> {
+fn paths(args: &StepFields<'_>, name: &str) -> Result<Option<Rc<[Path]>>, NotModelled> {
     Ok(args.texts(name)?.map(|paths| paths.into_iter().map(Path::new).collect()))
 }
 
 /// A create's data, empty by default.
-fn data(args: &Args<'_>) -> Result<Rc<str>, NotModelled> {
+fn data(args: &StepFields<'_>) -> Result<Rc<str>, NotModelled> {
     Ok(args.text("data")?.unwrap_or_default().into())
 }
 
 /// The expected version. `None` means any version, like −1 in the wire protocol.
-fn version(args: &Args<'_>) -> Result<Option<i32>, NotModelled> {
+fn version(args: &StepFields<'_>) -> Result<Option<i32>, NotModelled> {
     let Some(version) = args.whole("version")? else { return Ok(None) };
     let version = i32::try_from(version).map_err(|_| args.wrong("version"))?;
     Ok(Some(version).filter(|version| *version != -1))

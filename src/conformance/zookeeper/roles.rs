@@ -4,20 +4,20 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::conformance::runner::PATIENCE;
-use crate::conformance::testbed::Stage;
+use crate::conformance::testbed::Testbed;
 use crate::sim::{Micros, ProcId};
 
 /// A server's role as `srvr` reports it. `None` while the server has no leader.
-pub type Mode = Option<&'static str>;
+pub type ReportedRole = Option<&'static str>;
 /// The shared cell where a server publishes its role.
-pub type Sign = Rc<Cell<Mode>>;
+pub type RoleCell = Rc<Cell<ReportedRole>>;
 
 /// The maximum number of variants tried for a transcript's open choices.
 const MOST_TURNS: usize = 16;
 
 /// The mapping from role names to servers.
 pub struct Roles {
-    modes: Vec<Sign>,
+    modes: Vec<RoleCell>,
     /// Names refer to the roles at the start, or at the last election.
     leader: Option<ProcId>,
     followers: Vec<ProcId>,
@@ -30,13 +30,13 @@ pub struct Roles {
 
 impl Roles {
     /// Creates the mapping from the servers' role cells.
-    pub fn new(modes: Vec<Sign>, turn: usize) -> Roles {
+    pub fn new(modes: Vec<RoleCell>, turn: usize) -> Roles {
         let (leader, followers, old_leader) = (None, Vec::new(), None);
         Roles { modes, leader, followers, old_leader, rest: turn, ways: 1 }
     }
 
     /// Waits for the ensemble to form, then assigns the role names.
-    pub fn begin(&mut self, stage: &mut Stage) {
+    pub fn begin(&mut self, stage: &mut Testbed) {
         let until = stage.now().plus(PATIENCE);
         while (0..self.modes.len()).any(|place| self.mode(ProcId(place as u16)).is_none())
             && stage.now() < until
@@ -51,21 +51,21 @@ impl Roles {
         self.ways.min(MOST_TURNS)
     }
 
-    fn mode(&self, server: ProcId) -> Mode {
+    fn mode(&self, server: ProcId) -> ReportedRole {
         self.modes.get(usize::from(server.0)).and_then(|sign| sign.get())
     }
 
-    fn alive(&self, stage: &Stage) -> Vec<ProcId> {
+    fn alive(&self, stage: &Testbed) -> Vec<ProcId> {
         let all = (0..self.modes.len() as u16).map(ProcId);
         all.filter(|server| !stage.is_down(*server)).collect()
     }
 
     /// Whether a majority is alive.
-    pub fn most_live(&self, stage: &Stage) -> bool {
+    pub fn most_live(&self, stage: &Testbed) -> bool {
         self.alive(stage).len() * 2 > self.modes.len()
     }
 
-    fn name(&mut self, stage: &Stage) {
+    fn name(&mut self, stage: &Testbed) {
         let alive = self.alive(stage);
         let leads = |server: &&ProcId| matches!(self.mode(**server), Some("leader" | "standalone"));
         self.leader = alive.iter().find(|s| leads(s) && Some(**s) != self.old_leader).copied();
@@ -76,7 +76,7 @@ impl Roles {
     }
 
     /// Whether a new leader has been elected. If so, reassigns the role names.
-    pub fn elected(&mut self, stage: &Stage) -> bool {
+    pub fn elected(&mut self, stage: &Testbed) -> bool {
         let alive = self.alive(stage);
         let before = self.leader;
         let leads = |s: &&ProcId| Some(**s) != before && self.mode(**s) == Some("leader");
@@ -103,7 +103,7 @@ impl Roles {
     }
 
     /// Waits until a server has a role.
-    pub fn await_mode(&self, stage: &mut Stage, server: ProcId) -> Mode {
+    pub fn await_mode(&self, stage: &mut Testbed, server: ProcId) -> ReportedRole {
         let until = stage.now().plus(PATIENCE);
         while self.mode(server).is_none() && stage.now() < until {
             stage.pass(Micros::from_millis(1));
@@ -112,7 +112,7 @@ impl Roles {
     }
 
     /// The server that a step means.
-    pub fn find(&self, stage: &Stage, name: Option<&str>) -> Option<ProcId> {
+    pub fn find(&self, stage: &Testbed, name: Option<&str>) -> Option<ProcId> {
         let Some(name) = name else { return stage.server(None) };
         if let Some(number) = name.strip_prefix("follower") {
             let place = if number.is_empty() { Ok(1) } else { number.parse::<usize>() };
@@ -127,7 +127,7 @@ impl Roles {
 
     /// The server that a client reaches under this name. If the named leader is dead, returns the
     /// current leader.
-    pub fn goes_to(&self, stage: &Stage, name: Option<&str>) -> Option<ProcId> {
+    pub fn goes_to(&self, stage: &Testbed, name: Option<&str>) -> Option<ProcId> {
         let found = self.find(stage, name);
         if name != Some("leader") || !found.is_some_and(|leader| stage.is_down(leader)) {
             return found;
@@ -140,7 +140,7 @@ impl Roles {
     /// that server is dead, each variant picks a different one.
     pub fn survivor(
         &mut self,
-        stage: &Stage,
+        stage: &Testbed,
         named: Option<&str>,
         last: Option<ProcId>,
     ) -> Option<ProcId> {

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use super::roles::Sign;
+use super::roles::RoleCell;
 use crate::conformance::protocol::NotModelled;
 use crate::conformance::testbed::Named;
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
@@ -80,7 +80,7 @@ pub fn described(text: &str) -> Result<Described, NotModelled> {
 }
 
 /// Creates the servers `z1`, `z2`, …, and the cells where they publish their roles.
-pub fn servers(described: &Described) -> (Vec<Named>, Vec<Sign>) {
+pub fn servers(described: &Described) -> (Vec<Named>, Vec<RoleCell>) {
     let all: Rc<[ProcId]> = (0..described.count as u16).map(ProcId).collect();
     let one = |place: usize| {
         let start = Start {
@@ -92,8 +92,12 @@ pub fn servers(described: &Described) -> (Vec<Named>, Vec<Sign>) {
             locks: Rc::new([]),
             installed: Rc::new([]),
         };
-        let sign = Sign::default();
-        let shown = Shown { server: Server::new(start), sign: sign.clone(), alone: all.len() == 1 };
+        let sign = RoleCell::default();
+        let shown = ReportingServer {
+            server: Server::new(start),
+            sign: sign.clone(),
+            alone: all.len() == 1,
+        };
         let named: Named = (format!("z{}", place + 1), Box::new(shown));
         (named, sign)
     };
@@ -102,13 +106,13 @@ pub fn servers(described: &Described) -> (Vec<Named>, Vec<Sign>) {
 
 /// A server that publishes its role, as real servers do through `srvr`.
 #[derive(Clone, Debug)]
-struct Shown {
+struct ReportingServer {
     server: Server,
     sign: Rc<Cell<Option<&'static str>>>,
     alone: bool,
 }
 
-impl Shown {
+impl ReportingServer {
     fn shows(&self) {
         self.sign.set(match self.server.role() {
             MemberRole::Looking => None,
@@ -119,7 +123,7 @@ impl Shown {
     }
 }
 
-impl Actor<Locks> for Shown {
+impl Actor<Locks> for ReportingServer {
     fn boxed(&self) -> Box<dyn Actor<Locks>> {
         Box::new(self.clone())
     }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use super::servers;
 use crate::conformance::protocol::NotModelled;
 use crate::conformance::shell::{Argv, commands, head, seconds};
-use crate::conformance::testbed::{Heard, Stage};
+use crate::conformance::testbed::{Received, Testbed};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
 use crate::systems::zookeeper::{
@@ -36,7 +36,7 @@ pub fn is_for(lines: &[&str]) -> bool {
 
 /// Runs lines in order. Returns each line's output without the final line break.
 pub fn typed(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
-    match Home::new() {
+    match LocalSetup::new() {
         Ok(mut home) => lines.iter().map(|line| home.line(line)).collect(),
         Err(what) => lines.iter().map(|_| Err(what.clone())).collect(),
     }
@@ -50,8 +50,8 @@ struct Terminal {
 }
 
 /// A local server and its terminals.
-struct Home {
-    stage: Stage,
+struct LocalSetup {
+    stage: Testbed,
     terminals: Vec<Terminal>,
     /// The index of the active terminal.
     front: usize,
@@ -61,12 +61,12 @@ fn called(place: usize) -> String {
     format!("terminal {}", place + 1)
 }
 
-impl Home {
-    fn new() -> Result<Home, NotModelled> {
+impl LocalSetup {
+    fn new() -> Result<LocalSetup, NotModelled> {
         let (servers, _) = servers::servers(&servers::described(SERVER)?);
         let clients = (0..MOST_TERMINALS).map(called).collect();
-        let stage = Stage::new(servers, clients, Vec::new());
-        Ok(Home { stage, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })
+        let stage = Testbed::new(servers, clients, Vec::new());
+        Ok(LocalSetup { stage, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })
     }
 
     fn line(&mut self, line: &str) -> Result<String, NotModelled> {
@@ -154,7 +154,7 @@ impl Home {
         let mut answer = None;
         while let Some((client, heard)) = self.stage.hear() {
             let at = (0..MOST_TERMINALS).find(|p| self.stage.name(client) == called(*p));
-            let (Some(at), Heard::Message(_, body)) = (at, heard) else { continue };
+            let (Some(at), Received::Message(_, body)) = (at, heard) else { continue };
             match body.get::<Packet>() {
                 Some(Packet::Answer(reply, _)) if at == place && body.request == number => {
                     answer = Some(reply.clone());
@@ -198,7 +198,7 @@ fn is_here(address: &str) -> bool {
 
 /// A command's flags.
 #[derive(Clone, Copy, Default, Debug)]
-struct Options {
+struct Flags {
     stat: bool,
     watch: bool,
     ephemeral: bool,
@@ -209,10 +209,10 @@ struct Options {
 }
 
 /// Parses a command into a request. `None` if the command ends the session.
-fn read(argv: &Argv) -> Result<Option<(Request, Options)>, NotModelled> {
+fn read(argv: &Argv) -> Result<Option<(Request, Flags)>, NotModelled> {
     let whole = || format!("the command `{}` of zkCli.sh", argv.join(" "));
     let (name, rest) = head(argv).ok_or_else(whole)?;
-    let mut options = Options::default();
+    let mut options = Flags::default();
     let mut words = Vec::new();
     let mut rest = rest.iter();
     while let Some(word) = rest.next() {
@@ -233,7 +233,7 @@ fn read(argv: &Argv) -> Result<Option<(Request, Options)>, NotModelled> {
         }
     }
     let version = options.version.filter(|version| *version != -1);
-    let Options { watch, stat, .. } = options;
+    let Flags { watch, stat, .. } = options;
     let request = match (name, &words[..]) {
         ("quit" | "close", []) => return Ok(None),
         ("create", [path, data @ ..]) if data.len() < 2 => Request::Create {
@@ -259,7 +259,7 @@ fn read(argv: &Argv) -> Result<Option<(Request, Options)>, NotModelled> {
     Ok(Some((request, options)))
 }
 
-fn mode(options: Options) -> Option<CreateMode> {
+fn mode(options: Flags) -> Option<CreateMode> {
     Some(match (options.ephemeral, options.sequential, options.container) {
         (false, false, false) => CreateMode::Persistent,
         (false, true, false) => CreateMode::PersistentSequential,

@@ -1,10 +1,10 @@
 //! Parses the front matter's `[report]` table, which names the public report behind a case study.
 
-use super::front_matter::{Reader, Value};
-use crate::lesson::model::{Report, is_address};
+use super::front_matter::{FrontMatterReader, TomlValue};
+use crate::lesson::model::{CaseReport, is_address};
 
-impl Reader<'_, '_> {
-    pub(super) fn report(&mut self, value: &Value<'_>) -> Option<Report> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn report(&mut self, value: &TomlValue<'_>) -> Option<CaseReport> {
         let mut f = self.table(value, "`[report]`")?;
         let thread = self.need(&mut f, "thread", |reader, value| {
             let text = reader.words(value)?;
@@ -18,7 +18,7 @@ impl Reader<'_, '_> {
         });
         let symptom = self.need(&mut f, "symptom", Self::words);
         self.rest(f);
-        Some(Report { thread: thread?, symptom: symptom? })
+        Some(CaseReport { thread: thread?, symptom: symptom? })
     }
 }
 
@@ -57,7 +57,7 @@ mod tests {
             ("KAFKA-123", None),
         ] {
             assert!(is_thread(thread), "{thread}");
-            let report = Report { thread: thread.into(), symptom: String::new() };
+            let report = CaseReport { thread: thread.into(), symptom: String::new() };
             assert_eq!(report.address().as_deref(), address);
         }
         for other in ["javascript:alert(1)", "https://", "http://a b", "https://a\"", "KAFKA-", "x"]

@@ -3,9 +3,11 @@
 use super::debate::MOST_PINNED;
 use super::source::Located;
 use crate::judge::Finding;
-use crate::lesson::assertion::{Claim, EventRef, anchor};
-use crate::lesson::debate::{Design, Outcome, Pin};
-use crate::lesson::model::{Beat, Card, Class, Lesson, Level, Line, Predict, Task, Variant};
+use crate::lesson::assertion::{Assertion, EventRef, anchor};
+use crate::lesson::debate::{Design, Pin, RunOutcome};
+use crate::lesson::model::{
+    Beat, Card, Class, Lesson, LessonTask, Level, Predict, SourceText, Variant,
+};
 use crate::narrate;
 use crate::run::{Run, ScenarioError};
 use crate::sim::{EventId, list};
@@ -42,7 +44,7 @@ pub fn check(lesson: &Lesson) -> Checked {
 }
 
 impl Checked {
-    fn claim(&mut self, at: &Line, result: Result<(), String>) {
+    fn claim(&mut self, at: &SourceText, result: Result<(), String>) {
         match result {
             Ok(()) => self.passed += 1,
             Err(message) => self.failed.push(Located { place: at.place, message }),
@@ -74,7 +76,7 @@ impl Checked {
 
     fn claims(&mut self, lesson: &Lesson, variant: &Variant, run: &Run) {
         for line in &variant.expect {
-            let result = Claim::parse(&line.text, run.names())
+            let result = Assertion::parse(&line.text, run.names())
                 .map_err(|e| e.to_string())
                 .and_then(|claim| claim.test(run));
             let words = |given: String| {
@@ -108,13 +110,13 @@ impl Checked {
 
     /// Checks that the solution completes the task and the starting run does not. A `help` task
     /// must start with some steps done and some open.
-    fn task(&mut self, lesson: &Lesson, task: &Task) {
+    fn task(&mut self, lesson: &Lesson, task: &LessonTask) {
         let Some(variant) = lesson.variant(&task.variant) else { return };
         let start = lesson.compile_edited(&task.variant, &variant.edits).map(Run::of);
         let solved = lesson.compile_edited(&task.variant, &task.solution).map(Run::of);
         let (Ok(start), Ok(solved)) = (start, solved) else { return };
-        let holds = |line: &Line, run: &Run| {
-            let claim = Claim::parse(&line.text, run.names()).map_err(|e| e.to_string())?;
+        let holds = |line: &SourceText, run: &Run| {
+            let claim = Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?;
             claim.test(run)
         };
         let word = task.level.word();
@@ -165,7 +167,7 @@ impl Checked {
                     Class::Efficiency if verdict.duplicate_work.is_none() => {
                         "this run has no `job`; expected one of work that two at once would only waste"
                     }
-                    Class::Efficiency if Outcome::of(&verdict).wrong => {
+                    Class::Efficiency if RunOutcome::of(&verdict).wrong => {
                         "this run does harm; expected work that two at once would only waste"
                     }
                     _ => "",
@@ -188,7 +190,7 @@ impl Checked {
         for number in 0..1_u32 << defences.len().min(MOST_PINNED) {
             let design: Design = (0..defences.len()).map(|i| number >> i & 1 == 1).collect();
             let on = || defences.iter().zip(&design).filter(|(_, on)| **on).map(|(d, _)| d);
-            let harms = |attack: &&Line| {
+            let harms = |attack: &&SourceText| {
                 lesson.outcome_of_attack(&attack.text, &design).is_some_and(|o| o.harmed())
             };
             let fell = pin.attacks.iter().find(harms);
@@ -229,7 +231,7 @@ impl Checked {
         }
         let mut right = 0;
         for answer in &prediction.answers {
-            let claim = Claim::parse(&answer.when.text, run.names());
+            let claim = Assertion::parse(&answer.when.text, run.names());
             if claim.is_ok_and(|c| c.test(run).is_ok()) {
                 right += 1;
             } else if answer.misconception.is_none() {

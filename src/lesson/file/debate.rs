@@ -1,9 +1,9 @@
 //! Parses and validates the debate, its verdict and the design challenge in the front matter.
 
-use super::front_matter::{Reader, Value, is_short_name, short};
+use super::front_matter::{FrontMatterReader, TomlValue, is_short_name, short};
 use super::validate::{Checker, unknown_variant};
-use crate::lesson::debate::{Pin, Point, Ruling, Shown};
-use crate::lesson::model::{Lesson, Line};
+use crate::lesson::debate::{Pin, Point, PointRun, Ruling};
+use crate::lesson::model::{Lesson, SourceText};
 use crate::sim::list;
 
 /// How many points a debate may have.
@@ -13,8 +13,8 @@ pub const MOST_PINNED: usize = 8;
 /// How many runs may show one point.
 const MOST_SHOWN: usize = 8;
 
-impl Reader<'_, '_> {
-    pub(super) fn debate(&mut self, value: &Value<'_>) -> Option<Vec<Point>> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn debate(&mut self, value: &TomlValue<'_>) -> Option<Vec<Point>> {
         let points = self.list(value, "tables `[[debate]]`", Self::point)?;
         if points.len() > MOST_POINTS {
             let message = format!("found {} points, expected at most {MOST_POINTS}", points.len());
@@ -30,7 +30,7 @@ impl Reader<'_, '_> {
         Some(points)
     }
 
-    fn point(&mut self, value: &Value<'_>) -> Option<Point> {
+    fn point(&mut self, value: &TomlValue<'_>) -> Option<Point> {
         let mut f = self.table(value, "this point")?;
         let id = self.need(&mut f, "id", Self::short_name);
         let by = self.need(&mut f, "by", Self::words);
@@ -53,13 +53,13 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn shown(&mut self, value: &Value<'_>) -> Option<Vec<Shown>> {
+    fn shown(&mut self, value: &TomlValue<'_>) -> Option<Vec<PointRun>> {
         let shown = self.list(value, "a list of runs", |reader, value| {
             let mut f = reader.table(value, "this run")?;
             let variant = reader.need(&mut f, "variant", Self::line);
             let shows = reader.need(&mut f, "shows", Self::words);
             reader.rest(f);
-            Some(Shown { variant: variant?, shows: shows? })
+            Some(PointRun { variant: variant?, shows: shows? })
         })?;
         if !(1..=MOST_SHOWN).contains(&shown.len()) {
             let message = format!("found {} runs, expected 1 to {MOST_SHOWN}", shown.len());
@@ -69,7 +69,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reads a point id such as `K4`.
-    fn short_name(&mut self, value: &Value<'_>) -> Option<String> {
+    fn short_name(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         if is_short_name(&text) {
             return Some(text);
@@ -78,11 +78,11 @@ impl Reader<'_, '_> {
         None
     }
 
-    fn short_names(&mut self, value: &Value<'_>) -> Option<Vec<String>> {
+    fn short_names(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of names such as \"K4\"", Self::short_name)
     }
 
-    pub(super) fn rulings(&mut self, value: &Value<'_>) -> Option<Vec<Ruling>> {
+    pub(super) fn rulings(&mut self, value: &TomlValue<'_>) -> Option<Vec<Ruling>> {
         self.list(value, "tables `[[verdict]]`", |reader, value| {
             let mut f = reader.table(value, "this verdict")?;
             let when = reader.need(&mut f, "when", Self::words);
@@ -99,7 +99,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    pub(super) fn pin(&mut self, value: &Value<'_>) -> Option<Pin> {
+    pub(super) fn pin(&mut self, value: &TomlValue<'_>) -> Option<Pin> {
         let mut f = self.table(value, "`[pin]`")?;
         let label = self.need(&mut f, "label", Self::words);
         let attacks = self.need(&mut f, "attacks", Self::lines);
@@ -182,7 +182,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    fn exists(&mut self, lesson: &Lesson, variant: &Line, path: &[&str]) {
+    fn exists(&mut self, lesson: &Lesson, variant: &SourceText, path: &[&str]) {
         if let Some(message) = unknown_variant(lesson, &variant.text) {
             self.wrong(path, 0, message);
         }

@@ -9,8 +9,8 @@ use super::scenario::{SCENARIO, SCENARIO_NAME};
 use super::source::Source;
 use crate::lesson::debate::{Pin, Point, Ruling};
 use crate::lesson::model::{
-    BASE, Card, Class, Defence, Evidence, FAULTS, Line, Machine, Predict, Recall, Report, Task,
-    Teach, Variant,
+    BASE, Card, CaseReport, Class, Defence, Evidence, FAULTS, LessonTask, Predict, RealServer,
+    Recall, SourceText, Teach, Variant,
 };
 use crate::run::Scenario;
 use crate::sim::{instead, list, meant};
@@ -23,11 +23,11 @@ pub const MOST_VARIANTS: usize = 40;
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
 
-pub(super) type Value<'t> = Spanned<DeValue<'t>>;
+pub(super) type TomlValue<'t> = Spanned<DeValue<'t>>;
 
 /// The parsed front matter of a lesson.
 #[derive(Debug)]
-pub struct Front {
+pub struct FrontMatter {
     pub id: String,
     pub title: String,
     pub minutes: u32,
@@ -41,14 +41,14 @@ pub struct Front {
     pub defences: Vec<Defence>,
     pub predictions: Vec<Predict>,
     pub recall: Vec<Recall>,
-    pub tasks: Vec<Task>,
+    pub tasks: Vec<LessonTask>,
     pub cards: Vec<Card>,
     pub debate: Vec<Point>,
     pub rulings: Vec<Ruling>,
     pub pin: Option<Pin>,
     pub evidence: Vec<Evidence>,
-    pub machines: Vec<Machine>,
-    pub report: Option<Report>,
+    pub machines: Vec<RealServer>,
+    pub report: Option<CaseReport>,
     pub teach: Teach,
 }
 
@@ -61,7 +61,7 @@ pub(super) struct Fields<'v, 't> {
 }
 
 impl<'v, 't> Fields<'v, 't> {
-    fn get(&mut self, key: &'static str) -> Option<&'v Value<'t>> {
+    fn get(&mut self, key: &'static str) -> Option<&'v TomlValue<'t>> {
         self.known.push(key);
         self.table.get(key)
     }
@@ -71,17 +71,21 @@ impl<'v, 't> Fields<'v, 't> {
 ///
 /// Missing values that the scenario does not need get defaults. The same pass can then find the
 /// scenario's own errors.
-pub fn front(source: &mut Source<'_>, tree: &Spanned<DeTable<'_>>, base: usize) -> Option<Front> {
-    Reader { source, base }.front(tree.get_ref())
+pub fn front(
+    source: &mut Source<'_>,
+    tree: &Spanned<DeTable<'_>>,
+    base: usize,
+) -> Option<FrontMatter> {
+    FrontMatterReader { source, base }.front(tree.get_ref())
 }
 
-pub(super) struct Reader<'s, 't> {
+pub(super) struct FrontMatterReader<'s, 't> {
     source: &'s mut Source<'t>,
     base: usize,
 }
 
-impl Reader<'_, '_> {
-    fn front(&mut self, table: &DeTable<'_>) -> Option<Front> {
+impl FrontMatterReader<'_, '_> {
+    fn front(&mut self, table: &DeTable<'_>) -> Option<FrontMatter> {
         let mut f = Fields { table, at: 0, name: "the front matter".into(), known: Vec::new() };
         let id = self.owe(&mut f, "id", Self::id);
         let title = self.owe(&mut f, "title", Self::words);
@@ -110,7 +114,7 @@ impl Reader<'_, '_> {
             false => self.owe(&mut f, "teach", Self::teach),
         };
         self.rest(f);
-        Some(Front {
+        Some(FrontMatter {
             id: id.unwrap_or_default(),
             title: title.unwrap_or_default(),
             minutes: minutes.unwrap_or_default(),
@@ -141,7 +145,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reports that `value` is not the `expected` kind of value.
-    pub(super) fn unexpected(&mut self, value: &Value<'_>, expected: &str) {
+    pub(super) fn unexpected(&mut self, value: &TomlValue<'_>, expected: &str) {
         let found = match value.get_ref() {
             DeValue::String(text) => format!("the text \"{}\"", short(text)),
             DeValue::Integer(number) => short(number.as_str()),
@@ -158,7 +162,7 @@ impl Reader<'_, '_> {
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,
-        read: fn(&mut Self, &'v Value<'t>) -> Option<T>,
+        read: fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
     ) -> Option<T> {
         let Some(value) = fields.get(key) else {
             let example = match key {
@@ -179,7 +183,7 @@ impl Reader<'_, '_> {
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,
-        read: fn(&mut Self, &'v Value<'t>) -> Option<T>,
+        read: fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
     ) -> Option<T> {
         let Some(value) = fields.get(key) else {
             self.source.lack(self.base + fields.at, format!("{} has no `{key}`", fields.name));
@@ -192,7 +196,7 @@ impl Reader<'_, '_> {
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,
-        read: fn(&mut Self, &'v Value<'t>) -> Option<T>,
+        read: fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
     ) -> Option<T> {
         read(self, fields.get(key)?)
     }
@@ -230,7 +234,7 @@ impl Reader<'_, '_> {
 
     pub(super) fn table<'v, 't>(
         &mut self,
-        value: &'v Value<'t>,
+        value: &'v TomlValue<'t>,
         name: impl Into<String>,
     ) -> Option<Fields<'v, 't>> {
         match value.get_ref() {
@@ -248,10 +252,10 @@ impl Reader<'_, '_> {
     /// The entries of a table in the order of the file.
     pub(super) fn entries<'v, 't>(
         &mut self,
-        value: &'v Value<'t>,
-    ) -> Option<Vec<(String, usize, &'v Value<'t>)>> {
+        value: &'v TomlValue<'t>,
+    ) -> Option<Vec<(String, usize, &'v TomlValue<'t>)>> {
         let fields = self.table(value, "")?;
-        let entry = |(k, v): (&'v Spanned<_>, &'v Value<'t>)| {
+        let entry = |(k, v): (&'v Spanned<_>, &'v TomlValue<'t>)| {
             let key: &std::borrow::Cow<'t, str> = k.get_ref();
             (key.to_string(), k.span().start, v)
         };
@@ -263,9 +267,9 @@ impl Reader<'_, '_> {
 
     pub(super) fn list<'v, 't, T>(
         &mut self,
-        value: &'v Value<'t>,
+        value: &'v TomlValue<'t>,
         expected: &str,
-        read: fn(&mut Self, &'v Value<'t>) -> Option<T>,
+        read: fn(&mut Self, &'v TomlValue<'t>) -> Option<T>,
     ) -> Option<Vec<T>> {
         let DeValue::Array(array) = value.get_ref() else {
             self.unexpected(value, expected);
@@ -276,7 +280,7 @@ impl Reader<'_, '_> {
         read.into_iter().collect()
     }
 
-    fn few(&mut self, value: &Value<'_>, count: usize) -> Option<()> {
+    fn few(&mut self, value: &TomlValue<'_>, count: usize) -> Option<()> {
         if count <= MOST_ITEMS {
             return Some(());
         }
@@ -286,7 +290,7 @@ impl Reader<'_, '_> {
     }
 
     /// One line of text.
-    pub(super) fn words(&mut self, value: &Value<'_>) -> Option<String> {
+    pub(super) fn words(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let DeValue::String(text) = value.get_ref() else {
             self.unexpected(value, "a text in quotes");
             return None;
@@ -304,7 +308,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reads a duration as text. The scenario compiler parses it later.
-    pub(super) fn span_text(&mut self, value: &Value<'_>) -> Option<String> {
+    pub(super) fn span_text(&mut self, value: &TomlValue<'_>) -> Option<String> {
         if let DeValue::String(_) = value.get_ref() {
             return self.words(value);
         }
@@ -313,7 +317,7 @@ impl Reader<'_, '_> {
     }
 
     /// A line of a program: it may be empty.
-    fn code(&mut self, value: &Value<'_>) -> Option<String> {
+    fn code(&mut self, value: &TomlValue<'_>) -> Option<String> {
         match value.get_ref() {
             DeValue::String(text) if text.is_empty() => Some(String::new()),
             _ => self.words(value),
@@ -321,26 +325,26 @@ impl Reader<'_, '_> {
     }
 
     /// Reads a line of text with its source position.
-    pub(super) fn line(&mut self, value: &Value<'_>) -> Option<Line> {
+    pub(super) fn line(&mut self, value: &TomlValue<'_>) -> Option<SourceText> {
         let text = self.words(value)?;
         let place = self.source.place(self.source.inside(self.literal(value), 0));
-        Some(Line { text, place })
+        Some(SourceText { text, place })
     }
 
-    fn literal(&self, value: &Value<'_>) -> Range<usize> {
+    fn literal(&self, value: &TomlValue<'_>) -> Range<usize> {
         let span = value.span();
         span.start + self.base..span.end + self.base
     }
 
-    pub(super) fn lines(&mut self, value: &Value<'_>) -> Option<Vec<Line>> {
+    pub(super) fn lines(&mut self, value: &TomlValue<'_>) -> Option<Vec<SourceText>> {
         self.list(value, "a list of texts", Self::line)
     }
 
-    pub(super) fn codes(&mut self, value: &Value<'_>) -> Option<Vec<String>> {
+    pub(super) fn codes(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of texts, each a line of the program", Self::code)
     }
 
-    pub(super) fn id(&mut self, value: &Value<'_>) -> Option<String> {
+    pub(super) fn id(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         if is_id(&text) {
             return Some(text);
@@ -349,7 +353,7 @@ impl Reader<'_, '_> {
         None
     }
 
-    pub(super) fn whole(&mut self, value: &Value<'_>) -> Option<i64> {
+    pub(super) fn whole(&mut self, value: &TomlValue<'_>) -> Option<i64> {
         if let DeValue::Integer(n) = value.get_ref()
             && let Ok(n) = i64::from_str_radix(n.as_str(), n.radix())
         {
@@ -359,7 +363,7 @@ impl Reader<'_, '_> {
         None
     }
 
-    pub(super) fn truth(&mut self, value: &Value<'_>) -> Option<bool> {
+    pub(super) fn truth(&mut self, value: &TomlValue<'_>) -> Option<bool> {
         match value.get_ref() {
             DeValue::Boolean(truth) => Some(*truth),
             _ => {
@@ -369,7 +373,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    fn minutes(&mut self, value: &Value<'_>) -> Option<u32> {
+    fn minutes(&mut self, value: &TomlValue<'_>) -> Option<u32> {
         let number = self.whole(value)?;
         let minutes = u32::try_from(number).ok().filter(|n| (1..=MOST_MINUTES).contains(n));
         if minutes.is_none() {
@@ -379,7 +383,7 @@ impl Reader<'_, '_> {
         minutes
     }
 
-    pub(super) fn class(&mut self, value: &Value<'_>) -> Option<Class> {
+    pub(super) fn class(&mut self, value: &TomlValue<'_>) -> Option<Class> {
         let text = self.words(value)?;
         let class = Class::ALL.into_iter().find(|c| c.word() == text);
         if class.is_none() {
@@ -388,7 +392,7 @@ impl Reader<'_, '_> {
         class
     }
 
-    fn covers(&mut self, value: &Value<'_>) -> Option<Vec<String>> {
+    fn covers(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of atoms such as \"A4\"", |reader, value| {
             let text = reader.words(value)?;
             if is_atom(&text) {
@@ -399,7 +403,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn faults(&mut self, value: &Value<'_>) -> Option<Vec<String>> {
+    fn faults(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         let faults = self.list(value, "a list of kinds of fault", |reader, value| {
             let text = reader.words(value)?;
             if FAULTS.contains(&text.as_str()) {
@@ -416,7 +420,7 @@ impl Reader<'_, '_> {
         Some(faults)
     }
 
-    fn variants(&mut self, value: &Value<'_>) -> Option<Vec<Variant>> {
+    fn variants(&mut self, value: &TomlValue<'_>) -> Option<Vec<Variant>> {
         let entries = self.entries(value)?;
         let mut variants = Vec::new();
         if !entries.iter().any(|e| e.0 == BASE) {
@@ -442,7 +446,7 @@ impl Reader<'_, '_> {
         Some(variants)
     }
 
-    fn variant(&mut self, name: String, value: &Value<'_>) -> Option<Variant> {
+    fn variant(&mut self, name: String, value: &TomlValue<'_>) -> Option<Variant> {
         let mut f = self.table(value, format!("the variant `{name}`"))?;
         let title = self.want(&mut f, "title", Self::words);
         let clients = self.want(&mut f, "clients", Self::clients).unwrap_or_default();

@@ -6,7 +6,9 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, T
 
 use super::front_matter::{is_id, one_of, short};
 use super::source::Source;
-use crate::lesson::model::{BASE, Beat, Block, Inline, Level, Line, Place, Target};
+use crate::lesson::model::{
+    BASE, Beat, Block, Inline, Level, LinkTarget, SourcePosition, SourceText,
+};
 
 pub const MOST_BEATS: usize = 40;
 /// The maximum nesting depth of lists and quotes. Deeper text would be hard to read and render.
@@ -16,7 +18,7 @@ const KNOWN: &str = "paragraphs, lists, quotes, code, *emphasis*, **strong**, `c
 
 /// A beat, with the byte offsets of its event and variant.
 #[derive(Debug)]
-pub struct Draft {
+pub struct BeatDraft {
     pub beat: Beat,
     pub at_byte: usize,
     pub variant_byte: usize,
@@ -24,13 +26,13 @@ pub struct Draft {
 
 /// A lesson's body: the introduction and the beats.
 #[derive(Debug, Default)]
-pub struct Body {
+pub struct LessonBody {
     /// The number of headings, including invalid ones.
     pub headings: usize,
     /// A heading failed to parse, so its beat is missing.
     pub misread: bool,
     pub intro: Vec<Block>,
-    pub beats: Vec<Draft>,
+    pub beats: Vec<BeatDraft>,
     /// Evidence citations and links to runs, each with its target and byte offset.
     pub evidence: Vec<(String, usize)>,
     pub runs: Vec<(String, usize)>,
@@ -38,15 +40,15 @@ pub struct Body {
 
 /// Parses the body from `base` to the end of the file. `exists` tells whether a linked lesson file
 /// exists.
-pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool) -> Body {
+pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool) -> LessonBody {
     let text = source.text.get(base..).unwrap_or("");
-    let mut reader = Reader {
+    let mut reader = MarkdownReader {
         source,
         base,
         exists,
         stack: Vec::new(),
         too_deep: 0,
-        body: Body::default(),
+        body: LessonBody::default(),
         heading: None,
         links: Vec::new(),
     };
@@ -60,7 +62,7 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
 }
 
 #[derive(Debug)]
-enum Open {
+enum OpenBlock {
     Paragraph,
     List,
     Steps,
@@ -70,33 +72,33 @@ enum Open {
     Code(bool),
     Emphasis,
     Strong,
-    Link(Option<Target>),
+    Link(Option<LinkTarget>),
 }
 
 /// An open element and its content so far.
 #[derive(Debug)]
-struct Frame {
-    open: Open,
+struct OpenElement {
+    open: OpenBlock,
     blocks: Vec<Block>,
     items: Vec<Vec<Block>>,
     inlines: Vec<Inline>,
 }
 
-struct Reader<'s, 't> {
+struct MarkdownReader<'s, 't> {
     source: &'s mut Source<'t>,
     base: usize,
     exists: &'s dyn Fn(&str) -> bool,
-    stack: Vec<Frame>,
+    stack: Vec<OpenElement>,
     /// How many frames were refused because they nest too deeply.
     too_deep: usize,
-    body: Body,
+    body: LessonBody,
     /// The byte range and text of the heading being parsed.
     heading: Option<(Range<usize>, String)>,
     /// Links to beats, with their byte offsets.
     links: Vec<(String, usize)>,
 }
 
-impl Reader<'_, '_> {
+impl MarkdownReader<'_, '_> {
     fn wrong(&mut self, byte: usize, message: impl Into<String>) {
         self.source.wrong(self.base + byte, message);
     }
@@ -125,25 +127,25 @@ impl Reader<'_, '_> {
 
     fn start(&mut self, tag: Tag<'_>, range: Range<usize>) {
         let open = match tag {
-            Tag::Paragraph => Open::Paragraph,
-            Tag::List(None) => Open::List,
-            Tag::List(Some(_)) => Open::Steps,
-            Tag::Item => Open::Item,
-            Tag::BlockQuote(_) => Open::Quote,
-            Tag::CodeBlock(kind) => Open::Code(matches!(kind, CodeBlockKind::Indented)),
-            Tag::Emphasis => Open::Emphasis,
-            Tag::Strong => Open::Strong,
-            Tag::Link { dest_url, .. } => Open::Link(self.target(&dest_url, range.start)),
+            Tag::Paragraph => OpenBlock::Paragraph,
+            Tag::List(None) => OpenBlock::List,
+            Tag::List(Some(_)) => OpenBlock::Steps,
+            Tag::Item => OpenBlock::Item,
+            Tag::BlockQuote(_) => OpenBlock::Quote,
+            Tag::CodeBlock(kind) => OpenBlock::Code(matches!(kind, CodeBlockKind::Indented)),
+            Tag::Emphasis => OpenBlock::Emphasis,
+            Tag::Strong => OpenBlock::Strong,
+            Tag::Link { dest_url, .. } => OpenBlock::Link(self.target(&dest_url, range.start)),
             Tag::Heading { level, .. } => return self.heading_start(level, range),
             Tag::HtmlBlock => return,
             Tag::FootnoteDefinition(id) => {
                 let message = format!("found a footnote `[^{}]:` among the words", short(&id));
                 self.wrong(range.start, format!("{message}, expected it as `[[evidence]]` above"));
-                Open::Quote
+                OpenBlock::Quote
             }
             Tag::Image { .. } => {
                 self.wrong(range.start, format!("found an image, expected {KNOWN}"));
-                Open::Emphasis
+                OpenBlock::Emphasis
             }
             _ => {
                 self.wrong(range.start, format!("found something else, expected {KNOWN}"));
@@ -158,11 +160,17 @@ impl Reader<'_, '_> {
             self.too_deep += 1;
             return;
         }
-        if matches!(open, Open::List | Open::Steps | Open::Quote | Open::Code(_) | Open::Paragraph)
-        {
+        if matches!(
+            open,
+            OpenBlock::List
+                | OpenBlock::Steps
+                | OpenBlock::Quote
+                | OpenBlock::Code(_)
+                | OpenBlock::Paragraph
+        ) {
             self.flush();
         }
-        self.stack.push(Frame { open, blocks: vec![], items: vec![], inlines: vec![] });
+        self.stack.push(OpenElement { open, blocks: vec![], items: vec![], inlines: vec![] });
     }
 
     fn end(&mut self, tag: TagEnd) {
@@ -180,13 +188,13 @@ impl Reader<'_, '_> {
         let Some(frame) = self.stack.pop() else {
             return;
         };
-        let Frame { open, blocks, items, inlines } = frame;
+        let OpenElement { open, blocks, items, inlines } = frame;
         match open {
-            Open::Paragraph => self.block(Block::Paragraph(inlines)),
-            Open::List => self.block(Block::List(items)),
-            Open::Steps => self.block(Block::Steps(items)),
-            Open::Quote => self.block(Block::Quote(blocks)),
-            Open::Code(_) => {
+            OpenBlock::Paragraph => self.block(Block::Paragraph(inlines)),
+            OpenBlock::List => self.block(Block::List(items)),
+            OpenBlock::Steps => self.block(Block::Steps(items)),
+            OpenBlock::Quote => self.block(Block::Quote(blocks)),
+            OpenBlock::Code(_) => {
                 let text = inlines.iter().filter_map(|i| match i {
                     Inline::Text(text) => Some(text.as_str()),
                     _ => None,
@@ -194,22 +202,22 @@ impl Reader<'_, '_> {
                 let text: String = text.collect();
                 self.block(Block::Code(text.trim_end_matches('\n').to_string()));
             }
-            Open::Item => {
+            OpenBlock::Item => {
                 if let Some(list) = self.stack.last_mut() {
                     list.items.push(blocks);
                 }
             }
-            Open::Emphasis => self.inline(Inline::Emphasis(inlines)),
-            Open::Strong => self.inline(Inline::Strong(inlines)),
-            Open::Link(Some(target)) => self.inline(Inline::Link(target, inlines)),
-            Open::Link(None) => {}
+            OpenBlock::Emphasis => self.inline(Inline::Emphasis(inlines)),
+            OpenBlock::Strong => self.inline(Inline::Strong(inlines)),
+            OpenBlock::Link(Some(target)) => self.inline(Inline::Link(target, inlines)),
+            OpenBlock::Link(None) => {}
         }
     }
 
     /// Wraps the bare text of a tight list item in a paragraph.
     fn flush(&mut self) {
         if let Some(frame) = self.stack.last_mut()
-            && matches!(frame.open, Open::Item | Open::Quote)
+            && matches!(frame.open, OpenBlock::Item | OpenBlock::Quote)
             && !frame.inlines.is_empty()
         {
             frame.blocks.push(Block::Paragraph(std::mem::take(&mut frame.inlines)));
@@ -249,8 +257,8 @@ impl Reader<'_, '_> {
     fn look(&mut self, text: &str, byte: usize) {
         let code = match self.stack.last().map(|frame| &frame.open) {
             _ if self.heading.is_some() => return,
-            Some(Open::Code(false)) => return,
-            open => matches!(open, Some(Open::Code(true))),
+            Some(OpenBlock::Code(false)) => return,
+            open => matches!(open, Some(OpenBlock::Code(true))),
         };
         let above = self.source.text.get(self.base..self.base + byte).unwrap_or("");
         let above = above.trim_end_matches([' ', '\t']);
@@ -289,28 +297,28 @@ impl Reader<'_, '_> {
         self.inline(Inline::Evidence(id.to_string()));
     }
 
-    fn target(&mut self, to: &str, byte: usize) -> Option<Target> {
+    fn target(&mut self, to: &str, byte: usize) -> Option<LinkTarget> {
         if let Some(word) = to.strip_prefix("level:") {
             let level = Level::ALL.into_iter().find(|l| l.word() == word);
             if level.is_none() {
                 let known = one_of(&Level::ALL.map(Level::word));
                 self.wrong(byte, format!("found the level `{}`, expected {known}", short(word)));
             }
-            return level.map(Target::Level);
+            return level.map(LinkTarget::Level);
         }
         if let Some(name) = to.strip_prefix("run:") {
             self.body.runs.push((name.to_string(), self.base + byte));
-            return Some(Target::Run(name.to_string()));
+            return Some(LinkTarget::Run(name.to_string()));
         }
         if let Some(id) = to.strip_prefix('#') {
             self.links.push((id.to_string(), byte));
-            return Some(Target::Beat(id.to_string()));
+            return Some(LinkTarget::Beat(id.to_string()));
         }
         // Case studies are one folder deeper.
         let beside = to.strip_prefix("../").or_else(|| to.strip_prefix("cases/")).unwrap_or(to);
         let stem = beside.strip_suffix(".md").filter(|s| is_file_stem(s));
         match stem.filter(|_| (self.exists)(to)) {
-            Some(stem) => Some(Target::Lesson(id_of_stem(stem).to_string())),
+            Some(stem) => Some(LinkTarget::Lesson(id_of_stem(stem).to_string())),
             None => {
                 let message = match stem {
                     Some(_) => format!("found a link to `{}`, which is not there", short(to)),
@@ -338,7 +346,7 @@ impl Reader<'_, '_> {
 }
 
 /// Headings: every one begins a beat.
-impl Reader<'_, '_> {
+impl MarkdownReader<'_, '_> {
     fn heading_start(&mut self, level: HeadingLevel, range: Range<usize>) {
         if !self.stack.is_empty() {
             self.wrong(range.start, "found a heading in a list or quote, expected it on its own");
@@ -377,7 +385,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reads `{#id at="EVENT" variant="NAME"}` at the end of a heading.
-    fn attributes(&mut self, heading: &Range<usize>) -> Option<Draft> {
+    fn attributes(&mut self, heading: &Range<usize>) -> Option<BeatDraft> {
         let whole = self.source.text.get(self.base..)?.get(heading.clone())?;
         let wanted = "expected `{#id at=\"EVENT\"}` at the end of the heading";
         let braces = whole.rfind('{').zip(whole.rfind('}')).filter(|(a, b)| a < b);
@@ -424,7 +432,7 @@ impl Reader<'_, '_> {
         at: Option<(String, usize)>,
         variant: Option<(String, usize)>,
         wanted: &str,
-    ) -> Option<Draft> {
+    ) -> Option<BeatDraft> {
         let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
             self.wrong(heading, format!("found no anchor, {wanted}"));
             return None;
@@ -434,11 +442,11 @@ impl Reader<'_, '_> {
             self.wrong(id_byte, format!("{message}, expected lower-case letters, digits and `-`"));
         }
         let (variant, variant_byte) = variant.unwrap_or((BASE.to_string(), heading));
-        let place: Place = self.source.place(self.base + at_byte);
-        let at = Line { text: at, place };
+        let place: SourcePosition = self.source.place(self.base + at_byte);
+        let at = SourceText { text: at, place };
         let beat = Beat { id, title: String::new(), at, variant, blocks: Vec::new() };
         let (at_byte, variant_byte) = (self.base + at_byte, self.base + variant_byte);
-        Some(Draft { beat, at_byte, variant_byte })
+        Some(BeatDraft { beat, at_byte, variant_byte })
     }
 }
 

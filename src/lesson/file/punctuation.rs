@@ -66,7 +66,7 @@ pub fn plain(text: &str) -> (String, Option<Trouble>) {
         Parts::Unopened(_) => return (text.into(), None),
         Parts::Unclosed(from) => (from..text.len(), text.len()),
     };
-    let mut matter = Matter { out: text[..front.start].into(), ..Matter::default() };
+    let mut matter = Normaliser { out: text[..front.start].into(), ..Normaliser::default() };
     matter.read(&text[front.clone()].chars().collect::<Vec<_>>());
     if let Some(open) = matter.open.first() {
         matter.stumble(no_end(*open));
@@ -115,7 +115,7 @@ fn heading(line: &str, out: &mut String) {
 
 /// Rewrites the front matter character by character.
 #[derive(Default)]
-struct Matter {
+struct Normaliser {
     out: String,
     /// The open brackets of values, each with its byte offset in `out`.
     open: Vec<(char, usize)>,
@@ -124,7 +124,7 @@ struct Matter {
     lost: bool,
 }
 
-impl Matter {
+impl Normaliser {
     fn read(&mut self, chars: &[char]) {
         let mut at = 0;
         // The last non-space character, and whether the line is a table header.

@@ -1,14 +1,14 @@
 //! Parses the defences, predictions, recall questions and cards in the front matter.
 
-use super::front_matter::{Reader, Value};
+use super::front_matter::{FrontMatterReader, TomlValue};
 use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
 use crate::lesson::model::{Answer, BASE, Card, Class, Defence, Predict, Recall};
 
 /// The maximum number of cards in a lesson. Learners would not sort more.
 pub const MOST_CARDS: usize = 16;
 
-impl Reader<'_, '_> {
-    pub(super) fn defences(&mut self, value: &Value<'_>) -> Option<Vec<Defence>> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {
         self.list(value, "tables `[[defence]]`", |reader, value| {
             let mut f = reader.table(value, "this defence")?;
             let title = reader.need(&mut f, "title", Self::words);
@@ -18,7 +18,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    pub(super) fn predictions(&mut self, value: &Value<'_>) -> Option<Vec<Predict>> {
+    pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {
         self.list(value, "tables `[[predict]]`", |reader, value| {
             let mut f = reader.table(value, "this prediction")?;
             let id = reader.need(&mut f, "id", Self::id);
@@ -43,7 +43,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn answers(&mut self, value: &Value<'_>) -> Option<Vec<Answer>> {
+    fn answers(&mut self, value: &TomlValue<'_>) -> Option<Vec<Answer>> {
         let answers = self.list(value, "a list of answers", |reader, value| {
             let mut f = reader.table(value, "this answer")?;
             let text = reader.need(&mut f, "text", Self::words);
@@ -59,7 +59,7 @@ impl Reader<'_, '_> {
         Some(answers)
     }
 
-    fn misconception(&mut self, value: &Value<'_>) -> Option<String> {
+    fn misconception(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         if misconception(&text).is_some() {
             return Some(text);
@@ -69,7 +69,7 @@ impl Reader<'_, '_> {
         None
     }
 
-    pub(super) fn recalls(&mut self, value: &Value<'_>) -> Option<Vec<Recall>> {
+    pub(super) fn recalls(&mut self, value: &TomlValue<'_>) -> Option<Vec<Recall>> {
         self.list(value, "tables `[[recall]]`", |reader, value| {
             let mut f = reader.table(value, "this recall item")?;
             let question = reader.need(&mut f, "question", Self::words);
@@ -80,7 +80,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    pub(super) fn cards(&mut self, value: &Value<'_>) -> Option<Vec<Card>> {
+    pub(super) fn cards(&mut self, value: &TomlValue<'_>) -> Option<Vec<Card>> {
         let cards = self.list(value, "tables `[[card]]`", Self::card)?;
         if cards.len() > MOST_CARDS {
             let message = format!("found {} cards, expected at most {MOST_CARDS}", cards.len());
@@ -95,7 +95,7 @@ impl Reader<'_, '_> {
         Some(cards)
     }
 
-    fn card(&mut self, value: &Value<'_>) -> Option<Card> {
+    fn card(&mut self, value: &TomlValue<'_>) -> Option<Card> {
         let mut f = self.table(value, "this card")?;
         let text = self.need(&mut f, "text", Self::words);
         let tray = self.need(&mut f, "tray", Self::class);

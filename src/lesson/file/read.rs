@@ -5,15 +5,15 @@ use std::path::Path;
 
 use toml::de::DeTable;
 
-use super::front_matter::{Front, front, short};
-use super::markdown::{Body, body, id_of_stem};
+use super::front_matter::{FrontMatter, front, short};
+use super::markdown::{LessonBody, body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
 use super::teacher;
 use super::toml_errors::syntax_errors;
 use super::validate::Checker;
 use crate::input;
-use crate::lesson::model::{Lesson, Place};
+use crate::lesson::model::{Lesson, SourcePosition};
 
 /// The reason why a lesson file failed to load.
 #[derive(Debug)]
@@ -121,7 +121,7 @@ impl Draft {
              file's name",
             short(&name)
         );
-        self.lacks.push(Located { place: Place { line: 1, column: 1 }, message });
+        self.lacks.push(Located { place: SourcePosition { line: 1, column: 1 }, message });
     }
 }
 
@@ -228,7 +228,7 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
     None
 }
 
-fn joined(front: Front, words: &Body) -> Lesson {
+fn joined(front: FrontMatter, words: &LessonBody) -> Lesson {
     Lesson {
         id: front.id,
         number: None,

@@ -1,26 +1,26 @@
 //! Parses the front matter's exercises for real servers (`[[machine]]`).
 
-use super::front_matter::{Reader, Value};
-use crate::lesson::model::{Line, Machine, Typed};
+use super::front_matter::{FrontMatterReader, TomlValue};
+use crate::lesson::model::{RealServer, SourceText, Typed};
 
 /// The maximum number of commands in an exercise. A lesson is not a server manual.
 pub const MOST_LINES: usize = 12;
 /// How many characters a line may have.
 pub const MOST_TYPED: usize = 240;
 
-impl Reader<'_, '_> {
-    pub(super) fn machines(&mut self, value: &Value<'_>) -> Option<Vec<Machine>> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn machines(&mut self, value: &TomlValue<'_>) -> Option<Vec<RealServer>> {
         self.list(value, "tables `[[machine]]`", |reader, value| {
             let mut f = reader.table(value, "this `[[machine]]`")?;
             let title = reader.need(&mut f, "title", Self::words);
             let needs = reader.need(&mut f, "needs", Self::words);
             let lines = reader.need(&mut f, "lines", Self::typed_lines);
             reader.rest(f);
-            Some(Machine { title: title?, needs: needs?, lines: lines? })
+            Some(RealServer { title: title?, needs: needs?, lines: lines? })
         })
     }
 
-    fn typed_lines(&mut self, value: &Value<'_>) -> Option<Vec<Typed>> {
+    fn typed_lines(&mut self, value: &TomlValue<'_>) -> Option<Vec<Typed>> {
         let lines = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this line")?;
             let text = reader.need(&mut f, "type", Self::typed);
@@ -37,7 +37,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reads one command line for the learner to type.
-    fn typed(&mut self, value: &Value<'_>) -> Option<Line> {
+    fn typed(&mut self, value: &TomlValue<'_>) -> Option<SourceText> {
         let line = self.line(value)?;
         let characters = line.text.chars().count();
         if line.text.contains(char::is_control) {

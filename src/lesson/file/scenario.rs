@@ -2,7 +2,7 @@
 
 use toml::de::DeValue;
 
-use super::front_matter::{Reader, Value, short};
+use super::front_matter::{FrontMatterReader, TomlValue, short};
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::{Micros, Table};
 
@@ -24,8 +24,8 @@ pub const SCENARIO_NAME: &str = "the scenario";
 /// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;
 
-impl Reader<'_, '_> {
-    pub(super) fn scenario(&mut self, value: &Value<'_>) -> Option<Scenario> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn scenario(&mut self, value: &TomlValue<'_>) -> Option<Scenario> {
         let mut f = self.table(value, SCENARIO_NAME)?;
         let system = self.need(&mut f, "system", Self::words);
         let until = self.want(&mut f, "until", Self::span_text);
@@ -52,7 +52,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn seed(&mut self, value: &Value<'_>) -> Option<u64> {
+    fn seed(&mut self, value: &TomlValue<'_>) -> Option<u64> {
         let number = self.whole(value)?;
         let seed = u64::try_from(number).ok();
         if seed.is_none() {
@@ -61,12 +61,12 @@ impl Reader<'_, '_> {
         seed
     }
 
-    fn names(&mut self, value: &Value<'_>) -> Option<Vec<String>> {
+    fn names(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of names", Self::words)
     }
 
     /// Reads settings by dotted key. Nested tables are another spelling of the same keys.
-    pub(super) fn settings(&mut self, value: &Value<'_>) -> Option<Table<String, String>> {
+    pub(super) fn settings(&mut self, value: &TomlValue<'_>) -> Option<Table<String, String>> {
         let mut settings = Table::new();
         self.settings_below(value, "", &mut settings)?;
         Some(settings)
@@ -74,7 +74,7 @@ impl Reader<'_, '_> {
 
     fn settings_below(
         &mut self,
-        value: &Value<'_>,
+        value: &TomlValue<'_>,
         prefix: &str,
         settings: &mut Table<String, String>,
     ) -> Option<()> {
@@ -100,7 +100,7 @@ impl Reader<'_, '_> {
         Some(())
     }
 
-    pub(super) fn cells(&mut self, value: &Value<'_>) -> Option<Table<String, i64>> {
+    pub(super) fn cells(&mut self, value: &TomlValue<'_>) -> Option<Table<String, i64>> {
         let mut cells = Table::new();
         for (name, _, value) in self.entries(value)? {
             cells.insert(name, self.whole(value).unwrap_or_default());
@@ -108,7 +108,7 @@ impl Reader<'_, '_> {
         Some(cells)
     }
 
-    fn resources(&mut self, value: &Value<'_>) -> Option<Table<String, ResourceSpec>> {
+    fn resources(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ResourceSpec>> {
         let mut resources = Table::new();
         for (id, _, value) in self.entries(value)? {
             let Some(mut f) = self.table(value, format!("the resource `{}`", short(&id))) else {
@@ -123,7 +123,7 @@ impl Reader<'_, '_> {
         Some(resources)
     }
 
-    pub(super) fn clients(&mut self, value: &Value<'_>) -> Option<Table<String, ClientSpec>> {
+    pub(super) fn clients(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ClientSpec>> {
         let mut clients = Table::new();
         for (id, _, value) in self.entries(value)? {
             let Some(mut f) = self.table(value, format!("the client `{}`", short(&id))) else {
@@ -154,7 +154,7 @@ impl Reader<'_, '_> {
         Some(clients)
     }
 
-    fn copies(&mut self, value: &Value<'_>) -> Option<u32> {
+    fn copies(&mut self, value: &TomlValue<'_>) -> Option<u32> {
         // Keep at least one copy, so that references to it cause no follow-up errors.
         let Some(number) = self.whole(value) else { return Some(1) };
         let copies = number.clamp(1, i64::from(MOST_COPIES));
@@ -165,7 +165,7 @@ impl Reader<'_, '_> {
         u32::try_from(copies).ok()
     }
 
-    fn span(&mut self, value: &Value<'_>) -> Option<Micros> {
+    fn span(&mut self, value: &TomlValue<'_>) -> Option<Micros> {
         let text = self.words(value)?;
         match Micros::read(&text) {
             Ok(span) => Some(span),
@@ -176,7 +176,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    fn tasks(&mut self, value: &Value<'_>) -> Option<Table<String, Vec<String>>> {
+    fn tasks(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
         let mut tasks = Table::new();
         for (name, _, value) in self.entries(value)? {
             tasks.insert(name, self.codes(value).unwrap_or_default());

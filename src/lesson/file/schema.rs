@@ -182,7 +182,7 @@ fn limits() -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::assertion::Claim;
+    use crate::lesson::assertion::Assertion;
     use crate::run::{ClientSpec, Compiled, Scenario, ScenarioError, compile};
 
     fn with(program: &[&str], edits: &[&str]) -> Result<Compiled, Vec<ScenarioError>> {
@@ -230,7 +230,7 @@ mod tests {
         }
         let names = with(&program, &[]).unwrap().names;
         for assertion in ASSERTIONS {
-            assert!(Claim::parse(assertion.example, &names).is_ok(), "{}", assertion.form);
+            assert!(Assertion::parse(assertion.example, &names).is_ok(), "{}", assertion.form);
         }
     }
 

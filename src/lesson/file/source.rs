@@ -3,7 +3,7 @@
 use std::fmt;
 use std::ops::Range;
 
-use crate::lesson::model::Place;
+use crate::lesson::model::SourcePosition;
 
 /// The maximum number of errors to report. A longer list would go unread.
 const MOST_ERRORS: usize = 100;
@@ -12,7 +12,7 @@ const MOST_ERRORS: usize = 100;
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Located {
     /// The position in the file.
-    pub place: Place,
+    pub place: SourcePosition,
     /// The message, which says what was found and what was expected.
     pub message: String,
 }
@@ -47,12 +47,12 @@ impl<'t> Source<'t> {
     }
 
     /// The line and column of a byte offset.
-    pub fn place(&self, byte: usize) -> Place {
+    pub fn place(&self, byte: usize) -> SourcePosition {
         let byte = self.text.floor_char_boundary(byte);
         let line = self.starts.partition_point(|s| *s <= byte).max(1);
         let start = self.starts.get(line - 1).copied().unwrap_or(0);
         let before = self.text.get(start..byte).unwrap_or("");
-        Place { line, column: before.chars().count() + 1 }
+        SourcePosition { line, column: before.chars().count() + 1 }
     }
 
     /// Reports an error at a byte offset.
@@ -78,7 +78,7 @@ impl<'t> Source<'t> {
     }
 
     /// Reports an error at a line and column.
-    pub fn wrong_at(&mut self, place: Place, message: impl Into<String>) {
+    pub fn wrong_at(&mut self, place: SourcePosition, message: impl Into<String>) {
         let message = match self.errors.len() {
             0..MOST_ERRORS => message.into(),
             MOST_ERRORS => "found more mistakes than can be shown, expected fewer".into(),
@@ -158,9 +158,18 @@ mod tests {
         let text = "a\nk = \"é\\u00e9\\\"x\"";
         let source = Source::new(text);
         let literal = 6..text.len();
-        assert_eq!(source.place(source.inside(literal.clone(), 0)), Place { line: 2, column: 6 });
-        assert_eq!(source.place(source.inside(literal.clone(), 1)), Place { line: 2, column: 7 });
-        assert_eq!(source.place(source.inside(literal.clone(), 3)), Place { line: 2, column: 15 });
+        assert_eq!(
+            source.place(source.inside(literal.clone(), 0)),
+            SourcePosition { line: 2, column: 6 }
+        );
+        assert_eq!(
+            source.place(source.inside(literal.clone(), 1)),
+            SourcePosition { line: 2, column: 7 }
+        );
+        assert_eq!(
+            source.place(source.inside(literal.clone(), 3)),
+            SourcePosition { line: 2, column: 15 }
+        );
         assert_eq!(source.place(source.inside(literal, 99)).line, 2);
         assert_eq!(source.place(usize::MAX).line, 2);
     }

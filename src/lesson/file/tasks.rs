@@ -1,11 +1,11 @@
 //! Parses the tasks and evidence entries in the front matter.
 
-use super::front_matter::{Reader, Value, one_of};
-use crate::lesson::model::{BASE, Evidence, Level, Step, Task};
+use super::front_matter::{FrontMatterReader, TomlValue, one_of};
+use crate::lesson::model::{BASE, Evidence, LessonTask, Level, TaskStep};
 use crate::systems::Basis;
 
-impl Reader<'_, '_> {
-    pub(super) fn tasks_to_do(&mut self, value: &Value<'_>) -> Option<Vec<Task>> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn tasks_to_do(&mut self, value: &TomlValue<'_>) -> Option<Vec<LessonTask>> {
         let mut levels: Vec<Level> = Vec::new();
         let tasks = self.list(value, "tables `[[task]]`", Self::task)?;
         for task in &tasks {
@@ -19,7 +19,7 @@ impl Reader<'_, '_> {
         Some(tasks)
     }
 
-    fn task(&mut self, value: &Value<'_>) -> Option<Task> {
+    fn task(&mut self, value: &TomlValue<'_>) -> Option<LessonTask> {
         let mut f = self.table(value, "this task")?;
         let level = self.need(&mut f, "level", Self::level);
         let goal = self.need(&mut f, "goal", Self::words);
@@ -45,7 +45,7 @@ impl Reader<'_, '_> {
             let message = "found nothing in `done`, expected what has to hold of the run";
             self.wrong(value.span().start, message);
         }
-        Some(Task {
+        Some(LessonTask {
             level,
             goal: goal?,
             variant: variant.unwrap_or_else(|| BASE.into()),
@@ -56,7 +56,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn level(&mut self, value: &Value<'_>) -> Option<Level> {
+    fn level(&mut self, value: &TomlValue<'_>) -> Option<Level> {
         let text = self.words(value)?;
         let level = Level::ALL.into_iter().find(|l| l.word() == text);
         if level.is_none() {
@@ -65,18 +65,18 @@ impl Reader<'_, '_> {
         level
     }
 
-    fn steps(&mut self, value: &Value<'_>) -> Option<Vec<Step>> {
+    fn steps(&mut self, value: &TomlValue<'_>) -> Option<Vec<TaskStep>> {
         self.list(value, "a list of steps", |reader, value| {
             let mut f = reader.table(value, "this step")?;
             let text = reader.need(&mut f, "text", Self::words);
             let done = reader.need(&mut f, "done", Self::line);
             let hint = reader.want(&mut f, "hint", Self::words);
             reader.rest(f);
-            Some(Step { text: text?, done: done?, hint })
+            Some(TaskStep { text: text?, done: done?, hint })
         })
     }
 
-    pub(super) fn evidence(&mut self, value: &Value<'_>) -> Option<Vec<Evidence>> {
+    pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {
         self.list(value, "tables `[[evidence]]`", |reader, value| {
             let mut f = reader.table(value, "this evidence")?;
             let id = reader.need(&mut f, "id", Self::id);
@@ -88,7 +88,7 @@ impl Reader<'_, '_> {
         })
     }
 
-    fn basis(&mut self, value: &Value<'_>) -> Option<Basis> {
+    fn basis(&mut self, value: &TomlValue<'_>) -> Option<Basis> {
         let text = self.words(value)?;
         let basis = Basis::ALL.into_iter().find(|b| b.word() == text);
         if basis.is_none() {

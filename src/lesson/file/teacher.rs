@@ -2,10 +2,10 @@
 
 use toml::de::DeValue;
 
-use super::front_matter::{Reader, Value, short};
-use super::markdown::Body;
+use super::front_matter::{FrontMatterReader, TomlValue, short};
+use super::markdown::LessonBody;
 use super::source::Source;
-use crate::lesson::model::{Cue, Line, Teach};
+use crate::lesson::model::{Cue, SourceText, Teach};
 use crate::sim::list;
 
 /// The last minute of a teacher's script, which must stay shorter than a lecture.
@@ -13,8 +13,8 @@ pub const LAST_MINUTE: i64 = 9;
 /// The maximum line length of a sketch. Longer lines fit neither a board nor a page.
 pub const BOARD_WIDTH: usize = 72;
 
-impl Reader<'_, '_> {
-    pub(super) fn teach(&mut self, value: &Value<'_>) -> Option<Teach> {
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn teach(&mut self, value: &TomlValue<'_>) -> Option<Teach> {
         let mut f = self.table(value, "`[teach]`")?;
         let script = self.need(&mut f, "script", Self::script);
         let board = self.need(&mut f, "board", Self::board);
@@ -23,7 +23,7 @@ impl Reader<'_, '_> {
         Some(Teach { script: script?, board: board?, discuss: discuss? })
     }
 
-    fn script(&mut self, value: &Value<'_>) -> Option<Vec<Cue>> {
+    fn script(&mut self, value: &TomlValue<'_>) -> Option<Vec<Cue>> {
         let script = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this line of the script")?;
             let minute = reader.need(&mut f, "minute", Self::minute);
@@ -43,7 +43,7 @@ impl Reader<'_, '_> {
         Some(script)
     }
 
-    fn minute(&mut self, value: &Value<'_>) -> Option<u32> {
+    fn minute(&mut self, value: &TomlValue<'_>) -> Option<u32> {
         let number = self.whole(value)?;
         if !(0..=LAST_MINUTE).contains(&number) {
             let message = format!("found minute {number}, expected 0 to {LAST_MINUTE}");
@@ -54,7 +54,7 @@ impl Reader<'_, '_> {
     }
 
     /// Reads a sketch drawn in plain text.
-    fn board(&mut self, value: &Value<'_>) -> Option<String> {
+    fn board(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         let text = text.trim_matches('\n').trim_end();
         if let Some(line) = text.lines().find(|l| l.chars().count() > BOARD_WIDTH) {
@@ -65,7 +65,7 @@ impl Reader<'_, '_> {
         Some(text.to_string())
     }
 
-    fn discussion(&mut self, value: &Value<'_>) -> Option<Vec<(String, String)>> {
+    fn discussion(&mut self, value: &TomlValue<'_>) -> Option<Vec<(String, String)>> {
         let questions = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this question")?;
             let question = reader.need(&mut f, "question", Self::words);
@@ -81,8 +81,8 @@ impl Reader<'_, '_> {
 }
 
 /// Checks that every beat that the script shows exists.
-pub(super) fn check(source: &mut Source<'_>, teach: &Teach, words: &Body) {
-    let unknown = |show: &&Line| !words.beats.iter().any(|draft| draft.beat.id == show.text);
+pub(super) fn check(source: &mut Source<'_>, teach: &Teach, words: &LessonBody) {
+    let unknown = |show: &&SourceText| !words.beats.iter().any(|draft| draft.beat.id == show.text);
     for show in teach.script.iter().filter_map(|cue| cue.show.as_ref()).filter(unknown) {
         let known = list(words.beats.iter().map(|draft| draft.beat.id.as_str()));
         let message = format!("no beat `{}` to show; the beats are {known}", short(&show.text));

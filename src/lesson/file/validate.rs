@@ -6,11 +6,11 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::front_matter::short;
-use super::markdown::Body;
+use super::markdown::LessonBody;
 use super::scenario::copied;
 use super::source::Source;
-use crate::lesson::assertion::{Claim, EventRef};
-use crate::lesson::model::{Lesson, Task, Variant};
+use crate::lesson::assertion::{Assertion, EventRef};
+use crate::lesson::model::{Lesson, LessonTask, Variant};
 use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
 use crate::sim::{LineError, instead, list};
 use crate::systems::Registry;
@@ -23,7 +23,7 @@ pub(super) struct Checker<'c, 's, 't> {
 }
 
 impl Checker<'_, '_, '_> {
-    pub(super) fn check(&mut self, lesson: &Lesson, words: &Body) {
+    pub(super) fn check(&mut self, lesson: &Lesson, words: &LessonBody) {
         for variant in &lesson.variants {
             let compiled = self.compile(lesson, variant);
             // Even if a program has errors, the names are known and assertions can be checked.
@@ -75,7 +75,7 @@ impl Checker<'_, '_, '_> {
     }
 
     /// Checks that every citation has an evidence entry, and that every entry is cited.
-    fn evidence(&mut self, lesson: &Lesson, words: &Body) {
+    fn evidence(&mut self, lesson: &Lesson, words: &LessonBody) {
         for (id, byte) in &words.evidence {
             if !lesson.evidence.iter().any(|e| e.id == *id) {
                 let known = list(lesson.evidence.iter().map(|e| e.id.as_str()));
@@ -102,7 +102,7 @@ impl Checker<'_, '_, '_> {
     }
 
     /// Checks that a task's solution compiles and that its assertions parse against it.
-    fn task(&mut self, lesson: &Lesson, index: usize, task: &Task) {
+    fn task(&mut self, lesson: &Lesson, index: usize, task: &LessonTask) {
         let place = index.to_string();
         if let Some(message) = unknown_variant(lesson, &task.variant) {
             return self.wrong(&["task", &place, "variant"], 0, message);
@@ -123,11 +123,11 @@ impl Checker<'_, '_, '_> {
             }
         };
         for (number, line) in task.done.iter().enumerate() {
-            let parsed = Claim::parse(&line.text, &compiled.names).map(|_| ());
+            let parsed = Assertion::parse(&line.text, &compiled.names).map(|_| ());
             self.line(parsed, &["task", &place, "done", &number.to_string()]);
         }
         for (number, step) in task.steps.iter().enumerate() {
-            let parsed = Claim::parse(&step.done.text, &compiled.names).map(|_| ());
+            let parsed = Assertion::parse(&step.done.text, &compiled.names).map(|_| ());
             self.line(parsed, &["task", &place, "steps", &number.to_string(), "done"]);
         }
     }
@@ -205,7 +205,7 @@ impl Checker<'_, '_, '_> {
 
     fn variant(&mut self, lesson: &Lesson, variant: &Variant, names: &Names) {
         for (index, line) in variant.expect.iter().enumerate() {
-            let parsed = Claim::parse(&line.text, names).map(|_| ());
+            let parsed = Assertion::parse(&line.text, names).map(|_| ());
             self.line(parsed, &["variants", &variant.name, "expect", &index.to_string()]);
         }
         if let Some(at) = &variant.at {
@@ -219,7 +219,7 @@ impl Checker<'_, '_, '_> {
             self.line(event(&prediction.at.text, names), &["predict", &index, "at"]);
             self.line(event(&prediction.shown.text, names), &["predict", &index, "shown"]);
             for (number, answer) in prediction.answers.iter().enumerate() {
-                let parsed = Claim::parse(&answer.when.text, names).map(|_| ());
+                let parsed = Assertion::parse(&answer.when.text, names).map(|_| ());
                 let path = ["predict", &index, "answers", &number.to_string(), "when"];
                 self.line(parsed, &path);
             }

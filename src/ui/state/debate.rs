@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::State;
 use super::open::own_edits;
-use crate::lesson::{Design, Outcome, Point};
+use crate::lesson::{Design, Point, RunOutcome};
 use crate::ui::strings;
 
 /// The learner's position in the debate.
@@ -25,13 +25,13 @@ pub struct Trial {
     /// The labelled design.
     pub design: Design,
     /// The outcome of each attack, in order.
-    pub outcomes: Vec<Outcome>,
+    pub outcomes: Vec<RunOutcome>,
 }
 
 impl Trial {
     /// Whether the label is still on.
     pub fn stays(&self) -> bool {
-        !self.outcomes.iter().any(Outcome::harmed)
+        !self.outcomes.iter().any(RunOutcome::harmed)
     }
 }
 

@@ -8,7 +8,7 @@ use super::live_verdict::Hearing;
 use super::moment_cache::Moments;
 use crate::diagram::{self, Frozen, Layout, Picture};
 use crate::judge::Finding;
-use crate::lesson::{Claim, Lesson, Predict, anchor};
+use crate::lesson::{Assertion, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::event::{self, Weight};
 use crate::run::{self, Run};
@@ -256,7 +256,7 @@ impl Show {
     /// The index of the prediction's answer that is correct for this run.
     pub fn answer(&self, question: &Predict) -> Option<usize> {
         question.answers.iter().position(|answer| {
-            Claim::parse(&answer.when.text, self.run.names())
+            Assertion::parse(&answer.when.text, self.run.names())
                 .is_ok_and(|claim| claim.test(&self.run).is_ok())
         })
     }

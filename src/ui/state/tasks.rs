@@ -4,7 +4,7 @@ use super::announcer::Wish;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
-use crate::lesson::{Claim, Lesson, Level, Line, Task, Variant, anchor};
+use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
 use crate::run::{Edit, EditKind as Deed, NodeKind, Run};
 use crate::sim::Micros;
 use crate::ui::strings;
@@ -54,8 +54,8 @@ pub enum Standing {
 }
 
 /// Parses an assertion and returns it if it holds for the run.
-fn holds(run: &Run, line: &Line) -> Option<Claim> {
-    let claim = Claim::parse(&line.text, run.names()).ok()?;
+fn holds(run: &Run, line: &SourceText) -> Option<Assertion> {
+    let claim = Assertion::parse(&line.text, run.names()).ok()?;
     claim.test(run).is_ok().then_some(claim)
 }
 
@@ -68,14 +68,14 @@ pub(crate) fn given(lesson: &Lesson, level: Option<Level>) -> Vec<bool> {
 }
 
 /// The index of the variant that a task begins with.
-fn start(lesson: &Lesson, task: &Task) -> usize {
+fn start(lesson: &Lesson, task: &LessonTask) -> usize {
     lesson.variants.iter().position(|v| v.name == task.variant).unwrap_or(0)
 }
 
 /// Tasks.
 impl State {
     /// The task on screen, and its index.
-    pub fn task(&self) -> Option<(usize, &Task)> {
+    pub fn task(&self) -> Option<(usize, &LessonTask)> {
         self.lesson.task(self.level?)
     }
 
@@ -100,7 +100,7 @@ impl State {
     }
 
     /// Whether an assertion holds in the part of the run that the learner has seen.
-    fn seen_to_hold(&self, line: &Line) -> bool {
+    fn seen_to_hold(&self, line: &SourceText) -> bool {
         let show = &self.show;
         let Some(claim) = holds(&show.run, line) else { return false };
         match claim.comes_true(&show.run) {
@@ -113,7 +113,8 @@ impl State {
 
     /// The status of a step of the current task.
     pub fn standing(&self, step: usize) -> Standing {
-        let step_of = |(_, task): (usize, &Task)| task.steps.get(step).map(|s| s.done.clone());
+        let step_of =
+            |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
         let given = self.given.get(step).copied().unwrap_or(false);
         match self.task().and_then(step_of) {
             // The learner's edits can reopen a step that was complete at the start.

@@ -7,8 +7,8 @@ use super::dialogs::dialog;
 use super::lesson_page::Model;
 use super::story::{Props, mark, source};
 use super::widgets::{Same, node};
-use crate::documents::{self, Ways};
-use crate::lesson::{Outcome, Point};
+use crate::documents::{self, RunLinks};
+use crate::lesson::{Point, RunOutcome};
 use crate::ui::browser::html::html;
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
@@ -96,7 +96,7 @@ fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
         let to = props.to.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Point(index, i)));
         // The metrics come from the current run, not from the lesson file.
-        let given = || documents::figures(&Outcome::of(&state.show.run.judgement.verdict));
+        let given = || documents::figures(&RunOutcome::of(&state.show.run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
@@ -163,7 +163,7 @@ pub fn side_by_side(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Op
     if !state.hearing.table {
         return None;
     }
-    let table = documents::debate(&state.lesson, Ways::Page)?;
+    let table = documents::debate(&state.lesson, RunLinks::Page)?;
     let lesson = state.lesson.clone();
     let sender = to.clone();
     let onclick = Callback::from(move |event: MouseEvent| {

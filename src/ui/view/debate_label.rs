@@ -8,7 +8,7 @@ use yew::{Callback, Html, UseReducerDispatcher, hook, use_effect_with};
 use super::lesson_page::Model;
 use super::story::Props;
 use crate::documents;
-use crate::lesson::Outcome;
+use crate::lesson::RunOutcome;
 use crate::ui::browser::html::html;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
@@ -74,7 +74,7 @@ fn progress(state: &State, done: usize, all: usize) -> Html {
 }
 
 /// Renders an attack, its outcome for this design, and a button that opens its run.
-fn attack(props: &Props, index: usize, outcome: Option<Outcome>) -> Html {
+fn attack(props: &Props, index: usize, outcome: Option<RunOutcome>) -> Html {
     let title = props.state.attack_title(index);
     let word = outcome.as_ref().map_or(strings::NOT_TRIED, documents::withstood);
     let harm = outcome.is_some_and(|o| o.harmed());

@@ -4,7 +4,7 @@ use yew::{Html, hook, use_effect_with, use_state_eq};
 
 use super::widgets::node;
 use crate::diagram::{Layout, layout};
-use crate::documents::{self, Scene};
+use crate::documents::{self, PrintedRun};
 use crate::sim::EventId;
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, Listener, use_media};
@@ -52,6 +52,6 @@ fn paper(state: &State) -> Html {
     let variant = lesson.variants.get(show.variant).filter(|_| written);
     let title =
         variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| documents::heading(&v.title));
-    let scene = Scene { title, run: &show.run, picture: &picture, frames, left };
+    let scene = PrintedRun { title, run: &show.run, picture: &picture, frames, left };
     node(&documents::handout(lesson, &[scene], &state.written))
 }

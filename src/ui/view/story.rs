@@ -16,7 +16,7 @@ use super::prediction::prediction;
 use super::tasks::{by_hand, levels, task, yours};
 use super::widgets::{Same, node};
 use crate::documents::{reported, to_type};
-use crate::lesson::{Beat, Block, Inline, Lesson, Machine, Target, Variant};
+use crate::lesson::{Beat, Block, Inline, Lesson, LinkTarget, RealServer, Variant};
 use crate::run::{RuleRef, Run};
 use crate::systems::{RESOURCE_RULES, Rules};
 use crate::ui::browser::component::part;
@@ -89,7 +89,7 @@ fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
     if lesson.machines.is_empty() {
         return html! {};
     }
-    let each = |machine: &Machine| {
+    let each = |machine: &RealServer| {
         let (to, text) = (to.clone(), machine.script());
         let onclick = Callback::from(move |_: MouseEvent| {
             let (to, text) = (to.clone(), text.clone());
@@ -404,23 +404,23 @@ fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<Model>) -> 
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner, state, to) }</em> },
         Inline::Strong(inner) => html! { <strong>{ inlines(inner, state, to) }</strong> },
         Inline::Code(text) => html! { <code>{ text }</code> },
-        Inline::Link(Target::Lesson(id), inner) => {
+        Inline::Link(LinkTarget::Lesson(id), inner) => {
             html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
         }
         Inline::Link(target, inner) => {
             let lesson = &state.lesson;
             let (action, pressed) = match target {
-                Target::Beat(id) => {
+                LinkTarget::Beat(id) => {
                     (lesson.beats.iter().position(|b| b.id == *id).map(Action::Beat), None)
                 }
-                Target::Run(name) => {
+                LinkTarget::Run(name) => {
                     let variant = lesson.variants.iter().position(|v| v.name == *name);
                     let now = variant.is_some_and(|v| own_edits(lesson, v) == state.edits)
                         && variant == Some(state.show.variant);
                     (variant.map(Action::Follow), Some(now.to_string()))
                 }
-                Target::Level(level) => (Some(Action::Level(Some(*level))), None),
-                Target::Lesson(_) => (None, None),
+                LinkTarget::Level(level) => (Some(Action::Level(Some(*level))), None),
+                LinkTarget::Lesson(_) => (None, None),
             };
             let sender = to.clone();
             let onclick = Callback::from(move |_: MouseEvent| {

@@ -2,7 +2,7 @@
 //! the client's knowledge.
 
 use crate::support::{self, Case};
-use lockscope::lesson::Claim;
+use lockscope::lesson::Assertion;
 use lockscope::narrate;
 use lockscope::run::Run;
 
@@ -161,7 +161,7 @@ fn the_log_says_where_a_program_stops_and_which_corruption_was_the_first() {
 fn an_assertion_finds_a_lost_message_from_both_its_ends() {
     let run = gives_up().run();
     for line in ["lose lock-service at 3.05s", "lose client-a", "no lose client-b"] {
-        let claim = Claim::parse(line, run.names()).expect("it can be read");
+        let claim = Assertion::parse(line, run.names()).expect("it can be read");
         assert_eq!(claim.test(&run), Ok(()), "{line}");
     }
 }

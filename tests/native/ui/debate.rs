@@ -2,9 +2,9 @@
 //! debate. A design earns its label by surviving attacks.
 
 use crate::support::{released, released_text};
-use lockscope::documents::{self, Shell, Ways};
+use lockscope::documents::{self, RunLinks, Shell};
 use lockscope::judge::IntervalKind;
-use lockscope::lesson::{self, Lesson, Located, Outcome};
+use lockscope::lesson::{self, Lesson, Located, RunOutcome};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
 use lockscope::ui::state::{Action, Place, State};
@@ -19,7 +19,7 @@ fn open() -> State {
     State::open(lesson(), &Place::default()).expect("it runs")
 }
 
-fn outcome(variant: &str) -> Outcome {
+fn outcome(variant: &str) -> RunOutcome {
     lesson().outcome_of(variant).expect("it runs")
 }
 
@@ -100,7 +100,7 @@ fn of_all_combinations_of_defences_the_label_stays_on_those_whose_resource_check
     let mut stayed = 0;
     for number in 0..1_u32 << lesson.defences.len() {
         let design: Vec<bool> = (0..lesson.defences.len()).map(|i| number >> i & 1 == 1).collect();
-        let harms = |attack: &lesson::Line| {
+        let harms = |attack: &lesson::SourceText| {
             lesson.outcome_of_attack(&attack.text, &design).expect("it runs").harmed()
         };
         let stays = !pin.attacks.iter().any(harms);
@@ -208,8 +208,14 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     let other = shown.after(Action::Defend(0));
     assert!(other.trial.is_none());
     let durable = tried(other);
-    let harmed: Vec<bool> =
-        durable.trial.clone().expect("it is pinned").outcomes.iter().map(Outcome::harmed).collect();
+    let harmed: Vec<bool> = durable
+        .trial
+        .clone()
+        .expect("it is pinned")
+        .outcomes
+        .iter()
+        .map(RunOutcome::harmed)
+        .collect();
     assert_eq!(harmed, [true, false, true, true, true, true]);
     assert!(!durable.after(Action::ShowAttack(1)).show.run.judgement.verdict.harmed());
 }
@@ -252,8 +258,8 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
     assert!(row(">Nothing<").contains("falls off"));
     assert!(row(">All but “The resource compares versions”<").contains("falls off"));
     assert!(row(">The resource compares versions<").contains("<strong>stays</strong>"));
-    let table = documents::debate(&lesson, Ways::Page).expect("it has one");
+    let table = documents::debate(&lesson, RunLinks::Page).expect("it has one");
     let table = documents::html(&table);
     assert!(table.contains("data-run=\"asleep\"") && table.contains("data-point=\"5\""), "{table}");
-    assert!(documents::debate(&Lesson { debate: Vec::new(), ..lesson }, Ways::Page).is_none());
+    assert!(documents::debate(&Lesson { debate: Vec::new(), ..lesson }, RunLinks::Page).is_none());
 }
