@@ -18,8 +18,8 @@ use lockscope::run::{Run, ScenarioError, compile, lengthen, parse_edit, shorten}
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
 use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_store::Memory;
-use lockscope::ui::state::saved_work::Kept;
+use lockscope::ui::state::saved_store::SavedStore;
+use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::{Action, State, saved_format};
 
 /// The timeout for one case: a hundred times the duration of the slowest case.
@@ -487,12 +487,13 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
     let state = open().after(Action::Defend(0)).after(Action::Add("at 5s crash client-b".into()));
     let renamed = state.after(Action::Rename(state.branch, "mine é".into()));
     let kept = [open(), renamed.clone(), renamed.after(Action::Undo)].map(|s| s.to_keep(1));
-    let text =
-        |kept: &Kept| saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string();
+    let text = |kept: &SavedWork| {
+        saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string()
+    };
     let samples: Vec<String> = kept.iter().map(text).collect();
     fuzz("files_of_branches", 600, |draws| {
         let (file, browser) = (mutated(draws, &samples), Browser::default());
-        let mut memory = Memory::default();
+        let mut memory = SavedStore::default();
         if draws.up_to(1) == 0 {
             memory.keep(&browser, &lesson.id, &kept[0]);
         }
@@ -500,7 +501,11 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
             Err(why) => assert!(!why.is_empty(), "refused without a word"),
             Ok(_) => {
                 let kept = memory.recall(&browser, &lesson.id);
-                assert_eq!(Memory::default().recall(&browser, &lesson.id), kept, "it reads back");
+                assert_eq!(
+                    SavedStore::default().recall(&browser, &lesson.id),
+                    kept,
+                    "it reads back"
+                );
                 drop(open().recall(kept, &[1]));
             }
         }

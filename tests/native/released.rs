@@ -15,8 +15,8 @@ use lockscope::run::link::{RULES, run_mark};
 use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
 use lockscope::systems::Registry;
 use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_store::{Memory, OLD_KEY};
-use lockscope::ui::state::settings::Settings;
+use lockscope::ui::state::saved_store::{OLD_KEY, SavedStore};
+use lockscope::ui::state::settings::PageSettings;
 use lockscope::ui::state::{State, saved_format};
 use lockscope::ui::strings;
 use serde_json::Value;
@@ -208,7 +208,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
         }
     }
     let file = text("kept/lockscope-branches.json");
-    let (mut memory, browser) = (Memory::default(), Browser::default());
+    let (mut memory, browser) = (SavedStore::default(), Browser::default());
     let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
     assert_eq!(came.iter().map(|came| came.new).sum::<usize>(), 7);
     let all = json(&memory.file(&browser));
@@ -218,7 +218,7 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
         assert_eq!(lost(&in_full(was), &in_full(&all["lessons"][id]), id), Vec::<String>::new());
     }
     let settings = storage["lockscope.settings"].as_str().expect("it is a line");
-    assert_eq!(Settings::parse(settings).line(), settings);
+    assert_eq!(PageSettings::parse(settings).line(), settings);
 }
 
 /// Users may host their own packed lessons next to the page.

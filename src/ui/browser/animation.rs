@@ -11,17 +11,17 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::{NodeRef, UseReducerDispatcher};
 
-use super::scroll::{Sight, Way};
+use super::scroll::{PlayheadMove, Viewport};
 use crate::diagram::{Picture, Shape};
 use crate::narrate;
 use crate::sim::Micros;
 use crate::ui::browser;
 use crate::ui::state::drag::Number;
-use crate::ui::state::shown_run::{Head, Show, Size};
+use crate::ui::state::shown_run::{Playhead, ShownRun, StepSize};
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::Model;
+use crate::ui::view::lesson_page::PageStore;
 use crate::ui::view::side_panels::Feed;
-use crate::ui::view::widgets::Same;
+use crate::ui::view::widgets::Shared;
 
 /// The playhead's normal speed, in pixels per second.
 const PACE: f64 = 72.0;
@@ -50,7 +50,7 @@ pub struct Nodes {
     /// The diagram's scroll container.
     pub scroll: NodeRef,
     /// That container's scroll state.
-    pub sight: Rc<Sight>,
+    pub sight: Rc<Viewport>,
     /// The scrubber.
     pub range: NodeRef,
     /// The clock beside the scrubber.
@@ -61,7 +61,7 @@ pub struct Nodes {
 
 /// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Held {
+pub enum DragTarget {
     /// The playhead.
     Now,
     /// An edge of a pause.
@@ -70,8 +70,8 @@ pub enum Held {
 
 /// A pointer drag in progress.
 #[derive(Clone, Copy)]
-struct Pull {
-    held: Held,
+struct PointerDrag {
+    held: DragTarget,
     /// The target's initial y in the diagram.
     y: i32,
     /// The pointer's initial y and the initial scroll offset.
@@ -87,13 +87,13 @@ struct Pull {
 }
 
 /// A message in flight. Its dot sits where its track crosses the playhead.
-struct Flight {
+struct MovingMessage {
     sent: f64,
     arrives: f64,
     track: Vec<(f64, f64)>,
 }
 
-impl Flight {
+impl MovingMessage {
     fn x(&self, y: f64) -> Option<f64> {
         let pair = self.track.windows(2).find(|p| p[0].1 <= y && y <= p[1].1)?;
         let (from, to) = (pair[0], pair[1]);
@@ -102,8 +102,8 @@ impl Flight {
 }
 
 struct Inner {
-    show: Option<Rc<Show>>,
-    flights: Vec<Flight>,
+    show: Option<Rc<ShownRun>>,
+    flights: Vec<MovingMessage>,
     halts: Vec<u32>,
     event: Option<u32>,
     at: f64,
@@ -115,7 +115,7 @@ struct Inner {
     frame: Option<i32>,
     last: Option<f64>,
     slide: f64,
-    pull: Option<Pull>,
+    pull: Option<PointerDrag>,
 }
 
 /// The animation-frame callback.
@@ -124,7 +124,7 @@ type Tick = Closure<dyn FnMut(f64)>;
 /// The animation loop. Each open lesson has one.
 pub struct Player {
     nodes: Nodes,
-    to: UseReducerDispatcher<Model>,
+    to: UseReducerDispatcher<PageStore>,
     inner: RefCell<Inner>,
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
@@ -134,7 +134,11 @@ pub struct Player {
 
 impl Player {
     /// Creates a paused player.
-    pub fn new(nodes: Nodes, to: UseReducerDispatcher<Model>, state: Same<State>) -> Rc<Player> {
+    pub fn new(
+        nodes: Nodes,
+        to: UseReducerDispatcher<PageStore>,
+        state: Shared<State>,
+    ) -> Rc<Player> {
         let inner = Inner {
             show: None,
             flights: Vec::new(),
@@ -170,7 +174,7 @@ impl Player {
     }
 
     /// Syncs the player with the state. Called after every render.
-    pub fn sync(&self, state: &Same<State>) {
+    pub fn sync(&self, state: &Shared<State>) {
         self.side.put(state);
         let mut inner = self.inner.borrow_mut();
         let is_new = inner.show.as_ref().is_none_or(|s| !Rc::ptr_eq(s, &state.show));
@@ -197,7 +201,8 @@ impl Player {
         let at = Micros(inner.at as u64);
         if is_new || jumped || rested {
             self.draw(&inner);
-            let way = if jumped { Way::jumped(state.elsewhere) } else { Way::Played };
+            let way =
+                if jumped { PlayheadMove::jumped(state.elsewhere) } else { PlayheadMove::Played };
             self.follow(&inner, way);
         }
         if inner.playing || inner.pull.is_some_and(|p| p.due) {
@@ -246,7 +251,7 @@ impl Player {
             glide(&mut inner, passed)
         };
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
-        self.follow(&inner, Way::Played);
+        self.follow(&inner, PlayheadMove::Played);
         self.draw(&inner);
         self.request(&mut inner);
         // Release the borrow: the action triggers a render, which may re-enter this player.
@@ -258,20 +263,20 @@ impl Player {
     }
 
     /// Starts dragging a target at diagram coordinate `y`.
-    pub fn take_hold(&self, held: Held, y: i32, client: i32) {
+    pub fn take_hold(&self, held: DragTarget, y: i32, client: i32) {
         self.moved.set(false);
         let top = self.nodes.scroll.cast::<HtmlElement>().map_or(0, |s| s.scroll_top());
         let y = match held {
             // Use the playhead's drawn position.
-            Held::Now => {
+            DragTarget::Now => {
                 let inner = self.inner.borrow();
                 let show = inner.show.as_ref();
                 show.map_or(0, |s| y_at(&s.picture, inner.at) as i32)
             }
-            Held::Edge(_) => y,
+            DragTarget::Edge(_) => y,
         };
         let from = (client, top);
-        let pull = Pull { held, y, from, client, fine: false, moved: false, due: false };
+        let pull = PointerDrag { held, y, from, client, fine: false, moved: false, due: false };
         self.inner.borrow_mut().pull = Some(pull);
         self.nodes.sight.held.set(true);
     }
@@ -345,11 +350,11 @@ impl Player {
             self.request(inner);
         }
         match (pull.held, &inner.show) {
-            (Held::Now, Some(show)) => {
+            (DragTarget::Now, Some(show)) => {
                 [Some(Action::Seek(Micros(time_at(&show.picture, f64::from(y)) as u64))), None]
             }
-            (Held::Now, None) => [None, None],
-            (Held::Edge(number), _) => {
+            (DragTarget::Now, None) => [None, None],
+            (DragTarget::Edge(number), _) => {
                 [grabs.then_some(Action::Grab(number)), Some(Action::Drag(y, pull.fine))]
             }
         }
@@ -384,7 +389,7 @@ impl Player {
     }
 
     fn draw_dots(&self, inner: &Inner, y: f64) {
-        let under_way = |f: &&Flight| f.sent < inner.at && inner.at < f.arrives;
+        let under_way = |f: &&MovingMessage| f.sent < inner.at && inner.at < f.arrives;
         let mut flying = inner.flights.iter().filter(under_way).filter_map(|f| f.x(y));
         for dot in &self.nodes.dots {
             let Some(dot) = dot.cast::<Element>() else { continue };
@@ -399,7 +404,7 @@ impl Player {
     }
 
     /// Scrolls the diagram's container to keep the playhead visible.
-    fn follow(&self, inner: &Inner, way: Way) {
+    fn follow(&self, inner: &Inner, way: PlayheadMove) {
         let (Some(show), sight) = (&inner.show, &self.nodes.sight) else { return };
         let wanted = sight.follow(&show.picture, inner.at, inner.scale, way);
         let Some(wanted) = wanted.filter(|top| *top != sight.top.get()) else { return };
@@ -455,8 +460,8 @@ fn slide(inner: &mut Inner, passed: f64) -> Option<Action> {
         return None;
     }
     inner.slide = 0.0;
-    let head = Head { event: inner.event, at: Micros(inner.at as u64) };
-    let next = show.stepped(head, Size::Event, true).event?;
+    let head = Playhead { event: inner.event, at: Micros(inner.at as u64) };
+    let next = show.stepped(head, StepSize::Event, true).event?;
     let halt = inner.halts.iter().find(|h| Some(**h) > inner.event && **h <= next).copied();
     let event = halt.unwrap_or(next);
     inner.event = Some(event);
@@ -464,9 +469,9 @@ fn slide(inner: &mut Inner, passed: f64) -> Option<Action> {
     Some(if halt.is_some() { Action::Arrived(event) } else { Action::Reached(event) })
 }
 
-fn flights(picture: &Picture) -> Vec<Flight> {
+fn flights(picture: &Picture) -> Vec<MovingMessage> {
     let flight = |shape: &Shape| match shape {
-        Shape::Message { track, sent, arrives: Some(arrives), .. } => Some(Flight {
+        Shape::Message { track, sent, arrives: Some(arrives), .. } => Some(MovingMessage {
             sent: sent.0 as f64,
             arrives: arrives.0 as f64,
             track: track.iter().map(|p| (f64::from(p.x), f64::from(p.y))).collect(),

@@ -12,20 +12,20 @@ use yew::virtual_dom::{Key, VChild};
 use yew::{Html, Properties, component};
 
 /// A type-erased component with its properties.
-trait Piece {
+trait AnyComponent {
     fn draw(&self, context: &mut HookContext) -> HtmlResult;
-    fn same(&self, other: &dyn Piece) -> bool;
+    fn same(&self, other: &dyn AnyComponent) -> bool;
     fn props(&self) -> &dyn Any;
 }
 
 struct Of<T: FunctionProvider>(T::Properties);
 
-impl<T: FunctionProvider + 'static> Piece for Of<T> {
+impl<T: FunctionProvider + 'static> AnyComponent for Of<T> {
     fn draw(&self, context: &mut HookContext) -> HtmlResult {
         T::run(context, &self.0)
     }
 
-    fn same(&self, other: &dyn Piece) -> bool {
+    fn same(&self, other: &dyn AnyComponent) -> bool {
         other.props().downcast_ref::<T::Properties>() == Some(&self.0)
     }
 
@@ -36,7 +36,7 @@ impl<T: FunctionProvider + 'static> Piece for Of<T> {
 
 #[derive(Properties)]
 struct Props {
-    piece: Rc<dyn Piece>,
+    piece: Rc<dyn AnyComponent>,
 }
 
 impl PartialEq for Props {
@@ -46,7 +46,7 @@ impl PartialEq for Props {
 }
 
 /// Runs the wrapped component's hooks as hooks of the carrier component.
-struct Draw(Rc<dyn Piece>);
+struct Draw(Rc<dyn AnyComponent>);
 
 impl Hook for Draw {
     type Output = HtmlResult;
@@ -56,7 +56,7 @@ impl Hook for Draw {
     }
 }
 
-fn use_piece(piece: &Rc<dyn Piece>) -> Draw {
+fn use_piece(piece: &Rc<dyn AnyComponent>) -> Draw {
     Draw(piece.clone())
 }
 
@@ -69,6 +69,6 @@ fn Carrier(props: &Props) -> HtmlResult {
 /// from other components that can take its position. Yew treats two components with the same key as
 /// one.
 pub fn part<T: FunctionProvider + 'static>(key: impl Into<Key>, props: T::Properties) -> Html {
-    let piece: Rc<dyn Piece> = Rc::new(Of::<T>(props));
+    let piece: Rc<dyn AnyComponent> = Rc::new(Of::<T>(props));
     VChild::<Carrier>::new(Props { piece }, Some(key.into())).into()
 }

@@ -17,9 +17,9 @@ use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, Listener, VList, VN
 use yew::{AttrValue, Html, NodeRef};
 
 /// An element that is being built.
-pub struct Tag(Box<Draft>);
+pub struct Tag(Box<TagDraft>);
 
-struct Draft {
+struct TagDraft {
     tag: VTag,
     /// The number of attribute values set so far.
     set: usize,
@@ -32,11 +32,11 @@ pub fn tag(name: &'static str, attributes: &'static [&'static str]) -> Tag {
     let mut tag = VTag::new(name);
     let values = vec![None; attributes.len()].into_boxed_slice();
     tag.set_attributes(Attributes::Dynamic { keys: attributes, values });
-    Tag(Box::new(Draft { tag, set: 0 }))
+    Tag(Box::new(TagDraft { tag, set: 0 }))
 }
 
 /// An attribute value. An attribute without a value is omitted.
-pub trait Value {
+pub trait AttributeValue {
     /// Converts to Yew's attribute value.
     fn value(self) -> Option<AttrValue>;
 
@@ -49,7 +49,7 @@ pub trait Value {
     }
 }
 
-impl Value for &'static str {
+impl AttributeValue for &'static str {
     fn value(self) -> Option<AttrValue> {
         Some(AttrValue::Static(self))
     }
@@ -60,7 +60,7 @@ impl Value for &'static str {
     }
 }
 
-impl Value for String {
+impl AttributeValue for String {
     fn value(self) -> Option<AttrValue> {
         Some(self.into())
     }
@@ -72,20 +72,20 @@ impl Value for String {
 }
 
 /// A boolean attribute: present or absent.
-impl Value for bool {
+impl AttributeValue for bool {
     fn value(self) -> Option<AttrValue> {
         self.then_some(AttrValue::Static(""))
     }
 }
 
-impl<V: Value> Value for Option<V> {
+impl<V: AttributeValue> AttributeValue for Option<V> {
     fn value(self) -> Option<AttrValue> {
         self.and_then(V::value)
     }
 }
 
 /// A value that can be an element's child.
-pub trait Content: Sized {
+pub trait Child: Sized {
     /// Converts to a node.
     fn html(self) -> Html;
 
@@ -95,13 +95,13 @@ pub trait Content: Sized {
     }
 }
 
-impl Content for VNode {
+impl Child for VNode {
     fn html(self) -> Html {
         self
     }
 }
 
-impl Content for Tag {
+impl Child for Tag {
     #[inline(never)]
     fn html(self) -> Html {
         self.0.tag.into()
@@ -113,7 +113,7 @@ impl Content for Tag {
     }
 }
 
-impl Content for &str {
+impl Child for &str {
     #[inline(never)]
     fn html(self) -> Html {
         self.to_string().html()
@@ -125,7 +125,7 @@ impl Content for &str {
     }
 }
 
-impl Content for String {
+impl Child for String {
     #[inline(never)]
     fn html(self) -> Html {
         VText::new(crate::narrate::isolated(&self)).into()
@@ -137,7 +137,7 @@ impl Content for String {
     }
 }
 
-impl Content for &String {
+impl Child for &String {
     fn html(self) -> Html {
         self.clone().html()
     }
@@ -149,7 +149,7 @@ impl Content for &String {
 }
 
 /// `None` renders nothing.
-impl<C: Content> Content for Option<C> {
+impl<C: Child> Child for Option<C> {
     fn html(self) -> Html {
         self.map_or_else(Html::default, C::html)
     }
@@ -162,7 +162,7 @@ impl<C: Content> Content for Option<C> {
     }
 }
 
-impl Content for usize {
+impl Child for usize {
     fn html(self) -> Html {
         self.to_string().html()
     }
@@ -170,7 +170,7 @@ impl Content for usize {
 
 impl Tag {
     /// Sets the next attribute.
-    pub fn set(self, value: impl Value) -> Tag {
+    pub fn set(self, value: impl AttributeValue) -> Tag {
         value.put(self)
     }
 
@@ -187,7 +187,7 @@ impl Tag {
     }
 
     /// Sets a field's value.
-    pub fn value(self, value: impl Value) -> Tag {
+    pub fn value(self, value: impl AttributeValue) -> Tag {
         self.holding(value.value())
     }
 
@@ -230,7 +230,7 @@ impl Tag {
     }
 
     /// Appends a child.
-    pub fn put(self, content: impl Content) -> Tag {
+    pub fn put(self, content: impl Child) -> Tag {
         content.put(self)
     }
 
@@ -251,7 +251,7 @@ pub struct Nothing;
 
 impl Nothing {
     /// Adds the first node.
-    pub fn put(self, content: impl Content) -> One {
+    pub fn put(self, content: impl Child) -> One {
         One(content.html())
     }
 }
@@ -261,7 +261,7 @@ pub struct One(Html);
 
 impl One {
     /// Adds a second node.
-    pub fn put(self, content: impl Content) -> Many {
+    pub fn put(self, content: impl Child) -> Many {
         many().put(self.0).put(content)
     }
 }
@@ -276,7 +276,7 @@ pub fn many() -> Many {
 
 impl Many {
     /// Appends a node.
-    pub fn put(self, content: impl Content) -> Many {
+    pub fn put(self, content: impl Child) -> Many {
         self.child(content.html())
     }
 
@@ -292,13 +292,13 @@ impl Many {
     }
 }
 
-impl Content for One {
+impl Child for One {
     fn html(self) -> Html {
         self.0
     }
 }
 
-impl Content for Many {
+impl Child for Many {
     #[inline(never)]
     fn html(self) -> Html {
         VList::with_children(self.0, None).into()
@@ -341,7 +341,7 @@ pub const fn same(a: &str, b: &str) -> bool {
 /// parents.
 macro_rules! html {
     // `@in built [stack]`: between the tags of the current element.
-    (@in $it:tt []) => { $crate::ui::browser::html::Content::html($it) };
+    (@in $it:tt []) => { $crate::ui::browser::html::Child::html($it) };
     (@in $it:tt [[$name:ident] $up:tt $($stack:tt)*] </ $close:ident> $($rest:tt)*) => {
         $crate::ui::browser::html::html!(@in ({
             const { assert!($crate::ui::browser::html::same(stringify!($name), stringify!($close)), "closed by another name") };
@@ -477,7 +477,7 @@ macro_rules! html {
         $crate::ui::browser::html::html!(@in ($crate::ui::browser::html::Nothing) [] { $($one)* } $($rest)*)
     };
     (if $($rest:tt)*) => { $crate::ui::browser::html::html!(@in ($crate::ui::browser::html::Nothing) [] if $($rest)*) };
-    ($one:expr) => { $crate::ui::browser::html::Content::html($one) };
+    ($one:expr) => { $crate::ui::browser::html::Child::html($one) };
 }
 
 pub(crate) use html;

@@ -8,32 +8,32 @@ use web_sys::Element;
 use yew::{NodeRef, UseReducerDispatcher};
 
 use crate::ui::browser;
-use crate::ui::state::announcer::{Saying, Voice};
+use crate::ui::state::announcer::{Announcer, DueAnnouncement};
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::Model;
-use crate::ui::view::widgets::Same;
+use crate::ui::view::lesson_page::PageStore;
+use crate::ui::view::widgets::Shared;
 
 /// How long a notice is shown, in milliseconds.
 const NOTICE: u32 = 4000;
 
 /// Announces the state's messages to a screen reader.
-pub struct Speaker {
+pub struct LiveRegion {
     region: NodeRef,
-    voice: RefCell<Voice>,
+    voice: RefCell<Announcer>,
     timer: RefCell<Option<Timeout>>,
     notice: RefCell<Option<Timeout>>,
-    heard: RefCell<(u32, Option<Same<State>>)>,
+    heard: RefCell<(u32, Option<Shared<State>>)>,
 }
 
-impl Speaker {
+impl LiveRegion {
     /// A speaker that writes into this node.
-    pub fn new(region: NodeRef) -> Rc<Speaker> {
+    pub fn new(region: NodeRef) -> Rc<LiveRegion> {
         let (voice, timer, notice) = Default::default();
-        Rc::new(Speaker { region, voice, timer, notice, heard: Default::default() })
+        Rc::new(LiveRegion { region, voice, timer, notice, heard: Default::default() })
     }
 
     /// Queues the state's new announcement, if any. Called after every render.
-    pub fn hear(self: &Rc<Self>, state: &Same<State>, to: &UseReducerDispatcher<Model>) {
+    pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) {
         let (number, wish) = &state.spoken;
         let before = self.heard.replace((*number, Some(state.clone()))).0;
         if before == *number {
@@ -54,12 +54,12 @@ impl Speaker {
         let now = browser::now();
         let said = self.voice.borrow_mut().due(now);
         let words = said.and_then(|saying| match (saying, &self.heard.borrow().1) {
-            (Saying::Words(words), _) => Some(words),
-            (Saying::Summary, Some(s)) => Some(match s.look.eyes {
+            (DueAnnouncement::Words(words), _) => Some(words),
+            (DueAnnouncement::Summary, Some(s)) => Some(match s.look.eyes {
                 Some(_) => crate::ui::view::selection::eyes_stand(s),
                 None => s.show.summary(s.head).to_string(),
             }),
-            (Saying::Summary, None) => None,
+            (DueAnnouncement::Summary, None) => None,
         });
         if let (Some(words), Some(region)) = (words, self.region.cast::<Element>()) {
             region.set_text_content(Some(&words));

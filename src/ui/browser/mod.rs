@@ -24,7 +24,7 @@ use web_sys::{
 };
 use yew::{Callback, NodeRef, hook, use_effect_with, use_mut_ref, use_state_eq};
 
-use super::state::settings::{Motion, Settings, Words};
+use super::state::settings::{Motion, NamedValues, PageSettings};
 
 /// The window, or `None` outside a page.
 pub fn window() -> Option<Window> {
@@ -177,27 +177,28 @@ const SETTINGS_KEY: &str = "lockscope.settings";
 
 thread_local! {
     /// The active settings. The stored copy serves only later visits.
-    static SETTINGS: Cell<Settings> = Cell::new(Settings::default());
+    static SETTINGS: Cell<PageSettings> = Cell::new(PageSettings::default());
     /// Whether browser storage is unavailable.
     static FORGETFUL: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The current settings.
-pub fn settings() -> Settings {
+pub fn settings() -> PageSettings {
     SETTINGS.get()
 }
 
 /// Loads the stored settings. A theme in the URL takes precedence but is not stored.
 pub fn load_settings() {
-    let kept = stored(SETTINGS_KEY).map_or_else(Settings::default, |line| Settings::parse(&line));
+    let kept =
+        stored(SETTINGS_KEY).map_or_else(PageSettings::default, |line| PageSettings::parse(&line));
     SETTINGS.set(kept);
-    let asked = asked("theme").and_then(|word| Words::of(&word));
+    let asked = asked("theme").and_then(|word| NamedValues::of(&word));
     mark("data-theme", asked.unwrap_or(kept.theme).word());
     mark("data-motion", kept.motion.word());
 }
 
 /// Applies new settings, and stores them if the browser allows it.
-pub fn change_settings(settings: Settings) {
+pub fn change_settings(settings: PageSettings) {
     let before = SETTINGS.replace(settings);
     if before.theme != settings.theme {
         mark("data-theme", settings.theme.word());

@@ -10,7 +10,7 @@ use crate::diagram::Picture;
 /// Cached measurements of the diagram's viewport, in screen pixels. Querying the browser would
 /// force a layout.
 #[derive(PartialEq, Default)]
-pub struct Sight {
+pub struct Viewport {
     /// The scroll offset.
     pub top: Cell<i32>,
     /// The viewport's height, or 0 until measured.
@@ -21,7 +21,7 @@ pub struct Sight {
 
 /// The way the playhead reached its position.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Way {
+pub enum PlayheadMove {
     /// By playing.
     Played,
     /// By a jump within the diagram.
@@ -30,10 +30,10 @@ pub enum Way {
     Elsewhere,
 }
 
-impl Way {
+impl PlayheadMove {
     /// The variant for a jump.
-    pub const fn jumped(elsewhere: bool) -> Way {
-        if elsewhere { Way::Elsewhere } else { Way::Jumped }
+    pub const fn jumped(elsewhere: bool) -> PlayheadMove {
+        if elsewhere { PlayheadMove::Elsewhere } else { PlayheadMove::Jumped }
     }
 }
 
@@ -45,7 +45,7 @@ const LOW: f64 = 520.0;
 /// The assumed viewport height until measured.
 pub const FIRST_HEIGHT: i32 = 800;
 
-impl Sight {
+impl Viewport {
     /// Reads the measurements from the DOM.
     pub fn measure(&self, element: &Element) {
         self.top.set(element.scroll_top());
@@ -61,12 +61,12 @@ impl Sight {
     }
 
     /// The scroll offset that brings this time well into view, or `None` if no scrolling is needed.
-    pub fn follow(&self, picture: &Picture, at: f64, scale: f64, way: Way) -> Option<i32> {
+    pub fn follow(&self, picture: &Picture, at: f64, scale: f64, way: PlayheadMove) -> Option<i32> {
         // Never scroll the diagram away during a drag.
         if self.held.get() {
             return None;
         }
-        let jumped = way != Way::Played;
+        let jumped = way != PlayheadMove::Played;
         let height = f64::from(self.height()) / scale;
         let y = y_at(picture, at);
         let top = f64::from(self.top.get()) / scale;
@@ -83,7 +83,7 @@ impl Sight {
         };
         // Place the playhead low to show the preceding events. This applies in presenter mode and
         // to a newly shown diagram.
-        let anew = jumped && (scale > 1.0 || way == Way::Elsewhere);
+        let anew = jumped && (scale > 1.0 || way == PlayheadMove::Elsewhere);
         let wanted = if anew {
             y - height * after_jump
         } else if y > top + height * lowest {

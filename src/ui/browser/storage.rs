@@ -10,10 +10,10 @@ use web_sys::{HtmlInputElement, Storage};
 use yew::{UseReducerDispatcher, hook, use_effect_with};
 
 use super::{Listener, window};
-use crate::ui::state::saved_store::{KEY, Keeping, Memory, OLD_KEY, Shelf};
+use crate::ui::state::saved_store::{KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage};
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::Model;
-use crate::ui::view::widgets::Same;
+use crate::ui::view::lesson_page::PageStore;
+use crate::ui::view::widgets::Shared;
 use crate::ui::{browser, strings};
 
 /// The delay before saving a change, in milliseconds.
@@ -21,21 +21,21 @@ const WAITS: u32 = 150;
 /// The session storage key for the tab's id.
 const TAB_KEY: &str = "lockscope.tab";
 
-type To = UseReducerDispatcher<Model>;
+type To = UseReducerDispatcher<PageStore>;
 
 thread_local! {
     /// The in-memory copy of the learner's work.
-    static MEMORY: RefCell<Memory> = RefCell::default();
+    static MEMORY: RefCell<SavedStore> = RefCell::default();
     /// This tab's id, and its id before the last reload.
     static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
     /// The pending write.
-    static NEXT: RefCell<Option<(Timeout, Same<State>, To)>> = const { RefCell::new(None) };
+    static NEXT: RefCell<Option<(Timeout, Shared<State>, To)>> = const { RefCell::new(None) };
 }
 
 /// Local storage. Blocked storage reads as empty and refuses writes.
-struct Local(Option<Storage>);
+struct LocalStorage(Option<Storage>);
 
-impl Shelf for Local {
+impl TextStorage for LocalStorage {
     fn names(&self) -> Vec<String> {
         let Some(storage) = &self.0 else { return Vec::new() };
         let count = storage.length().unwrap_or(0);
@@ -57,8 +57,8 @@ impl Shelf for Local {
     }
 }
 
-fn with_memory<T>(call: impl FnOnce(&mut Memory, &Local) -> T) -> T {
-    let local = Local(window().and_then(|w| w.local_storage().ok().flatten()));
+fn with_memory<T>(call: impl FnOnce(&mut SavedStore, &LocalStorage) -> T) -> T {
+    let local = LocalStorage(window().and_then(|w| w.local_storage().ok().flatten()));
     MEMORY.with_borrow_mut(|memory| call(memory, &local))
 }
 
@@ -66,10 +66,10 @@ fn with_memory<T>(call: impl FnOnce(&mut Memory, &Local) -> T) -> T {
 /// help.
 pub fn keeping() -> Option<(String, bool)> {
     with_memory(|memory, local| match &memory.keeping {
-        Keeping::All => None,
-        Keeping::NoMore if local.0.is_none() => Some((strings::KEEPS_NOTHING.into(), false)),
-        Keeping::NoMore => Some((strings::KEEPS_NO_MORE.into(), false)),
-        Keeping::Foreign(why) => Some((strings::keeps_foreign(why), true)),
+        StorageStatus::All => None,
+        StorageStatus::NoMore if local.0.is_none() => Some((strings::KEEPS_NOTHING.into(), false)),
+        StorageStatus::NoMore => Some((strings::KEEPS_NO_MORE.into(), false)),
+        StorageStatus::Foreign(why) => Some((strings::keeps_foreign(why), true)),
     })
 }
 
@@ -115,7 +115,7 @@ fn flush() {
 
 /// Saves changes, and merges changes from other tabs.
 #[hook]
-pub fn use_store(state: &Same<State>, to: &To) {
+pub fn use_store(state: &Shared<State>, to: &To) {
     let (now, sender) = (state.clone(), to.clone());
     let due = (!state.playing && state.hold.is_none()).then_some(state.keeps);
     use_effect_with(due, move |due| {
@@ -159,7 +159,7 @@ pub fn save_file(state: &State) -> bool {
 /// Imports the file chosen in this field and reports the result.
 pub fn load_file(
     field: &HtmlInputElement,
-    state: Same<State>,
+    state: Shared<State>,
     to: To,
     tell: impl Fn(String) + 'static,
 ) {

@@ -15,13 +15,13 @@ use crate::diagram::{Element, Mark, Picture};
 use crate::sim::Micros;
 use crate::ui::browser;
 use crate::ui::view::diagram::group;
-use crate::ui::view::widgets::Same;
+use crate::ui::view::widgets::Shared;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
-    pub picture: Same<Picture>,
+    pub picture: Shared<Picture>,
     /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
     pub grows: bool,
     /// The playhead's time, or `None` before the first event. Growing marks are always drawn, and
@@ -59,16 +59,16 @@ pub fn Layer(props: &Props) -> Html {
 /// The current contents of a layer.
 #[derive(Default)]
 struct Drawn {
-    picture: Option<Same<Picture>>,
-    marks: Vec<Shown>,
+    picture: Option<Shared<Picture>>,
+    marks: Vec<DrawnMark>,
 }
 
 /// A mark that is drawn.
-struct Shown {
+struct DrawnMark {
     /// The mark's index in the picture.
     index: usize,
     lit: bool,
-    node: Node,
+    node: DrawnNode,
 }
 
 impl Drawn {
@@ -79,17 +79,17 @@ impl Drawn {
         let same = before.as_ref() == Some(picture);
         let wanted: Vec<_> =
             picture.marks.iter().enumerate().filter(|(_, mark)| props.holds(mark)).collect();
-        let stays = |shown: &Shown| wanted.binary_search_by_key(&shown.index, |w| w.0).is_ok();
+        let stays = |shown: &DrawnMark| wanted.binary_search_by_key(&shown.index, |w| w.0).is_ok();
         let (kept, mut spare): (Vec<_>, Vec<_>) =
             take(&mut self.marks).into_iter().partition(stays);
         let (mut kept, mut moved) = (kept.into_iter().peekable(), false);
         for (index, mark) in wanted {
             let lit = props.lit.contains(&mark.event.0);
-            let like = |s: &Shown| {
+            let like = |s: &DrawnMark| {
                 was(s.index).is_some_and(|w| discriminant(&w.shape) == discriminant(&mark.shape))
             };
             let found = kept.next_if(|s| s.index == index);
-            let as_it_was = |s: &Shown| s.lit == lit && (same || was(index) == Some(mark));
+            let as_it_was = |s: &DrawnMark| s.lit == lit && (same || was(index) == Some(mark));
             if found.as_ref().is_some_and(as_it_was) {
                 self.marks.extend(found);
                 continue;
@@ -102,9 +102,9 @@ impl Drawn {
                     shown.node.turn_into(element, document);
                     Some(shown.node)
                 }
-                None => Node::new(element, document),
+                None => DrawnNode::new(element, document),
             };
-            self.marks.extend(node.map(|node| Shown { index, lit, node }));
+            self.marks.extend(node.map(|node| DrawnMark { index, lit, node }));
         }
         spare.iter().for_each(|gone| gone.node.real.remove());
         if moved {
@@ -126,16 +126,16 @@ impl Drawn {
 }
 
 /// A picture element and its DOM node.
-struct Node {
+struct DrawnNode {
     element: Element,
     real: web_sys::Element,
-    children: Vec<Node>,
+    children: Vec<DrawnNode>,
 }
 
-impl Node {
-    fn new(element: Element, document: &Document) -> Option<Node> {
+impl DrawnNode {
+    fn new(element: Element, document: &Document) -> Option<DrawnNode> {
         let real = document.create_element_ns(Some(SVG), element.tag).ok()?;
-        let mut node = Node { element: Element::new(element.tag), real, children: Vec::new() };
+        let mut node = DrawnNode { element: Element::new(element.tag), real, children: Vec::new() };
         node.turn_into(element, document);
         Some(node)
     }
@@ -162,7 +162,7 @@ impl Node {
                     Some(node)
                 }
                 other => {
-                    let node = Node::new(child, document);
+                    let node = DrawnNode::new(child, document);
                     if let Some(node) = &node {
                         let _ = self
                             .real

@@ -1,7 +1,7 @@
 //! Routing: parses and builds the URL fragment that identifies a page, run and position.
 
 use super::selection::{AS, View};
-use super::{Place, State, own_edits};
+use super::{Destination, State, own_edits};
 use crate::lesson::Level;
 use crate::run::link::decode;
 use crate::run::{Link, node_ids};
@@ -17,7 +17,7 @@ pub enum Route {
         /// The lesson's id.
         id: String,
         /// The destination within the lesson.
-        place: Place,
+        place: Destination,
     },
     /// An unrecognised fragment.
     Unknown(String),
@@ -47,7 +47,7 @@ impl Route {
         if let (Some(word), None) = (word, level) {
             unread.push(format!("level={word}"));
         }
-        let place = Place {
+        let place = Destination {
             variant: link.variant,
             edits: link.edits,
             short: reading.short,
@@ -96,7 +96,7 @@ pub(crate) fn nodes(lesson: &crate::lesson::Lesson, variant: usize) -> Vec<Strin
 
 #[cfg(test)]
 mod tests {
-    use super::{Level, Place, Route};
+    use super::{Destination, Level, Route};
 
     #[test]
     fn addresses_lead_somewhere_or_say_that_they_do_not() {
@@ -105,14 +105,14 @@ mod tests {
         let lesson = |id: &str, place| Route::Lesson { id: id.into(), place };
         let edits = vec!["set x y".into(), "drop a>b#1".into()];
         let (variant, level) = (Some("c".into()), Some(Level::Help));
-        let all = Place {
+        let all = Destination {
             variant,
             edits: Some(edits),
             event: Some(7),
             present: true,
             level,
             unread: vec!["new=1".into()],
-            ..Place::default()
+            ..Destination::default()
         };
         let address =
             "#/lesson/a-b?run=c&edits=set+x+y;drop+a%3Eb%231&level=help&event=7&new=1&present=1";

@@ -2,7 +2,7 @@
 //!
 //! The queue reads no clock. Callers pass the time in milliseconds.
 
-use super::settings::Telling;
+use super::settings::Verbosity;
 
 /// The minimum interval between announcements during playback.
 pub const PACE: u64 = 1500;
@@ -11,7 +11,7 @@ pub const STILL: u64 = 500;
 
 /// A request for an announcement.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Wish {
+pub enum Announcement {
     /// The learner went to an event.
     Step {
         /// The event's sentence.
@@ -34,7 +34,7 @@ pub enum Wish {
 
 /// An announcement that is due.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Saying {
+pub enum DueAnnouncement {
     /// A fixed text.
     Words(String),
     /// A summary of the situation, generated at announcement time.
@@ -43,7 +43,7 @@ pub enum Saying {
 
 /// The announcement queue.
 #[derive(Clone, Default, Debug)]
-pub struct Voice {
+pub struct Announcer {
     /// The text to announce immediately.
     now: Option<String>,
     waiting: Vec<(&'static str, String)>,
@@ -51,42 +51,44 @@ pub struct Voice {
     last: Option<u64>,
 }
 
-impl Voice {
+impl Announcer {
     /// Queues a request.
-    pub fn wish(&mut self, now: u64, telling: Telling, wish: Wish) {
+    pub fn wish(&mut self, now: u64, telling: Verbosity, wish: Announcement) {
         // Pending announcements describe a position that the learner has left.
-        if !matches!(wish, Wish::Passed { .. }) {
+        if !matches!(wish, Announcement::Passed { .. }) {
             self.waiting.clear();
             self.still = None;
             self.now = None;
         }
         match wish {
-            _ if telling == Telling::Off => {}
-            Wish::Step { decision: false, .. } if telling == Telling::Decisions => {}
-            Wish::Step { words, .. } | Wish::Done(words) => self.now = Some(words),
-            Wish::Moving => self.still = Some(now + STILL),
-            Wish::Passed { kind, words } => match self.waiting.iter_mut().find(|w| w.0 == kind) {
-                Some(waits) => waits.1 = words,
-                None => self.waiting.push((kind, words)),
-            },
+            _ if telling == Verbosity::Off => {}
+            Announcement::Step { decision: false, .. } if telling == Verbosity::Decisions => {}
+            Announcement::Step { words, .. } | Announcement::Done(words) => self.now = Some(words),
+            Announcement::Moving => self.still = Some(now + STILL),
+            Announcement::Passed { kind, words } => {
+                match self.waiting.iter_mut().find(|w| w.0 == kind) {
+                    Some(waits) => waits.1 = words,
+                    None => self.waiting.push((kind, words)),
+                }
+            }
         }
     }
 
     /// Takes the next due announcement. Call until it returns `None`.
-    pub fn due(&mut self, now: u64) -> Option<Saying> {
+    pub fn due(&mut self, now: u64) -> Option<DueAnnouncement> {
         if let Some(words) = self.now.take() {
             self.last = Some(now);
-            return Some(Saying::Words(words));
+            return Some(DueAnnouncement::Words(words));
         }
         if self.still.is_some_and(|at| at <= now) {
             (self.still, self.last) = (None, Some(now));
-            return Some(Saying::Summary);
+            return Some(DueAnnouncement::Summary);
         }
         if self.waiting.is_empty() || self.free() > now {
             return None;
         }
         self.last = Some(now);
-        Some(Saying::Words(self.waiting.remove(0).1))
+        Some(DueAnnouncement::Words(self.waiting.remove(0).1))
     }
 
     /// The time when the next announcement is due.
@@ -102,27 +104,27 @@ impl Voice {
 
 #[cfg(test)]
 mod tests {
-    use super::{Saying, Voice, Wish};
-    use crate::ui::state::settings::Telling;
+    use super::{Announcement, Announcer, DueAnnouncement};
+    use crate::ui::state::settings::Verbosity;
 
-    fn passed(kind: &'static str, words: &str) -> Wish {
-        Wish::Passed { kind, words: words.into() }
+    fn passed(kind: &'static str, words: &str) -> Announcement {
+        Announcement::Passed { kind, words: words.into() }
     }
 
-    fn step(words: &str, decision: bool) -> Wish {
-        Wish::Step { words: words.into(), decision }
+    fn step(words: &str, decision: bool) -> Announcement {
+        Announcement::Step { words: words.into(), decision }
     }
 
     /// Replays timed requests and returns timed announcements. Polls only as often as the page
     /// does.
-    fn told(telling: Telling, script: &[(u64, Wish)]) -> Vec<String> {
-        let mut voice = Voice::default();
+    fn told(telling: Verbosity, script: &[(u64, Announcement)]) -> Vec<String> {
+        let mut voice = Announcer::default();
         let mut said = Vec::new();
-        let mut turn = |voice: &mut Voice, at: u64| {
+        let mut turn = |voice: &mut Announcer, at: u64| {
             while let Some(saying) = voice.due(at) {
                 said.push(match saying {
-                    Saying::Words(words) => format!("{at} {words}"),
-                    Saying::Summary => format!("{at} (summary)"),
+                    DueAnnouncement::Words(words) => format!("{at} {words}"),
+                    DueAnnouncement::Summary => format!("{at} (summary)"),
                 });
             }
         };
@@ -142,7 +144,7 @@ mod tests {
     #[test]
     fn a_step_is_told_once_and_at_once() {
         let script = [(0, step("a", false)), (10, step("b", true)), (20, step("b", true))];
-        assert_eq!(told(Telling::Events, &script), ["0 a", "10 b", "20 b"]);
+        assert_eq!(told(Verbosity::Events, &script), ["0 a", "10 b", "20 b"]);
     }
 
     #[test]
@@ -155,7 +157,7 @@ mod tests {
             (900, passed("grant", "grant 43")),
             (4000, passed("accept", "second write")),
         ];
-        let said = told(Telling::Events, &script);
+        let said = told(Verbosity::Events, &script);
         assert_eq!(
             said,
             ["100 grant 41", "1600 41 expires", "3100 grant 43", "4600 second write"],
@@ -170,15 +172,16 @@ mod tests {
             (100, passed("expire", "41 expires")),
             (200, step("back", false)),
         ];
-        assert_eq!(told(Telling::Events, &script), ["0 grant 41", "200 back"]);
+        assert_eq!(told(Verbosity::Events, &script), ["0 grant 41", "200 back"]);
     }
 
     #[test]
     fn moving_is_silent_until_it_has_been_still_for_half_a_second() {
-        let script = [(0, Wish::Moving), (300, Wish::Moving), (700, Wish::Moving)];
-        assert_eq!(told(Telling::Events, &script), ["1200 (summary)"]);
-        let script = [(0, Wish::Moving), (300, step("there", false))];
-        assert_eq!(told(Telling::Events, &script), ["300 there"]);
+        let script =
+            [(0, Announcement::Moving), (300, Announcement::Moving), (700, Announcement::Moving)];
+        assert_eq!(told(Verbosity::Events, &script), ["1200 (summary)"]);
+        let script = [(0, Announcement::Moving), (300, step("there", false))];
+        assert_eq!(told(Verbosity::Events, &script), ["300 there"]);
     }
 
     #[test]
@@ -186,11 +189,14 @@ mod tests {
         let script = [
             (0, step("small", false)),
             (10, step("large", true)),
-            (20, Wish::Done("paused".into())),
-            (5000, Wish::Moving),
+            (20, Announcement::Done("paused".into())),
+            (5000, Announcement::Moving),
         ];
-        assert!(told(Telling::Off, &script).is_empty());
-        assert_eq!(told(Telling::Decisions, &script), ["10 large", "20 paused", "5500 (summary)"]);
-        assert_eq!(told(Telling::Events, &script).len(), 4);
+        assert!(told(Verbosity::Off, &script).is_empty());
+        assert_eq!(
+            told(Verbosity::Decisions, &script),
+            ["10 large", "20 paused", "5500 (summary)"]
+        );
+        assert_eq!(told(Verbosity::Events, &script).len(), 4);
     }
 }

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::history::Snapshot;
 use super::open::own_edits;
-use super::saved_work::{Answer, Kept, Solved, Undo};
-use super::shown_run::{Head, simulated};
-use super::tasks::Said;
+use super::saved_work::{SavedAnswer, SavedWork, Solved, Undo};
+use super::shown_run::{Playhead, simulated};
+use super::tasks::CommittedAnswer;
 use super::{Action, State};
 use crate::lesson::{Card, Class, Lesson};
 use crate::narrate::{self, Tone};
@@ -95,7 +95,7 @@ impl State {
         }
     }
 
-    fn keep_mut(&mut self) -> &mut Kept {
+    fn keep_mut(&mut self) -> &mut SavedWork {
         Rc::make_mut(&mut self.kept)
     }
 
@@ -165,7 +165,7 @@ impl State {
                 let kept = self.keep_mut();
                 let changed = kept.tick();
                 kept.answers.retain(|a| a.id != answer.id);
-                kept.answers.push(Answer { changed, ..answer });
+                kept.answers.push(SavedAnswer { changed, ..answer });
             }
         }
         let levels = self.lesson.tasks.iter().map(|t| t.level).zip(self.solved.clone());
@@ -180,8 +180,8 @@ impl State {
     }
 
     /// The learner's answers to all predictions and cards.
-    fn answers(&self) -> Vec<Answer> {
-        let predictions = self.lesson.predictions.iter().enumerate().map(|(i, p)| Answer {
+    fn answers(&self) -> Vec<SavedAnswer> {
+        let predictions = self.lesson.predictions.iter().enumerate().map(|(i, p)| SavedAnswer {
             id: p.id.clone(),
             said: self.said.get(i).cloned().flatten(),
             looked: self.looked.get(i).copied().flatten(),
@@ -190,15 +190,15 @@ impl State {
         let cards = self.lesson.cards.iter().enumerate().map(|(i, card)| {
             let tray = self.cards.said.get(i).copied().flatten();
             let place = tray.and_then(|tray| Class::ALL.iter().position(|c| *c == tray));
-            let said = place.map(|answer| Said { answer, sure: 0, why: String::new() });
-            Answer { id: card_id(card), said, looked: None, changed: 0 }
+            let said = place.map(|answer| CommittedAnswer { answer, sure: 0, why: String::new() });
+            SavedAnswer { id: card_id(card), said, looked: None, changed: 0 }
         });
         predictions.chain(cards).collect()
     }
 
     /// Restores saved work from an earlier visit. `tabs` lists this tab's current and former ids.
     #[must_use]
-    pub fn recall(mut self, kept: Kept, tabs: &[u64]) -> State {
+    pub fn recall(mut self, kept: SavedWork, tabs: &[u64]) -> State {
         let course = self.course();
         let undo = kept.undo_for(tabs, course.id()).cloned();
         self.kept = Rc::new(kept);
@@ -220,7 +220,7 @@ impl State {
             let Some(answer) = kept.answers.iter().find(|a| a.id == prediction.id) else {
                 continue;
             };
-            let known = |said: &Said| said.answer < prediction.answers.len();
+            let known = |said: &CommittedAnswer| said.answer < prediction.answers.len();
             if let Some(place) = self.said.get_mut(index) {
                 *place = answer.said.clone().filter(known);
             }
@@ -244,7 +244,7 @@ impl State {
     }
 
     /// The work to save, including this tab's undo history.
-    pub fn to_keep(&self, tab: u64) -> Kept {
+    pub fn to_keep(&self, tab: u64) -> SavedWork {
         let mut kept = (*self.kept).clone();
         let changed = kept.tick();
         kept.keep_undo(Undo {
@@ -258,7 +258,7 @@ impl State {
     }
 
     /// Merges work from another tab or a file.
-    fn take_over(&mut self, other: &Kept) {
+    fn take_over(&mut self, other: &SavedWork) {
         let mut all = (*self.kept).clone();
         if !all.merge(other) {
             return;
@@ -273,7 +273,7 @@ impl State {
 
     /// Records the current run as a branch, unless it is one of the lesson's own.
     fn visit(&mut self, course: &RunKey) {
-        let Head { event, at } = self.head;
+        let Playhead { event, at } = self.head;
         if !self.is_lessons(course) {
             self.keep_mut().branches.visit(course, event, at);
         }
@@ -318,7 +318,7 @@ impl State {
     fn open_branch(&mut self, id: u64) {
         let Some(branch) = self.kept.branches.get(id).cloned() else { return };
         let name = self.name_of(&branch);
-        self.open_course(name, branch.course, Head { event: branch.event, at: branch.at });
+        self.open_course(name, branch.course, Playhead { event: branch.event, at: branch.at });
     }
 
     /// Opens one of two compared runs at the divergence.
@@ -332,7 +332,7 @@ impl State {
         self.open_course(chosen.name.clone(), chosen.course.clone(), head);
     }
 
-    fn open_course(&mut self, name: String, course: RunKey, head: Head) {
+    fn open_course(&mut self, name: String, course: RunKey, head: Playhead) {
         self.unopened = None;
         let id = course.id();
         if self.variant_of(&course).is_none() {

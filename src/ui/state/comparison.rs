@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::State;
 use super::branches::name_of;
-use super::shown_run::Head;
+use super::shown_run::Playhead;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate::{self, Count, Headline};
 use crate::run::{Divergence, Run, RunKey};
@@ -36,7 +36,7 @@ pub struct Side {
 
 /// A comparison of two runs.
 #[derive(Debug)]
-pub struct Versus {
+pub struct Comparison {
     /// The comparison's title.
     pub title: String,
     /// The two runs. The current run comes first, or for a defence, the run with the defence on.
@@ -47,9 +47,9 @@ pub struct Versus {
     pub parting: Option<Divergence>,
 }
 
-impl Versus {
+impl Comparison {
     /// Compares the run on screen with another one.
-    pub fn of(state: &State, against: &Against) -> Option<Versus> {
+    pub fn of(state: &State, against: &Against) -> Option<Comparison> {
         let own = state.course();
         let side = |name: String, course: RunKey| {
             let run = state.run_of(&course);
@@ -79,7 +79,7 @@ impl Versus {
             (Ok(one), Ok(other)) => Divergence::of(one, other),
             _ => None,
         };
-        Some(Versus { title, sides, called, parting })
+        Some(Comparison { title, sides, called, parting })
     }
 
     /// Both runs, if both could be simulated.
@@ -140,11 +140,11 @@ impl Versus {
     }
 
     /// The initial playhead when the learner opens a side.
-    pub fn head(&self, side: usize) -> Head {
+    pub fn head(&self, side: usize) -> Playhead {
         let run = self.sides.get(side).and_then(|s| s.run.as_ref().ok());
         let event = self.place(side);
         let at = run.zip(event).and_then(|(r, e)| r.record.events.get(e as usize)).map(|e| e.at);
-        Head { event: at.and(event), at: at.unwrap_or_default() }
+        Playhead { event: at.and(event), at: at.unwrap_or_default() }
     }
 }
 

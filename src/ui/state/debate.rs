@@ -11,7 +11,7 @@ use crate::ui::strings;
 
 /// The learner's position in the debate.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Hearing {
+pub struct DebatePosition {
     /// The indices of the last opened point and its run. They are on screen while the story is
     /// suspended.
     pub at: Option<(usize, usize)>,
@@ -51,7 +51,7 @@ impl State {
         let name = &run.variant.text;
         let Some(variant) = lesson.variants.iter().position(|v| v.name == *name) else { return };
         self.begin_sorting();
-        self.hearing = Hearing { at: Some((index, shown)), table: false };
+        self.hearing = DebatePosition { at: Some((index, shown)), table: false };
         let words = strings::heard(&point.id, &point.by, &point.title, &run.shows);
         let edits = own_edits(&lesson, variant);
         if self.variant != variant || self.edits != edits {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::shown_run::{Head, Show, picture, picture_frozen, simulated};
+use super::shown_run::{Playhead, ShownRun, picture, picture_frozen, simulated};
 use super::{Action, Snapshot, State};
 use crate::diagram::{Frozen, Point};
 use crate::narrate;
@@ -28,7 +28,7 @@ pub struct Number {
 
 /// A drag handle on the start or end of a pause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Grip {
+pub struct DragHandle {
     /// The value to change: the start time for a start handle, the duration for an end handle.
     pub number: Number,
     /// The paused node.
@@ -41,7 +41,7 @@ pub struct Grip {
 
 /// A drag in progress.
 #[derive(Clone, Debug)]
-pub struct Hold {
+pub struct Drag {
     /// The value that the drag changes.
     pub number: Number,
     /// The current time of the dragged edge.
@@ -49,13 +49,13 @@ pub struct Hold {
     map: Rc<Frozen>,
     /// The time that the value is measured from.
     from: Micros,
-    show: Rc<Show>,
+    show: Rc<ShownRun>,
     before: Snapshot,
 }
 
-impl Hold {
+impl Drag {
     /// The playhead before the drag.
-    pub(crate) fn before_head(&self) -> Head {
+    pub(crate) fn before_head(&self) -> Playhead {
         self.before.head
     }
 
@@ -66,7 +66,7 @@ impl Hold {
     }
 }
 
-impl Show {
+impl ShownRun {
     /// The first event, start time, node and duration of an edit's pause in this run.
     fn pause(&self, edit: usize) -> Option<(EventId, Micros, ProcId, Micros)> {
         let Deed::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
@@ -97,7 +97,7 @@ impl Show {
     }
 
     /// The drag handles of pauses up to `until`, in edit order.
-    pub fn grips(&self, until: Micros) -> Vec<Grip> {
+    pub fn grips(&self, until: Micros) -> Vec<DragHandle> {
         let mut grips = Vec::new();
         for edit in 0..self.run.compiled.edits.len() {
             let Some((id, start, node, length)) = self.pause(edit) else { continue };
@@ -111,7 +111,7 @@ impl Show {
             for (span, at, there) in edges {
                 if there && at <= until {
                     let point = Point { x: lane.x, y: self.picture.y_of(at) };
-                    grips.push(Grip { number: Number { edit, span }, node, point, length });
+                    grips.push(DragHandle { number: Number { edit, span }, node, point, length });
                 }
             }
         }
@@ -122,7 +122,7 @@ impl Show {
 impl State {
     /// The current drag handles. The dragged handle stays under the pointer even when the run
     /// changes.
-    pub fn grips(&self) -> Vec<Grip> {
+    pub fn grips(&self) -> Vec<DragHandle> {
         let mut grips = match self.head.event {
             Some(_) => self.show.grips(self.head.at),
             None => Vec::new(),
@@ -134,7 +134,7 @@ impl State {
             None => {
                 let held = hold.show.grips(Micros(u64::MAX)).into_iter();
                 if let Some(grip) = held.into_iter().find(|g| g.number == hold.number) {
-                    grips.push(Grip { point: Point { y, ..grip.point }, ..grip });
+                    grips.push(DragHandle { point: Point { y, ..grip.point }, ..grip });
                 }
             }
         }
@@ -195,7 +195,7 @@ impl State {
         self.stopped = None;
         self.typed = None;
         let (show, before) = (self.show.clone(), self.snapshot());
-        self.hold = Some(Hold { number, edge, map, from, show, before });
+        self.hold = Some(Drag { number, edge, map, from, show, before });
     }
 
     fn count_from(&self, span: EditNumber, start: Micros) -> Micros {
@@ -213,7 +213,7 @@ impl State {
         let Some(edits) = self.edits_with(hold.number, value) else { return };
         let (edge, width) = (hold.from.plus(value), self.show.picture.room);
         let lay_out = |run: &_| picture_frozen(run, width, &hold.map, edge);
-        let show = Show::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
+        let show = ShownRun::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
         let Ok(show) = show else { return };
         // The playhead stays where it was before the drag, or follows the edge beyond that.
         let head = hold.show.seen_in(&show, hold.before.head);
@@ -221,7 +221,7 @@ impl State {
         self.show = Rc::new(show);
         self.edits = edits;
         self.jump(head);
-        self.hold = Some(Hold { edge, ..hold });
+        self.hold = Some(Drag { edge, ..hold });
     }
 
     /// Commits a drag: lays the diagram out again and records a single undo step.
@@ -247,7 +247,7 @@ impl State {
         }
     }
 
-    fn put_back(&mut self, hold: Hold) {
+    fn put_back(&mut self, hold: Drag) {
         self.show = hold.show;
         self.edits.clone_from(&hold.before.course.edits);
         self.head = hold.before.head;

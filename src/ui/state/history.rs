@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::State;
-use super::shown_run::{Head, Show};
+use super::shown_run::{Playhead, ShownRun};
 use crate::lesson::Level;
 use crate::run::RunKey;
 use crate::sim::Micros;
@@ -20,7 +20,7 @@ pub struct Snapshot {
     /// The inputs that determine the run.
     pub course: RunKey,
     /// The playhead.
-    pub head: Head,
+    pub head: Playhead,
 }
 
 impl State {
@@ -40,7 +40,7 @@ impl State {
         self.shown_solution = false;
         let before = self.snapshot();
         let width = self.show.picture.room;
-        match Show::of(&self.lesson, variant, &edits, &self.written, width) {
+        match ShownRun::of(&self.lesson, variant, &edits, &self.written, width) {
             Ok(show) => {
                 let head = match at {
                     Some(at) => show.head_at(at),
@@ -97,7 +97,7 @@ impl State {
         self.set_seed(back.course.seed.unwrap_or(self.own_seed));
         let edits = &*back.course.edits;
         let width = self.show.picture.room;
-        match Show::of(&self.lesson, variant, edits, &self.written, width) {
+        match ShownRun::of(&self.lesson, variant, edits, &self.written, width) {
             Ok(show) => {
                 self.variant = variant;
                 self.show = Rc::new(show);

@@ -1,7 +1,7 @@
 //! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
-use super::selection::{See, View};
-use super::shown_run::Size;
+use super::selection::{SelectAction, View};
+use super::shown_run::StepSize;
 use super::{Action, SPEEDS, State};
 use crate::sim::ProcId;
 
@@ -21,7 +21,7 @@ pub struct Press<'a> {
 
 /// A dialog.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sheet {
+pub enum DialogKind {
     /// The fault menu for the selected node, with an optional default fault.
     Break(Option<Act>),
     /// The dialog that jumps to a step by its number.
@@ -44,7 +44,7 @@ pub enum Act {
 /// A panel that a digit key focuses, in digit order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
-pub enum Part {
+pub enum Panel {
     Log,
     Diagram,
     Program,
@@ -53,13 +53,13 @@ pub enum Part {
 
 /// The command that a key triggers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Deed {
+pub enum KeyCommand {
     /// Dispatches an action.
     Do(Action),
     /// Opens a dialog.
-    Open(Sheet),
+    Open(DialogKind),
     /// Focuses a panel.
-    To(Part),
+    To(Panel),
     /// Focuses the first duration field in the edit list.
     Length,
     /// Copies the link.
@@ -74,16 +74,16 @@ pub enum Deed {
 
 /// Maps a key press in a lesson to its command, if any. `letters` enables single-character
 /// shortcuts.
-pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
+pub fn deed(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
     let Press { key, shift, ctrl, alt, meta, apple } = press;
     let size = match (shift, if apple { alt } else { ctrl }) {
-        (true, _) => Size::Decision,
-        (_, true) => Size::Beat,
-        _ => Size::Event,
+        (true, _) => StepSize::Decision,
+        (_, true) => StepSize::Beat,
+        _ => StepSize::Event,
     };
     // Leave arrows with other modifiers to the browser, which uses them for history navigation.
     let held = meta || if apple { ctrl } else { alt };
-    let act = |action| Some(Deed::Do(action));
+    let act = |action| Some(KeyCommand::Do(action));
     match key {
         "ArrowRight" if !held => return act(step(state, size, true)),
         "ArrowLeft" if !held => return act(step(state, size, false)),
@@ -91,51 +91,53 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<Deed> {
         "Home" => return act(Action::Start),
         "End" => return act(Action::End),
         " " => return act(toggle(state)),
-        "PageDown" if state.present => return Some(Deed::Turn(true)),
-        "PageUp" if state.present => return Some(Deed::Turn(false)),
-        "Escape" if state.present => return Some(Deed::Leave),
+        "PageDown" if state.present => return Some(KeyCommand::Turn(true)),
+        "PageUp" if state.present => return Some(KeyCommand::Turn(false)),
+        "Escape" if state.present => return Some(KeyCommand::Leave),
         "Escape" if state.look.chosen.is_some() || state.look.asked.is_some() => {
-            return act(Action::See(See::Clear));
+            return act(Action::See(SelectAction::Clear));
         }
-        "Escape" if state.look.eyes.is_some() => return act(Action::See(See::Eyes(None))),
+        "Escape" if state.look.eyes.is_some() => return act(Action::See(SelectAction::Eyes(None))),
         _ if !letters => return None,
         "k" | "K" => return act(toggle(state)),
-        "." | "b" | "B" if state.present => return Some(Deed::Blank),
+        "." | "b" | "B" if state.present => return Some(KeyCommand::Blank),
         _ if state.present => return None,
         _ => {}
     }
     match key {
         "," => faster(state, false),
         "." => faster(state, true),
-        "e" | "E" => Some(Deed::Length),
+        "e" | "E" => Some(KeyCommand::Length),
         "f" | "F" => act(Action::Defend(0)),
         "[" => neighbour(state, false),
         "]" => neighbour(state, true),
-        "g" | "G" => Some(Deed::Open(Sheet::Go)),
-        "i" | "I" => Some(Deed::Open(Sheet::Break(None))),
-        "p" | "P" => Some(Deed::Open(Sheet::Break(Some(Act::Pause)))),
-        "c" | "C" => Some(Deed::Open(Sheet::Break(Some(Act::Crash)))),
-        "t" | "T" => Some(Deed::Open(Sheet::Break(Some(Act::Clock)))),
-        "x" | "X" => Some(Deed::Open(Sheet::Break(Some(Act::Cut)))),
-        "1" => Some(Deed::To(Part::Log)),
-        "2" => Some(Deed::To(Part::Diagram)),
-        "3" => Some(Deed::To(Part::Program)),
-        "4" => Some(Deed::To(Part::Knows)),
-        "l" | "L" => Some(Deed::Link),
-        "w" | "W" => act(Action::See(See::Why(None))),
-        "v" | "V" if state.look.eyes.is_none() => act(Action::See(See::View(other_view(state)))),
-        "s" | "S" => act(Action::See(See::Eyes(other_eyes(state)))),
+        "g" | "G" => Some(KeyCommand::Open(DialogKind::Go)),
+        "i" | "I" => Some(KeyCommand::Open(DialogKind::Break(None))),
+        "p" | "P" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Pause)))),
+        "c" | "C" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Crash)))),
+        "t" | "T" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Clock)))),
+        "x" | "X" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Cut)))),
+        "1" => Some(KeyCommand::To(Panel::Log)),
+        "2" => Some(KeyCommand::To(Panel::Diagram)),
+        "3" => Some(KeyCommand::To(Panel::Program)),
+        "4" => Some(KeyCommand::To(Panel::Knows)),
+        "l" | "L" => Some(KeyCommand::Link),
+        "w" | "W" => act(Action::See(SelectAction::Why(None))),
+        "v" | "V" if state.look.eyes.is_none() => {
+            act(Action::See(SelectAction::View(other_view(state))))
+        }
+        "s" | "S" => act(Action::See(SelectAction::Eyes(other_eyes(state)))),
         _ => None,
     }
 }
 
 /// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
 /// switch runs.
-pub fn step(state: &State, size: Size, forward: bool) -> Action {
+pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
     let told = state.level.is_none() && state.cards.sorting.is_none() && state.look.eyes.is_none();
     match size {
-        Size::Beat if state.present => Action::Turn(forward),
-        Size::Beat if told => Action::Next(forward),
+        StepSize::Beat if state.present => Action::Turn(forward),
+        StepSize::Beat if told => Action::Next(forward),
         _ => Action::Step(size, forward),
     }
 }
@@ -156,15 +158,15 @@ fn toggle(state: &State) -> Action {
     if state.playing { Action::Pause } else { Action::Play }
 }
 
-fn faster(state: &State, more: bool) -> Option<Deed> {
+fn faster(state: &State, more: bool) -> Option<KeyCommand> {
     let now = SPEEDS.iter().position(|s| *s == state.speed)?;
     let next = if more { now + 1 } else { now.checked_sub(1)? };
-    SPEEDS.get(next).map(|speed| Deed::Do(Action::Speed(*speed)))
+    SPEEDS.get(next).map(|speed| KeyCommand::Do(Action::Speed(*speed)))
 }
 
-fn neighbour(state: &State, forward: bool) -> Option<Deed> {
+fn neighbour(state: &State, forward: bool) -> Option<KeyCommand> {
     let nodes = state.nodes();
     let now = nodes.iter().position(|n| n.0 == state.program).unwrap_or(0);
     let next = if forward { now + 1 } else { now + nodes.len() - 1 } % nodes.len().max(1);
-    nodes.get(next).map(|n| Deed::Do(Action::Select(n.0)))
+    nodes.get(next).map(|n| KeyCommand::Do(Action::Select(n.0)))
 }

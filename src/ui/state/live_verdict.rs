@@ -17,7 +17,7 @@ const COPIES: usize = 2;
 
 /// An incremental judge that follows the playhead through one run.
 #[derive(Clone, Default, Debug)]
-pub struct Hearing {
+pub struct LiveVerdict {
     /// The checkpoints, then the current judge. Each has its count of consumed events, in ascending
     /// order.
     benches: Vec<(u32, Judge)>,
@@ -27,7 +27,7 @@ pub struct Hearing {
     told: Option<(EventId, Micros, Rc<Headline>)>,
 }
 
-impl Hearing {
+impl LiveVerdict {
     /// The verdict on the events up to `last`, at time `now`. The result is cached. Judging a long
     /// run costs as much as many steps, and most steps leave the verdict unchanged.
     pub fn verdict(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {

@@ -31,21 +31,21 @@ use super::strings;
 use crate::lesson::{Class, Lesson, Level};
 use crate::run::{Branch, Run};
 use crate::sim::{Micros, ProcId};
-use announcer::Wish;
+use announcer::Announcement;
 use branches::{Sort, Verdicts};
 use cards::Cards;
-use comparison::{Against, Versus};
-use debate::{Hearing, Trial};
-use drag::{Hold, Number};
+use comparison::{Against, Comparison};
+use debate::{DebatePosition, Trial};
+use drag::{Drag, Number};
 pub use faults::Fault;
 pub use history::{MOST_UNDO, Snapshot};
-pub use open::{Place, own_edits};
-use presenter::{Count, Tally};
-use saved_work::Kept;
-use selection::{Look, See};
-use shown_run::{Head, Show, Size, picture};
-use tasks::{Said, Seen};
-use threshold::Found;
+pub use open::{Destination, own_edits};
+use presenter::{HandCount, HandCountChange};
+use saved_work::SavedWork;
+use selection::{SelectAction, Selection};
+use shown_run::{Playhead, ShownRun, StepSize, picture};
+use tasks::{CommittedAnswer, ResourceOutcome};
+use threshold::ThresholdResult;
 
 /// The event limit for a threshold search, which blocks the page while it simulates hundreds of
 /// runs.
@@ -75,9 +75,9 @@ pub struct State {
     /// The runs that the beats were written for, by variant; none for a variant without beats.
     pub written: Rc<Vec<Option<Rc<Run>>>>,
     /// The run on screen.
-    pub show: Rc<Show>,
+    pub show: Rc<ShownRun>,
     /// The playhead.
-    pub head: Head,
+    pub head: Playhead,
     /// Counts the changes of `head` that did not come from playing.
     pub jumps: u32,
     /// The last jump led to another time in another run.
@@ -88,7 +88,7 @@ pub struct State {
     /// Playback is running.
     pub playing: bool,
     /// The step size of the transport buttons.
-    pub size: Size,
+    pub size: StepSize,
     /// The playback speed, in quarters of normal speed.
     pub speed: u32,
     /// Whether playback stops at beats as well as questions.
@@ -100,15 +100,15 @@ pub struct State {
     /// The beat that the learner opened and has not left. Several beats can share an event.
     pub told: Option<usize>,
     /// The committed answer to each prediction.
-    pub said: Vec<Option<Said>>,
+    pub said: Vec<Option<CommittedAnswer>>,
     /// The learner's observation at the resource, for each prediction that asks for one.
-    pub looked: Vec<Option<Seen>>,
+    pub looked: Vec<Option<ResourceOutcome>>,
     /// The predictions whose observation question the learner skipped.
     pub skipped: Vec<usize>,
     /// The progress of card sorting.
     pub cards: Cards,
     /// The learner's position in the debate.
-    pub hearing: Hearing,
+    pub hearing: DebatePosition,
     /// The label on the current design, with the attack outcomes.
     pub trial: Option<Rc<Trial>>,
     /// The node whose program is shown.
@@ -116,7 +116,7 @@ pub struct State {
     /// The lesson's original seed. The `lesson` field carries the current run's seed.
     pub own_seed: u64,
     /// The saved work, which outlives the page.
-    pub kept: Rc<Kept>,
+    pub kept: Rc<SavedWork>,
     /// The branch on screen.
     pub branch: u64,
     /// The branch that the last nudge created. The next nudge replaces it.
@@ -130,15 +130,15 @@ pub struct State {
     /// Counts the changes that need saving.
     pub keeps: u32,
     /// The open comparison of two runs.
-    pub versus: Option<Rc<Versus>>,
+    pub versus: Option<Rc<Comparison>>,
     /// Problems with the opened link, one sentence each.
     pub notes: Vec<String>,
     /// The invalid edit and its error message.
     pub wrong: Option<(String, String)>,
     /// The open result of a threshold search.
-    pub found: Option<Rc<Found>>,
+    pub found: Option<Rc<ThresholdResult>>,
     /// The drag in progress.
-    pub hold: Option<Hold>,
+    pub hold: Option<Drag>,
     /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
     pub nudged: Option<Number>,
     /// The pending text in a time field, and whether it was rejected.
@@ -148,19 +148,19 @@ pub struct State {
     /// The redo stack, newest last.
     pub future: Vec<Snapshot>,
     /// The latest screen reader announcement. The counter distinguishes identical announcements.
-    pub spoken: (u32, Wish),
+    pub spoken: (u32, Announcement),
     /// A short-lived visible notice.
     pub notice: Option<&'static str>,
     /// Presenter mode is on.
     pub present: bool,
     /// The class's vote counts for each prediction.
-    pub tallies: Vec<Tally>,
+    pub tallies: Vec<HandCount>,
     /// The prediction that a class is voting on.
     pub vote: Option<usize>,
     /// The screen is black.
     pub blank: bool,
     /// The selection, view and perspective.
-    pub look: Look,
+    pub look: Selection,
 }
 
 /// Everything that can happen to a [`State`].
@@ -178,11 +178,11 @@ pub enum Action {
     Rested(Micros),
     Seek(Micros),
     GoTo(Option<u32>),
-    Step(Size, bool),
+    Step(StepSize, bool),
     Start,
     End,
     Beat(usize),
-    Size(Size),
+    Size(StepSize),
     Speed(u32),
     StopAtBeats(bool),
     Program(ProcId),
@@ -210,7 +210,7 @@ pub enum Action {
     Variant(usize),
     Undo,
     Redo,
-    Commit(usize, Said),
+    Commit(usize, CommittedAnswer),
     /// Selects a node and announces it.
     Select(ProcId),
     /// Shows and announces a notice.
@@ -226,9 +226,9 @@ pub enum Action {
     /// Moves to the next or previous beat in presenter mode, unless a vote comes first.
     Turn(bool),
     /// Updates the vote tally.
-    Count(Count),
+    Count(HandCountChange),
     /// Records the learner's observation at the resource.
-    Look(usize, Seen),
+    Look(usize, ResourceOutcome),
     /// Switches to a task or to the story.
     Level(Option<Level>),
     /// Puts a task's solution in place of the edits.
@@ -238,7 +238,7 @@ pub enum Action {
     /// Moves forward or back in the story, and switches runs if needed.
     Next(bool),
     /// Changes the selection, the “why?” query, the view or the perspective.
-    See(See),
+    See(SelectAction),
     /// Sends a token to the resource by hand.
     Send(i64),
     /// Puts a card on top.
@@ -268,7 +268,7 @@ pub enum Action {
     /// Brings back the branch that was deleted last.
     Revive,
     /// Merges saved work from another tab or a file.
-    TakeOver(Rc<Kept>),
+    TakeOver(Rc<SavedWork>),
     /// Clears the learner's answers and solved tasks.
     Forget,
     /// Compares the current run with another. `None` closes the comparison.
@@ -319,11 +319,11 @@ impl State {
             Action::Rested(at) => self.head.at = self.head.at.max(at.min(self.show.run.end)),
             Action::Seek(at) => {
                 self.jump(self.show.head_at(at));
-                self.say(Wish::Moving);
+                self.say(Announcement::Moving);
             }
             Action::GoTo(event) => self.go_to(event),
             Action::Step(size, forward) => self.step(size, forward),
-            Action::Start => self.jump_and_say(Head::default()),
+            Action::Start => self.jump_and_say(Playhead::default()),
             Action::End => self.jump_and_say(self.show.end()),
             Action::Beat(beat) => self.turn(beat),
             Action::Next(forward) => self.turn_story(forward),
@@ -365,7 +365,7 @@ impl State {
             Action::TryAttack => self.try_attack(),
             Action::Compare(against) => {
                 self.playing = false;
-                self.versus = against.and_then(|other| Versus::of(self, &other)).map(Rc::new);
+                self.versus = against.and_then(|other| Comparison::of(self, &other)).map(Rc::new);
                 self.tell_compared();
             }
             edit => self.take_edit(edit),
@@ -380,7 +380,7 @@ impl State {
             self.done(strings::TOO_LONG_TO_SEARCH.into());
             return;
         }
-        self.found = edit.and_then(|edit| Found::of(self, edit)).map(Rc::new);
+        self.found = edit.and_then(|edit| ThresholdResult::of(self, edit)).map(Rc::new);
     }
 
     pub(super) fn take_edit(&mut self, action: Action) {

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::shown_run::Head;
+use super::shown_run::Playhead;
 use crate::narrate::{self, NodeReport};
 use crate::run::Run;
 use crate::sim::{EventId, ProcId, World};
@@ -18,7 +18,7 @@ const KEPT: usize = 4;
 /// A cached world, with each node's knowledge and a summary.
 #[derive(Clone, Debug)]
 struct Moment {
-    head: Head,
+    head: Playhead,
     world: Rc<World<Locks>>,
     /// The position lies between two events, so simulation must not resume from this world.
     between: bool,
@@ -35,12 +35,12 @@ pub struct Moments {
 
 impl Moments {
     /// The world at a playhead position.
-    pub fn world(&self, run: &Run, head: Head) -> Rc<World<Locks>> {
+    pub fn world(&self, run: &Run, head: Playhead) -> Rc<World<Locks>> {
         self.at(run, head, |moment| moment.world.clone())
     }
 
     /// A node's knowledge at a playhead position.
-    pub fn knows(&self, run: &Run, head: Head, node: ProcId) -> Rc<NodeReport> {
+    pub fn knows(&self, run: &Run, head: Playhead, node: ProcId) -> Rc<NodeReport> {
         self.at(run, head, |moment| {
             let made = || Rc::new(narrate::knows_of(run, &moment.world, node));
             match moment.knows.get_mut(usize::from(node.0)) {
@@ -51,14 +51,14 @@ impl Moments {
     }
 
     /// A summary of the situation at a playhead position.
-    pub fn summary(&self, run: &Run, head: Head) -> Rc<str> {
+    pub fn summary(&self, run: &Run, head: Playhead) -> Rc<str> {
         self.at(run, head, |moment| {
             let world = &moment.world;
             moment.summary.get_or_insert_with(|| narrate::summary(run, world).into()).clone()
         })
     }
 
-    fn at<T>(&self, run: &Run, head: Head, take: impl FnOnce(&mut Moment) -> T) -> T {
+    fn at<T>(&self, run: &Run, head: Playhead, take: impl FnOnce(&mut Moment) -> T) -> T {
         let mut kept = self.kept.borrow_mut();
         let known = kept.iter().position(|moment| moment.head == head);
         let mut moment = match known {
@@ -79,7 +79,7 @@ impl Moments {
 
 /// Builds the world at `head`, and reports whether `head` lies between two events. Reuses a cached
 /// world, because playback advances only a few events at a time.
-fn made(run: &Run, head: Head, kept: &[Moment]) -> (World<Locks>, bool) {
+fn made(run: &Run, head: Playhead, kept: &[Moment]) -> (World<Locks>, bool) {
     let Some(event) = head.event else { return (World::new(run.compiled.plan.clone()), false) };
     let before = kept.iter().filter(|m| !m.between && m.head.event < head.event);
     let last = before.max_by_key(|m| m.head.event).map(|m| &*m.world);

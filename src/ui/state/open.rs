@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use super::State;
 use super::address::nodes;
-use super::announcer::Wish;
+use super::announcer::Announcement;
 use super::branches::Verdicts;
 use super::cards::Cards;
-use super::debate::Hearing;
-use super::presenter::Tally;
-use super::saved_work::Kept;
-use super::selection::{Look, View};
-use super::shown_run::{Show, Size, simulated};
+use super::debate::DebatePosition;
+use super::presenter::HandCount;
+use super::saved_work::SavedWork;
+use super::selection::{Selection, View};
+use super::shown_run::{ShownRun, StepSize, simulated};
 use super::tasks::given;
 use crate::lesson::{Lesson, Level};
 use crate::run::link::{Integrity, RULES, VERSION, run_mark};
@@ -24,7 +24,7 @@ const FIRST_WIDTH: i32 = 640;
 
 /// A link's destination within a lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Place {
+pub struct Destination {
     /// The variant's name, unless it is the first variant.
     pub variant: Option<String>,
     /// All edits, if they differ from the variant's own.
@@ -60,7 +60,7 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open(mut lesson: Lesson, place: &Place) -> Result<State, String> {
+    pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
         let mut notes = Vec::new();
         let (variant, level) = wanted(&lesson, place, &mut notes);
         let mut edits = edits_of(&lesson, variant, place, &mut notes);
@@ -72,10 +72,10 @@ impl State {
         notes_on(place, &show, &mut notes);
         let mut state = State {
             said: vec![None; lesson.predictions.len()],
-            tallies: lesson.predictions.iter().map(|p| Tally::of(p.answers.len())).collect(),
+            tallies: lesson.predictions.iter().map(|p| HandCount::of(p.answers.len())).collect(),
             vote: None,
             blank: false,
-            look: Look { view: place.view, ..Look::default() },
+            look: Selection { view: place.view, ..Selection::default() },
             present: place.present,
             notice: None,
             skipped: Vec::new(),
@@ -86,7 +86,7 @@ impl State {
             shown_solution: false,
             level,
             cards: Cards::of(lesson.cards.len()),
-            hearing: Hearing::default(),
+            hearing: DebatePosition::default(),
             trial: None,
             given: given(&lesson, level),
             lesson: Rc::new(lesson),
@@ -99,7 +99,7 @@ impl State {
             elsewhere: false,
             seen: head.at,
             playing: false,
-            size: Size::Event,
+            size: StepSize::Event,
             speed: 4,
             stop_at_beats: true,
             stopped: None,
@@ -122,13 +122,13 @@ impl State {
             typed: None,
             past: Vec::new(),
             future: Vec::new(),
-            spoken: (0, Wish::Moving),
+            spoken: (0, Announcement::Moving),
         };
         state.branch = state.course().id();
         if let Some(id) = &place.eyes {
             state.look_through(id);
         }
-        Ok(state.recall(Kept::default(), &[]))
+        Ok(state.recall(SavedWork::default(), &[]))
     }
 
     /// Switches to the perspective of the node with this id, if it exists.
@@ -140,7 +140,7 @@ impl State {
     }
 }
 
-type Written = [Option<Rc<Run>>];
+type LinkText = [Option<Rc<Run>>];
 
 /// The runs that the beats are written for, by variant.
 fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
@@ -157,13 +157,13 @@ fn ran(
     lesson: &Lesson,
     variant: usize,
     edits: &mut Vec<String>,
-    written: &Written,
+    written: &LinkText,
     notes: &mut Vec<String>,
-) -> Result<(Show, Option<(String, String)>), String> {
+) -> Result<(ShownRun, Option<(String, String)>), String> {
     let mut wrong = None;
     let mut own = false;
     loop {
-        match Show::of(lesson, variant, edits, written, FIRST_WIDTH) {
+        match ShownRun::of(lesson, variant, edits, written, FIRST_WIDTH) {
             Ok(show) => return Ok((show, wrong)),
             Err((index, words)) if index < edits.len() => {
                 let edit = edits.remove(index);
@@ -181,7 +181,7 @@ fn ran(
 }
 
 /// The variant and the task that a link asks for.
-fn wanted(lesson: &Lesson, place: &Place, notes: &mut Vec<String>) -> (usize, Option<Level>) {
+fn wanted(lesson: &Lesson, place: &Destination, notes: &mut Vec<String>) -> (usize, Option<Level>) {
     let level = place.level.filter(|level| lesson.task(*level).is_some());
     if let (Some(missing), None) = (place.level, level) {
         notes.push(strings::no_task(missing));
@@ -200,7 +200,7 @@ fn wanted(lesson: &Lesson, place: &Place, notes: &mut Vec<String>) -> (usize, Op
 fn edits_of(
     lesson: &Lesson,
     variant: usize,
-    place: &Place,
+    place: &Destination,
     notes: &mut Vec<String>,
 ) -> Vec<String> {
     let own = || own_edits(lesson, variant);
@@ -237,7 +237,7 @@ fn within(mut edits: Vec<String>, notes: &mut Vec<String>) -> Vec<String> {
 }
 
 /// Adds the link warnings that do not concern edits, most important first.
-fn notes_on(place: &Place, show: &Show, notes: &mut Vec<String>) {
+fn notes_on(place: &Destination, show: &ShownRun, notes: &mut Vec<String>) {
     let same = |run: [u8; 4]| run == run_mark(show.hash());
     let first = match place.mark {
         Integrity::Unmarked => None,

@@ -1,15 +1,15 @@
 //! Playback state: playing, stepping, jumping and moving to a beat.
 
 use super::State;
-use super::announcer::Wish;
-use super::shown_run::{Head, Size};
+use super::announcer::Announcement;
+use super::shown_run::{Playhead, StepSize};
 use crate::run::event;
 use crate::ui::strings;
 
 impl State {
     pub(crate) fn play(&mut self) {
         if self.head.event == self.show.last() {
-            self.jump(Head::default());
+            self.jump(Playhead::default());
         }
         self.turned = None;
         self.told = None;
@@ -24,7 +24,7 @@ impl State {
         if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
             let kind = self.show.run.record.events.get(event as usize).map_or("", event::kind);
             let words = self.event_told(event).unwrap_or_default();
-            self.say(Wish::Passed { kind, words });
+            self.say(Announcement::Passed { kind, words });
         }
         if Some(event) == self.show.last() {
             self.head = self.show.end();
@@ -36,7 +36,7 @@ impl State {
                 Some(_) => strings::NOTHING_MORE_SEEN.into(),
                 None => format!("{} {}", verdict.word, verdict.rest),
             };
-            self.say(Wish::Passed { kind: "end", words });
+            self.say(Announcement::Passed { kind: "end", words });
         }
     }
 
@@ -49,14 +49,14 @@ impl State {
             // The beat's title would reveal the answer.
             self.stopped = Some(strings::STOPPED_TO_LOOK);
             let words = strings::STOPPED_TO_LOOK.to_string();
-            return self.say(Wish::Passed { kind: "stop", words });
+            return self.say(Announcement::Passed { kind: "stop", words });
         }
         let asked = self.show.questions.iter().flatten().any(|q| q.0 == event);
         let why = if asked { strings::STOPPED_TO_ASK } else { strings::STOPPED_TO_TELL };
         self.stopped = Some(why);
         let beat = self.beat().and_then(|i| self.lesson.beats.get(i));
         let title = beat.map_or("", |b| b.title.as_str());
-        self.say(Wish::Passed { kind: "stop", words: format!("{why} {title}") });
+        self.say(Announcement::Passed { kind: "stop", words: format!("{why} {title}") });
         if asked {
             self.ask_class(event);
         }
@@ -66,7 +66,7 @@ impl State {
         self.show.decisions.binary_search(&event).is_ok() && self.sees(event)
     }
 
-    pub(crate) fn jump(&mut self, head: Head) {
+    pub(crate) fn jump(&mut self, head: Playhead) {
         self.head = head;
         self.stopped = None;
         self.toward = None;
@@ -84,20 +84,20 @@ impl State {
     }
 
     /// Steps to the adjacent stop, or to the adjacent observation in a node's perspective.
-    pub(crate) fn step(&mut self, size: Size, forward: bool) {
+    pub(crate) fn step(&mut self, size: StepSize, forward: bool) {
         let head = self.stepped_with_eyes(forward);
         let head = head.unwrap_or_else(|| self.show.stepped(self.head, size, forward));
         self.jump_and_say(head);
     }
 
-    pub(crate) fn jump_and_say(&mut self, head: Head) {
+    pub(crate) fn jump_and_say(&mut self, head: Playhead) {
         self.jump(head);
         self.say(match head.event {
-            Some(event) => Wish::Step {
+            Some(event) => Announcement::Step {
                 words: self.event_told(event).unwrap_or_default(),
                 decision: self.decides(event),
             },
-            None => Wish::Step { words: strings::AT_START.into(), decision: true },
+            None => Announcement::Step { words: strings::AT_START.into(), decision: true },
         });
     }
 
@@ -116,12 +116,12 @@ impl State {
         }
     }
 
-    pub(crate) fn say(&mut self, wish: Wish) {
+    pub(crate) fn say(&mut self, wish: Announcement) {
         self.spoken = (self.spoken.0 + 1, wish);
     }
 
     /// Announces a completed action.
     pub(crate) fn done(&mut self, words: String) {
-        self.say(Wish::Done(words));
+        self.say(Announcement::Done(words));
     }
 }

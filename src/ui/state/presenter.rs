@@ -3,7 +3,7 @@
 //! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
 //! page.
 
-use super::shown_run::Head;
+use super::shown_run::Playhead;
 use super::{Action, State, own_edits};
 use crate::ui::strings;
 
@@ -12,7 +12,7 @@ const MOST: u32 = 9_999;
 
 /// The vote counts for one question.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Tally {
+pub struct HandCount {
     /// Each answer's counts in the first and second round.
     pub hands: Vec<[u32; 2]>,
     /// The class has discussed and votes again.
@@ -23,7 +23,7 @@ pub struct Tally {
 
 /// A change to a tally.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Count {
+pub enum HandCountChange {
     /// Sets the count for an answer.
     Set(usize, u32),
     /// Starts the second round, after the discussion.
@@ -32,23 +32,23 @@ pub enum Count {
     Over,
 }
 
-impl Tally {
+impl HandCount {
     /// A tally for a question with that many answers.
-    pub fn of(answers: usize) -> Tally {
-        Tally { hands: vec![[0; 2]; answers], ..Tally::default() }
+    pub fn of(answers: usize) -> HandCount {
+        HandCount { hands: vec![[0; 2]; answers], ..HandCount::default() }
     }
 
     /// Applies a change.
-    pub fn take(&mut self, count: Count) {
+    pub fn take(&mut self, count: HandCountChange) {
         let round = usize::from(self.again);
         match count {
-            Count::Set(answer, hands) => {
+            HandCountChange::Set(answer, hands) => {
                 if let Some(place) = self.hands.get_mut(answer).and_then(|h| h.get_mut(round)) {
                     *place = hands.min(MOST);
                 }
             }
-            Count::Again => self.again = true,
-            Count::Over => self.over = true,
+            HandCountChange::Again => self.again = true,
+            HandCountChange::Over => self.over = true,
         }
     }
 
@@ -76,7 +76,7 @@ impl State {
         self.present = on;
         if on {
             // The class sees the whole run, so reset the selection and the perspective.
-            self.look = super::selection::Look::default();
+            self.look = super::selection::Selection::default();
         }
         self.vote = None;
         self.playing = false;
@@ -117,7 +117,7 @@ impl State {
         let Some((asked, shown)) = place else { return };
         // After a switch of runs, the answer may already be visible.
         if self.head.event < Some(asked) || self.head.event >= Some(shown) {
-            let head: Head = self.show.head(Some(asked));
+            let head: Playhead = self.show.head(Some(asked));
             self.jump_and_say(head);
         }
         self.playing = false;
@@ -131,7 +131,7 @@ impl State {
         }
     }
 
-    pub(crate) fn count(&mut self, count: Count) {
+    pub(crate) fn count(&mut self, count: HandCountChange) {
         let Some(tally) = self.vote.and_then(|v| self.tallies.get_mut(v)) else { return };
         tally.take(count);
         if tally.over {
@@ -153,7 +153,7 @@ impl State {
     pub(crate) fn turn_class(&mut self, forward: bool) {
         if self.vote.is_some() {
             if forward {
-                self.count(Count::Over);
+                self.count(HandCountChange::Over);
             }
             self.vote = None;
             return;
@@ -163,7 +163,7 @@ impl State {
         }
         let toward = self.toward.filter(|_| forward);
         let Some(beat) = toward.or_else(|| self.neighbour(forward)) else {
-            let target = if forward { self.show.end() } else { Head::default() };
+            let target = if forward { self.show.end() } else { Playhead::default() };
             let last = self.lesson.beats.len().checked_sub(1).filter(|_| forward);
             match self.passed(self.head.event, target.event, false).filter(|_| forward) {
                 Some(question) => self.put(question),
@@ -298,32 +298,32 @@ impl State {
                 // Other beats may occur later in this run. Keep showing the story's last beat.
                 self.told = last.filter(|l| self.show.story.contains(l));
             }
-            (None, None) => self.jump_and_say(Head::default()),
+            (None, None) => self.jump_and_say(Playhead::default()),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Count, Tally};
+    use super::{HandCount, HandCountChange};
 
     #[test]
     fn hands_are_counted_twice() {
-        let mut tally = Tally::of(2);
+        let mut tally = HandCount::of(2);
         for count in [
-            Count::Set(0, 1),
-            Count::Set(0, 11),
-            Count::Set(1, 3),
-            Count::Set(7, 1),
-            Count::Again,
-            Count::Set(1, 14),
+            HandCountChange::Set(0, 1),
+            HandCountChange::Set(0, 11),
+            HandCountChange::Set(1, 3),
+            HandCountChange::Set(7, 1),
+            HandCountChange::Again,
+            HandCountChange::Set(1, 14),
         ] {
             tally.take(count);
         }
         assert_eq!(tally.hands, [[11, 0], [3, 14]]);
         assert_eq!([tally.all(0), tally.all(1)], [14, 14]);
         assert!(!tally.over);
-        tally.take(Count::Over);
+        tally.take(HandCountChange::Over);
         assert!(tally.over);
     }
 }

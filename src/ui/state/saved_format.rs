@@ -8,9 +8,9 @@
 use std::rc::Rc;
 
 use super::history::Snapshot;
-use super::saved_work::{Answer, Kept, Solved, Undo};
-use super::shown_run::Head;
-use super::tasks::{Said, Seen};
+use super::saved_work::{SavedAnswer, SavedWork, Solved, Undo};
+use super::shown_run::Playhead;
+use super::tasks::{CommittedAnswer, ResourceOutcome};
 use crate::json::Json;
 use crate::lesson::Level;
 use crate::run::{Branch, Branches, RunKey, tidy};
@@ -20,7 +20,7 @@ use crate::sim::{Micros, Table};
 const VERSION: u64 = 2;
 
 /// Serialises saved work, keyed by lesson id.
-pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k Kept)>) -> Json {
+pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Json {
     let lessons = lessons.map(|(id, kept)| (id.into(), written(kept))).collect();
     Json::object([("lockscope", Some(VERSION.into())), ("lessons", Some(Json::Object(lessons)))])
 }
@@ -66,7 +66,7 @@ impl<'k> Lists<'k> {
     }
 
     /// The JSON fields for a course and a playhead.
-    fn course(&mut self, course: &'k RunKey, head: Head) -> [(&'static str, Option<Json>); 5] {
+    fn course(&mut self, course: &'k RunKey, head: Playhead) -> [(&'static str, Option<Json>); 5] {
         [
             ("run", Some(course.variant.clone().into())),
             ("seed", course.seed.map(Json::from)),
@@ -83,7 +83,7 @@ impl<'k> Lists<'k> {
             return Json::object(id.into_iter().chain(stamps));
         }
         let name = [("name", branch.name.clone().map(Json::from))];
-        let own = self.course(&branch.course, Head { event: branch.event, at: branch.at });
+        let own = self.course(&branch.course, Playhead { event: branch.event, at: branch.at });
         let told = [("told", branch.told.then_some(Json::Bool(true)))];
         Json::object(name.into_iter().chain(own).chain(told).chain(stamps))
     }
@@ -106,7 +106,7 @@ impl<'k> Lists<'k> {
     }
 }
 
-fn written(kept: &Kept) -> Json {
+fn written(kept: &SavedWork) -> Json {
     let list = |values: Vec<Json>| (!values.is_empty()).then_some(Json::List(values));
     let mut lists = Lists::default();
     let gone = kept.branches.all().iter().filter(|b| b.gone);
@@ -122,10 +122,13 @@ fn written(kept: &Kept) -> Json {
     ])
 }
 
-const SEEN: [(Seen, &str); 3] =
-    [(Seen::Accepted, "accepted"), (Seen::Rejected, "rejected"), (Seen::Nothing, "nothing")];
+const SEEN: [(ResourceOutcome, &str); 3] = [
+    (ResourceOutcome::Accepted, "accepted"),
+    (ResourceOutcome::Rejected, "rejected"),
+    (ResourceOutcome::Nothing, "nothing"),
+];
 
-fn answer(answer: &Answer) -> Json {
+fn answer(answer: &SavedAnswer) -> Json {
     let said = answer.said.as_ref();
     let word = answer.looked.and_then(|l| SEEN.iter().find(|s| s.0 == l)).map(|s| s.1);
     Json::object([
@@ -152,7 +155,7 @@ fn solved(solved: &Solved) -> Json {
 ///
 /// # Errors
 /// Names the location where the text matches no supported version, and the value expected there.
-pub fn read(text: &str) -> Result<Vec<(String, Kept)>, String> {
+pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
     let json = Json::parse(text).map_err(|why| format!("it is no JSON, {why}"))?;
     let version = match json.get("lockscope") {
         Some(Json::Number(version @ 1..=VERSION)) => *version,
@@ -251,11 +254,11 @@ impl<'j> At<'j> {
         self.field(name).map_or_else(|| Ok(Vec::new()), |at| at.list())
     }
 
-    fn kept(&self) -> Result<Kept, String> {
+    fn kept(&self) -> Result<SavedWork, String> {
         if !matches!(self.json, Json::Object(_)) {
             return self.wrong("what was kept of a lesson");
         }
-        let mut kept = Kept::default();
+        let mut kept = SavedWork::default();
         for branch in self.all("branches")? {
             kept.branches.insert(branch.branch(self.json)?);
         }
@@ -307,8 +310,8 @@ impl<'j> At<'j> {
         Ok(edits)
     }
 
-    fn head(&self) -> Result<Head, String> {
-        Ok(Head {
+    fn head(&self) -> Result<Playhead, String> {
+        Ok(Playhead {
             event: self.field("event").map(|a| a.small()).transpose()?,
             at: Micros(self.field("at_us").map(|a| a.number()).transpose()?.unwrap_or(0)),
         })
@@ -325,7 +328,7 @@ impl<'j> At<'j> {
         let (made, changed) = (self.must("made")?.number()?, self.must("changed")?.number()?);
         let gone = self.field("gone").map(|a| a.id()).transpose()?;
         let course = if gone.is_some() { RunKey::default() } else { self.course(lesson)? };
-        let Head { event, at } = self.head()?;
+        let Playhead { event, at } = self.head()?;
         Ok(Branch {
             changed,
             gone: gone.is_some(),
@@ -339,10 +342,10 @@ impl<'j> At<'j> {
         })
     }
 
-    fn answer(&self) -> Result<Answer, String> {
+    fn answer(&self) -> Result<SavedAnswer, String> {
         let said = match self.field("answer") {
             None => None,
-            Some(answer) => Some(Said {
+            Some(answer) => Some(CommittedAnswer {
                 answer: answer.small()? as usize,
                 sure: self.must("sure")?.small()?,
                 why: self.field("why").map(|a| a.text()).transpose()?.unwrap_or_default(),
@@ -353,7 +356,7 @@ impl<'j> At<'j> {
             let known = SEEN.iter().find(|s| s.1 == word);
             known.map_or_else(|| at.wrong("accepted, rejected or nothing"), |s| Ok(s.0))
         };
-        Ok(Answer {
+        Ok(SavedAnswer {
             id: self.must("id")?.text()?,
             said,
             looked: self.field("looked").map(|a| looked(&a)).transpose()?,

@@ -4,7 +4,7 @@
 //! Every write first reads and merges, because another tab may have written meanwhile.
 
 use super::saved_format;
-use super::saved_work::Kept;
+use super::saved_work::SavedWork;
 use crate::run::Branches;
 use crate::ui::strings;
 
@@ -15,7 +15,7 @@ pub const KEY: &str = "lockscope.kept.";
 pub const OLD_KEY: &str = "lockscope.kept";
 
 /// A key-value store for text, such as browser storage.
-pub trait Shelf {
+pub trait TextStorage {
     /// All keys.
     fn names(&self) -> Vec<String>;
     /// Reads a key's value.
@@ -28,7 +28,7 @@ pub trait Shelf {
 
 /// Whether browser storage holds all the work in memory.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub enum Keeping {
+pub enum StorageStatus {
     /// All work is stored.
     #[default]
     All,
@@ -40,7 +40,7 @@ pub enum Keeping {
 
 /// The result of importing a file, for one lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Came {
+pub struct Imported {
     /// The lesson's id.
     pub lesson: String,
     /// The number of added branches.
@@ -51,16 +51,16 @@ pub struct Came {
 
 /// The work in all lessons that this page knows of.
 #[derive(Default, Debug)]
-pub struct Memory {
-    lessons: Vec<Lesson>,
+pub struct SavedStore {
+    lessons: Vec<StoredLesson>,
     /// Whether browser storage holds all this work.
-    pub keeping: Keeping,
+    pub keeping: StorageStatus,
 }
 
 #[derive(Default, Debug)]
-struct Lesson {
+struct StoredLesson {
     id: String,
-    kept: Kept,
+    kept: SavedWork,
     /// The stored text at the last access. The page parses storage again only if the text has
     /// changed.
     copy: String,
@@ -68,13 +68,13 @@ struct Lesson {
     ahead: bool,
 }
 
-impl Lesson {
+impl StoredLesson {
     fn name(&self) -> String {
         format!("{KEY}{}", self.id)
     }
 
     /// Merges the stored work into memory.
-    fn hear(&mut self, shelf: &dyn Shelf) -> Result<(), String> {
+    fn hear(&mut self, shelf: &dyn TextStorage) -> Result<(), String> {
         let Some(text) = shelf.get(&self.name()).filter(|text| *text != self.copy) else {
             return Ok(());
         };
@@ -86,30 +86,30 @@ impl Lesson {
     }
 
     /// Merges the writes of other tabs, then stores the result.
-    fn save(&mut self, shelf: &dyn Shelf) -> Keeping {
+    fn save(&mut self, shelf: &dyn TextStorage) -> StorageStatus {
         if let Err(why) = self.hear(shelf) {
-            return Keeping::Foreign(why);
+            return StorageStatus::Foreign(why);
         }
         let text = saved_format::write([(self.id.as_str(), &self.kept)].into_iter()).to_string();
         self.ahead = !shelf.set(&self.name(), &text);
         if self.ahead {
-            return Keeping::NoMore;
+            return StorageStatus::NoMore;
         }
         self.copy = text;
-        Keeping::All
+        StorageStatus::All
     }
 }
 
-impl Memory {
-    fn lesson(&mut self, id: &str) -> &mut Lesson {
+impl SavedStore {
+    fn lesson(&mut self, id: &str) -> &mut StoredLesson {
         let place = self.lessons.iter().position(|l| l.id == id).unwrap_or_else(|| {
-            self.lessons.push(Lesson { id: id.into(), ..Lesson::default() });
+            self.lessons.push(StoredLesson { id: id.into(), ..StoredLesson::default() });
             self.lessons.len() - 1
         });
         &mut self.lessons[place]
     }
 
-    fn hear(&mut self, shelf: &dyn Shelf, id: &str) -> &mut Lesson {
+    fn hear(&mut self, shelf: &dyn TextStorage, id: &str) -> &mut StoredLesson {
         let lesson = self.lesson(id);
         // The next write attempt reports unreadable data.
         lesson.ahead |= lesson.hear(shelf).is_err();
@@ -117,14 +117,14 @@ impl Memory {
     }
 
     /// A lesson's work, merged from memory and storage.
-    pub fn recall(&mut self, shelf: &dyn Shelf, id: &str) -> Kept {
+    pub fn recall(&mut self, shelf: &dyn TextStorage, id: &str) -> SavedWork {
         self.hear(shelf, id);
         self.save(shelf);
         self.lesson(id).kept.clone()
     }
 
     /// Saves work for a lesson. Returns the merged result.
-    pub fn keep(&mut self, shelf: &dyn Shelf, id: &str, kept: &Kept) -> Kept {
+    pub fn keep(&mut self, shelf: &dyn TextStorage, id: &str, kept: &SavedWork) -> SavedWork {
         let lesson = self.lesson(id);
         lesson.kept.merge(kept);
         lesson.ahead = true;
@@ -133,10 +133,10 @@ impl Memory {
     }
 
     /// Writes all unsaved changes to storage.
-    fn save(&mut self, shelf: &dyn Shelf) {
+    fn save(&mut self, shelf: &dyn TextStorage) {
         let old = shelf.get(OLD_KEY);
         match old.as_deref().map_or_else(|| Ok(Vec::new()), saved_format::read) {
-            Err(why) => return self.keeping = Keeping::Foreign(why),
+            Err(why) => return self.keeping = StorageStatus::Foreign(why),
             Ok(lessons) => {
                 for (id, kept) in lessons {
                     let lesson = self.lesson(&id);
@@ -144,21 +144,21 @@ impl Memory {
                 }
             }
         }
-        self.keeping = Keeping::All;
+        self.keeping = StorageStatus::All;
         for lesson in self.lessons.iter_mut().filter(|l| l.ahead) {
             let keeping = lesson.save(shelf);
-            if keeping != Keeping::All {
+            if keeping != StorageStatus::All {
                 self.keeping = keeping;
             }
         }
-        if old.is_some() && self.keeping == Keeping::All {
+        if old.is_some() && self.keeping == StorageStatus::All {
             shelf.remove(OLD_KEY);
         }
     }
 
     /// Deletes unreadable stored data, then saves again.
-    pub fn discard(&mut self, shelf: &dyn Shelf) {
-        let ahead = self.lessons.iter().filter(|l| l.ahead).map(Lesson::name);
+    pub fn discard(&mut self, shelf: &dyn TextStorage) {
+        let ahead = self.lessons.iter().filter(|l| l.ahead).map(StoredLesson::name);
         for name in ahead.chain([OLD_KEY.into()]) {
             if shelf.get(&name).is_some_and(|text| saved_format::read(&text).is_err()) {
                 shelf.remove(&name);
@@ -168,7 +168,7 @@ impl Memory {
     }
 
     /// Serialises the work in all lessons for export.
-    pub fn file(&mut self, shelf: &dyn Shelf) -> String {
+    pub fn file(&mut self, shelf: &dyn TextStorage) -> String {
         for name in shelf.names() {
             if let Some(id) = name.strip_prefix(KEY) {
                 self.hear(shelf, id);
@@ -176,7 +176,7 @@ impl Memory {
         }
         self.save(shelf);
         let all: Vec<_> = self.lessons.iter().map(|l| (l.id.as_str(), l.kept.for_file())).collect();
-        let made = all.iter().filter(|l| l.1 != Kept::default()).map(|l| (l.0, &l.1));
+        let made = all.iter().filter(|l| l.1 != SavedWork::default()).map(|l| (l.0, &l.1));
         format!("{:#}\n", saved_format::write(made))
     }
 
@@ -185,7 +185,7 @@ impl Memory {
     ///
     /// # Errors
     /// Describes the problem in the file and its location.
-    pub fn load(&mut self, shelf: &dyn Shelf, file: &[u8]) -> Result<Vec<Came>, String> {
+    pub fn load(&mut self, shelf: &dyn TextStorage, file: &[u8]) -> Result<Vec<Imported>, String> {
         let text = std::str::from_utf8(file).map_err(|_| strings::NOT_UTF_8)?;
         let mut all = Vec::new();
         for (id, new) in saved_format::read(text.trim_start_matches('\u{feff}'))? {
@@ -193,7 +193,11 @@ impl Memory {
             let (before, theirs) = (lesson.kept.branches.clone(), new.branches.clone());
             lesson.kept.branches = before.with_file(&theirs);
             // Undo histories belong to their tabs and are not imported.
-            lesson.kept.merge(&Kept { branches: Branches::default(), undo: Vec::new(), ..new });
+            lesson.kept.merge(&SavedWork {
+                branches: Branches::default(),
+                undo: Vec::new(),
+                ..new
+            });
             lesson.ahead = true;
             let now = &lesson.kept.branches;
             let new = now.list().iter().filter(|b| before.get(b.id).is_none()).count();
@@ -201,7 +205,7 @@ impl Memory {
                 + theirs.list().iter().filter(|b| before.get(b.id).is_none()).count();
             let gone = both - now.list().len();
             if new + gone > 0 {
-                all.push(Came { lesson: id, new, gone });
+                all.push(Imported { lesson: id, new, gone });
             }
         }
         self.save(shelf);

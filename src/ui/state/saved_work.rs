@@ -3,7 +3,7 @@
 //! Two tabs may change the work independently. Their versions always merge.
 
 use super::history::Snapshot;
-use super::tasks::{Said, Seen};
+use super::tasks::{CommittedAnswer, ResourceOutcome};
 use crate::lesson::Level;
 use crate::run::Branches;
 use crate::sim::sort_by_key;
@@ -13,13 +13,13 @@ const MOST_TABS: usize = 3;
 
 /// A learner's saved answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Answer {
+pub struct SavedAnswer {
     /// The prediction's id.
     pub id: String,
     /// The committed answer.
-    pub said: Option<Said>,
+    pub said: Option<CommittedAnswer>,
     /// The learner's observation at the resource.
-    pub looked: Option<Seen>,
+    pub looked: Option<ResourceOutcome>,
     /// The logical timestamp of the last change.
     pub changed: u64,
 }
@@ -52,18 +52,18 @@ pub struct Undo {
 
 /// All saved work of one lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Kept {
+pub struct SavedWork {
     /// The runs that the learner made.
     pub branches: Branches,
     /// The answers to predictions.
-    pub answers: Vec<Answer>,
+    pub answers: Vec<SavedAnswer>,
     /// The status of tasks.
     pub solved: Vec<Solved>,
     /// The undo histories, newest last.
     pub undo: Vec<Undo>,
 }
 
-impl Kept {
+impl SavedWork {
     /// The highest logical timestamp.
     fn clock(&self) -> u64 {
         let answers = self.answers.iter().map(|a| a.changed);
@@ -80,12 +80,13 @@ impl Kept {
     }
 
     /// Merges the newer entries of `other`. Returns whether anything changed.
-    pub fn merge(&mut self, other: &Kept) -> bool {
+    pub fn merge(&mut self, other: &SavedWork) -> bool {
         let before = self.clone();
         self.branches.merge(&other.branches);
         for answer in &other.answers {
-            let weight =
-                |a: &Answer| (a.changed, a.said.is_some(), format!("{:?}{:?}", a.said, a.looked));
+            let weight = |a: &SavedAnswer| {
+                (a.changed, a.said.is_some(), format!("{:?}{:?}", a.said, a.looked))
+            };
             match self.answers.iter_mut().find(|a| a.id == answer.id) {
                 Some(own) if weight(own) < weight(answer) => *own = answer.clone(),
                 Some(_) => {}
@@ -110,9 +111,9 @@ impl Kept {
     }
 
     /// Whether this work has changes that `other` lacks, ignoring undo histories.
-    pub fn has_more_than(&self, other: &Kept) -> bool {
+    pub fn has_more_than(&self, other: &SavedWork) -> bool {
         let mut both = other.clone();
-        both.merge(&Kept { undo: Vec::new(), ..self.clone() })
+        both.merge(&SavedWork { undo: Vec::new(), ..self.clone() })
     }
 
     /// Saves a tab's undo history and evicts the oldest tabs.
@@ -135,8 +136,8 @@ impl Kept {
     }
     /// A copy for export, without deleted branches and per-tab undo histories.
     #[must_use]
-    pub fn for_file(&self) -> Kept {
+    pub fn for_file(&self) -> SavedWork {
         let branches = Branches::default().with_file(&self.branches);
-        Kept { branches, undo: Vec::new(), ..self.clone() }
+        SavedWork { branches, undo: Vec::new(), ..self.clone() }
     }
 }

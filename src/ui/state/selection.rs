@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::State;
-use super::announcer::Wish;
-use super::shown_run::Head;
+use super::announcer::Announcement;
+use super::shown_run::Playhead;
 use crate::narrate::{self, Why};
 use crate::run::event;
 use crate::run::perspective::{Observation, Perspective};
@@ -23,7 +23,7 @@ pub enum View {
 
 /// An open “why?” query.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Asked {
+pub enum Explanation {
     /// The causes of an event.
     Event(Rc<Why>),
     /// A node's obstacles and the beliefs it relies on.
@@ -32,11 +32,11 @@ pub enum Asked {
 
 /// The learner's selection, view and perspective.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Look {
+pub struct Selection {
     /// The event that is selected.
     pub chosen: Option<u32>,
     /// The query whose answer is on screen.
-    pub asked: Option<Asked>,
+    pub asked: Option<Explanation>,
     /// The current view.
     pub view: View,
     /// One node's observations, while the page shows that node's perspective.
@@ -45,7 +45,7 @@ pub struct Look {
 
 /// An action that changes the selection, view or perspective.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum See {
+pub enum SelectAction {
     /// Selects an event.
     Event(u32),
     /// Selects the latest event of a line of a program: node, task, line.
@@ -85,28 +85,28 @@ impl State {
         (view != View::Diagram).then(|| view.word().into())
     }
 
-    pub(crate) fn see(&mut self, see: See) {
+    pub(crate) fn see(&mut self, see: SelectAction) {
         match see {
-            See::Event(event) => self.choose(event),
-            See::Line(node, task, line) => match self.event_of(node, task, line) {
+            SelectAction::Event(event) => self.choose(event),
+            SelectAction::Line(node, task, line) => match self.event_of(node, task, line) {
                 Some(event) => self.choose(event),
                 None => self.done(strings::NOT_YET_EXECUTED.into()),
             },
-            See::Clear => {
+            SelectAction::Clear => {
                 (self.look.chosen, self.look.asked) = (None, None);
                 self.done(strings::NOTHING_SELECTED.into());
             }
-            See::Why(event) => self.ask_why(event),
-            See::WhyNode(node) => {
-                self.look.asked = Some(Asked::Node(node));
+            SelectAction::Why(event) => self.ask_why(event),
+            SelectAction::WhyNode(node) => {
+                self.look.asked = Some(Explanation::Node(node));
                 let words = self.obstacles(node).into_iter().map(|m| m.words);
                 self.done(words.collect::<Vec<_>>().join(" "));
             }
-            See::View(view) => {
+            SelectAction::View(view) => {
                 self.look.view = view;
                 self.done(strings::view_is(view));
             }
-            See::Eyes(node) => self.see_as(node),
+            SelectAction::Eyes(node) => self.see_as(node),
         }
     }
 
@@ -122,13 +122,13 @@ impl State {
             self.program = event.node;
         }
         let words = self.event_told(event).unwrap_or_default();
-        self.say(Wish::Step { words: strings::selected_event(&words), decision: true });
+        self.say(Announcement::Step { words: strings::selected_event(&words), decision: true });
     }
 
     fn ask_why(&mut self, event: Option<u32>) {
         let wanted = event.or(self.look.chosen).or(self.head.event);
         let shown = match &self.look.asked {
-            Some(Asked::Event(why)) => Some(why.event.0),
+            Some(Explanation::Event(why)) => Some(why.event.0),
             _ => None,
         };
         let Some(wanted) = wanted.filter(|w| Some(*w) != shown) else {
@@ -144,7 +144,7 @@ impl State {
         let missing = why.missing.as_ref().map_or("", |m| m.words.as_str());
         self.look.chosen = Some(wanted);
         self.done(strings::why_told(count, missing));
-        self.look.asked = Some(Asked::Event(Rc::new(why)));
+        self.look.asked = Some(Explanation::Event(Rc::new(why)));
     }
 
     pub(crate) fn see_as(&mut self, node: Option<ProcId>) {
@@ -209,7 +209,7 @@ impl State {
     }
 
     /// The position of the node's next or previous observation, while a perspective is active.
-    pub(crate) fn stepped_with_eyes(&self, forward: bool) -> Option<Head> {
+    pub(crate) fn stepped_with_eyes(&self, forward: bool) -> Option<Playhead> {
         let (run, eyes) = (&self.show.run, self.look.eyes.as_ref()?);
         let mut stops: Vec<u32> = eyes
             .seen
@@ -226,14 +226,14 @@ impl State {
         Some(match (next, forward) {
             (Some(event), _) => self.show.head(Some(event)),
             (None, true) => self.head,
-            (None, false) => Head::default(),
+            (None, false) => Playhead::default(),
         })
     }
 
     /// The events to highlight: the causal chain of a query, or the selection and its related
     /// events.
     pub fn lit(&self) -> Vec<u32> {
-        if let Some(Asked::Event(why)) = &self.look.asked {
+        if let Some(Explanation::Event(why)) = &self.look.asked {
             return why.thread.iter().map(|id| id.0).collect();
         }
         let Some(chosen) = self.look.chosen else { return Vec::new() };

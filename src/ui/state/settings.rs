@@ -27,7 +27,7 @@ pub enum Motion {
 
 /// The verbosity of screen reader announcements.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Telling {
+pub enum Verbosity {
     /// Announces nothing.
     Off,
     /// Announces decisions.
@@ -38,7 +38,7 @@ pub enum Telling {
 }
 
 /// A setting whose values each have a stored name.
-pub trait Words: Copy + PartialEq + 'static {
+pub trait NamedValues: Copy + PartialEq + 'static {
     /// All values with their names, in display order.
     const ALL: &'static [(Self, &'static str)];
 
@@ -53,57 +53,60 @@ pub trait Words: Copy + PartialEq + 'static {
     }
 }
 
-impl Words for Theme {
+impl NamedValues for Theme {
     const ALL: &'static [(Theme, &'static str)] =
         &[(Theme::Auto, "auto"), (Theme::Light, "light"), (Theme::Dark, "dark")];
 }
 
-impl Words for Motion {
+impl NamedValues for Motion {
     const ALL: &'static [(Motion, &'static str)] =
         &[(Motion::Auto, "auto"), (Motion::Reduced, "reduced")];
 }
 
-impl Words for Telling {
-    const ALL: &'static [(Telling, &'static str)] =
-        &[(Telling::Off, "off"), (Telling::Decisions, "decisions"), (Telling::Events, "events")];
+impl NamedValues for Verbosity {
+    const ALL: &'static [(Verbosity, &'static str)] = &[
+        (Verbosity::Off, "off"),
+        (Verbosity::Decisions, "decisions"),
+        (Verbosity::Events, "events"),
+    ];
 }
 
-impl Words for bool {
+impl NamedValues for bool {
     const ALL: &'static [(bool, &'static str)] = &[(true, "on"), (false, "off")];
 }
 
 /// All settings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Settings {
+pub struct PageSettings {
     /// The colour theme.
     pub theme: Theme,
     /// The motion preference.
     pub motion: Motion,
     /// The verbosity of screen reader announcements.
-    pub telling: Telling,
+    pub telling: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
     /// Whether playback stops at beats as well as questions.
     pub stops: bool,
 }
 
-impl Default for Settings {
-    fn default() -> Settings {
-        Settings {
+impl Default for PageSettings {
+    fn default() -> PageSettings {
+        PageSettings {
             theme: Theme::Auto,
             motion: Motion::Auto,
-            telling: Telling::Events,
+            telling: Verbosity::Events,
             letters: true,
             stops: true,
         }
     }
 }
 
-impl Settings {
+impl PageSettings {
     /// Parses a line. Invalid entries keep their defaults, because other software may have written
     /// the line.
-    pub fn parse(line: &str) -> Settings {
-        let mut settings = Settings::default();
+    pub fn parse(line: &str) -> PageSettings {
+        let mut settings = PageSettings::default();
         let mut words = line.split(' ');
         if words.next() != Some(VERSION) {
             return settings;
@@ -121,9 +124,9 @@ impl Settings {
         settings
     }
 
-    /// The line that [`Settings::parse`] reads.
+    /// The line that [`PageSettings::parse`] reads.
     pub fn line(self) -> String {
-        let Settings { theme, motion, telling, letters, stops } = self;
+        let PageSettings { theme, motion, telling, letters, stops } = self;
         let words = [
             VERSION,
             " theme=",
@@ -141,7 +144,7 @@ impl Settings {
     }
 }
 
-fn take<T: Words>(place: &mut T, word: &str) {
+fn take<T: NamedValues>(place: &mut T, word: &str) {
     if let Some(value) = T::of(word) {
         *place = value;
     }
@@ -149,17 +152,17 @@ fn take<T: Words>(place: &mut T, word: &str) {
 
 #[cfg(test)]
 mod tests {
-    use super::{Motion, Settings, Telling, Theme, Words};
+    use super::{Motion, NamedValues, PageSettings, Theme, Verbosity};
 
     #[test]
     fn settings_survive_the_browser() {
         for (theme, _) in Theme::ALL {
             for (motion, _) in Motion::ALL {
-                for (telling, _) in Telling::ALL {
+                for (telling, _) in Verbosity::ALL {
                     for (letters, stops) in [(true, false), (false, true)] {
                         let (theme, motion, telling) = (*theme, *motion, *telling);
-                        let all = Settings { theme, motion, telling, letters, stops };
-                        assert_eq!(Settings::parse(&all.line()), all);
+                        let all = PageSettings { theme, motion, telling, letters, stops };
+                        assert_eq!(PageSettings::parse(&all.line()), all);
                     }
                 }
             }
@@ -168,10 +171,10 @@ mod tests {
 
     #[test]
     fn what_cannot_be_read_keeps_its_default() {
-        let parsed = Settings::parse("1 theme=pink letters=off = stops new=1");
-        assert_eq!(parsed, Settings { letters: false, ..Settings::default() });
+        let parsed = PageSettings::parse("1 theme=pink letters=off = stops new=1");
+        assert_eq!(parsed, PageSettings { letters: false, ..PageSettings::default() });
         for strange in ["", "2 theme=dark", "theme=dark", "\u{0}"] {
-            assert_eq!(Settings::parse(strange), Settings::default());
+            assert_eq!(PageSettings::parse(strange), PageSettings::default());
         }
     }
 }

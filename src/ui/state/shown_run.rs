@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
-use super::live_verdict::Hearing;
+use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
 use crate::diagram::{self, Frozen, Layout, Picture};
 use crate::judge::Finding;
@@ -18,7 +18,7 @@ use crate::ui::strings;
 
 /// The step size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Size {
+pub enum StepSize {
     /// To the next beat of the story.
     Beat,
     /// To the next event.
@@ -29,7 +29,7 @@ pub enum Size {
 
 /// The playhead: the learner's position in a run. Everything up to `event` has happened.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Head {
+pub struct Playhead {
     /// The last event that has happened; none at the very start.
     pub event: Option<u32>,
     /// The time: at or after that event, and before the next one.
@@ -38,7 +38,7 @@ pub struct Head {
 
 /// A run with its derived display data.
 #[derive(Clone, Debug)]
-pub struct Show {
+pub struct ShownRun {
     /// The run.
     pub run: Rc<Run>,
     /// The run's diagram.
@@ -64,10 +64,10 @@ pub struct Show {
     pub decided: u32,
     hash: OnceCell<u64>,
     moments: Moments,
-    hearing: RefCell<Hearing>,
+    hearing: RefCell<LiveVerdict>,
 }
 
-impl Show {
+impl ShownRun {
     /// Runs a lesson variant with these edits and derives the display data.
     ///
     /// # Errors
@@ -78,11 +78,11 @@ impl Show {
         edits: &[String],
         written: &[Option<Rc<Run>>],
         width: i32,
-    ) -> Result<Show, (usize, String)> {
-        Show::laid_out(lesson, variant, edits, written, &|run| picture(run, width))
+    ) -> Result<ShownRun, (usize, String)> {
+        ShownRun::laid_out(lesson, variant, edits, written, &|run| picture(run, width))
     }
 
-    /// Like [`Show::of`], with a custom diagram layout.
+    /// Like [`ShownRun::of`], with a custom diagram layout.
     ///
     /// # Errors
     /// Describes the problem in the lesson or an edit. An edit's error includes its index.
@@ -92,7 +92,7 @@ impl Show {
         edits: &[String],
         written: &[Option<Rc<Run>>],
         lay_out: &dyn Fn(&Run) -> Picture,
-    ) -> Result<Show, (usize, String)> {
+    ) -> Result<ShownRun, (usize, String)> {
         let run = Rc::new(simulated(lesson, variant, edits)?);
         let picture = Rc::new(lay_out(&run));
         let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
@@ -125,7 +125,7 @@ impl Show {
         let headline = Rc::new(narrate::headline(&run));
         let decided = decided(&run, headline.tone);
         let leaves = leaves(&run, written);
-        Ok(Show {
+        Ok(ShownRun {
             picture,
             stops,
             decisions,
@@ -159,18 +159,18 @@ impl Show {
     }
 
     /// The playhead at an event.
-    pub fn head(&self, event: Option<u32>) -> Head {
+    pub fn head(&self, event: Option<u32>) -> Playhead {
         let event = event.and_then(|e| Some(e.min(self.last()?)));
-        Head { event, at: event.map_or(Micros::ZERO, |e| self.time(e)) }
+        Playhead { event, at: event.map_or(Micros::ZERO, |e| self.time(e)) }
     }
 
     /// The playhead at a time.
-    pub fn head_at(&self, at: Micros) -> Head {
+    pub fn head_at(&self, at: Micros) -> Playhead {
         let at = at.min(self.run.end);
         let count = self.run.record.events.partition_point(|e| e.at <= at) as u32;
         // The start position precedes all events, even those at 0 s.
         let event = if at == Micros::ZERO { None } else { count.checked_sub(1) };
-        Head { event, at }
+        Playhead { event, at }
     }
 
     /// The events where playback stops: questions, and beats if enabled.
@@ -190,28 +190,28 @@ impl Show {
     }
 
     /// The step number: the count of stops at or before the playhead.
-    pub fn step(&self, head: Head) -> usize {
+    pub fn step(&self, head: Playhead) -> usize {
         head.event.map_or(0, |e| self.stops.partition_point(|s| *s <= e))
     }
 
     /// The world at the playhead.
-    pub fn world(&self, head: Head) -> Rc<World<Locks>> {
+    pub fn world(&self, head: Playhead) -> Rc<World<Locks>> {
         self.moments.world(&self.run, head)
     }
 
     /// A node's knowledge at the playhead.
-    pub fn knows(&self, head: Head, node: ProcId) -> Rc<narrate::NodeReport> {
+    pub fn knows(&self, head: Playhead, node: ProcId) -> Rc<narrate::NodeReport> {
         self.moments.knows(&self.run, head, node)
     }
 
     /// A one-sentence summary of the situation at the playhead.
-    pub fn summary(&self, head: Head) -> Rc<str> {
+    pub fn summary(&self, head: Playhead) -> Rc<str> {
         self.moments.summary(&self.run, head)
     }
 
     /// The verdict up to the playhead, or `None` before the deciding event. At the end, returns the
     /// verdict on the whole run.
-    pub fn verdict(&self, head: Head) -> Option<Rc<narrate::Headline>> {
+    pub fn verdict(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if Some(event) == self.last() {
             return Some(self.headline.clone());
@@ -219,16 +219,16 @@ impl Show {
         Some(self.hearing.borrow_mut().verdict(&self.run, EventId(event), head.at))
     }
 
-    fn list(&self, size: Size) -> Cow<'_, [u32]> {
+    fn list(&self, size: StepSize) -> Cow<'_, [u32]> {
         match size {
-            Size::Beat => self.beat_events().into(),
-            Size::Event => self.stops.as_slice().into(),
-            Size::Decision => self.decisions.as_slice().into(),
+            StepSize::Beat => self.beat_events().into(),
+            StepSize::Event => self.stops.as_slice().into(),
+            StepSize::Decision => self.decisions.as_slice().into(),
         }
     }
 
     /// The playhead after one step.
-    pub fn stepped(&self, head: Head, size: Size, forward: bool) -> Head {
+    pub fn stepped(&self, head: Playhead, size: StepSize, forward: bool) -> Playhead {
         let list = self.list(size);
         if forward {
             let next = match head.event {
@@ -237,20 +237,20 @@ impl Show {
             };
             return next.map_or_else(|| self.end(), |e| self.head(Some(*e)));
         }
-        let Some(event) = head.event else { return Head::default() };
+        let Some(event) = head.event else { return Playhead::default() };
         // Between two stops, a step back goes to the stop just passed.
         let count = list.partition_point(|s| *s <= event);
         let at = |count: usize| count.checked_sub(1).and_then(|i| list.get(i)).copied();
         match at(count) {
             Some(last) if self.time(last) < head.at => self.head(Some(last)),
             Some(_) => self.head(at(count - 1)),
-            None => Head::default(),
+            None => Playhead::default(),
         }
     }
 
     /// The end of the run.
-    pub fn end(&self) -> Head {
-        Head { event: self.last(), at: self.run.end }
+    pub fn end(&self) -> Playhead {
+        Playhead { event: self.last(), at: self.run.end }
     }
 
     /// The index of the prediction's answer that is correct for this run.
@@ -358,16 +358,16 @@ fn decided(run: &Run, tone: narrate::Tone) -> u32 {
     known.map_or(last, |event| event.min(last))
 }
 
-impl Show {
+impl ShownRun {
     /// Maps a playhead in this run to another run. Keeps the event if both runs share it, otherwise
     /// the time. If the learner has seen this run's end or verdict, shows the same point of the
     /// other run.
-    pub fn seen_in(&self, other: &Show, head: Head) -> Head {
+    pub fn seen_in(&self, other: &ShownRun, head: Playhead) -> Playhead {
         let Some(event) = head.event else { return head };
         if head.event == self.last() {
             return other.end();
         }
-        let same = |show: &Show| {
+        let same = |show: &ShownRun| {
             let event = show.run.record.events.get(event as usize)?;
             Some((event.at, event.node, event::kind(event)))
         };

@@ -1,6 +1,6 @@
 //! State of the learner's exercises: tasks, predictions and observations at the resource.
 
-use super::announcer::Wish;
+use super::announcer::Announcement;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
@@ -17,7 +17,7 @@ const EARLIEST: Micros = Micros::from_millis(10);
 
 /// A learner's committed answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Said {
+pub struct CommittedAnswer {
     /// The index of the answer.
     pub answer: usize,
     /// The learner's confidence, in per cent.
@@ -28,7 +28,7 @@ pub struct Said {
 
 /// The outcome of a late write at the resource.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Seen {
+pub enum ResourceOutcome {
     /// The resource accepted the write.
     Accepted,
     /// The resource rejected the write.
@@ -37,14 +37,15 @@ pub enum Seen {
     Nothing,
 }
 
-impl Seen {
+impl ResourceOutcome {
     /// All outcomes, in display order.
-    pub const ALL: [Seen; 3] = [Seen::Accepted, Seen::Rejected, Seen::Nothing];
+    pub const ALL: [ResourceOutcome; 3] =
+        [ResourceOutcome::Accepted, ResourceOutcome::Rejected, ResourceOutcome::Nothing];
 }
 
 /// The status of a task step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Standing {
+pub enum StepStatus {
     /// The task's initial run already completes the step.
     Given,
     /// The current run completes the step.
@@ -112,15 +113,15 @@ impl State {
     }
 
     /// The status of a step of the current task.
-    pub fn standing(&self, step: usize) -> Standing {
+    pub fn standing(&self, step: usize) -> StepStatus {
         let step_of =
             |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
         let given = self.given.get(step).copied().unwrap_or(false);
         match self.task().and_then(step_of) {
             // The learner's edits can reopen a step that was complete at the start.
-            Some(line) if given && holds(&self.show.run, &line).is_some() => Standing::Given,
-            Some(line) if self.seen_to_hold(&line) => Standing::Done,
-            _ => Standing::Open,
+            Some(line) if given && holds(&self.show.run, &line).is_some() => StepStatus::Given,
+            Some(line) if self.seen_to_hold(&line) => StepStatus::Done,
+            _ => StepStatus::Open,
         }
     }
 
@@ -280,13 +281,13 @@ impl State {
             return;
         }
         self.stopped = Some(strings::STOPPED_TO_LOOK);
-        if let Wish::Step { words, decision } = &mut self.spoken.1 {
+        if let Announcement::Step { words, decision } = &mut self.spoken.1 {
             *words = format!("{words} {}", strings::LOOK);
             *decision = true;
         }
     }
 
-    pub(crate) fn look(&mut self, question: usize, seen: Seen) {
+    pub(crate) fn look(&mut self, question: usize, seen: ResourceOutcome) {
         if let Some(place) = self.looked.get_mut(question) {
             *place = Some(seen);
         }
@@ -295,21 +296,21 @@ impl State {
     }
 
     /// The outcome of a prediction's late write, and the event that decides the prediction.
-    pub fn decided_by(&self, question: usize) -> (Seen, Option<u32>) {
+    pub fn decided_by(&self, question: usize) -> (ResourceOutcome, Option<u32>) {
         let Some((_, shown)) = self.show.questions.get(question).copied().flatten() else {
-            return (Seen::Nothing, None);
+            return (ResourceOutcome::Nothing, None);
         };
         // Without an observation question, the event that shows the answer decides.
         if !self.lesson.predictions.get(question).is_some_and(|p| p.look) {
-            return (Seen::Nothing, Some(shown));
+            return (ResourceOutcome::Nothing, Some(shown));
         }
         let findings = self.show.run.judgement.findings.iter().rev();
         let late = findings.filter(|f| f.event().0 <= shown).find_map(|finding| match finding {
-            Finding::StaleAccepted { event } => Some((Seen::Accepted, event.0)),
-            Finding::StaleRejected { event } => Some((Seen::Rejected, event.0)),
+            Finding::StaleAccepted { event } => Some((ResourceOutcome::Accepted, event.0)),
+            Finding::StaleRejected { event } => Some((ResourceOutcome::Rejected, event.0)),
             _ => None,
         });
-        late.map_or((Seen::Nothing, Some(shown)), |(seen, event)| (seen, Some(event)))
+        late.map_or((ResourceOutcome::Nothing, Some(shown)), |(seen, event)| (seen, Some(event)))
     }
 
     /// The events where playback stops: beats if enabled, questions, and results that ask for an

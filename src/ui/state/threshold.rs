@@ -15,7 +15,7 @@ const MARGIN: Micros = Micros::from_millis(60);
 
 /// The result of a threshold search.
 #[derive(Debug)]
-pub struct Found {
+pub struct ThresholdResult {
     /// The index of the edit whose length was varied.
     pub edit: usize,
     /// The label of the varied duration: `Length of the pause of Client A`.
@@ -31,9 +31,9 @@ pub struct Found {
     pub runs: u32,
 }
 
-impl Found {
+impl ThresholdResult {
     /// Finds the threshold duration of the edit with this index in the current run.
-    pub fn of(state: &State, edit: usize) -> Option<Found> {
+    pub fn of(state: &State, edit: usize) -> Option<ThresholdResult> {
         let variant = state.lesson.variants.get(state.variant)?;
         let scenario = state.lesson.scenario_of(variant);
         let registry = Registry::standard();
@@ -67,7 +67,7 @@ impl Found {
         let runs = edge.iter().chain(&stale).map(|e| e.runs).sum();
         let stale = stale.filter(|s| edge.is_some() && !same(s));
         let number = super::drag::Number { edit, span: run::EditNumber::Length };
-        Some(Found { edit, label: state.label(number), edge, no_harm, stale, runs })
+        Some(ThresholdResult { edit, label: state.label(number), edge, no_harm, stale, runs })
     }
 
     /// Both diagrams, cropped to the deciding moment, with the swapped arrow outlined.

@@ -8,7 +8,7 @@ mod work;
 pub use debate::*;
 pub use work::*;
 
-use super::state::tasks::{Seen, Standing};
+use super::state::tasks::{ResourceOutcome, StepStatus};
 use crate::lesson::{Class, Level};
 use crate::narrate;
 use crate::run::EditNumber;
@@ -336,11 +336,11 @@ pub fn level(level: Option<Level>) -> &'static str {
     }
 }
 
-pub fn standing(standing: Standing) -> &'static str {
+pub fn standing(standing: StepStatus) -> &'static str {
     match standing {
-        Standing::Given => "Done for you:",
-        Standing::Done => "Done:",
-        Standing::Open => "To do:",
+        StepStatus::Given => "Done for you:",
+        StepStatus::Done => "Done:",
+        StepStatus::Open => "To do:",
     }
 }
 
@@ -371,25 +371,25 @@ pub fn where_from(kind: &str) -> String {
     format!("{kind}: where this comes from")
 }
 
-pub fn what_was_seen(seen: Seen) -> &'static str {
+pub fn what_was_seen(seen: ResourceOutcome) -> &'static str {
     match seen {
-        Seen::Accepted => "It accepted the late write",
-        Seen::Rejected => "It rejected the late write",
-        Seen::Nothing => "No late write came",
+        ResourceOutcome::Accepted => "It accepted the late write",
+        ResourceOutcome::Rejected => "It rejected the late write",
+        ResourceOutcome::Nothing => "No late write came",
     }
 }
 
 /// Compares the learner's observation with the actual outcome.
-pub fn looked(seen: Seen, was: Seen) -> String {
+pub fn looked(seen: ResourceOutcome, was: ResourceOutcome) -> String {
     let said = match seen {
-        Seen::Accepted => "accepted",
-        Seen::Rejected => "rejected",
-        Seen::Nothing => "no late write",
+        ResourceOutcome::Accepted => "accepted",
+        ResourceOutcome::Rejected => "rejected",
+        ResourceOutcome::Nothing => "no late write",
     };
     let so = match was {
-        Seen::Accepted => "It was accepted.",
-        Seen::Rejected => "It was rejected.",
-        Seen::Nothing => "No late write came.",
+        ResourceOutcome::Accepted => "It was accepted.",
+        ResourceOutcome::Rejected => "It was rejected.",
+        ResourceOutcome::Nothing => "No late write came.",
     };
     if seen == was {
         return format!("You said: {said}. So it was.");

@@ -1,7 +1,7 @@
 //! User interface strings for branches, saved work, comparison and exhaustive search.
 
 use crate::run::MOST_UNNAMED;
-use crate::ui::state::saved_store::Came;
+use crate::ui::state::saved_store::Imported;
 
 // Branches.
 
@@ -130,9 +130,9 @@ pub fn not_imported(why: &str) -> String {
 
 /// Summarises an import by lesson. `here` is the open lesson. `lasts` says whether the browser
 /// stored the result.
-pub fn imported(came: &[Came], here: &str, lasts: bool) -> String {
+pub fn imported(came: &[Imported], here: &str, lasts: bool) -> String {
     let branches = |n: usize| if n == 1 { "one branch".into() } else { format!("{n} branches") };
-    let there = |came: &Came| match came.lesson == here {
+    let there = |came: &Imported| match came.lesson == here {
         true => format!("{} in this lesson, under “{}”", branches(came.new), super::RUNS),
         false => format!("{} in the lesson “{}”", branches(came.new), came.lesson),
     };

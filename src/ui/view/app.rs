@@ -10,14 +10,14 @@ use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use
 
 use super::dialogs::{help, settings};
 use super::lesson_page::LessonPage;
-use super::widgets::{Same, logo};
+use super::widgets::{Shared, logo};
 use crate::lesson;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, Listener};
 use crate::ui::state::address::Route;
-use crate::ui::state::settings::Settings;
-use crate::ui::state::{Place, State};
+use crate::ui::state::settings::PageSettings;
+use crate::ui::state::{Destination, State};
 use crate::ui::strings;
 
 #[wasm_bindgen]
@@ -120,7 +120,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     let on_change = props.on_change.clone();
     let change = Callback::from(move |(key, word): (&'static str, String)| {
         let line = browser::settings().line();
-        browser::change_settings(Settings::parse(&format!("{line} {key}={word}")));
+        browser::change_settings(PageSettings::parse(&format!("{line} {key}={word}")));
         on_change.emit(());
         changes.set(*changes + 1);
     });
@@ -172,13 +172,13 @@ fn failure(words: &str, again: Callback<MouseEvent>) -> Html {
 #[derive(Properties, PartialEq)]
 struct LoaderProps {
     id: String,
-    place: Place,
+    place: Destination,
 }
 
 /// Fetches and opens a lesson. On failure, shows the error and a link to the lesson list.
 #[component]
 fn Loader(props: &LoaderProps) -> Html {
-    let state = use_state(|| Loaded::<Same<State>>::Not);
+    let state = use_state(|| Loaded::<Shared<State>>::Not);
     let tries = use_state_eq(|| 0_u32);
     let setter = state.setter();
     let (id, place) = (props.id.clone(), props.place.clone());
@@ -187,7 +187,7 @@ fn Loader(props: &LoaderProps) -> Html {
             setter.set(match browser::fetch_text(&browser::lesson(&id)).await {
                 Err(why) => Loaded::Failed(strings::not_loaded(&strings::lesson(&id), &why)),
                 Ok(text) => match open(&id, &text, &place) {
-                    Ok(state) => Loaded::Yes(Same(Rc::new(state))),
+                    Ok(state) => Loaded::Yes(Shared(Rc::new(state))),
                     Err(words) => Loaded::Failed(words),
                 },
             });
@@ -215,7 +215,7 @@ fn Loader(props: &LoaderProps) -> Html {
     }
 }
 
-fn open(id: &str, text: &str, place: &Place) -> Result<State, String> {
+fn open(id: &str, text: &str, place: &Destination) -> Result<State, String> {
     let lesson =
         lesson::unpack(text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
     let title = lesson.title.clone();

@@ -4,11 +4,11 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo};
 
 use super::dialogs::dialog;
-use super::lesson_page::Model;
-use super::widgets::{Same, node, tone};
+use super::lesson_page::PageStore;
+use super::widgets::{Shared, node, tone};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::state::comparison::Versus;
+use crate::ui::state::comparison::Comparison;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -17,13 +17,13 @@ const WIDTH: i32 = 460;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    to: UseReducerDispatcher<Model>,
-    versus: Same<Versus>,
+    to: UseReducerDispatcher<PageStore>,
+    versus: Shared<Comparison>,
 }
 
 /// Renders the dialog while a comparison is open.
-pub fn beside(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Option<Html> {
-    let versus = Same(state.versus.clone()?);
+pub fn beside(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Option<Html> {
+    let versus = Shared(state.versus.clone()?);
     Some(part::<Beside>("beside", Props { to: to.clone(), versus }))
 }
 
@@ -71,7 +71,7 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
 }
 
 /// The counts that differ, side by side.
-fn figures(versus: &Versus) -> Html {
+fn figures(versus: &Comparison) -> Html {
     if versus.runs().is_none() {
         return html! {};
     }

@@ -4,9 +4,9 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, UseReducerDispatcher};
 
 use super::dialogs::dialog;
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::story::{Props, mark, source};
-use super::widgets::{Same, node};
+use super::widgets::{Shared, node};
 use crate::documents::{self, RunLinks};
 use crate::lesson::{Point, RunOutcome};
 use crate::ui::browser::html::html;
@@ -159,7 +159,7 @@ fn turns(props: &Props, index: usize) -> Html {
 
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
 /// open.
-pub fn side_by_side(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Option<Html> {
+pub fn side_by_side(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Option<Html> {
     if !state.hearing.table {
         return None;
     }

@@ -5,7 +5,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, UseReducerDispatcher, hook, use_effect_with};
 
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::story::Props;
 use crate::documents;
 use crate::lesson::RunOutcome;
@@ -15,7 +15,7 @@ use crate::ui::{browser, strings};
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
-pub fn use_trial(state: &State, to: &UseReducerDispatcher<Model>) {
+pub fn use_trial(state: &State, to: &UseReducerDispatcher<PageStore>) {
     let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
     let to = to.clone();
     use_effect_with(tried, move |tried| {

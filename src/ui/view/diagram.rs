@@ -12,9 +12,9 @@ use yew::{
     use_force_update, use_mut_ref, use_state_eq,
 };
 
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::transport::PLAY;
-use super::widgets::{Same, icon, node, nodes, tag};
+use super::widgets::{Shared, icon, node, nodes, tag};
 use super::{edits, selection};
 use crate::diagram::{Area, Element, Fate, Mark, Picture, Primitive, Shape, defs, header, paths};
 use crate::lesson::{Block, Inline};
@@ -23,11 +23,11 @@ use crate::sim::{Micros, ProcId};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::browser::scroll::{Sight, Way};
+use crate::ui::browser::scroll::{PlayheadMove, Viewport};
 use crate::ui::browser::svg_layer::{self, Layer};
 use crate::ui::browser::{self, use_box, use_width};
-use crate::ui::state::drag::{Hold, Number};
-use crate::ui::state::selection::Asked;
+use crate::ui::state::drag::{Drag, Number};
+use crate::ui::state::selection::Explanation;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -36,12 +36,12 @@ const STRETCH: i32 = 200;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub state: Same<State>,
-    pub to: UseReducerDispatcher<Model>,
+    pub state: Shared<State>,
+    pub to: UseReducerDispatcher<PageStore>,
     pub nodes: Nodes,
     pub on_break: Callback<ProcId>,
     /// The player that handles drags. Presenter mode has none.
-    pub player: Option<Same<Player>>,
+    pub player: Option<Shared<Player>>,
 }
 
 #[component]
@@ -58,8 +58,8 @@ pub fn Stage(props: &Props) -> Html {
     });
     // The time value whose field is open beside its drag handle.
     let open = use_state_eq(|| None::<Number>);
-    let picture = Same(state.show.picture.clone());
-    let least = state.hold.as_ref().map_or(0, Hold::height);
+    let picture = Shared(state.show.picture.clone());
+    let least = state.hold.as_ref().map_or(0, Drag::height);
     let size = (picture.width, picture.height.max(least), picture.header_height);
     let player = props.player.as_ref();
     let grips = player.map(|player| edits::grips(state, &props.to, player, &open));
@@ -88,7 +88,7 @@ pub fn Stage(props: &Props) -> Html {
         lit: lit.clone(),
     };
     let signs = svg_layer::Props { picture: picture.clone(), grows: false, at, stretch, lit };
-    let asked = matches!(state.look.asked, Some(Asked::Event(_)));
+    let asked = matches!(state.look.asked, Some(Explanation::Event(_)));
     let choose = selection::on_diagram(state, &props.to, scale);
     let bounds = format!("0 {} {} {}", size.2, size.0, size.1 - size.2);
     let shown = |length: i32| length * scale / 100;
@@ -121,7 +121,7 @@ pub fn Stage(props: &Props) -> Html {
 }
 
 /// The large central play button, shown before the first event.
-fn begin(to: &UseReducerDispatcher<Model>) -> Html {
+fn begin(to: &UseReducerDispatcher<PageStore>) -> Html {
     let to = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         // The button disappears, so focus the diagram, where the playback shortcuts work.
@@ -173,17 +173,17 @@ fn arrivals(picture: &Picture, at: Micros) -> Html {
 
 /// Returns the vertical range to draw around the viewport, and the scroll handler.
 #[hook]
-fn use_sight(state: &Same<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
+fn use_sight(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
     let scale = scale(state);
     let jumps = use_mut_ref(|| state.jumps);
     // A jump scrolls only after the render, so draw the destination range now.
     let jumped = jumps.replace(state.jumps) != state.jumps;
     let at = state.head.at.0 as f64;
-    let way = Way::jumped(state.elsewhere);
+    let way = PlayheadMove::jumped(state.elsewhere);
     let follow = || parts.sight.follow(&state.show.picture, at, f64::from(scale) / 100.0, way);
     let top = jumped.then(follow).flatten().unwrap_or(parts.sight.top.get());
     let around =
-        move |top: i32, sight: &Sight| in_sight(top * 100 / scale, sight.height() * 100 / scale);
+        move |top: i32, sight: &Viewport| in_sight(top * 100 / scale, sight.height() * 100 / scale);
     let now = around(top, &parts.sight);
     let drawn = use_mut_ref(|| now);
     drawn.replace(now);
@@ -199,7 +199,7 @@ fn use_sight(state: &Same<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::E
     let (sight, picture, changed) = (parts.sight.clone(), state.show.picture.clone(), look.clone());
     let resized = Callback::from(move |element: HtmlElement| {
         sight.measure(&element);
-        let wanted = sight.follow(&picture, at, f64::from(scale) / 100.0, Way::Jumped);
+        let wanted = sight.follow(&picture, at, f64::from(scale) / 100.0, PlayheadMove::Jumped);
         if let Some(wanted) = wanted.filter(|_| scale > 100) {
             element.set_scroll_top(wanted);
         }
@@ -221,7 +221,7 @@ pub fn in_sight(top: i32, height: i32) -> (i32, i32) {
 
 #[derive(Properties, PartialEq)]
 struct HeadersProps {
-    picture: Same<Picture>,
+    picture: Shared<Picture>,
     /// The current time, or `None` before the first event.
     #[prop_or_default]
     at: Option<Micros>,
@@ -297,7 +297,7 @@ fn frame(area: Area) -> Element {
 
 #[derive(Properties, PartialEq)]
 struct MovingProps {
-    picture: Same<Picture>,
+    picture: Shared<Picture>,
     nodes: Nodes,
 }
 

@@ -10,12 +10,12 @@ use yew::{
     use_node_ref, use_state_eq,
 };
 
-use super::lesson_page::Model;
-use super::widgets::{Choice, ChoiceProps, Same};
+use super::lesson_page::PageStore;
+use super::widgets::{Choice, ChoiceProps, Shared};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
 use crate::ui::state::address::Route;
-use crate::ui::state::settings::{Settings, Words};
+use crate::ui::state::settings::{NamedValues, PageSettings};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 use crate::{diagram, narrate};
@@ -95,7 +95,7 @@ pub fn whole() -> Callback<FocusEvent> {
 
 #[derive(Properties, PartialEq)]
 pub struct TakeProps {
-    pub state: Same<State>,
+    pub state: Shared<State>,
     pub on_close: Callback<()>,
 }
 
@@ -160,7 +160,7 @@ pub fn Take(props: &TakeProps) -> Html {
 }
 
 /// The help dialog: keyboard shortcuts and the diagram's legend.
-pub fn help(letters: bool, change: &Change, on_close: Callback<()>) -> Html {
+pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Html {
     let list = |pairs: &'static [(&'static str, &'static str)]| {
         let items = pairs.iter().map(|(what, words)| {
             html! { <div key={*what}><dt>{ *what }</dt><dd>{ *words }</dd></div> }
@@ -185,9 +185,9 @@ pub fn help(letters: bool, change: &Change, on_close: Callback<()>) -> Html {
 }
 
 /// A callback that changes one setting, given its key and value.
-pub type Change = Callback<(&'static str, String)>;
+pub type SettingChange = Callback<(&'static str, String)>;
 
-fn switch(change: &Change, label: &'static str, key: &'static str, on: bool) -> Html {
+fn switch(change: &SettingChange, label: &'static str, key: &'static str, on: bool) -> Html {
     let onclick = change.reform(move |_: MouseEvent| (key, (!on).word().to_string()));
     html! {
         <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
@@ -198,7 +198,7 @@ fn switch(change: &Change, label: &'static str, key: &'static str, on: bool) -> 
 }
 
 /// The settings dialog.
-pub fn settings(now: Settings, change: &Change, on_close: Callback<()>) -> Html {
+pub fn settings(now: PageSettings, change: &SettingChange, on_close: Callback<()>) -> Html {
     let row = |label, key: &'static str, words: &[(&str, &str)], value: &str| {
         let on_choice = change.reform(move |word: String| (key, word));
         let options: Vec<_> = words.iter().map(|w| (w.0.to_string(), w.1.to_string())).collect();
@@ -220,7 +220,11 @@ pub fn settings(now: Settings, change: &Change, on_close: Callback<()>) -> Html 
 }
 
 /// The dialog that jumps to a step by its number.
-pub fn go(state: &Same<State>, to: &UseReducerDispatcher<Model>, on_close: Callback<()>) -> Html {
+pub fn go(
+    state: &Shared<State>,
+    to: &UseReducerDispatcher<PageStore>,
+    on_close: Callback<()>,
+) -> Html {
     let (all, step) = (state.show.stops.len(), state.show.step(state.head));
     let (stops, to, done) = (state.clone(), to.clone(), on_close.clone());
     let onsubmit = Callback::from(move |event: SubmitEvent| {

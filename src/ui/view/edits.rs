@@ -7,19 +7,19 @@ use web_sys::{
 };
 use yew::{Callback, Html, UseReducerDispatcher, UseStateHandle, component, props, use_node_ref};
 
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::story::Props;
-use super::widgets::{Choice, ChoiceProps, Same};
+use super::widgets::{Choice, ChoiceProps, Shared};
 use crate::diagram::{Area, Mark, Shape};
 use crate::run::EditNumber;
-use crate::ui::browser::animation::{Held, Player};
+use crate::ui::browser::animation::{DragTarget, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::state::drag::{Grip, Number, in_seconds, read};
+use crate::ui::state::drag::{DragHandle, Number, in_seconds, read};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
-type To = UseReducerDispatcher<Model>;
+type To = UseReducerDispatcher<PageStore>;
 
 /// The id of the field that opens beside a drag handle.
 const GRIP_FIELD: &str = "grip-field";
@@ -185,9 +185,9 @@ fn step(event: &KeyboardEvent) -> i64 {
 ///
 /// The handles are HTML elements outside the SVG, because an image cannot contain controls.
 pub fn grips(
-    state: &Same<State>,
+    state: &Shared<State>,
     to: &To,
-    player: &Same<Player>,
+    player: &Shared<Player>,
     open: &UseStateHandle<Option<Number>>,
 ) -> Html {
     let header = state.show.picture.header_height;
@@ -222,7 +222,7 @@ pub fn grips(
         let (down, over, up) = (player.clone(), player.clone(), player.clone());
         let onpointerdown = Callback::from(move |event: PointerEvent| {
             if capture(&event) {
-                down.take_hold(Held::Now, 0, event.client_y());
+                down.take_hold(DragTarget::Now, 0, event.client_y());
             }
         });
         let onpointermove = Callback::from(move |event: PointerEvent| {
@@ -265,7 +265,7 @@ fn field_here(state: &State, to: &To, number: Number) -> Html {
 /// Opens a handle's field on a click without a drag.
 fn opens_field(
     number: Number,
-    player: &Same<Player>,
+    player: &Shared<Player>,
     open: &UseStateHandle<Option<Number>>,
 ) -> Callback<MouseEvent> {
     let (pressed, setter) = (player.clone(), open.setter());
@@ -280,20 +280,20 @@ fn opens_field(
 
 /// The drag handle on one pause edge.
 fn handle(
-    state: &Same<State>,
+    state: &Shared<State>,
     to: &To,
-    player: &Same<Player>,
-    grip: &Grip,
+    player: &Shared<Player>,
+    grip: &DragHandle,
     open: &UseStateHandle<Option<Number>>,
 ) -> Html {
-    let Grip { number, point, length, .. } = *grip;
+    let DragHandle { number, point, length, .. } = *grip;
     let header = state.show.picture.header_height;
     let held = state.hold.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
     let (down, over, up) = (player.clone(), player.clone(), player.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
         if capture(&event) {
-            down.take_hold(Held::Edge(number), point.y, event.client_y());
+            down.take_hold(DragTarget::Edge(number), point.y, event.client_y());
         }
     });
     let onpointermove = Callback::from(move |event: PointerEvent| {
@@ -351,7 +351,7 @@ fn handle(
 }
 
 /// Renders the drag hint in the first free spot near a handle.
-fn hint(state: &State, grip: &Grip) -> Html {
+fn hint(state: &State, grip: &DragHandle) -> Html {
     let picture = &state.show.picture;
     let places = [-24, -32, -42, 8, 20, 32].map(|off| {
         let (left, top) = (grip.point.x + 14, grip.point.y + off);

@@ -11,8 +11,8 @@ use yew::{
     use_state,
 };
 
-use super::lesson_page::Model;
-use super::widgets::Same;
+use super::lesson_page::PageStore;
+use super::widgets::Shared;
 use crate::narrate;
 use crate::run::{self, Run};
 use crate::search::{CheckResult, ExhaustiveSearch, SearchGoal};
@@ -92,8 +92,8 @@ impl Prover {
 /// The lesson page's search. The search stops when the page unmounts, because other lessons cannot
 /// use it.
 #[hook]
-pub fn use_prover() -> Same<Prover> {
-    let prover = Same(use_memo((), |()| Prover::default()));
+pub fn use_prover() -> Shared<Prover> {
+    let prover = Shared(use_memo((), |()| Prover::default()));
     let leaving = prover.clone();
     use_effect_with((), move |()| move || leaving.stop());
     prover
@@ -101,16 +101,16 @@ pub fn use_prover() -> Same<Prover> {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    state: Same<State>,
-    to: UseReducerDispatcher<Model>,
-    prover: Same<Prover>,
+    state: Shared<State>,
+    to: UseReducerDispatcher<PageStore>,
+    prover: Shared<Prover>,
 }
 
 /// The panel, in the story of a lesson that offers pauses.
 pub fn section(
-    state: &Same<State>,
-    to: &UseReducerDispatcher<Model>,
-    prover: &Same<Prover>,
+    state: &Shared<State>,
+    to: &UseReducerDispatcher<PageStore>,
+    prover: &Shared<Prover>,
 ) -> Html {
     if state.level.is_some() || !state.offers("pause") {
         return html! {};

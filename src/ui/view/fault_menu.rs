@@ -5,8 +5,8 @@ use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, props, use_state_eq};
 
 use super::dialogs::{dialog, whole};
-use super::lesson_page::Model;
-use super::widgets::{Choice, ChoiceProps, Same};
+use super::lesson_page::PageStore;
+use super::widgets::{Choice, ChoiceProps, Shared};
 use crate::lesson::FAULTS;
 use crate::narrate;
 use crate::run::NodeKind;
@@ -23,8 +23,8 @@ const LONGEST: Micros = Micros::from_secs(600);
 
 #[derive(Properties, PartialEq)]
 pub struct BreakProps {
-    pub state: Same<State>,
-    pub to: UseReducerDispatcher<Model>,
+    pub state: Shared<State>,
+    pub to: UseReducerDispatcher<PageStore>,
     pub node: ProcId,
     /// The fault that Enter injects.
     pub act: Option<Act>,

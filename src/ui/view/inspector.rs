@@ -10,17 +10,17 @@ use yew::{
 };
 
 use super::evidence::behind;
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::selection::{answer, eyes_button, eyes_log, sees};
-use super::widgets::{Choice, ChoiceProps, Same};
+use super::widgets::{Choice, ChoiceProps, Shared};
 use crate::narrate;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, ProcId, TaskState, World};
 use crate::systems::Locks;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::state::selection::See;
-use crate::ui::state::shown_run::Size;
+use crate::ui::state::selection::SelectAction;
+use crate::ui::state::shown_run::StepSize;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -40,8 +40,8 @@ const RESTS: u32 = 400;
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
-    pub state: Same<State>,
-    pub to: UseReducerDispatcher<Model>,
+    pub state: Shared<State>,
+    pub to: UseReducerDispatcher<PageStore>,
 }
 
 /// Renders each node's knowledge in a table, and marks the last step's changes with text.
@@ -127,7 +127,7 @@ fn places(state: &State) -> Html {
 fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
     let (show, head) = (&state.show, state.head);
     let Some(eyes) = &state.look.eyes else {
-        let before = show.stepped(head, Size::Event, false);
+        let before = show.stepped(head, StepSize::Event, false);
         return [head, before].map(|head| show.knows(head, node));
     };
     let before = state.seen_so_far().unwrap_or_default();
@@ -170,7 +170,7 @@ pub fn Program(props: &Props) -> Html {
                     { doing.map_or(otherwise, |d| &d.1) }
                 </p>
                 if stuck {
-                    <button type="button" class="plain" onclick={sees(&props.to, See::WhyNode(client))}>{ strings::WHY_NOT }</button>
+                    <button type="button" class="plain" onclick={sees(&props.to, SelectAction::WhyNode(client))}>{ strings::WHY_NOT }</button>
                 }
                 { eyes_button(state, &props.to, client) }
             </div>
@@ -183,7 +183,7 @@ pub fn Program(props: &Props) -> Html {
 fn whose(
     clients: &[&(ProcId, String, NodeKind)],
     now: ProcId,
-    to: &UseReducerDispatcher<Model>,
+    to: &UseReducerDispatcher<PageStore>,
 ) -> Html {
     let choose = |node: ProcId| {
         let to = to.clone();
@@ -235,7 +235,7 @@ fn lines(props: &Props, client: ProcId, world: &World<Locks>) -> Html {
                 (false, true) => Some("lit"),
                 (false, false) => None,
             };
-            let onclick = sees(&props.to, See::Line(client, task, i));
+            let onclick = sees(&props.to, SelectAction::Line(client, task, i));
             html! {
                 <li key={i} {class} aria-current={current.then_some("step")}>
                     if foggy || line.trim().is_empty() {
@@ -273,7 +273,7 @@ pub fn Log(props: &Props) -> Html {
     let filter = use_state_eq(|| Filter::All);
     // How many pages back from the newest one.
     let back = use_state_eq(|| 0_usize);
-    let run = Same(state.show.run.clone());
+    let run = Shared(state.show.run.clone());
     let list = use_memo((run.clone(), *filter), |(run, filter)| listed(state, run, *filter));
     let phases = use_memo(run.clone(), |run| narrate::phases(run));
     // In the wide layout, scroll the log to the event selected in the diagram.
@@ -414,12 +414,12 @@ fn filters(state: &State, now: Filter, setter: yew::UseStateSetter<Filter>) -> H
 
 #[derive(Properties, PartialEq)]
 struct EntryProps {
-    run: Same<Run>,
+    run: Shared<Run>,
     event: u32,
     step: usize,
     current: bool,
     lit: bool,
-    to: UseReducerDispatcher<Model>,
+    to: UseReducerDispatcher<PageStore>,
 }
 
 #[component]
@@ -435,7 +435,7 @@ fn Entry(props: &EntryProps) -> Html {
                 <span>{ narrate::sentence_then(&props.run, EventId(event)) }</span>
             </button>
             if props.lit {
-                <button type="button" class="plain ask" onclick={sees(&props.to, See::Why(Some(event)))}>{ strings::ASK_WHY }</button>
+                <button type="button" class="plain ask" onclick={sees(&props.to, SelectAction::Why(Some(event)))}>{ strings::ASK_WHY }</button>
                 { behind(&props.run, EventId(event)) }
             }
         </li>

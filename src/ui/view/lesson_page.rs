@@ -23,52 +23,52 @@ use super::handout::use_paper;
 use super::inspector::{self, Log, Program};
 use super::side_panels::{self, Side};
 use super::story::{self, words};
-use super::widgets::Same;
+use super::widgets::Shared;
 use super::{presenter, selection, threshold, transport};
 use crate::sim::ProcId;
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::browser::live_region::Speaker;
+use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
 use crate::ui::state::address::Route;
-use crate::ui::state::keyboard::{Deed, Part, Press, Sheet, deed};
+use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, deed};
 use crate::ui::state::selection::View;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
 /// The state, wrapped for Yew's reducer.
 #[derive(Clone)]
-pub struct Model(pub Rc<State>);
+pub struct PageStore(pub Rc<State>);
 
-impl Reducible for Model {
+impl Reducible for PageStore {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Rc::new(Model(Rc::new(self.0.after(action))))
+        Rc::new(PageStore(Rc::new(self.0.after(action))))
     }
 }
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub state: Same<State>,
+    pub state: Shared<State>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Open {
-    Sheet(Sheet),
+enum OpenDialog {
+    Sheet(DialogKind),
     Take,
 }
 
 #[component]
 pub fn LessonPage(props: &Props) -> Html {
     let first = props.state.clone();
-    let model = use_reducer(move || Model(first.0));
+    let model = use_reducer(move || PageStore(first.0));
     let to = model.dispatcher();
-    let state = Same(model.0.clone());
+    let state = Shared(model.0.clone());
     let nodes = (*use_memo((), |()| Nodes::default())).clone();
-    let open = use_state_eq(|| None::<Open>);
+    let open = use_state_eq(|| None::<OpenDialog>);
     let narrow = use_media("(max-width: 71.24rem)");
 
     let player = {
@@ -91,14 +91,14 @@ pub fn LessonPage(props: &Props) -> Html {
         let setter = open.setter();
         Callback::from(move |()| setter.set(None))
     };
-    let opening = |what: Open| {
+    let opening = |what: OpenDialog| {
         let setter = open.setter();
         Callback::from(move |_: MouseEvent| setter.set(Some(what)))
     };
     // Keep the callback stable across steps, so that its consumers need not render again.
     let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
         to.dispatch(Action::Program(node));
-        setter.set(Some(Open::Sheet(Sheet::Break(None))));
+        setter.set(Some(OpenDialog::Sheet(DialogKind::Break(None))));
     });
     let dialog = dialog(*open, &state, &to, close);
     let controls = transport::Props {
@@ -106,7 +106,7 @@ pub fn LessonPage(props: &Props) -> Html {
         to: to.clone(),
         nodes: nodes.clone(),
         narrow,
-        on_break: opening(Open::Sheet(Sheet::Break(None))),
+        on_break: opening(OpenDialog::Sheet(DialogKind::Break(None))),
     };
     let class = if state.present { "lesson present" } else { "page lesson" };
     let (paper, prover) = (use_paper(&state), use_prover());
@@ -121,7 +121,7 @@ pub fn LessonPage(props: &Props) -> Html {
                 if keeping().is_some() {
                     { part::<Unkept>("unkept", story::Props { state: state.clone(), to: to.clone() }) }
                 }
-                { body(&controls, &break_node, &tab, Same((*player).clone()), &prover) }
+                { body(&controls, &break_node, &tab, Shared((*player).clone()), &prover) }
             }
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
             if let Some(words) = state.notice { <p class="notice" aria-hidden="true">{ words }</p> }
@@ -132,11 +132,11 @@ pub fn LessonPage(props: &Props) -> Html {
 
 /// Connects the announcer to the live region, and returns the region's node reference.
 #[hook]
-fn use_speaker(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> yew::NodeRef {
+fn use_speaker(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> yew::NodeRef {
     let said = use_node_ref();
     let speaker = {
         let said = said.clone();
-        use_state(move || Speaker::new(said))
+        use_state(move || LiveRegion::new(said))
     };
     let (speaker, state, to) = ((*speaker).clone(), state.clone(), to.clone());
     use_effect(move || speaker.hear(&state, &to));
@@ -179,8 +179,8 @@ fn use_answer(asks: bool, tab: &UseStateHandle<usize>) {
 
 #[derive(Properties, PartialEq)]
 struct HeadProps {
-    to: UseReducerDispatcher<Model>,
-    open: UseStateSetter<Option<Open>>,
+    to: UseReducerDispatcher<PageStore>,
+    open: UseStateSetter<Option<OpenDialog>>,
 }
 
 /// The header with the lesson's buttons. As a separate component, it skips rendering during
@@ -188,7 +188,7 @@ struct HeadProps {
 #[component]
 fn Head(props: &HeadProps) -> Html {
     let (to, open) = (&props.to, props.open.clone());
-    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(Open::Take)));
+    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(OpenDialog::Take)));
     let sender = to.clone();
     let on_change =
         Callback::from(move |()| sender.dispatch(Action::StopAtBeats(browser::settings().stops)));
@@ -204,7 +204,7 @@ fn Head(props: &HeadProps) -> Html {
 }
 
 /// Lists the problems with the opened link until the learner dismisses them.
-fn notes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn notes(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     if state.notes.is_empty() {
         return html! {};
     }
@@ -224,7 +224,7 @@ fn notes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
 
 /// Syncs storage, URL, title, focus and scroll position with the state.
 #[hook]
-fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
+fn use_surroundings(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) {
     use_store(state, to);
     {
         // The URL tracks the state, so that a reload or a copied link restores it.
@@ -238,7 +238,7 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
     }
     // The title also updates only when paused. Setting it takes as long as rendering a step.
     let step = (!state.playing).then(|| state.show.step(state.head));
-    use_effect_with((Same(state.lesson.clone()), step), |(lesson, step)| {
+    use_effect_with((Shared(state.lesson.clone()), step), |(lesson, step)| {
         if let Some(step) = step {
             browser::set_title_soon(strings::page_title(&lesson.title, *step));
         }
@@ -278,12 +278,12 @@ fn use_surroundings(state: &Same<State>, to: &UseReducerDispatcher<Model>) {
 /// Listens for keys on the window, because undo must work with any focus or none.
 #[hook]
 fn use_keys(
-    state: &Same<State>,
-    to: &UseReducerDispatcher<Model>,
-    open: &UseStateHandle<Option<Open>>,
+    state: &Shared<State>,
+    to: &UseReducerDispatcher<PageStore>,
+    open: &UseStateHandle<Option<OpenDialog>>,
     tab: &UseStateHandle<usize>,
 ) {
-    let hands = Hands { to: to.clone(), open: open.setter(), tab: tab.setter() };
+    let hands = KeyTargets { to: to.clone(), open: open.setter(), tab: tab.setter() };
     use_effect_with(state.clone(), move |state| {
         let state = state.clone();
         let listener = browser::window().map(|window| {
@@ -298,9 +298,9 @@ fn use_keys(
 }
 
 fn dialog(
-    open: Option<Open>,
-    state: &Same<State>,
-    to: &UseReducerDispatcher<Model>,
+    open: Option<OpenDialog>,
+    state: &Shared<State>,
+    to: &UseReducerDispatcher<PageStore>,
     on_close: Callback<()>,
 ) -> Html {
     let (state, to) = (state.clone(), to.clone());
@@ -308,12 +308,12 @@ fn dialog(
         None => beside(&state, &to)
             .or_else(|| side_by_side(&state, &to))
             .unwrap_or_else(|| threshold::found(&state, &to)),
-        Some(Open::Sheet(Sheet::Break(act))) => {
+        Some(OpenDialog::Sheet(DialogKind::Break(act))) => {
             let node = state.program;
             part::<Break>("break", BreakProps { state, to, node, act, on_close })
         }
-        Some(Open::Sheet(Sheet::Go)) => go(&state, &to, on_close),
-        Some(Open::Take) => part::<Take>("take", TakeProps { state, on_close }),
+        Some(OpenDialog::Sheet(DialogKind::Go)) => go(&state, &to, on_close),
+        Some(OpenDialog::Take) => part::<Take>("take", TakeProps { state, on_close }),
     }
 }
 
@@ -321,8 +321,8 @@ fn body(
     controls: &transport::Props,
     on_break: &Callback<ProcId>,
     tab: &UseStateHandle<usize>,
-    player: Same<Player>,
-    prover: &Same<Prover>,
+    player: Shared<Player>,
+    prover: &Shared<Prover>,
 ) -> Html {
     let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
     let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
@@ -367,7 +367,7 @@ fn body(
 const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
 
 /// Renders the side panels as tabs on a narrow page.
-fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Same<Prover>) -> Html {
+fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Shared<Prover>) -> Html {
     let now = **chosen;
     let setter = chosen.setter();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -410,24 +410,24 @@ fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Same<
 }
 
 /// The target of a digit key: an element id, and a tab index for narrow pages.
-const fn place_of(part: Part) -> (&'static str, usize) {
+const fn place_of(part: Panel) -> (&'static str, usize) {
     match part {
-        Part::Log => ("log", 3),
-        Part::Diagram => ("stage", usize::MAX),
-        Part::Program => ("program", 2),
-        Part::Knows => ("knows", 1),
+        Panel::Log => ("log", 3),
+        Panel::Diagram => ("stage", usize::MAX),
+        Panel::Program => ("program", 2),
+        Panel::Knows => ("knows", 1),
     }
 }
 
 /// The state handles that keyboard commands use.
-struct Hands {
-    to: UseReducerDispatcher<Model>,
-    open: UseStateSetter<Option<Open>>,
+struct KeyTargets {
+    to: UseReducerDispatcher<PageStore>,
+    open: UseStateSetter<Option<OpenDialog>>,
     tab: UseStateSetter<usize>,
 }
 
-impl Hands {
-    fn press(&self, event: &KeyboardEvent, state: &Same<State>) {
+impl KeyTargets {
+    fn press(&self, event: &KeyboardEvent, state: &Shared<State>) {
         let (key, target) = (event.key(), browser::belongs_to(event));
         if state.blank {
             self.to.dispatch(Action::Blank(false));
@@ -453,18 +453,18 @@ impl Hands {
         let Some(deed) = deed(press, state, browser::settings().letters) else { return };
         // Shortcuts work with any focus, but never override a control's own keys.
         let everywhere = match deed {
-            Deed::Turn(_) | Deed::Leave => true,
-            Deed::Blank => !browser::is_text_field(target.clone()),
+            KeyCommand::Turn(_) | KeyCommand::Leave => true,
+            KeyCommand::Blank => !browser::is_text_field(target.clone()),
             _ => false,
         };
         if !everywhere && browser::takes_key(target, &key) {
             return;
         }
         event.prevent_default();
-        if deed == Deed::Do(Action::Next(true)) && state.neighbour(true).is_none() {
+        if deed == KeyCommand::Do(Action::Next(true)) && state.neighbour(true).is_none() {
             browser::reveal("closing");
         }
-        if deed == Deed::Length {
+        if deed == KeyCommand::Length {
             self.tab.set(0);
             if let Some(id) = super::edits::first_length(state) {
                 // Select an existing field at once, so that it receives a quickly typed next key.
@@ -477,27 +477,27 @@ impl Hands {
         self.act(deed, state);
     }
 
-    fn act(&self, deed: Deed, state: &State) {
+    fn act(&self, deed: KeyCommand, state: &State) {
         match deed {
-            Deed::Do(action @ Action::See(_)) => {
+            KeyCommand::Do(action @ Action::See(_)) => {
                 self.to.dispatch(action);
                 // The focused element may disappear with the closed panel.
                 browser::keep_focus("stage");
             }
-            Deed::Do(action) => self.to.dispatch(action),
-            Deed::Turn(forward) => self.to.dispatch(Action::Turn(forward)),
-            Deed::Leave => self.to.dispatch(Action::Leave),
-            Deed::Blank => self.to.dispatch(Action::Blank(true)),
-            Deed::Open(sheet) => self.open.set(Some(Open::Sheet(sheet))),
-            Deed::To(what) => {
+            KeyCommand::Do(action) => self.to.dispatch(action),
+            KeyCommand::Turn(forward) => self.to.dispatch(Action::Turn(forward)),
+            KeyCommand::Leave => self.to.dispatch(Action::Leave),
+            KeyCommand::Blank => self.to.dispatch(Action::Blank(true)),
+            KeyCommand::Open(sheet) => self.open.set(Some(OpenDialog::Sheet(sheet))),
+            KeyCommand::To(what) => {
                 let (id, tab) = place_of(what);
                 if tab < TABS.len() {
                     self.tab.set(tab);
                 }
                 browser::focus_soon(id);
             }
-            Deed::Length => {}
-            Deed::Link => {
+            KeyCommand::Length => {}
+            KeyCommand::Link => {
                 let (to, link) = (self.to.clone(), browser::address(&Route::of(state)));
                 wasm_bindgen_futures::spawn_local(async move {
                     let copied = browser::copy(link).await;

@@ -4,14 +4,14 @@
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_state_eq};
 
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::story::Props;
-use super::widgets::Same;
+use super::widgets::Shared;
 use crate::lesson::Predict;
 use crate::narrate;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::state::tasks::{Said, Seen};
+use crate::ui::state::tasks::{CommittedAnswer, ResourceOutcome};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -64,7 +64,7 @@ fn answer(question: &Predict, index: usize) -> &str {
 
 /// Asks the learner what happened at the resource, before any explanation.
 fn look(props: &Props, question: usize) -> Html {
-    let buttons = Seen::ALL.iter().map(|seen| {
+    let buttons = ResourceOutcome::ALL.iter().map(|seen| {
         let (to, seen) = (props.to.clone(), *seen);
         let onclick = Callback::from(move |_: MouseEvent| {
             to.dispatch(Action::Look(question, seen));
@@ -116,8 +116,8 @@ fn outcome(props: &Props, index: usize, question: &Predict) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct AskProps {
-    state: Same<State>,
-    to: UseReducerDispatcher<Model>,
+    state: Shared<State>,
+    to: UseReducerDispatcher<PageStore>,
     index: usize,
 }
 
@@ -153,7 +153,7 @@ fn Ask(props: &AskProps) -> Html {
             event.prevent_default();
             if let Some(answer) = chosen {
                 let why = browser::typed("own-why").unwrap_or_default().trim().to_string();
-                to.dispatch(Action::Commit(index, Said { answer, sure, why }));
+                to.dispatch(Action::Commit(index, CommittedAnswer { answer, sure, why }));
                 // The form disappears with its button, so move the focus to the diagram.
                 browser::focus("stage");
             }

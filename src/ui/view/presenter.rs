@@ -5,13 +5,13 @@ use web_sys::{HtmlInputElement, InputEvent, MouseEvent};
 use yew::{Callback, Html, UseReducerDispatcher};
 
 use super::diagram::{self, Stage};
-use super::lesson_page::Model;
-use super::widgets::{Same, icon};
+use super::lesson_page::PageStore;
+use super::widgets::{Shared, icon};
 use super::{cards, debate, story, transport};
 use crate::lesson::Predict;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
-use crate::ui::state::presenter::Count;
+use crate::ui::state::presenter::HandCountChange;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -136,8 +136,8 @@ fn outcome(state: &State) -> Html {
 
 /// Shows the question in large type, with count fields for two voting rounds.
 fn vote(
-    state: &Same<State>,
-    to: &UseReducerDispatcher<Model>,
+    state: &Shared<State>,
+    to: &UseReducerDispatcher<PageStore>,
     index: usize,
     question: &Predict,
 ) -> Html {
@@ -151,7 +151,7 @@ fn vote(
         });
         html! { <li key={i}><span>{ &answer.text }</span><>{ for fields }</></li> }
     });
-    let act = |word: &'static str, count: Count| {
+    let act = |word: &'static str, count: HandCountChange| {
         let to = to.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Count(count)));
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
@@ -163,15 +163,15 @@ fn vote(
             <ol class="answers">{ for rows }</ol>
             <p class="help">{ if tally.again { strings::VOTE_AGAIN } else { strings::VOTE } }</p>
             <div class="acts">
-                if !tally.again { { act(strings::DISCUSSED, Count::Again) } }
-                { act(if counted { strings::RUN_DECIDES_NOW } else { strings::SKIP_VOTE }, Count::Over) }
+                if !tally.again { { act(strings::DISCUSSED, HandCountChange::Again) } }
+                { act(if counted { strings::RUN_DECIDES_NOW } else { strings::SKIP_VOTE }, HandCountChange::Over) }
             </div>
         </section>
     }
 }
 
 fn field(
-    to: &UseReducerDispatcher<Model>,
+    to: &UseReducerDispatcher<PageStore>,
     answer: usize,
     hands: u32,
     open: bool,
@@ -181,12 +181,12 @@ fn field(
     let oninput = Callback::from(move |event: InputEvent| {
         let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
         let number = field.and_then(|f| f.value().parse().ok()).unwrap_or(0);
-        sender.dispatch(Action::Count(Count::Set(answer, number)));
+        sender.dispatch(Action::Count(HandCountChange::Set(answer, number)));
     });
     let add = |word: &'static str, path: &'static str, number: u32| {
         let to = to.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Count(Count::Set(answer, number)));
+            to.dispatch(Action::Count(HandCountChange::Set(answer, number)));
         });
         let name = format!("{word} {label}");
         html! { <button type="button" class="plain" aria-label={name} {onclick}>{ icon(path) }</button> }

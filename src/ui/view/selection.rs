@@ -11,8 +11,8 @@ use yew::{
 use super::diagram::{drawn, in_sight};
 use super::evidence::badges;
 use super::inspector;
-use super::lesson_page::Model;
-use super::widgets::{Same, icon, node, nodes};
+use super::lesson_page::PageStore;
+use super::widgets::{Shared, icon, node, nodes};
 use crate::diagram::{self, Area, Mark, Picture, Point, defs, header, hit};
 use crate::narrate::{self, Missing};
 use crate::sim::{EventId, ProcId};
@@ -20,17 +20,17 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
 use crate::ui::browser::scroll::FIRST_HEIGHT;
 use crate::ui::browser::{self, use_width};
-use crate::ui::state::selection::{Asked, See, View};
+use crate::ui::state::selection::{Explanation, SelectAction, View};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
-type To = UseReducerDispatcher<Model>;
+type To = UseReducerDispatcher<PageStore>;
 
 /// The hit tolerance around a mark, in pixels.
 const REACH: i32 = 14;
 
 /// A click handler that dispatches a selection action.
-pub fn sees(to: &To, see: See) -> Callback<MouseEvent> {
+pub fn sees(to: &To, see: SelectAction) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {
         to.dispatch(Action::See(see.clone()));
@@ -56,12 +56,12 @@ fn selects<'m>(
     name: impl Fn(EventId) -> Option<u32>,
 ) {
     if let Some(event) = hit(marks, at, REACH).and_then(|mark| name(mark.event)) {
-        to.dispatch(Action::See(See::Event(event)));
+        to.dispatch(Action::See(SelectAction::Event(event)));
     }
 }
 
 /// The diagram's click handler. Only past events are selectable.
-pub fn on_diagram(state: &Same<State>, to: &To, scale: i32) -> Callback<MouseEvent> {
+pub fn on_diagram(state: &Shared<State>, to: &To, scale: i32) -> Callback<MouseEvent> {
     let (state, to) = (state.clone(), to.clone());
     Callback::from(move |event: MouseEvent| {
         let picture = &state.show.picture;
@@ -80,9 +80,9 @@ const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1
 pub fn corner(state: &State, to: &To) -> Html {
     let plane = state.look.view == View::Topology;
     let (name, path, see) = match (state.look.eyes.is_some(), plane) {
-        (true, _) => (strings::LIFT_FOG, EYE, See::Eyes(None)),
-        (false, true) => (strings::TOPOLOGY, PLANE, See::View(View::Diagram)),
-        (false, false) => (strings::TOPOLOGY, PLANE, See::View(View::Topology)),
+        (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Eyes(None)),
+        (false, true) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Diagram)),
+        (false, false) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Topology)),
     };
     html! {
         <button type="button" class="corner" aria-label={name} title={name} aria-pressed={plane.to_string()}
@@ -96,7 +96,7 @@ pub fn chosen(state: &State, to: &To) -> Html {
     let words = state.event_told(event).unwrap_or_default();
     let at = state.show.time(event);
     let foggy = state.look.eyes.is_some();
-    let asked = matches!(&state.look.asked, Some(Asked::Event(why)) if why.event.0 == event);
+    let asked = matches!(&state.look.asked, Some(Explanation::Event(why)) if why.event.0 == event);
     let go = {
         let to = to.clone();
         Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(Some(event))))
@@ -110,28 +110,28 @@ pub fn chosen(state: &State, to: &To) -> Html {
             </p>
             <div class="acts">
                 if !foggy {
-                    <button type="button" class="plain" aria-pressed={asked.to_string()} onclick={sees(to, See::Why(Some(event)))}>
+                    <button type="button" class="plain" aria-pressed={asked.to_string()} onclick={sees(to, SelectAction::Why(Some(event)))}>
                         { strings::ASK_WHY }
                     </button>
                     if state.head.event != Some(event) {
                         <button type="button" class="plain" onclick={go}>{ strings::GO_THERE }</button>
                     }
                 }
-                <button type="button" class="plain" onclick={sees(to, See::Clear)}>{ strings::CLEAR }</button>
+                <button type="button" class="plain" onclick={sees(to, SelectAction::Clear)}>{ strings::CLEAR }</button>
             </div>
         </section>
     }
 }
 
 /// The answer to “why?”, shown in place of the log.
-pub fn answer(state: &State, to: &To, asked: &Asked) -> Html {
+pub fn answer(state: &State, to: &To, asked: &Explanation) -> Html {
     let run = &state.show.run;
     let body = match asked {
-        Asked::Event(why) => {
+        Explanation::Event(why) => {
             let steps = why.steps.iter().enumerate().map(|(index, id)| {
                 let (to, event) = (to.clone(), id.0);
                 let onclick = Callback::from(move |_: MouseEvent| {
-                    to.dispatch(Action::See(See::Event(event)));
+                    to.dispatch(Action::See(SelectAction::Event(event)));
                 });
                 let current = (state.look.chosen == Some(event)).then_some("true");
                 html! {
@@ -155,7 +155,7 @@ pub fn answer(state: &State, to: &To, asked: &Asked) -> Html {
                 </>
             }
         }
-        Asked::Node(client) => {
+        Explanation::Node(client) => {
             let answers = state.obstacles(*client);
             html! {
                 <>
@@ -169,7 +169,7 @@ pub fn answer(state: &State, to: &To, asked: &Asked) -> Html {
     let close = {
         let to = to.clone();
         Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::See(See::Clear));
+            to.dispatch(Action::See(SelectAction::Clear));
             browser::focus("log");
         })
     };
@@ -190,7 +190,7 @@ fn missing(missing: &Missing, to: &To) -> Html {
         let event = event?.0;
         let to = to.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::See(See::Event(event)));
+            to.dispatch(Action::See(SelectAction::Event(event)));
         });
         Some(html! { <button type="button" class="plain" {onclick}>{ word }</button> })
     };
@@ -209,12 +209,12 @@ fn missing(missing: &Missing, to: &To) -> Html {
 pub fn eyes_button(state: &State, to: &To, node: ProcId) -> Html {
     if state.look.eyes.is_some() {
         return html! {
-            <button type="button" class="plain" onclick={sees(to, See::Eyes(None))}>{ strings::LIFT_FOG }</button>
+            <button type="button" class="plain" onclick={sees(to, SelectAction::Eyes(None))}>{ strings::LIFT_FOG }</button>
         };
     }
     let label = &state.show.run.names().node(node).label;
     html! {
-        <button type="button" class="plain" onclick={sees(to, See::Eyes(Some(node)))}>{ strings::see_as(label) }</button>
+        <button type="button" class="plain" onclick={sees(to, SelectAction::Eyes(Some(node)))}>{ strings::see_as(label) }</button>
     }
 }
 
@@ -278,7 +278,7 @@ pub fn eyes_log(state: &State, to: &To) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub state: Same<State>,
+    pub state: Shared<State>,
     pub to: To,
     pub on_break: Callback<ProcId>,
 }
@@ -328,7 +328,7 @@ fn to_the_end(scroll: &NodeRef) {
     }
 }
 
-fn eyes(state: &Same<State>, to: &To, width: i32, sight: Option<(i32, i32)>) -> Html {
+fn eyes(state: &Shared<State>, to: &To, width: i32, sight: Option<(i32, i32)>) -> Html {
     let run = &state.show.run;
     let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
         return html! {};

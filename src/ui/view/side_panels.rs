@@ -9,8 +9,8 @@ use yew::functional::UseForceUpdateHandle;
 use yew::{Html, Properties, UseReducerDispatcher, component, use_effect_with, use_force_update};
 
 use super::inspector::{self, Log, Program};
-use super::lesson_page::Model;
-use super::widgets::Same;
+use super::lesson_page::PageStore;
+use super::widgets::Shared;
 use crate::ui::browser::animation::Player;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
@@ -21,19 +21,19 @@ const PATIENCE: u32 = 6;
 
 /// Schedules side panel renders during playback, and holds the state to render.
 pub struct Feed {
-    latest: RefCell<Same<State>>,
+    latest: RefCell<Shared<State>>,
     /// The number of frames that the latest state has waited, or `None` once rendered.
     waits: Cell<Option<u32>>,
     again: RefCell<Option<UseForceUpdateHandle>>,
 }
 
 impl Feed {
-    pub fn new(state: Same<State>) -> Feed {
+    pub fn new(state: Shared<State>) -> Feed {
         Feed { latest: RefCell::new(state), waits: Cell::new(None), again: RefCell::new(None) }
     }
 
     /// Records the page's latest state.
-    pub fn put(&self, state: &Same<State>) {
+    pub fn put(&self, state: &Shared<State>) {
         if *self.latest.borrow() == *state {
             return;
         }
@@ -60,9 +60,9 @@ impl Feed {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The state to render while paused. During playback, the player supplies the state.
-    pub at_rest: Option<Same<State>>,
-    pub player: Same<Player>,
-    pub to: UseReducerDispatcher<Model>,
+    pub at_rest: Option<Shared<State>>,
+    pub player: Shared<Player>,
+    pub to: UseReducerDispatcher<PageStore>,
 }
 
 #[component]

@@ -11,10 +11,10 @@ use super::debate_label::label;
 use super::edits::{edits, runs};
 use super::evidence::rule;
 use super::exhaustive::{self, Prover};
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::prediction::prediction;
 use super::tasks::{by_hand, levels, task, yours};
-use super::widgets::{Same, node};
+use super::widgets::{Shared, node};
 use crate::documents::{reported, to_type};
 use crate::lesson::{Beat, Block, Inline, Lesson, LinkTarget, RealServer, Variant};
 use crate::run::{RuleRef, Run};
@@ -27,20 +27,20 @@ use crate::ui::{browser, strings};
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct Props {
-    pub state: Same<State>,
-    pub to: UseReducerDispatcher<Model>,
+    pub state: Shared<State>,
+    pub to: UseReducerDispatcher<PageStore>,
 }
 
 /// Renders the whole column. Stateless parts are plain functions, because each component adds to
 /// the download.
-pub fn words(props: &Props, prover: &Same<Prover>) -> Html {
+pub fn words(props: &Props, prover: &Shared<Prover>) -> Html {
     let state = &props.state;
     // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.level.is_none() && state.cards.sorting.is_some();
     let story_told = state.level.is_none() && !sorting;
     let grounds = GroundsProps {
-        lesson: Same(state.lesson.clone()),
-        run: Same(state.show.run.clone()),
+        lesson: Shared(state.lesson.clone()),
+        run: Shared(state.show.run.clone()),
         to: props.to.clone(),
     };
     html! {
@@ -72,9 +72,9 @@ pub fn words(props: &Props, prover: &Same<Prover>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct GroundsProps {
-    lesson: Same<Lesson>,
-    run: Same<Run>,
-    to: UseReducerDispatcher<Model>,
+    lesson: Shared<Lesson>,
+    run: Shared<Run>,
+    to: UseReducerDispatcher<PageStore>,
 }
 
 /// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
@@ -85,7 +85,7 @@ fn Grounds(props: &GroundsProps) -> Html {
 }
 
 /// Commands to try on the learner's own machine, with copy buttons.
-fn machines(lesson: &Lesson, to: &UseReducerDispatcher<Model>) -> Html {
+fn machines(lesson: &Lesson, to: &UseReducerDispatcher<PageStore>) -> Html {
     if lesson.machines.is_empty() {
         return html! {};
     }
@@ -185,7 +185,7 @@ fn story(props: &Props) -> Html {
 /// The story section for a linked variant: its description, the sibling links and a back button.
 fn followed(
     state: &State,
-    to: &UseReducerDispatcher<Model>,
+    to: &UseReducerDispatcher<PageStore>,
     variant: &Variant,
     beat: &Beat,
 ) -> Html {
@@ -214,7 +214,7 @@ pub fn shown_there(
     variant: &Variant,
     beat: &Beat,
     state: &State,
-    to: &UseReducerDispatcher<Model>,
+    to: &UseReducerDispatcher<PageStore>,
 ) -> Html {
     let rows: Vec<Block> = beat.blocks.iter().filter(|b| b.is_row()).cloned().collect();
     html! {
@@ -234,7 +234,7 @@ pub fn kicker(state: &State, titled: bool) -> String {
 }
 
 /// The note that replaces outdated story text after the run diverges.
-fn strayed(state: &State, to: &UseReducerDispatcher<Model>, variant: usize) -> Html {
+fn strayed(state: &State, to: &UseReducerDispatcher<PageStore>, variant: usize) -> Html {
     let lesson = &state.lesson;
     let title = |i: usize| lesson.variants.get(i).map_or("", |v| v.title.as_str());
     let exact = own_edits(lesson, state.show.variant) == state.edits;
@@ -289,7 +289,7 @@ fn closing(props: &Props) -> Html {
 }
 
 /// Explains that this run does not reach the beat, and offers the run that does.
-fn elsewhere(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn elsewhere(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     let Some(beat) = state.turned.filter(|b| !state.speaks_of_this_run(*b)) else {
         return html! {};
     };
@@ -312,7 +312,7 @@ fn elsewhere(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-fn turns(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn turns(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     let turn = |forward: bool, word: &'static str| {
         let beat = state.neighbour(forward);
         let begins = !forward && beat.is_none() && state.beat().is_some();
@@ -370,7 +370,7 @@ pub fn source(id: &str, state: &State) -> Html {
     }
 }
 
-pub fn blocks(list: &[Block], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+pub fn blocks(list: &[Block], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     let block = |block: &Block| match block {
         Block::Paragraph(line) if block.is_row() => {
             html! { <p class="run-row">{ inlines(line, state, to) }</p> }
@@ -384,7 +384,7 @@ pub fn blocks(list: &[Block], state: &State, to: &UseReducerDispatcher<Model>) -
     list.iter().map(block).collect()
 }
 
-fn list_items(items: &[Vec<Block>], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn list_items(items: &[Vec<Block>], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     items.iter().map(|item| html! { <li>{ blocks(item, state, to) }</li> }).collect()
 }
 
@@ -398,7 +398,7 @@ pub fn mark(id: &str, state: &State) -> Html {
     }
 }
 
-fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     let inline = |inline: &Inline| match inline {
         Inline::Text(text) => html! { text },
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner, state, to) }</em> },

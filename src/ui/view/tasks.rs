@@ -9,7 +9,7 @@ use super::widgets::icon;
 use crate::lesson::Level;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
-use crate::ui::state::tasks::Standing;
+use crate::ui::state::tasks::StepStatus;
 use crate::ui::{browser, strings};
 
 const TICK: &str = "M4 10.5l4 4 8-9";
@@ -60,7 +60,7 @@ pub fn task(props: &Props) -> Html {
         let word = strings::standing(standing);
         html! {
             <li key={i}>
-                { sign(standing != Standing::Open, word) }
+                { sign(standing != StepStatus::Open, word) }
                 <span>{ &step.text }</span>
                 { hint(step.hint.as_ref()) }
             </li>

@@ -4,8 +4,8 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo, use_state_eq};
 
 use super::dialogs::dialog;
-use super::lesson_page::Model;
-use super::widgets::{Same, node, tone};
+use super::lesson_page::PageStore;
+use super::widgets::{Shared, node, tone};
 use crate::narrate;
 use crate::run::Run;
 use crate::search::{Goal, NoThreshold};
@@ -13,7 +13,7 @@ use crate::sim::Micros;
 use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
 use crate::ui::state::address::Route;
-use crate::ui::state::threshold::Found;
+use crate::ui::state::threshold::ThresholdResult;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -22,15 +22,18 @@ const WIDTH: i32 = 460;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    state: Same<State>,
-    to: UseReducerDispatcher<Model>,
-    found: Same<Found>,
+    state: Shared<State>,
+    to: UseReducerDispatcher<PageStore>,
+    found: Shared<ThresholdResult>,
 }
 
 /// Renders the dialog while a search result is open.
-pub fn found(state: &Same<State>, to: &UseReducerDispatcher<Model>) -> Html {
+pub fn found(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Html {
     let Some(found) = state.found.clone() else { return html! {} };
-    part::<FoundDialog>("found", Props { state: state.clone(), to: to.clone(), found: Same(found) })
+    part::<FoundDialog>(
+        "found",
+        Props { state: state.clone(), to: to.clone(), found: Shared(found) },
+    )
 }
 
 /// Shows both durations with their verdicts and diagrams, and buttons to open or share each run.

@@ -6,9 +6,9 @@ use yew::{
     Callback, Html, Properties, UseReducerDispatcher, component, props, use_memo, use_node_ref,
 };
 
-use super::lesson_page::Model;
+use super::lesson_page::PageStore;
 use super::selection::eyes_stand;
-use super::widgets::{Choice, ChoiceProps, Same, icon, nodes, tone};
+use super::widgets::{Choice, ChoiceProps, Shared, icon, nodes, tone};
 use crate::diagram::{miniature, miniature_x};
 use crate::narrate;
 use crate::run::Run;
@@ -18,7 +18,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::html::html;
 use crate::ui::browser::use_width;
 use crate::ui::state::keyboard::step;
-use crate::ui::state::shown_run::Size;
+use crate::ui::state::shown_run::StepSize;
 use crate::ui::state::{Action, SPEEDS, State};
 use crate::ui::strings;
 
@@ -31,19 +31,19 @@ const FORWARD: &str = "M6 4l8 6-8 6z";
 /// The height of the scrubber's thumbnail.
 const STRIP: i32 = 32;
 
-const SIZES: [(Size, &str); 3] =
-    [(Size::Beat, "Beat"), (Size::Event, "Event"), (Size::Decision, "Decision")];
+const SIZES: [(StepSize, &str); 3] =
+    [(StepSize::Beat, "Beat"), (StepSize::Event, "Event"), (StepSize::Decision, "Decision")];
 
 /// The transport bar's inputs.
 pub struct Props {
-    pub state: Same<State>,
-    pub to: UseReducerDispatcher<Model>,
+    pub state: Shared<State>,
+    pub to: UseReducerDispatcher<PageStore>,
     pub nodes: Nodes,
     pub narrow: bool,
     pub on_break: Callback<MouseEvent>,
 }
 
-fn on(to: &UseReducerDispatcher<Model>, action: Action) -> Callback<MouseEvent> {
+fn on(to: &UseReducerDispatcher<PageStore>, action: Action) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| to.dispatch(action.clone()))
 }
@@ -111,7 +111,7 @@ fn reading(props: &Props) -> Html {
 }
 
 /// A popover for rarely used controls on a narrow page.
-fn more(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn more(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     html! {
         <>
             <button type="button" class="square" popovertarget="tools" aria-label={strings::MORE_TOOLS} title={strings::MORE_TOOLS}>
@@ -125,7 +125,7 @@ fn more(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     }
 }
 
-fn sizes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
+fn sizes(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     let buttons = SIZES.iter().map(|(size, word)| {
         let pressed = (*size == state.size).to_string();
         html! {
@@ -135,7 +135,7 @@ fn sizes(state: &State, to: &UseReducerDispatcher<Model>) -> Html {
     html! { <div class="segments" role="group" aria-label={strings::STEP_SIZE}>{ for buttons }</div> }
 }
 
-fn speeds(state: &State, to: &UseReducerDispatcher<Model>, unseen: bool) -> Html {
+fn speeds(state: &State, to: &UseReducerDispatcher<PageStore>, unseen: bool) -> Html {
     let to = to.clone();
     let on_choice = Callback::from(move |value: String| {
         if let Ok(speed) = value.parse() {
@@ -190,8 +190,8 @@ fn tone_class(tone: narrate::Tone) -> &'static str {
 
 #[derive(Properties, PartialEq)]
 struct ScrubberProps {
-    state: Same<State>,
-    to: UseReducerDispatcher<Model>,
+    state: Shared<State>,
+    to: UseReducerDispatcher<PageStore>,
     nodes: Nodes,
 }
 
@@ -214,11 +214,11 @@ fn Scrubber(props: &ScrubberProps) -> Html {
         let (to, state) = (to.clone(), state.clone());
         Callback::from(move |event: KeyboardEvent| {
             let size = if event.shift_key() {
-                Size::Decision
+                StepSize::Decision
             } else if event.ctrl_key() || event.alt_key() {
-                Size::Beat
+                StepSize::Beat
             } else {
-                Size::Event
+                StepSize::Event
             };
             let action = match event.key().as_str() {
                 "ArrowRight" | "ArrowUp" => step(&state, size, true),
@@ -238,7 +238,7 @@ fn Scrubber(props: &ScrubberProps) -> Html {
     html! {
         <div class="scrubber">
             <div class="strip" ref={strip}>
-                if !foggy { { part::<Strip>("strip", StripProps { run: Same(state.show.run.clone()), width, seen: state.seen }) } }
+                if !foggy { { part::<Strip>("strip", StripProps { run: Shared(state.show.run.clone()), width, seen: state.seen }) } }
             </div>
             <input type="range" min="0" max={state.show.run.end.0.to_string()} step="1" ref={props.nodes.range.clone()}
                 aria-label={strings::POSITION} aria-valuetext={words} {oninput} {onkeydown} />
@@ -248,7 +248,7 @@ fn Scrubber(props: &ScrubberProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct StripProps {
-    run: Same<Run>,
+    run: Shared<Run>,
     width: i32,
     seen: Micros,
 }
@@ -258,7 +258,7 @@ fn Strip(props: &StripProps) -> Html {
     let drawn =
         use_memo((props.run.clone(), props.width), |(run, width)| miniature(run, *width, STRIP));
     let shown = drawn.iter().filter(|(from, _)| *from <= props.seen).count();
-    let marks = use_memo((Same(drawn.clone()), shown), |_| {
+    let marks = use_memo((Shared(drawn.clone()), shown), |_| {
         let shown = drawn.iter().filter(|(from, _)| *from <= props.seen);
         nodes(&shown.map(|(_, part)| part.clone()).collect::<Vec<_>>())
     });

@@ -13,21 +13,21 @@ use crate::diagram::{Element, Primitive};
 use crate::narrate::Tone;
 
 /// A shared value that compares by pointer, which makes equality cheap.
-pub struct Same<T>(pub Rc<T>);
+pub struct Shared<T>(pub Rc<T>);
 
-impl<T> Clone for Same<T> {
+impl<T> Clone for Shared<T> {
     fn clone(&self) -> Self {
-        Same(self.0.clone())
+        Shared(self.0.clone())
     }
 }
 
-impl<T> PartialEq for Same<T> {
+impl<T> PartialEq for Shared<T> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl<T> Deref for Same<T> {
+impl<T> Deref for Shared<T> {
     type Target = T;
 
     fn deref(&self) -> &T {

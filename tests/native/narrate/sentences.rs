@@ -14,7 +14,7 @@ use lockscope::judge::{
 use lockscope::narrate::{self, Tone};
 use lockscope::run::{Run, event};
 use lockscope::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
-use lockscope::ui::state::live_verdict::Hearing;
+use lockscope::ui::state::live_verdict::LiveVerdict;
 
 const CASES: u64 = 300;
 
@@ -548,7 +548,7 @@ fn the_judge_goes_on_and_back_in_a_long_run_and_says_the_same_as_from_the_start(
     let count = "loop; acquire; read x; write x = x + 1; release; end";
     let case = Case::new(&[("x", 0)]).until("400s");
     let run = case.client("client-a", "0s", count).client("client-b", "0s", count).run();
-    let (events, mut hearing) = (&run.record.events, Hearing::default());
+    let (events, mut hearing) = (&run.record.events, LiveVerdict::default());
     assert!(events.len() > 12_000, "{}", events.len());
     for last in [10, 9_000, 9_001, 8_999, 8_191, 8_190, 4_000, 4_095, 12_000, 3] {
         let now = events[last].at;
@@ -564,7 +564,7 @@ fn a_step_that_changes_nothing_about_the_verdict_needs_no_judge_and_gets_the_sam
     for seed in seeds(CASES) {
         let run = random_case(seed).run();
         let harm = run.judgement.findings.iter().find(|f| f.is_harm()).map(Finding::event);
-        let mut hearing = Hearing::default();
+        let mut hearing = LiveVerdict::default();
         for last in ids(&run).skip_while(|id| harm.is_none_or(|harm| *id < harm)).step_by(3) {
             let now = run.record.event(last).at;
             let judged = judge(&run.record.events[..=last.0 as usize], &run.compiled.setup, now);

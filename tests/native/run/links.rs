@@ -6,13 +6,13 @@ use lockscope::lesson::{Lesson, Level};
 use lockscope::run::link::{RULES, VERSION};
 use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
 use lockscope::ui::state::address::Route;
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::{Action, Destination, State};
 
 fn race() -> Lesson {
     released("05-lease-expiration")
 }
 
-fn place(address: &str) -> Place {
+fn place(address: &str) -> Destination {
     match Route::parse(address) {
         Route::Lesson { place, .. } => place,
         other => panic!("{address}: {other:?}"),

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use lockscope::ui::state::saved_store::Shelf;
+use lockscope::ui::state::saved_store::TextStorage;
 
 /// The storage of one browser. It outlives the tabs.
 pub struct Browser {
@@ -31,7 +31,7 @@ impl Browser {
     }
 }
 
-impl Shelf for Browser {
+impl TextStorage for Browser {
     fn names(&self) -> Vec<String> {
         self.texts.borrow().keys().cloned().collect()
     }

@@ -7,12 +7,12 @@ use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::announcer::Wish;
-use lockscope::ui::state::comparison::{Against, Versus};
+use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::comparison::{Against, Comparison};
 use lockscope::ui::state::drag::Number;
 use lockscope::ui::state::faults::Fault;
-use lockscope::ui::state::saved_work::Kept;
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::saved_work::SavedWork;
+use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
@@ -22,7 +22,7 @@ fn race() -> Lesson {
 }
 
 fn open() -> State {
-    State::open(race(), &Place::default()).expect("it runs")
+    State::open(race(), &Destination::default()).expect("it runs")
 }
 
 fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
@@ -56,15 +56,17 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
     let many = (0..MOST_EDITS - 1).map(|n| format!("at {}ms send resource 1", 100 + n));
     let own = open().edits.clone();
     let edits = own.into_iter().chain(many).collect();
-    let full =
-        State::open((*open().lesson).clone(), &Place { edits: Some(edits), ..Place::default() });
+    let full = State::open(
+        (*open().lesson).clone(),
+        &Destination { edits: Some(edits), ..Destination::default() },
+    );
     let full = full.expect("it runs");
     assert_eq!(full.edits.len(), MOST_EDITS);
     assert!(strings::EDITS_FULL.contains(&MOST_EDITS.to_string()));
     for action in [Action::Defend(0), Action::Break(Fault::Crash(ProcId(0))), Action::Send(7)] {
         let tried = full.after(action);
         assert_eq!((tried.notice, tried.edits.len()), (Some(strings::EDITS_FULL), MOST_EDITS));
-        assert_eq!(tried.spoken.1, Wish::Done(strings::EDITS_FULL.into()));
+        assert_eq!(tried.spoken.1, Announcement::Done(strings::EDITS_FULL.into()));
     }
 }
 
@@ -127,7 +129,7 @@ fn a_verdict_is_told_only_of_what_was_seen() {
 
 #[test]
 fn a_branch_whose_run_is_gone_says_so_and_stays() {
-    let mut kept = Kept::default();
+    let mut kept = SavedWork::default();
     let gone = RunKey { variant: "no-such".into(), ..RunKey::default() };
     let bad = RunKey {
         variant: "base".into(),
@@ -143,7 +145,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
         let (id, told) = tried.unopened.clone().expect("it is said");
         assert_eq!(id, course.id(), "where the button is");
         assert!(told.contains(why), "{told}");
-        assert_eq!(tried.spoken.1, Wish::Done(told), "nothing else is said");
+        assert_eq!(tried.spoken.1, Announcement::Done(told), "nothing else is said");
         assert_eq!(tried.wrong, None, "nothing that was typed is wrong");
         assert_eq!((&tried.edits, tried.past.len()), (&state.edits, 0));
         assert_eq!(tried.kept.branches.list().len(), 2);
@@ -153,7 +155,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
 #[test]
 fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
     for state in [open(), open().after(Action::Defend(0))] {
-        let versus = Versus::of(&state, &Against::Defence(0)).expect("there is a defence");
+        let versus = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = versus.runs().expect("both run");
         let parting = versus.parting.expect("they part");
         let kinds = [(on, parting.here), (off, parting.there)]
@@ -188,7 +190,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
 fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let state = after(open(), [Action::Add("at 5s crash client-b".into())]);
     let first = state.kept.branches.list()[0].id;
-    let versus = Versus::of(&state, &Against::Branch(first)).expect("it is there");
+    let versus = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
     let parting = versus.parting.expect("they part");
     assert_eq!(parting.at, Micros::from_secs(5));
     assert!(
@@ -199,7 +201,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let [one, other] = versus.runs().expect("both run");
     let count = parting.here.expect("something happens").0 as usize;
     assert_eq!(one.record.events[..count], other.record.events[..count]);
-    let itself = Versus::of(&state, &Against::Branch(state.branch)).expect("it is there");
+    let itself = Comparison::of(&state, &Against::Branch(state.branch)).expect("it is there");
     assert_eq!((itself.parting, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
     // Runs with the same nodes but different programs also diverge.
@@ -211,8 +213,8 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
 #[test]
 fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
     let lesson = released("06-fencing-tokens");
-    let state = State::open(lesson, &Place::default()).expect("it runs");
-    let versus = Versus::of(&state, &Against::Defence(1)).expect("there is a second defence");
+    let state = State::open(lesson, &Destination::default()).expect("it runs");
+    let versus = Comparison::of(&state, &Against::Defence(1)).expect("there is a second defence");
     let words = versus.words();
     assert!(
         words.contains("Then with it: Client A sends a read of seats with token 41."),

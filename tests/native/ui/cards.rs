@@ -2,12 +2,12 @@
 
 use crate::support::{released, released_text};
 use lockscope::lesson::{self, Class};
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::{Action, Destination, State};
 
 const FILE: &str = "03-efficiency-or-correctness";
 
 fn open() -> State {
-    State::open(released(FILE), &Place::default()).expect("it runs")
+    State::open(released(FILE), &Destination::default()).expect("it runs")
 }
 
 #[test]

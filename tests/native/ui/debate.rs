@@ -7,7 +7,7 @@ use lockscope::judge::IntervalKind;
 use lockscope::lesson::{self, Lesson, Located, RunOutcome};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::{Action, Destination, State};
 
 const FILE: &str = "16-redlock-under-fire";
 
@@ -16,7 +16,7 @@ fn lesson() -> Lesson {
 }
 
 fn open() -> State {
-    State::open(lesson(), &Place::default()).expect("it runs")
+    State::open(lesson(), &Destination::default()).expect("it runs")
 }
 
 fn outcome(variant: &str) -> RunOutcome {
@@ -232,7 +232,7 @@ fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
     // In a lesson without a label there is nothing to pin.
     let mut plain = lesson();
     plain.pin = None;
-    let plain = State::open(plain, &Place::default()).expect("it runs");
+    let plain = State::open(plain, &Destination::default()).expect("it runs");
     assert!(plain.after(Action::PinLabel).trial.is_none());
 }
 

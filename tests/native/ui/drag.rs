@@ -7,11 +7,11 @@ use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::announcer::Wish;
-use lockscope::ui::state::drag::{Grip, Number, in_seconds, seconds};
+use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::drag::{DragHandle, Number, in_seconds, seconds};
 use lockscope::ui::state::faults::Fault;
-use lockscope::ui::state::threshold::Found;
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::threshold::ThresholdResult;
+use lockscope::ui::state::{Action, Destination, State};
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 const START: Number = Number { edit: 0, span: EditNumber::Moment };
@@ -21,14 +21,14 @@ fn race_lesson() -> Lesson {
 }
 
 fn race() -> State {
-    State::open(race_lesson(), &Place::default()).expect("it runs")
+    State::open(race_lesson(), &Destination::default()).expect("it runs")
 }
 
 fn after(state: &State, actions: impl IntoIterator<Item = Action>) -> State {
     actions.into_iter().fold(state.clone(), |state, action| state.after(action))
 }
 
-fn grip(state: &State, number: Number) -> Grip {
+fn grip(state: &State, number: Number) -> DragHandle {
     state.grips().into_iter().find(|g| g.number == number).expect("the edge is in the picture")
 }
 
@@ -62,7 +62,7 @@ trait PauseEnd {
     fn pause_end(&self) -> Micros;
 }
 
-impl PauseEnd for lockscope::ui::state::shown_run::Show {
+impl PauseEnd for lockscope::ui::state::shown_run::ShownRun {
     fn pause_end(&self) -> Micros {
         let value = |n| self.number(n).expect("the pause has both");
         value(START).plus(value(LENGTH))
@@ -97,7 +97,7 @@ fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     let done = held.after(Action::LetGo);
     assert_eq!(done.past.len(), 1);
     assert!(done.hold.is_none());
-    let Wish::Done(words) = &done.spoken.1 else { panic!("what was done is said") };
+    let Announcement::Done(words) = &done.spoken.1 else { panic!("what was done is said") };
     assert!(words.starts_with("Length of the pause of Client A: "), "{words}");
     let undone = done.after(Action::Undo);
     assert_eq!(undone.show.run.hash(), hash);
@@ -199,7 +199,7 @@ fn seconds_read_back_as_they_are_shown() {
 #[test]
 fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapped() {
     let open = race();
-    let found = Found::of(&open, 0).expect("the run has a pause");
+    let found = ThresholdResult::of(&open, 0).expect("the run has a pause");
     let edge = found.edge.as_ref().expect("there is an edge");
     // B's read arrives at 10.45 s. A's write leaves when the pause ends and takes 50 ms.
     assert_eq!((edge.safe, edge.harmful), (Micros::from_millis(9_200), Micros::from_millis(9_201)));
@@ -222,14 +222,14 @@ fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapp
 #[test]
 fn behind_the_check_harm_comes_only_between_too_late_and_rejected() {
     let fixed = race().after(Action::Defend(0));
-    let found = Found::of(&fixed, 0).expect("the run has a pause");
+    let found = ThresholdResult::of(&fixed, 0).expect("the run has a pause");
     // B reads without its token; from 9.201 s to 11.3 s the late write lands before B's own.
     assert!(found.no_harm.is_none());
     let edge = found.edge.as_ref().expect("there is an edge");
     assert_eq!((edge.goal, edge.harmful), (Goal::Harm, Micros::from_millis(9_201)));
     assert!(found.pictures(430).is_some());
     // An edit without a duration has no threshold and no run to open.
-    let none = Found::of(&fixed, 1).expect("an answer");
+    let none = ThresholdResult::of(&fixed, 1).expect("an answer");
     assert!(matches!(none.no_harm, Some(NoThreshold::NoLength)));
     assert!(none.edge.is_none() && none.pictures(430).is_none() && none.place(true).is_none());
 }
@@ -277,9 +277,9 @@ fn whatever_has_a_length_has_its_edge() {
         ("delayed", "Length of the delay of message 2 from Client A to Resource"),
         ("frozen", "Length of the pause of Client A"),
     ] {
-        let place = Place { variant: Some(variant.into()), ..Place::default() };
+        let place = Destination { variant: Some(variant.into()), ..Destination::default() };
         let state = State::open(race_lesson(), &place).expect("it runs");
-        let found = Found::of(&state, 0).expect("an answer");
+        let found = ThresholdResult::of(&state, 0).expect("an answer");
         assert_eq!(found.label, label);
         let edge = found.edge.as_ref().expect("each of these does harm from some length on");
         assert!(!edge.safe_run.judgement.verdict.harmed(), "{variant}");

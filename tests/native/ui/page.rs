@@ -8,26 +8,26 @@ use crate::support::{lessons, released};
 use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
 use lockscope::lesson::Lesson;
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::announcer::Wish;
-use lockscope::ui::state::keyboard::{Act, Deed, Part, Press, Sheet, deed};
-use lockscope::ui::state::presenter::Count;
-use lockscope::ui::state::shown_run::Size;
-use lockscope::ui::state::tasks::Said;
-use lockscope::ui::state::{Action, Fault, Place, State};
+use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, deed};
+use lockscope::ui::state::presenter::HandCountChange;
+use lockscope::ui::state::shown_run::StepSize;
+use lockscope::ui::state::tasks::CommittedAnswer;
+use lockscope::ui::state::{Action, Destination, Fault, State};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
 fn open(lesson: Lesson) -> State {
-    State::open(lesson, &Place::default()).expect("the lesson runs")
+    State::open(lesson, &Destination::default()).expect("the lesson runs")
 }
 
 fn race() -> State {
     open(released("05-lease-expiration"))
 }
 
-fn press(state: &State, keys: &str, letters: bool) -> Option<Deed> {
+fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
     let (held, key) = keys.rsplit_once('+').unwrap_or(("", keys));
     let press = Press {
         key,
@@ -43,12 +43,12 @@ fn press(state: &State, keys: &str, letters: bool) -> Option<Deed> {
 #[test]
 fn every_key_of_the_table_does_what_it_says() {
     let state = race();
-    let act = |action| Some(Deed::Do(action));
-    let opens = |act| Some(Deed::Open(Sheet::Break(act)));
+    let act = |action| Some(KeyCommand::Do(action));
+    let opens = |act| Some(KeyCommand::Open(DialogKind::Break(act)));
     for (keys, expected) in [
         (" ", act(Action::Play)),
-        ("ArrowRight", act(Action::Step(Size::Event, true))),
-        ("shift+ArrowLeft", act(Action::Step(Size::Decision, false))),
+        ("ArrowRight", act(Action::Step(StepSize::Event, true))),
+        ("shift+ArrowLeft", act(Action::Step(StepSize::Decision, false))),
         ("ctrl+ArrowRight", act(Action::Next(true))),
         ("apple alt+ArrowRight", act(Action::Next(true))),
         ("ctrl+ArrowLeft", act(Action::Next(false))),
@@ -75,16 +75,16 @@ fn every_key_of_the_table_does_what_it_says() {
         ("f", act(Action::Defend(0))),
         ("]", act(Action::Select(ProcId(1)))),
         ("[", act(Action::Select(ProcId(3)))),
-        ("g", Some(Deed::Open(Sheet::Go))),
+        ("g", Some(KeyCommand::Open(DialogKind::Go))),
         ("i", opens(None)),
         ("p", opens(Some(Act::Pause))),
         ("c", opens(Some(Act::Crash))),
         ("x", opens(Some(Act::Cut))),
-        ("1", Some(Deed::To(Part::Log))),
-        ("2", Some(Deed::To(Part::Diagram))),
-        ("3", Some(Deed::To(Part::Program))),
-        ("4", Some(Deed::To(Part::Knows))),
-        ("l", Some(Deed::Link)),
+        ("1", Some(KeyCommand::To(Panel::Log))),
+        ("2", Some(KeyCommand::To(Panel::Diagram))),
+        ("3", Some(KeyCommand::To(Panel::Program))),
+        ("4", Some(KeyCommand::To(Panel::Knows))),
+        ("l", Some(KeyCommand::Link)),
     ] {
         assert_eq!(press(&state, keys, true), expected, "{keys}");
         assert_eq!(press(&state, keys, false), None, "{keys} is switched off");
@@ -96,15 +96,15 @@ fn every_key_of_the_table_does_what_it_says() {
 fn on_a_projector_the_keys_of_a_presenter_work_and_no_others() {
     let state = race().after(Action::Present);
     for (key, expected) in [
-        ("PageDown", Some(Deed::Turn(true))),
-        ("PageUp", Some(Deed::Turn(false))),
-        ("Escape", Some(Deed::Leave)),
-        ("ArrowRight", Some(Deed::Do(Action::Step(Size::Event, true)))),
+        ("PageDown", Some(KeyCommand::Turn(true))),
+        ("PageUp", Some(KeyCommand::Turn(false))),
+        ("Escape", Some(KeyCommand::Leave)),
+        ("ArrowRight", Some(KeyCommand::Do(Action::Step(StepSize::Event, true)))),
     ] {
         assert_eq!(press(&state, key, false), expected, "{key}");
     }
     for key in [".", "b", "B"] {
-        assert_eq!(press(&state, key, true), Some(Deed::Blank));
+        assert_eq!(press(&state, key, true), Some(KeyCommand::Blank));
         assert_eq!(press(&state, key, false), None);
     }
     for key in [",", "g", "i", "p", "1", "f", "F5"] {
@@ -128,7 +128,7 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
                 let (at, _) = state.show.questions[question].expect("it belongs to this run");
                 assert!(state.head.event >= Some(at), "{title}: it is asked at its moment");
                 asked.push(question);
-                state = state.after(Action::Count(Count::Over));
+                state = state.after(Action::Count(HandCountChange::Over));
                 assert_eq!(state.vote, None);
             }
         }
@@ -151,18 +151,23 @@ fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
     state = state.after(Action::Play).after(Action::Arrived(at));
     assert!(state.vote.is_some() && !state.playing);
     // Any forward action reopens the question. Closing the question does not move the playhead.
-    for action in [Action::Play, Action::Step(Size::Event, true), Action::End] {
+    for action in [Action::Play, Action::Step(StepSize::Event, true), Action::End] {
         let left = state.after(Action::Leave);
         assert!(left.vote.is_none() && left.present);
         let again = left.after(action);
         assert_eq!((again.vote, again.head.event, again.playing), (state.vote, Some(at), false));
     }
-    for count in [Count::Set(0, 12), Count::Set(1, 5), Count::Again, Count::Set(0, 17)] {
+    for count in [
+        HandCountChange::Set(0, 12),
+        HandCountChange::Set(1, 5),
+        HandCountChange::Again,
+        HandCountChange::Set(0, 17),
+    ] {
         state = state.after(Action::Count(count));
     }
     let question = state.vote.expect("it is open");
     assert_eq!((state.tallies[question].all(0), state.tallies[question].all(1)), (17, 17));
-    state = state.after(Action::Count(Count::Over)).after(Action::Play);
+    state = state.after(Action::Count(HandCountChange::Over)).after(Action::Play);
     assert!(state.playing && state.vote.is_none());
     let last = state.after(Action::End);
     assert_eq!(last.voted(), Some(question));
@@ -172,8 +177,9 @@ fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
 
 #[test]
 fn what_is_done_to_a_run_is_said_in_twelve_words() {
-    let state =
-        race().after(Action::Step(Size::Event, true)).after(Action::Step(Size::Event, true));
+    let state = race()
+        .after(Action::Step(StepSize::Event, true))
+        .after(Action::Step(StepSize::Event, true));
     let (a, b, span) = (ProcId(0), ProcId(2), Micros::from_millis(12_345));
     let faults = [
         Fault::Pause(b, span),
@@ -206,7 +212,7 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
     ]);
     for action in actions {
         let after = state.after(action.clone());
-        let Wish::Done(words) = &after.spoken.1 else { panic!("{action:?} says nothing") };
+        let Announcement::Done(words) = &after.spoken.1 else { panic!("{action:?} says nothing") };
         let count = words.split_whitespace().count();
         assert!(count <= 12, "{count} words: {words}");
     }
@@ -214,15 +220,17 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
 
 #[test]
 fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
-    let state = race().after(Action::Step(Size::Decision, true));
-    let Wish::Step { words, decision: true } = &state.spoken.1 else { panic!("it decides") };
+    let state = race().after(Action::Step(StepSize::Decision, true));
+    let Announcement::Step { words, decision: true } = &state.spoken.1 else {
+        panic!("it decides")
+    };
     assert!(words.ends_with('.'), "{words}");
     let before = state.spoken.0;
     let state = state.after(Action::Seek(Micros::from_secs(5)));
-    assert_eq!(state.spoken, (before + 1, Wish::Moving));
+    assert_eq!(state.spoken, (before + 1, Announcement::Moving));
     let grant = state.show.decisions[0];
     let state = state.after(Action::Start).after(Action::Play).after(Action::Reached(grant));
-    assert!(matches!(state.spoken.1, Wish::Passed { .. }), "{:?}", state.spoken.1);
+    assert!(matches!(state.spoken.1, Announcement::Passed { .. }), "{:?}", state.spoken.1);
 }
 
 /// The CSS custom properties of the block that starts with `from`.
@@ -277,7 +285,7 @@ fn going_on_tells_every_beat_and_asks_and_decides_every_question() {
         for _ in 0..3 * (beats + questions) {
             if let Some(question) = state.question() {
                 if state.said[question].is_none() {
-                    let said = Said { answer: 0, sure: 50, why: String::new() };
+                    let said = CommittedAnswer { answer: 0, sure: 50, why: String::new() };
                     state = state.after(Action::Commit(question, said));
                 }
                 decided[question] |= state.answered(question);
@@ -310,7 +318,7 @@ fn before_a_class_every_part_of_the_story_is_told_once_and_every_question_is_ask
             if let Some(question) = state.vote {
                 assert!(!state.answered(question), "{id}: question {question} is answered");
                 asked.push(question);
-                state = state.after(Action::Count(Count::Over));
+                state = state.after(Action::Count(HandCountChange::Over));
                 continue;
             }
             if state.at_end() && state.beat() == Some(beats - 1) && told.len() >= beats {

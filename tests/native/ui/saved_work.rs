@@ -9,11 +9,13 @@ use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Lesson, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
-use lockscope::ui::state::saved_store::{Came, KEY, Keeping, Memory, OLD_KEY, Shelf};
-use lockscope::ui::state::saved_work::{Kept, Undo};
-use lockscope::ui::state::shown_run::Head;
-use lockscope::ui::state::tasks::{Said, Seen};
-use lockscope::ui::state::{Action, MOST_UNDO, Place, Snapshot, State, saved_format};
+use lockscope::ui::state::saved_store::{
+    Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage,
+};
+use lockscope::ui::state::saved_work::{SavedWork, Undo};
+use lockscope::ui::state::shown_run::Playhead;
+use lockscope::ui::state::tasks::{CommittedAnswer, ResourceOutcome};
+use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
 use lockscope::ui::strings;
 
 fn race() -> Lesson {
@@ -21,7 +23,7 @@ fn race() -> Lesson {
 }
 
 fn open() -> State {
-    State::open(race(), &Place::default()).expect("it runs")
+    State::open(race(), &Destination::default()).expect("it runs")
 }
 
 fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
@@ -29,37 +31,39 @@ fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
 }
 
 /// The saved work that a freshly opened page finds for a lesson.
-fn found(browser: &Browser, lesson: &str) -> Kept {
-    let mut memory = Memory::default();
+fn found(browser: &Browser, lesson: &str) -> SavedWork {
+    let mut memory = SavedStore::default();
     let kept = memory.recall(browser, lesson);
-    assert!(!matches!(memory.keeping, Keeping::Foreign(_)), "{:?}", memory.keeping);
+    assert!(!matches!(memory.keeping, StorageStatus::Foreign(_)), "{:?}", memory.keeping);
     kept
 }
 
 /// Reopens the lesson, as a page reload does.
 fn reload(state: &State, browser: &Browser, tab: u64) -> State {
-    let place = Place {
+    let place = Destination {
         variant: Some(state.course().variant),
         edits: Some(state.edits.clone()),
         event: state.head.event,
         level: state.level,
-        ..Place::default()
+        ..Destination::default()
     };
     let kept = found(browser, &state.lesson.id);
     State::open(race(), &place).expect("it runs").recall(kept, &[tab])
 }
 
 /// Saves the page's work. Returns it merged with the work already stored.
-fn keep(state: &State, browser: &Browser, tab: u64) -> Kept {
-    Memory::default().keep(browser, &state.lesson.id, &state.to_keep(tab))
+fn keep(state: &State, browser: &Browser, tab: u64) -> SavedWork {
+    SavedStore::default().keep(browser, &state.lesson.id, &state.to_keep(tab))
 }
 
 #[test]
 fn everything_survives_a_reload() {
-    let said = Said { answer: 1, sure: 90, why: "“because”\n".into() };
+    let said = CommittedAnswer { answer: 1, sure: 90, why: "“because”\n".into() };
     let acts = (0..MOST_UNDO + 8).map(|n| Action::Add(format!("at {}ms send resource 1", 100 + n)));
-    let mut state =
-        after(open(), [Action::Commit(0, said.clone()), Action::Look(0, Seen::Rejected)]);
+    let mut state = after(
+        open(),
+        [Action::Commit(0, said.clone()), Action::Look(0, ResourceOutcome::Rejected)],
+    );
     state = after(state, acts.chain([Action::Undo, Action::Undo]));
     let level = [Action::Level(Some(Level::Help)), Action::Solve, Action::End];
     let solved = after(state.clone(), level);
@@ -69,7 +73,7 @@ fn everything_survives_a_reload() {
         let again = reload(&state, &browser, 7);
         assert_eq!(again.kept.branches.list(), state.kept.branches.list());
         assert_eq!(again.said[0], Some(said.clone()));
-        assert_eq!(again.looked[0], Some(Seen::Rejected));
+        assert_eq!(again.looked[0], Some(ResourceOutcome::Rejected));
         assert_eq!(again.solved, state.solved);
         assert_eq!((again.past.len(), again.future.len()), (state.past.len(), state.future.len()));
         let (mut one, mut two) = (state, again);
@@ -84,7 +88,7 @@ fn everything_survives_a_reload() {
 
 #[test]
 fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
-    let said = Said { answer: 1, sure: 50, why: String::new() };
+    let said = CommittedAnswer { answer: 1, sure: 50, why: String::new() };
     let state = open().after(Action::Commit(0, said));
     let browser = Browser::default();
     keep(&state, &browser, 1);
@@ -96,7 +100,7 @@ fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
 #[test]
 fn cards_stay_sorted_and_their_runs_are_no_branches() {
     let lesson = released("03-efficiency-or-correctness");
-    let first = State::open(lesson.clone(), &Place::default()).expect("it runs");
+    let first = State::open(lesson.clone(), &Destination::default()).expect("it runs");
     let acts = [
         Action::Deal(0),
         Action::Sort(Class::Correctness),
@@ -108,7 +112,7 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
     let browser = Browser::default();
     keep(&sorted, &browser, 1);
     let kept = found(&browser, &lesson.id);
-    let again = State::open(lesson, &Place::default()).expect("it runs").recall(kept, &[1]);
+    let again = State::open(lesson, &Destination::default()).expect("it runs").recall(kept, &[1]);
     assert_eq!(again.cards.said, sorted.cards.said);
     assert!(again.cards.said[0].is_some() && again.cards.said[3].is_some());
 }
@@ -138,7 +142,7 @@ fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
 
 #[test]
 fn two_tabs_on_one_storage_lose_nothing() {
-    let said = |answer| Said { answer, sure: 70, why: String::new() };
+    let said = |answer| CommittedAnswer { answer, sure: 70, why: String::new() };
     let one = after(open(), [Action::Defend(0), Action::Commit(0, said(0))]);
     let two = after(
         open(),
@@ -176,16 +180,16 @@ fn two_tabs_on_one_storage_lose_nothing() {
 }
 
 /// A page and a fresh browser storage that hold the work of these states.
-fn page(works: &[&State]) -> (Memory, Browser) {
-    let (mut memory, browser) = (Memory::default(), Browser::default());
+fn page(works: &[&State]) -> (SavedStore, Browser) {
+    let (mut memory, browser) = (SavedStore::default(), Browser::default());
     for state in works {
         memory.keep(&browser, &state.lesson.id, &state.to_keep(1));
     }
     (memory, browser)
 }
 
-fn came(state: &State, new: usize) -> Came {
-    Came { lesson: state.lesson.id.clone(), new, gone: 0 }
+fn came(state: &State, new: usize) -> Imported {
+    Imported { lesson: state.lesson.id.clone(), new, gone: 0 }
 }
 
 #[test]
@@ -197,7 +201,7 @@ fn branches_go_into_a_file_and_come_back_elsewhere() {
     assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
     let other = open().after(Action::Add("at 9s crash client-a".into()));
     let (mut memory, browser) = page(&[&other]);
-    let load = |memory: &mut Memory, file: &str| memory.load(&browser, file.as_bytes());
+    let load = |memory: &mut SavedStore, file: &str| memory.load(&browser, file.as_bytes());
     let loaded = load(&mut memory, &file);
     assert_eq!(loaded, Ok(vec![came(&state, 2)]), "the run that both began with is one");
     let all = reload(&other, &browser, 1);
@@ -262,10 +266,10 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         // The page leaves unreadable stored text alone until the learner discards it. Work
         // continues without that text.
         let foreign = Browser::with(&name, &spoilt);
-        let mut page = Memory::default();
-        assert_eq!(page.recall(&foreign, &state.lesson.id), Kept::default());
+        let mut page = SavedStore::default();
+        assert_eq!(page.recall(&foreign, &state.lesson.id), SavedWork::default());
         assert!(
-            matches!(&page.keeping, Keeping::Foreign(told) if told.contains(why)),
+            matches!(&page.keeping, StorageStatus::Foreign(told) if told.contains(why)),
             "{:?}",
             page.keeping
         );
@@ -275,7 +279,7 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         page.discard(&foreign);
         assert_eq!(
             (&page.keeping, found(&foreign, &state.lesson.id).branches),
-            (&Keeping::All, state.kept.branches.clone())
+            (&StorageStatus::All, state.kept.branches.clone())
         );
     }
     for cut in (0..text.len()).step_by(7) {
@@ -314,14 +318,14 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
     let kept = found(&browser, "herd");
     assert_eq!(browser.names(), [format!("{KEY}herd")], "it is where this page keeps it");
     assert!(browser.letters() < 200_000, "{}", browser.letters());
-    let edits = |kept: &Kept| {
+    let edits = |kept: &SavedWork| {
         kept.branches.list().iter().map(|b| b.course.edits.to_vec()).collect::<Vec<_>>()
     };
     assert_eq!((edits(&kept), kept.undo[0].past.len()), (runs.clone(), runs.len()));
     assert_eq!(found(&browser, "herd"), kept);
     // A tab with the older page drops its oldest run and adds another. A run deleted in the current
     // page stays deleted.
-    let mut memory = Memory::default();
+    let mut memory = SavedStore::default();
     let mut here = memory.recall(&browser, "herd");
     let (first, second) = (here.branches.list()[0].id, here.branches.list()[1].id);
     here.branches.delete(second);
@@ -337,9 +341,9 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
 /// A browser tab and its open lesson.
 struct Tab {
     number: u64,
-    memory: Memory,
+    memory: SavedStore,
     lesson: &'static str,
-    kept: Kept,
+    kept: SavedWork,
     edits: Vec<String>,
     past: Vec<Snapshot>,
     /// Every branch that this tab has ever listed, by lesson.
@@ -350,7 +354,7 @@ const LESSONS: [&str; 3] = ["herd", "clocks", "renewal"];
 
 impl Tab {
     fn open(number: u64, browser: &Browser, lesson: &'static str) -> Tab {
-        let memory = Memory::default();
+        let memory = SavedStore::default();
         let (kept, edits, past, seen) = Default::default();
         let mut tab = Tab { number, memory, lesson, kept, edits, past, seen };
         tab.turn(browser, lesson);
@@ -377,7 +381,7 @@ impl Tab {
     /// Changes the edits, as a learner does.
     fn edit(&mut self, draws: &mut Draws) {
         self.past.drain(..self.past.len().saturating_sub(MOST_UNDO));
-        self.past.push(Snapshot { level: None, course: self.course(), head: Head::default() });
+        self.past.push(Snapshot { level: None, course: self.course(), head: Playhead::default() });
         let place = draws.up_to(self.edits.len() as u64) as usize;
         if self.edits.len() == MOST_EDITS {
             self.edits.clear();
@@ -402,7 +406,7 @@ impl Tab {
     }
 
     /// The branches that this tab once listed and that are wrongly missing from `kept`.
-    fn lost(&self, kept: &Kept, lesson: &str, past: &Past) -> Vec<u64> {
+    fn lost(&self, kept: &SavedWork, lesson: &str, past: &Past) -> Vec<u64> {
         let missing = |id: &&u64| kept.branches.get(**id).is_none();
         let seen = self.seen.get(lesson).into_iter().flatten().filter(missing);
         // The oldest unnamed branches may be dropped only after their limit was exceeded.
@@ -449,7 +453,7 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
                 (6, _) => {
                     // Close the page. Unsaved work may be lost only if the page has warned about
                     // it.
-                    let whole = tab.memory.keeping == Keeping::All;
+                    let whole = tab.memory.keeping == StorageStatus::All;
                     found(&browser, tab.lesson);
                     let new = Tab::open(tab.number + 2, &browser, tab.lesson);
                     let old = std::mem::replace(tab, new);
@@ -477,7 +481,7 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
         }
         for tab in &mut tabs {
             let (file, elsewhere) = (tab.memory.file(&browser), Browser::default());
-            assert!(Memory::default().load(&elsewhere, file.as_bytes()).is_ok());
+            assert!(SavedStore::default().load(&elsewhere, file.as_bytes()).is_ok());
             for lesson in LESSONS {
                 assert!(tab.lost(&found(&elsewhere, lesson), lesson, &past).is_empty(), "{lesson}");
             }
@@ -501,7 +505,7 @@ fn an_hour_of_edits_takes_little_room_and_reads_back() {
 #[test]
 fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     let fill = |from: usize| {
-        let mut kept = Kept::default();
+        let mut kept = SavedWork::default();
         for n in from..from + MOST_UNNAMED - 10 {
             let edits = Rc::new(vec![format!("at {n}s crash client-a")]);
             kept.branches.visit(
@@ -512,7 +516,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
         }
         kept
     };
-    let (mut memory, browser) = (Memory::default(), Browser::default());
+    let (mut memory, browser) = (SavedStore::default(), Browser::default());
     memory.keep(&browser, "herd", &fill(0));
     let file = saved_format::write([("herd", &fill(1_000))].into_iter()).to_string();
     let came = memory.load(&browser, file.as_bytes()).expect("it can be read");

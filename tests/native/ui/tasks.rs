@@ -5,13 +5,13 @@ use crate::support::{lessons, released, released_text};
 use lockscope::lesson::{self, Lesson, Level, Located};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::address::Route;
-use lockscope::ui::state::announcer::Wish;
+use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::faults::Fault;
-use lockscope::ui::state::keyboard::{Deed, Press, deed};
-use lockscope::ui::state::selection::See;
-use lockscope::ui::state::shown_run::Size;
-use lockscope::ui::state::tasks::{Said, Seen, Standing};
-use lockscope::ui::state::{Action, Place, State};
+use lockscope::ui::state::keyboard::{KeyCommand, Press, deed};
+use lockscope::ui::state::selection::SelectAction;
+use lockscope::ui::state::shown_run::StepSize;
+use lockscope::ui::state::tasks::{CommittedAnswer, ResourceOutcome, StepStatus};
+use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
 
 fn open(file: &str) -> State {
@@ -19,7 +19,7 @@ fn open(file: &str) -> State {
 }
 
 fn opened(lesson: Lesson) -> State {
-    State::open(lesson, &Place::default()).expect("the lesson runs")
+    State::open(lesson, &Destination::default()).expect("the lesson runs")
 }
 
 fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
@@ -64,7 +64,7 @@ fn playing_alone_finishes_no_lesson() {
         let file = lesson.id.clone();
         let state = after(opened(lesson), [Action::Play, Action::End]);
         assert!(state.at_end() && !state.finished(), "{file}");
-        let said = || Said { answer: 0, sure: 70, why: String::new() };
+        let said = || CommittedAnswer { answer: 0, sure: 70, why: String::new() };
         let all = (0..state.said.len()).map(|i| Action::Commit(i, said()));
         let answered = after(state, all);
         assert!(!answered.finished(), "{file}");
@@ -84,7 +84,7 @@ fn steps_are_given_open_or_done_as_far_as_the_run_was_seen() {
         (0..steps).map(|i| state.standing(i)).collect::<Vec<_>>()
     };
     let state = open(BREAK_IT).after(Action::Level(Some(Level::Help)));
-    use Standing::{Done, Given, Open};
+    use StepStatus::{Done, Given, Open};
     assert_eq!(standings(&state), [Given, Open, Open, Open]);
     let state = state.after(Action::Solve);
     assert_eq!(standings(&state), [Given, Open, Open, Open]);
@@ -114,13 +114,13 @@ fn a_level_survives_the_address_and_the_undo_list() {
     let Route::Lesson { place, .. } = Route::parse(&address) else { panic!("{address}") };
     let again = State::open(released(FENCING), &place).expect("it runs");
     assert_eq!((again.level, &again.edits, again.head), (state.level, &state.edits, state.head));
-    assert_eq!(again.standing(0), Standing::Given);
-    assert_eq!(again.standing(1), Standing::Done);
+    assert_eq!(again.standing(0), StepStatus::Given);
+    assert_eq!(again.standing(1), StepStatus::Done);
     let story = after(state, [Action::Undo, Action::Undo]);
     assert_eq!((story.level, variant(&story)), (None, "base"));
     assert_eq!(story.after(Action::Redo).level, Some(Level::Help));
     // A link with only a level opens the starting run of that level's task.
-    let place = Place { level: Some(Level::Help), ..Place::default() };
+    let place = Destination { level: Some(Level::Help), ..Destination::default() };
     let bare = State::open(released(FENCING), &place).expect("it runs");
     assert_eq!(variant(&bare), "by-hand");
     // A lesson that has no such task opens with its story.
@@ -166,7 +166,7 @@ fn the_resource_is_looked_at_before_anything_is_explained() {
     while !asked(&state) {
         state = play(state);
     }
-    let said = Said { answer: 1, sure: 90, why: "41 is lower".into() };
+    let said = CommittedAnswer { answer: 1, sure: 90, why: "41 is lower".into() };
     let mut state =
         state.after(Action::Commit(late_write, said.clone())).after(Action::StopAtBeats(false));
     assert_eq!(state.looking(), None);
@@ -174,13 +174,13 @@ fn the_resource_is_looked_at_before_anything_is_explained() {
     state = play(state);
     assert_eq!(state.looking(), Some(late_write));
     assert!(state.answered(late_write) && !state.decided());
-    let looked = state.after(Action::Look(late_write, Seen::Rejected));
+    let looked = state.after(Action::Look(late_write, ResourceOutcome::Rejected));
     assert_eq!((looked.looking(), looked.decided()), (None, true));
     assert_eq!(looked.said[late_write], Some(said));
     let words = format!("{:?}", looked.spoken.1);
     assert!(words.contains("You said: rejected. It was accepted."), "{words}");
     let (was, event) = looked.decided_by(late_write);
-    assert_eq!(was, Seen::Accepted);
+    assert_eq!(was, ResourceOutcome::Accepted);
     assert_eq!(event.map(|e| looked.show.time(e)), Some(Micros::from_millis(13_250)));
     // The learner may continue without reporting an observation.
     let on = after(state, [Action::StopAtBeats(true), Action::End]);
@@ -201,7 +201,8 @@ fn asked_on_the_way(file: &str) -> Vec<usize> {
 
 #[test]
 fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
-    let place = Place { edits: Some(vec!["at 0s ".repeat(20_000)]), ..Place::default() };
+    let place =
+        Destination { edits: Some(vec!["at 0s ".repeat(20_000)]), ..Destination::default() };
     let state = State::open(released(RACE), &place).expect("it runs");
     assert_eq!(state.edits, lockscope::ui::state::own_edits(&state.lesson, 0));
     let [words] = state.notes.as_slice() else { panic!("one sentence") };
@@ -210,7 +211,7 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
 
 #[test]
 fn eyes_survive_the_address() {
-    let state = open(FENCING).after(Action::See(See::Eyes(Some(ProcId(1)))));
+    let state = open(FENCING).after(Action::See(SelectAction::Eyes(Some(ProcId(1)))));
     let placed = |address: &str| match Route::parse(address) {
         Route::Lesson { place, .. } => State::open(released(FENCING), &place).expect("it runs"),
         other => panic!("{other:?}"),
@@ -224,7 +225,7 @@ fn eyes_survive_the_address() {
 
 #[test]
 fn the_longest_edit_that_the_page_itself_makes_survives_the_address() {
-    let place = Place { variant: Some("fifty".into()), ..Place::default() };
+    let place = Destination { variant: Some("fifty".into()), ..Destination::default() };
     let state = State::open(released("13-herd"), &place).expect("it runs");
     let clients: Vec<ProcId> = (0..50).map(ProcId).collect();
     let cut = Fault::CutSides(clients, vec![ProcId(50)], Micros::from_secs(1));
@@ -263,13 +264,13 @@ fn whoever_comes_to_an_answer_by_steps_is_asked_what_there_is_to_see_and_may_go_
     while state.question().is_none() {
         state = state.after(Action::Next(true));
     }
-    let said = Said { answer: 0, sure: 70, why: String::new() };
+    let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
     state = state.after(Action::Commit(0, said));
     while state.looking().is_none() {
-        state = state.after(Action::Step(Size::Event, true));
+        state = state.after(Action::Step(StepSize::Event, true));
     }
     assert_eq!(state.stopped, Some(strings::STOPPED_TO_LOOK));
-    let Wish::Step { words, decision: true } = &state.spoken.1 else {
+    let Announcement::Step { words, decision: true } = &state.spoken.1 else {
         panic!("{:?}", state.spoken)
     };
     assert!(words.ends_with(strings::LOOK), "{words}");
@@ -282,7 +283,7 @@ fn whoever_comes_to_an_answer_by_steps_is_asked_what_there_is_to_see_and_may_go_
 
 #[test]
 fn in_a_task_nothing_is_asked_and_the_verdict_is_not_kept_back() {
-    let said = Said { answer: 0, sure: 70, why: String::new() };
+    let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
     let task = [Action::Level(Some(Level::Help)), Action::Solve];
     let state = after(after(open(BREAK_IT), [Action::Commit(1, said)]), task);
     assert!(state.halts().is_empty());
@@ -402,7 +403,7 @@ fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
     let press = |state: &State, key: &str| {
         let press = Press { key, ctrl: true, ..Press::default() };
         match deed(press, state, true) {
-            Some(Deed::Do(action)) => state.after(action),
+            Some(KeyCommand::Do(action)) => state.after(action),
             other => panic!("{other:?}"),
         }
     };
@@ -423,7 +424,7 @@ fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
 #[test]
 fn why_at_the_very_end_asks_about_the_last_event() {
     let ended = open(RACE).after(Action::End);
-    let asked = ended.after(Action::See(See::Why(None)));
+    let asked = ended.after(Action::See(SelectAction::Why(None)));
     assert_eq!(asked.look.chosen, ended.show.last());
     assert!(
         asked.look.asked.is_some() && format!("{:?}", asked.spoken.1).contains("How it came about"),
