@@ -5,7 +5,6 @@
 //! facts and the judge's findings. They should not depend on the system's name.
 
 mod comparison;
-mod consensus;
 mod context;
 mod exhaustive;
 mod findings;
@@ -19,13 +18,11 @@ mod misled;
 mod narrator;
 mod perspective;
 mod phases;
-mod refusal;
 mod sentence;
 mod stalls;
 mod threshold;
 mod verdict_counts;
-mod votes;
-mod why;
+mod why_not;
 
 pub use comparison::{differing, parting};
 pub use exhaustive::{bounds, without_pause};
@@ -44,4 +41,4 @@ pub use phases::{Phase, phases};
 pub use sentence::{sentence, sentence_then};
 pub use threshold::turned;
 pub use verdict_counts::{Count, counts};
-pub use why::{Missing, Why, beliefs, missing, waits, why, why_text};
+pub use why_not::{Missing, Why, beliefs, missing, waits, why, why_text};

@@ -2,7 +2,7 @@
 
 use super::format::and;
 use super::narrator::Narrator;
-use super::why::Missing;
+use super::why_not::Missing;
 use crate::judge::{LockId, Testimony};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, ProcId, Table, Waiting, What, World};

@@ -1,8 +1,8 @@
 //! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
-use super::format::{change, ordinal, span};
-use super::narrator::Narrator;
 use crate::judge::{LockId, Seat, ServerRole, Testimony};
+use crate::narrate::format::{change, ordinal, span};
+use crate::narrate::narrator::Narrator;
 use crate::sim::{EventId, Micros, ProcId};
 
 /// The maximum number of waiting clients that a sentence names.
@@ -66,7 +66,7 @@ impl Narrator<'_> {
         if waiting.len() > NAMED {
             named.push(format!("{} more", waiting.len() - NAMED));
         }
-        let (held, wait) = (super::format::and(&holding), named.join(", then "));
+        let (held, wait) = (crate::narrate::format::and(&holding), named.join(", then "));
         let verb = if holding.len() > 1 { "hold" } else { "holds" };
         match (holding.is_empty(), named.is_empty()) {
             (true, true) => format!("The queue for {name} is empty."),

@@ -1,10 +1,10 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
-use super::format::{capital, moment, span};
-use super::narrator::Narrator;
-use super::sentence::{UNKNOWN, queued};
-use super::why::{Missing, waits};
+use super::{UNKNOWN, queued};
 use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
+use crate::narrate::format::{capital, moment, span};
+use crate::narrate::narrator::Narrator;
+use crate::narrate::why_not::{Missing, waits};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};
 use crate::systems::{CLOSED, Fact, Locks, Piece};

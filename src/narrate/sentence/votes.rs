@@ -1,9 +1,9 @@
 //! Sentences for majority locks such as Redlock: each server's lock record, and the client's vote
 //! count.
 
-use super::format::{moment, span};
-use super::narrator::Narrator;
 use crate::judge::{Ask, Ballot, LockId, Testimony, Token, TruthEnd};
+use crate::narrate::format::{moment, span};
+use crate::narrate::narrator::Narrator;
 use crate::sim::{EventId, Micros, ProcId};
 
 impl Narrator<'_> {

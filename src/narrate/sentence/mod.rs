@@ -1,5 +1,9 @@
 //! Builds the sentence for each event: the actor, the action and the consequences.
 
+mod consensus;
+mod refusal;
+mod votes;
+
 use super::format::{and, capital, carried, moment, one_line, span, thousands};
 use super::narrator::Narrator;
 use crate::judge::{
