@@ -66,7 +66,7 @@ impl Narrator<'_> {
                     && other.from <= own.from
                     && own.from < other.to
             };
-            self.is_own_making(own.grant) && truths().any(|o| beside(&o))
+            self.is_only_assumed(own.grant) && truths().any(|o| beside(&o))
         })?;
         let (who, lock) = (self.label(own.client), self.lock(own.lock));
         Some(format!("{who} took {lock} for granted while another client was promised it"))

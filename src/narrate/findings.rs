@@ -10,9 +10,9 @@ use crate::sim::{EventId, Micros, ProcId};
 
 /// Each finding in words, with the event that shows it, in the order of the events.
 pub fn findings(run: &Run) -> Vec<(EventId, String)> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let found = run.judgement.findings.iter();
-    let mut said: Vec<_> = found.map(|f| (f.event(), teller.finding(f))).collect();
+    let mut said: Vec<_> = found.map(|f| (f.event(), narrator.finding(f))).collect();
     said.dedup();
     // A finding that is irrelevant under these settings is counted, but gets no sentence.
     said.retain(|f| !f.1.is_empty());
@@ -150,7 +150,7 @@ impl Narrator<'_> {
     }
 
     fn outlived(&self, grant: Grant, event: EventId) -> String {
-        if self.is_own_making(grant) {
+        if self.is_only_assumed(grant) {
             let who = self.holder(grant).map_or_else(|| "it".into(), |p| self.label(p));
             return format!("Nobody had granted it to {who}.");
         }

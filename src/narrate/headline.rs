@@ -32,9 +32,9 @@ pub struct Headline {
 
 /// The verdict in one sentence. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
-    let teller = Narrator::of(run);
-    let (tone, mut word, mut rest) = teller.outcome();
-    if let Some(ended) = teller.ended_early() {
+    let narrator = Narrator::of(run);
+    let (tone, mut word, mut rest) = narrator.outcome();
+    if let Some(ended) = narrator.ended_early() {
         rest.push_str(&ended);
         word = so_far(word);
     }
@@ -50,7 +50,7 @@ pub fn headline(run: &Run) -> Headline {
             word = so_far(word);
         }
     }
-    if teller.nobody_left() && tone == Tone::Calm {
+    if narrator.nobody_left() && tone == Tone::Calm {
         // Crashed clients do no harm, but that does not make the run safe.
         rest.push_str(" But every client was down at the end.");
         word = "Nobody is left.";

@@ -35,9 +35,9 @@ pub fn knows(run: &Run, world: &World<Locks>) -> Vec<NodeReport> {
 
 /// The state table of one node.
 pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> NodeReport {
-    let teller = Narrator::of(run);
-    let (lines, seats) = teller.lines(world, node);
-    NodeReport { node, title: format!("{} knows", teller.label(node)), lines, seats }
+    let narrator = Narrator::of(run);
+    let (lines, seats) = narrator.lines(world, node);
+    NodeReport { node, title: format!("{} knows", narrator.label(node)), lines, seats }
 }
 
 /// Clients whose programs are at the same place.
@@ -54,10 +54,10 @@ pub struct ClientGroup {
 /// Groups clients by program position, largest group first. Fifty separate tables would be
 /// unreadable.
 pub fn alike(run: &Run, world: &World<Locks>) -> Vec<ClientGroup> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let mut places: Vec<(String, Vec<ProcId>)> = Vec::new();
     for client in run.names().of_kind(NodeKind::Client) {
-        let place = teller.place(world, client);
+        let place = narrator.place(world, client);
         match places.iter_mut().find(|p| p.0 == place) {
             Some((_, clients)) => clients.push(client),
             None => places.push((place, vec![client])),
@@ -66,10 +66,10 @@ pub fn alike(run: &Run, world: &World<Locks>) -> Vec<ClientGroup> {
     sort_by_key(&mut places, |(_, clients)| Reverse(clients.len()));
     let told = |(place, clients): (String, Vec<ProcId>)| {
         let who = match clients.as_slice() {
-            [one] => teller.label(*one),
+            [one] => narrator.label(*one),
             several => format!("{} clients", several.len()),
         };
-        let which = if clients.len() > 1 { teller.ranges(&clients) } else { String::new() };
+        let which = if clients.len() > 1 { narrator.ranges(&clients) } else { String::new() };
         ClientGroup { who, place, which }
     };
     places.into_iter().map(told).collect()
@@ -77,19 +77,19 @@ pub fn alike(run: &Run, world: &World<Locks>) -> Vec<ClientGroup> {
 
 /// `Client A believes it holds generation 41; Lock service says …; Resource has seen …`.
 pub fn summary(run: &Run, world: &World<Locks>) -> String {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let mut parts = Vec::new();
     if let Some(last) = world.events().checked_sub(1).map(EventId) {
         for lock in 0..run.names().locks.len() {
-            parts.extend(teller.beliefs(world, LockId(lock as u16), last));
+            parts.extend(narrator.beliefs(world, LockId(lock as u16), last));
         }
         for lock in 0..run.names().locks.len() {
-            parts.push(teller.truths(world, LockId(lock as u16), last));
+            parts.push(narrator.truths(world, LockId(lock as u16), last));
         }
     }
     let resources = run.names().of_kind(NodeKind::Gateway);
     let resources = resources.chain(run.names().of_kind(NodeKind::Resource));
-    parts.extend(resources.filter_map(|node| teller.seen(world, node)));
+    parts.extend(resources.filter_map(|node| narrator.seen(world, node)));
     if parts.is_empty() {
         return "Nothing has happened yet.".into();
     }

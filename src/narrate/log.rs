@@ -181,7 +181,7 @@ fn story(run: &Run) -> String {
 
 /// One line per relevant event.
 fn lines(run: &Run) -> Vec<LogLine> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let ids: Vec<EventId> =
         (0..run.record.events.len() as u32).map(EventId).filter(|id| matters(run, *id)).collect();
     let exact = ids.iter().all(|id| fits_two_decimals(run.record.event(*id).at));
@@ -192,7 +192,7 @@ fn lines(run: &Run) -> Vec<LogLine> {
             let at = moment_with(event.at, decimals);
             // Settings and the limit belong to the run, not to the node that carries the event.
             let whole = matches!(event.what, What::Set(_) | What::Limit(_));
-            let who = if whole { "(the run)".into() } else { teller.label(event.node) };
+            let who = if whole { "(the run)".into() } else { narrator.label(event.node) };
             // Faults, settings and the end of a run are never folded.
             let own =
                 event.note().is_some() || matches!(event.what, What::Sleep(_) | What::Work(_));
@@ -219,7 +219,7 @@ fn verdict_table(run: &Run) -> String {
 
 /// One row per grant: client, token, and the intervals of truth, promise and belief.
 fn grants(run: &Run) -> Vec<Vec<String>> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let several = run.names().locks.len() > 1;
     let intervals = &run.judgement.intervals;
     let truths = intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
@@ -227,14 +227,14 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
     let decimals = if exact { 2 } else { 3 };
     let mut rows = vec![["", "", "truth", "promise", "belief"].map(String::from).to_vec()];
     for truth in truths {
-        let mut who = teller.label(truth.client);
+        let mut who = narrator.label(truth.client);
         if several {
             who = format!("{who}, {}", one_line(run.names().lock(truth.lock)));
         }
-        let token = truth.token.map_or_else(|| "no token".into(), |t| teller.token(t));
+        let token = truth.token.map_or_else(|| "no token".into(), |t| narrator.token(t));
         let mut row = vec![who, token];
         for kind in [IntervalKind::Truth, IntervalKind::Promise, IntervalKind::Belief] {
-            let interval = teller.interval(kind, truth.grant);
+            let interval = narrator.interval(kind, truth.grant);
             row.push(interval.map_or_else(|| "–".into(), |i| from_to(i, decimals)));
         }
         rows.push(row);

@@ -16,18 +16,18 @@ use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
 /// Renders a run as a Mermaid sequence diagram, with participants in lane order. Requests are solid
 /// arrows, replies are dashed, and lost messages end in a cross. Other events are notes.
 pub fn mermaid(run: &Run) -> String {
-    let teller = Narrator::of(run);
-    let mut sketch = MermaidWriter::new(teller);
+    let narrator = Narrator::of(run);
+    let mut writer = MermaidWriter::new(narrator);
     for index in 0..run.record.events.len() as u32 {
-        sketch.event(EventId(index));
+        writer.event(EventId(index));
     }
-    sketch.still_on_the_way();
+    writer.still_on_the_way();
     let mut text = "sequenceDiagram\n".to_string();
     for (lane, node) in run.names().nodes.iter().enumerate() {
         let id = id(ProcId(lane as u16));
         text.push_str(&format!("    participant {id} as {}\n", escape(&node.label)));
     }
-    for line in folded(sketch.lines) {
+    for line in folded(writer.lines) {
         text.push_str(&line);
         text.push('\n');
     }
@@ -95,7 +95,7 @@ fn is_at_the_start(run: &Run, id: EventId) -> bool {
 }
 
 struct MermaidWriter<'r> {
-    teller: Narrator<'r>,
+    narrator: Narrator<'r>,
     lines: Vec<MermaidLine>,
     /// Messages of writes that came late.
     late: Vec<MsgId>,
@@ -106,8 +106,8 @@ struct MermaidWriter<'r> {
 }
 
 impl<'r> MermaidWriter<'r> {
-    fn new(teller: Narrator<'r>) -> MermaidWriter<'r> {
-        let run = teller.run;
+    fn new(narrator: Narrator<'r>) -> MermaidWriter<'r> {
+        let run = narrator.run;
         let late = run.judgement.findings.iter().filter_map(|f| {
             let late = matches!(f, Finding::StaleAccepted { .. } | Finding::StaleRejected { .. });
             match run.record.event(f.event()).note() {
@@ -120,20 +120,20 @@ impl<'r> MermaidWriter<'r> {
             matches!(e.note(), Some(Testimony::Grant { term: Some(_), .. }))
         };
         let by_time = run.record.events.iter().any(ends_by_time);
-        let mut sketch = MermaidWriter {
-            teller,
+        let mut writer = MermaidWriter {
+            narrator,
             lines: Vec::new(),
             late: late.collect(),
             thing: (if by_time { "Lease" } else { "Lock" }).to_ascii_lowercase(),
             granted: Default::default(),
         };
         for (index, message) in run.record.messages.iter().enumerate() {
-            if let Some((grant, Testimony::Grant { .. })) = sketch.because(MsgId(index as u32)) {
+            if let Some((grant, Testimony::Grant { .. })) = writer.because(MsgId(index as u32)) {
                 let key = (message.to, message.from, message.body.request);
-                sketch.granted.insert(key, grant);
+                writer.granted.insert(key, grant);
             }
         }
-        sketch
+        writer
     }
 
     fn note(&mut self, over: &[ProcId], text: &str) {
@@ -153,21 +153,21 @@ impl<'r> MermaidWriter<'r> {
     }
 
     fn event(&mut self, id: EventId) {
-        let event = self.teller.run.record.event(id);
+        let event = self.narrator.run.record.event(id);
         let node = event.node;
         match &event.what {
             What::Deliver(msg) => self.arrow(*msg, false),
             What::Lose(msg) => self.arrow(*msg, true),
             What::Halt(how, d) => self.pause(id, node, *how, *d),
             What::Resume => {
-                let still = self.teller.still_believes(id, node);
+                let still = self.narrator.still_believes(id, node);
                 let still =
                     if still.is_empty() { "" } else { ", still believes that it holds the lock" };
                 self.note(&[node], &format!("Goes on{still}"));
             }
             What::Crash(_) => self.note(&[node], "Crashes"),
             What::Restart => {
-                let text = format!("Starts again.{}", self.teller.forgotten(id));
+                let text = format!("Starts again.{}", self.narrator.forgotten(id));
                 self.note(&[node], text.trim_end_matches('.'));
             }
             What::Cut(to) | What::Heal(to) => self.plain(id, &[node, *to]),
@@ -177,7 +177,7 @@ impl<'r> MermaidWriter<'r> {
             | What::ClockRate(_)
             | What::Limit(_) => self.plain(id, &[node]),
             What::Set(_) => {
-                let last = self.teller.run.names().nodes.len().saturating_sub(1);
+                let last = self.narrator.run.names().nodes.len().saturating_sub(1);
                 self.plain(id, &[ProcId(0), ProcId(last as u16)]);
             }
             What::Note(note) => self.testimony(id, node, note),
@@ -188,14 +188,14 @@ impl<'r> MermaidWriter<'r> {
 
     /// The event's own sentence as a note.
     fn plain(&mut self, id: EventId, over: &[ProcId]) {
-        let text = super::sentence(self.teller.run, id);
+        let text = super::sentence(self.narrator.run, id);
         self.note(over, text.trim_end_matches('.'));
     }
 
     fn pause(&mut self, id: EventId, node: ProcId, halt: Halt, d: Micros) {
-        let run = self.teller.run;
+        let run = self.narrator.run;
         let resumes = run.record.event(id).at.plus(d);
-        let mut truths = self.teller.open_at(IntervalKind::Truth, id);
+        let mut truths = self.narrator.open_at(IntervalKind::Truth, id);
         let outlasts = truths.any(|i| i.client == node && !i.open && i.to < resumes);
         let thing = &self.thing;
         let how = if outlasts { format!(", longer than its {thing} lasts") } else { String::new() };
@@ -207,13 +207,15 @@ impl<'r> MermaidWriter<'r> {
         match note {
             Testimony::Free(_, TruthEnd::Released) => {}
             Testimony::Free(grant, TruthEnd::Expired(_)) => {
-                let who =
-                    self.teller.holder(*grant).map_or_else(String::new, |p| self.teller.label(p));
-                let (what, token) = (capital(&self.thing), self.teller.bracket(*grant, id));
+                let who = self
+                    .narrator
+                    .holder(*grant)
+                    .map_or_else(String::new, |p| self.narrator.label(p));
+                let (what, token) = (capital(&self.thing), self.narrator.bracket(*grant, id));
                 self.self_arrow(node, &format!("{what} of {who} expires{token}"));
             }
             Testimony::Free(..) => {
-                let text = super::sentence(self.teller.run, id);
+                let text = super::sentence(self.narrator.run, id);
                 self.self_arrow(node, text.trim_end_matches('.'));
             }
             Testimony::Hand(..)
@@ -228,7 +230,7 @@ impl<'r> MermaidWriter<'r> {
                 let [yes, _, of] = ballot.counts();
                 self.note(&[node], &format!("Logged by {yes} of {of}"));
             }
-            Testimony::Stand(_) if is_at_the_start(self.teller.run, id) => {}
+            Testimony::Stand(_) if is_at_the_start(self.narrator.run, id) => {}
             Testimony::Stand(_)
             | Testimony::Lapse { .. }
             | Testimony::Session(SessionState::Unsure | SessionState::Over) => {
@@ -248,27 +250,27 @@ impl<'r> MermaidWriter<'r> {
     }
 
     fn overlap(&mut self, id: EventId) {
-        let run = self.teller.run;
-        let found = self.teller.found_at(id).iter().find_map(|f| match f {
+        let run = self.narrator.run;
+        let found = self.narrator.found_at(id).iter().find_map(|f| match f {
             Finding::Overlap { lock, from, to, .. } => Some((*lock, to.since(*from))),
             _ => None,
         });
         let Some((lock, d)) = found else { return };
-        let believers = self.teller.open_at(IntervalKind::Belief, id).filter(|i| i.lock == lock);
+        let believers = self.narrator.open_at(IntervalKind::Belief, id).filter(|i| i.lock == lock);
         let mut who: Vec<ProcId> =
             believers.filter(|i| i.ended != Some(id)).map(|i| i.client).collect();
         sort(&mut who);
         who.dedup();
-        let labels: Vec<String> = who.iter().map(|p| self.teller.label(*p)).collect();
+        let labels: Vec<String> = who.iter().map(|p| self.narrator.label(*p)).collect();
         let many = if who.len() == 2 { "Both".to_string() } else { capital(&count(who.len())) };
         let both = if run.names().nodes.len() > 2 && who.len() > 2 { and(&labels) } else { many };
-        let lock = self.teller.lock(lock);
+        let lock = self.narrator.lock(lock);
         self.note(&who, &format!("{both} believe they hold {lock}, for {}", span(d)));
     }
 
     /// Adds a note over the resource for each harm found at an event.
     fn harm(&mut self, id: EventId, node: ProcId) {
-        let found = self.teller.found_at(id);
+        let found = self.narrator.found_at(id);
         let corrupted = found.iter().any(|f| matches!(f, Finding::Corruption { .. }));
         let lost = found.iter().any(|f| matches!(f, Finding::LostUpdate { .. }));
         let texts: Vec<String> = found
@@ -276,7 +278,7 @@ impl<'r> MermaidWriter<'r> {
             .filter_map(|f| match f {
                 Finding::LostUpdate { lost, .. } => {
                     let word = if corrupted { "Corrupted" } else { "Update lost" };
-                    let text = self.teller.replaced(id, *lost).replacen("It ", "it ", 1);
+                    let text = self.narrator.replaced(id, *lost).replacen("It ", "it ", 1);
                     Some(format!("{word}: {}", text.trim_end_matches('.')))
                 }
                 Finding::Corruption { .. } if lost => None,
@@ -285,11 +287,11 @@ impl<'r> MermaidWriter<'r> {
                 }
                 Finding::Torn { .. }
                 | Finding::InvariantBroken { .. }
-                | Finding::Duplicate { .. } => self.teller.alone(f),
+                | Finding::Duplicate { .. } => self.narrator.alone(f),
                 _ => None,
             })
             .collect();
-        let names = self.teller.run.names();
+        let names = self.narrator.run.names();
         let is_resource =
             names.nodes.get(usize::from(node.0)).is_some_and(|n| n.kind == NodeKind::Resource);
         let resource = names.of_kind(NodeKind::Resource).next();
@@ -302,7 +304,7 @@ impl<'r> MermaidWriter<'r> {
     /// Whether to omit a message: a heartbeat, replication traffic, or a message to a finished
     /// client. One note summarises the replication of each change.
     fn chatter(&self, msg: MsgId, lost: bool) -> bool {
-        let (run, info) = (self.teller.run, self.teller.run.record.message(msg));
+        let (run, info) = (self.narrator.run, self.narrator.run.record.message(msg));
         let traffic = &run.names().traffic;
         if !run.names().led() {
             return false;
@@ -326,9 +328,9 @@ impl<'r> MermaidWriter<'r> {
         if self.chatter(msg, lost) {
             return;
         }
-        let info = self.teller.run.record.message(msg);
+        let info = self.narrator.run.record.message(msg);
         let (from, to) = (id(info.from), id(info.to));
-        let answer = self.teller.is_answer(msg);
+        let answer = self.narrator.is_answer(msg);
         let line = if answer { "--" } else { "-" };
         let head = if lost { "x" } else { ">>" };
         let label = escape(&self.label(msg));
@@ -338,14 +340,14 @@ impl<'r> MermaidWriter<'r> {
 
     /// The cause of a reply: the note that its sender made just before.
     fn because(&self, msg: MsgId) -> Option<(EventId, &'r Testimony)> {
-        let record = &self.teller.run.record;
+        let record = &self.narrator.run.record;
         let sent = record.event(record.sending(msg));
-        let cause = sent.causes.iter().next().filter(|_| self.teller.is_answer(msg))?;
+        let cause = sent.causes.iter().next().filter(|_| self.narrator.is_answer(msg))?;
         Some((cause, record.event(cause).note()?))
     }
 
     fn label(&self, msg: MsgId) -> String {
-        let record = &self.teller.run.record;
+        let record = &self.narrator.run.record;
         let info = record.message(msg);
         if let Some((id, note)) = self.because(msg)
             && let Some(label) = self.answer(id, note)
@@ -359,13 +361,13 @@ impl<'r> MermaidWriter<'r> {
 
     /// ` on orders` if the run has several locks.
     fn on(&self, lock: LockId) -> String {
-        let names = self.teller.run.names();
+        let names = self.narrator.run.names();
         let several = names.locks.len() > 1;
         if several { format!(" on {}", names.lock(lock)) } else { String::new() }
     }
 
     fn request(&self, msg: MsgId, note: &Testimony) -> Option<String> {
-        let info = self.teller.run.record.message(msg);
+        let info = self.narrator.run.record.message(msg);
         let thing = &self.thing;
         match note {
             Testimony::Ask { lock, ask, .. } => {
@@ -374,7 +376,7 @@ impl<'r> MermaidWriter<'r> {
                     Ask::Acquire => {
                         let key = (info.from, info.to, info.body.request);
                         let grant = self.granted.get(&key).copied();
-                        let token = grant.map(|g| self.teller.bracket(crate::judge::Grant(g), g));
+                        let token = grant.map(|g| self.narrator.bracket(crate::judge::Grant(g), g));
                         format!("Acquire {thing}{on}{}", token.unwrap_or_default())
                     }
                     Ask::Renew => format!("Renew {thing}{on}"),
@@ -388,27 +390,29 @@ impl<'r> MermaidWriter<'r> {
                     Ask::Find => format!("Do I have a place{on}?"),
                 })
             }
-            Testimony::Read(op) => Some(format!("Read {}", self.teller.run.names().cell(op.cell))),
-            Testimony::Claim(op) => Some(format!("Claim{}", self.teller.carried(op))),
+            Testimony::Read(op) => {
+                Some(format!("Read {}", self.narrator.run.names().cell(op.cell)))
+            }
+            Testimony::Claim(op) => Some(format!("Claim{}", self.narrator.carried(op))),
             Testimony::Forward(op, Some((write, _))) => {
-                let what = self.teller.assignment(op, write.value);
-                Some(format!("Pass on: write {what}{}", self.teller.carried(op)))
+                let what = self.narrator.assignment(op, write.value);
+                Some(format!("Pass on: write {what}{}", self.narrator.carried(op)))
             }
             Testimony::Forward(op, None) => {
-                let cell = self.teller.run.names().cell(op.cell);
+                let cell = self.narrator.run.names().cell(op.cell);
                 Some(format!("Pass on: read {cell}"))
             }
             Testimony::Inquire(_, token) => {
-                Some(format!("Does token {} hold?", self.teller.figure(*token)))
+                Some(format!("Does token {} hold?", self.narrator.figure(*token)))
             }
             Testimony::Write(op, write) => {
-                let what = self.teller.assignment(op, write.value);
+                let what = self.narrator.assignment(op, write.value);
                 let late = self.late.contains(&msg);
                 let token = match op.token {
                     Some(token) if late => {
-                        format!(" with stale token {}", self.teller.figure(token))
+                        format!(" with stale token {}", self.narrator.figure(token))
                     }
-                    Some(token) => format!(" with token {}", self.teller.figure(token)),
+                    Some(token) => format!(" with token {}", self.narrator.figure(token)),
                     None => String::new(),
                 };
                 Some(format!("{} {what}{token}", if late { "Delayed write" } else { "Write" }))
@@ -421,21 +425,21 @@ impl<'r> MermaidWriter<'r> {
         let thing = capital(&self.thing);
         Some(match note {
             Testimony::Grant { lock, .. } => {
-                let token = self.teller.bracket(crate::judge::Grant(id), id);
+                let token = self.narrator.bracket(crate::judge::Grant(id), id);
                 format!("{thing}{} granted{token}", self.on(*lock))
             }
             Testimony::Extend(grant, ..) => {
-                format!("{thing} renewed{}", self.teller.bracket(*grant, id))
+                format!("{thing} renewed{}", self.narrator.bracket(*grant, id))
             }
             Testimony::Refuse(..) => "Refused".into(),
             Testimony::Queue(..) => "Queued".into(),
             Testimony::Free(_, TruthEnd::Released) => "Released".into(),
-            Testimony::Mint(_, token) => capital(&self.teller.token(*token)),
-            Testimony::Serve(op, _, value) => self.teller.assignment(op, *value),
-            Testimony::Mark(op) => format!("Claim taken{}", self.teller.carried(op)),
-            Testimony::Accept(op, ..) => format!("Accepted{}", self.teller.carried(op)),
+            Testimony::Mint(_, token) => capital(&self.narrator.token(*token)),
+            Testimony::Serve(op, _, value) => self.narrator.assignment(op, *value),
+            Testimony::Mark(op) => format!("Claim taken{}", self.narrator.carried(op)),
+            Testimony::Accept(op, ..) => format!("Accepted{}", self.narrator.carried(op)),
             Testimony::Reject(op, _, why) => {
-                format!("Rejected: {}", self.teller.reason(op, *why))
+                format!("Rejected: {}", self.narrator.reason(op, *why))
             }
             _ => return None,
         })
@@ -443,8 +447,8 @@ impl<'r> MermaidWriter<'r> {
 
     /// Adds notes for messages still in flight at the end of the run.
     fn still_on_the_way(&mut self) {
-        for index in 0..self.teller.run.record.messages.len() as u32 {
-            let info = self.teller.run.record.message(MsgId(index));
+        for index in 0..self.narrator.run.record.messages.len() as u32 {
+            let info = self.narrator.run.record.message(MsgId(index));
             if info.delivered.is_none() && info.lost.is_none() {
                 let text = format!("Still on the way at the end: {}", self.label(MsgId(index)));
                 self.note(&[info.from, info.to], &text);

@@ -18,23 +18,27 @@ pub fn reading(at: Local) -> String {
 
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     capital(&match seen.what {
-        ObservationKind::Got(msg) => teller.arrives(msg),
+        ObservationKind::Got(msg) => narrator.arrives(msg),
         ObservationKind::Gone(peer) => {
-            format!("{} finds its connection to {} gone.", teller.label(node), teller.label(peer))
+            format!(
+                "{} finds its connection to {} gone.",
+                narrator.label(node),
+                narrator.label(peer)
+            )
         }
-        ObservationKind::Sent(_) | ObservationKind::Did => teller.own(seen.event, node),
+        ObservationKind::Sent(_) | ObservationKind::Did => narrator.own(seen.event, node),
     })
 }
 
 /// A short label for a seen event, if it deserves a mark beside the node's lane.
 pub fn seen_words(run: &Run, seen: &Observation) -> Option<String> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     match seen.what {
         ObservationKind::Got(_) | ObservationKind::Sent(_) => None,
-        ObservationKind::Gone(peer) => Some(format!("connection to {} gone", teller.label(peer))),
-        ObservationKind::Did => teller.glance(seen.event),
+        ObservationKind::Gone(peer) => Some(format!("connection to {} gone", narrator.label(peer))),
+        ObservationKind::Did => narrator.glance(seen.event),
     }
 }
 
@@ -58,14 +62,14 @@ pub fn worth_telling(run: &Run, seen: &Observation) -> bool {
 
 /// A node's knowledge when it last ran, in its local time. Empty if the node is down.
 pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> NodeReport {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let node = eyes.node;
-    let title = format!("{} knows", teller.label(node));
+    let title = format!("{} knows", narrator.label(node));
     let lines = match eyes.until(run, last).last() {
         Some(seen) => {
             let (world, at) = as_it_was(run, eyes, seen, last);
             let mut lines = vec![("its clock".to_string(), reading(at))];
-            lines.extend(teller.own_lines(&world, node));
+            lines.extend(narrator.own_lines(&world, node));
             lines
         }
         None => Vec::new(),

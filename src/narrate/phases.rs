@@ -18,7 +18,7 @@ pub struct Phase {
 /// The phases of a run from its first event on. Adjacent phases differ. A state inside a step is
 /// not a phase: it has no duration, and the diagram shows whole steps.
 pub fn phases(run: &Run) -> Vec<Phase> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let mut turns = vec![EventId(0)];
     for interval in &run.judgement.intervals {
         if interval.kind == IntervalKind::Truth {
@@ -37,7 +37,7 @@ pub fn phases(run: &Run) -> Vec<Phase> {
     let mut phases: Vec<Phase> = Vec::new();
     for step in turns.chunk_by(|one, next| in_one_step(run, *one, *next)) {
         let [from, ..] = *step else { continue };
-        let title = teller.phase(step.last().copied().unwrap_or(from));
+        let title = narrator.phase(step.last().copied().unwrap_or(from));
         if phases.last().is_none_or(|p| p.title != title) {
             phases.push(Phase { from, title });
         }

@@ -15,12 +15,12 @@ pub fn turned(edge: &Threshold) -> Option<String> {
 }
 
 fn thing(run: &Run, id: EventId) -> Option<String> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     match run.record.event(id).note()? {
         Testimony::Grant { client, token, .. } => {
-            let of = token.map_or_else(String::new, |t| format!(" of {}", teller.token(t)));
-            Some(format!("the grant{of} to {}", teller.label(*client)))
+            let of = token.map_or_else(String::new, |t| format!(" of {}", narrator.token(t)));
+            Some(format!("the grant{of} to {}", narrator.label(*client)))
         }
-        _ => teller.operation(id, false),
+        _ => narrator.operation(id, false),
     }
 }

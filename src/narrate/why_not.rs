@@ -1,5 +1,4 @@
-//! The "Why?" and "Why not?" explanations: an event's causes, and the condition that a node waits
-//! for.
+//! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
 use super::format::{and, moment, one_line, span};
 use super::narrator::Narrator;
@@ -10,21 +9,6 @@ use crate::judge::{
 use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World};
 use crate::systems::{Fact, Locks};
-
-/// Why an event happened.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Why {
-    /// The event.
-    pub event: EventId,
-    /// The key events from the first cause to the event itself. Each gets one sentence.
-    pub steps: Vec<EventId>,
-    /// The number of steps omitted after the first few.
-    pub left_out: usize,
-    /// The full causal chain, in order.
-    pub thread: Vec<EventId>,
-    /// The unmet condition, if the event is a refusal or ends an unsuccessful wait.
-    pub missing: Option<Missing>,
-}
 
 /// The explanation of an unmet condition, or of why a belief persists.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,45 +21,17 @@ pub struct Missing {
     pub decides: Option<EventId>,
 }
 
-/// Why an event happened.
-pub fn why(run: &Run, event: EventId) -> Why {
-    let thread = causes::thread(run, event);
-    let causes::CauseChain { events: steps, left_out } = causes::steps(run, &thread);
-    Why { event, steps, left_out, thread, missing: missing(run, event) }
-}
-
-/// Explains an event as text for a terminal.
-pub fn why_text(run: &Run, event: EventId) -> String {
-    if run.record.events.get(event.0 as usize).is_none() {
-        return String::new();
-    }
-    let why = why(run, event);
-    let mut text = String::new();
-    let width = moment(run.record.event(event).at).len();
-    for (index, step) in why.steps.iter().enumerate() {
-        if index == 3 && why.left_out > 0 {
-            text.push_str(&format!("{:>width$}  … {} more …\n", "", why.left_out));
-        }
-        let at = moment(run.record.event(*step).at);
-        text.push_str(&format!("{at:>width$}  {}\n", sentence(run, *step)));
-    }
-    if let Some(missing) = why.missing {
-        text.push_str(&format!("\n{}\n", missing.words));
-    }
-    text
-}
-
 /// The unmet condition behind a refusal or an unsuccessful wait.
 pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let event = run.record.events.get(id.0 as usize)?;
     match event.note()? {
         Testimony::Reject(op, _, why) => {
             let because = causes::refuser(run, id);
-            let words = teller.would_pass(id, op, *why, because);
+            let words = narrator.would_pass(id, op, *why, because);
             Some(Missing { words, because, decides: None })
         }
-        Testimony::Refuse(_, _, Ask::Acquire, _) => teller.would_be_granted(id),
+        Testimony::Refuse(_, _, Ask::Acquire, _) => narrator.would_be_granted(id),
         Testimony::Refuse(
             _,
             client,
@@ -89,7 +45,7 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
             let ended = because.map_or_else(String::new, |e| {
                 format!(
                     " {} did not, from {} on.",
-                    teller.whose_grant(*client),
+                    narrator.whose_grant(*client),
                     moment(run.record.event(e).at)
                 )
             });
@@ -99,7 +55,7 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
         Testimony::Answer(lock, Ask::Acquire, how)
             if *how == Outcome::Refused || causes::put_off(run, id).is_some() =>
         {
-            teller.gave_up(id, *lock)
+            narrator.gave_up(id, *lock)
         }
         Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
             let because = causes::observed(run, id).first().copied();
@@ -115,22 +71,22 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
 
 /// Explains what a blocked node is waiting for. `None` if the node is not blocked.
 pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let last = EventId(world.events().checked_sub(1)?);
-    let me = teller.label(node);
+    let me = narrator.label(node);
     if world.is_down(node) {
-        let decides = teller.next(node, last, |w| *w == What::Restart);
+        let decides = narrator.next(node, last, |w| *w == What::Restart);
         let words = format!("{me} is down. Only a restart makes it go on.");
-        let because = teller.previous(node, last, |w| matches!(w, What::Crash(_)));
+        let because = narrator.previous(node, last, |w| matches!(w, What::Crash(_)));
         return Some(Missing { words, because, decides });
     }
     if let Some((_, until)) = world.halt(node) {
-        let decides = teller.next(node, last, |w| *w == What::Resume);
+        let decides = narrator.next(node, last, |w| *w == What::Resume);
         let at = moment(until);
         let words = format!(
             "{me} stands still until {at}. Until then it executes nothing, whatever reaches it."
         );
-        let because = teller.previous(node, last, |w| matches!(w, What::Halt(..)));
+        let because = narrator.previous(node, last, |w| matches!(w, What::Halt(..)));
         return Some(Missing { words, because, decides });
     }
     let tasks = run.names().tasks.get(usize::from(node.0)).map_or(0, Vec::len);
@@ -138,21 +94,21 @@ pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
         TaskState::Waiting(waiting) => Some(*waiting),
         _ => None,
     })?;
-    let queued = teller
+    let queued = narrator
         .no_majority(world, node, &waiting, last)
-        .or_else(|| teller.disconnected(world, node, last))
-        .or_else(|| teller.in_line(world, node, last));
-    queued.or_else(|| teller.unanswered(world, node, &waiting, last))
+        .or_else(|| narrator.disconnected(world, node, last))
+        .or_else(|| narrator.in_line(world, node, last));
+    queued.or_else(|| narrator.unanswered(world, node, &waiting, last))
 }
 
 /// The rule behind each belief that a client has at a moment, and the event that it rests on.
 pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
-    let teller = Narrator::of(run);
+    let narrator = Narrator::of(run);
     let Some(last) = world.events().checked_sub(1).map(EventId) else { return Vec::new() };
-    let open = teller.open_at(IntervalKind::Belief, last);
+    let open = narrator.open_at(IntervalKind::Belief, last);
     let own = open.filter(|i| i.client == node && i.ended != Some(last));
     own.map(|belief| Missing {
-        words: teller.rule(world, belief, last),
+        words: narrator.rule(world, belief, last),
         because: Some(belief.began),
         decides: belief.ended,
     })

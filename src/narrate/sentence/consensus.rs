@@ -10,7 +10,7 @@ const NAMED: usize = 4;
 
 impl Narrator<'_> {
     /// The sentence for testimony from a consensus server.
-    pub fn one_of_an_ensemble(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
+    pub fn consensus_sentence(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {
             Testimony::Stand(ServerRole::Leads(term)) => {

@@ -1,6 +1,6 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
-use super::{UNKNOWN, queued};
+use super::client::{UNKNOWN, queued};
 use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
 use crate::narrate::format::{capital, moment, span};
 use crate::narrate::narrator::Narrator;

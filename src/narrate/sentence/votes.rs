@@ -8,7 +8,7 @@ use crate::sim::{EventId, Micros, ProcId};
 
 impl Narrator<'_> {
     /// The sentence for testimony from a voting server or from the counting client.
-    pub fn one_of_several(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
+    pub fn vote_sentence(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
         let me = self.label(node);
         match note {
             Testimony::Keep { lock, of, until, ended } => {

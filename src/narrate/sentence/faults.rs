@@ -1,0 +1,193 @@
+//! Sentences for faults: pauses, crashes, cuts and clock changes. The simulator's other events,
+//! such as a task that starts or sleeps, are here too.
+
+use crate::judge::{IntervalKind, LockId, Testimony, TruthEnd};
+use crate::narrate::format::{and, one_line, span, thousands};
+use crate::narrate::narrator::Narrator;
+use crate::run::EditKind;
+use crate::sim::{
+    CrashKind, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Micros, ProcId, What,
+};
+
+impl Narrator<'_> {
+    /// The sentence for a simulator event about a process, message, link or clock.
+    pub fn happening(&self, id: EventId, node: ProcId, what: &What<Testimony>) -> String {
+        let me = self.label(node);
+        match what {
+            What::Start => format!("{me} starts."),
+            What::Send(msg, _) => self.sends(*msg),
+            What::Copy(msg, _) => {
+                let copy = self.message(*msg);
+                format!("{} sets out on a connection of its own.", copy.trim_end_matches(','))
+            }
+            What::Deliver(msg) => self.arrives(*msg),
+            What::Lose(msg) => format!("{} is lost.", self.message(*msg)),
+            What::Hold(msg) => {
+                format!("{} is held up where the link is cut.", self.message(*msg))
+            }
+            What::Reset(peer) => {
+                // Do not say that the node knows: a stopped process learns of the reset later.
+                let (whose, label) = (self.whose(node), self.label(*peer));
+                let lost =
+                    self.run.record.event(id).causes.iter().next().filter(|cause| {
+                        matches!(self.run.record.event(*cause).what, What::Lose(_))
+                    });
+                match lost {
+                    Some(lost) if self.down_at(*peer, lost) => {
+                        format!("{whose} connection to {label} is refused: {label} is down.")
+                    }
+                    _ => format!(
+                        "{whose} connection to {label} is gone: {label} died or started anew."
+                    ),
+                }
+            }
+            What::Work(d) => format!("{me} works for {}.", span(*d)),
+            What::Sleep(d) => format!("{me} sleeps for {}.", span(*d)),
+            What::Handle(task) => format!("{me} runs its handler `{}`.", self.task(node, *task)),
+            What::End(0) => format!("{me} ends its program."),
+            What::End(task) => format!("{me} ends its task `{}`.", self.task(node, *task)),
+            What::Halt(how, d) => {
+                let d = span(*d);
+                match how {
+                    Halt::Pause => format!("{me} is paused for {d}."),
+                    Halt::Suspend => {
+                        format!("{me} is suspended for {d}. Its monotonic clock stands still.")
+                    }
+                    Halt::Freeze => format!("{me} is frozen for {d}. All its clocks stand still."),
+                }
+            }
+            What::Wake => format!("{me} is still stopped, but its clocks run again."),
+            What::PauseTask(task, d) => {
+                let task = self.task(node, *task);
+                format!("The task `{task}` of {me} is paused for {}; the others go on.", span(*d))
+            }
+            What::ResumeTask(task) => {
+                format!("The task `{}` of {me} goes on.", self.task(node, *task))
+            }
+            What::Resume => format!("{me} goes on.{}", self.still_believes(id, node)),
+            What::Crash(how) => self.crash(id, node, *how),
+            What::Restart => format!("{me} starts again.{}", self.forgotten(id)),
+            What::Cut(to) => format!("The way from {me} to {} is cut.", self.label(*to)),
+            What::Heal(to) => format!("The way from {me} to {} is whole again.", self.label(*to)),
+            What::ClockStep(us) => {
+                let way = if *us < 0 { "back" } else { "forward" };
+                let by = span(Micros(us.unsigned_abs()));
+                format!("The wall clock of {me} jumps {way} by {by}.")
+            }
+            What::ClockRate(rate) => format!("The clocks of {me} run at {rate} of true speed."),
+            What::Set(index) => self.set(*index),
+            What::Outside(index) => self.by_hand(*index, &me),
+            What::Limit(limit) => format!("The run ends here: {}.", self.limited(*limit, node)),
+            What::Note(_) => format!("{me} does something."),
+        }
+    }
+
+    /// A clause that names the limit that the run reached.
+    pub fn limited(&self, limit: Limit, node: ProcId) -> String {
+        match limit {
+            Limit::Steps => {
+                let (who, lines) = (self.label(node), thousands(MOST_STEPS));
+                format!("{who} executed {lines} lines in a row and never waited")
+            }
+            Limit::AtOnce => {
+                format!(
+                    "{} things happened at one moment, and time did not go on",
+                    thousands(MOST_AT_ONCE)
+                )
+            }
+            Limit::Events => {
+                format!("it has {} events, the most that one may have", thousands(MOST_EVENTS))
+            }
+        }
+    }
+
+    fn task(&self, node: ProcId, task: usize) -> String {
+        let tasks = self.run.names().tasks.get(usize::from(node.0));
+        one_line(tasks.and_then(|t| t.get(task)).map_or("?", String::as_str))
+    }
+
+    fn set(&self, index: usize) -> String {
+        match self.run.compiled.edits.get(index).map(|e| &e.action) {
+            Some(EditKind::Set(key, value, _)) => format!("The setting {key} becomes {value}."),
+            _ => "A setting changes.".into(),
+        }
+    }
+
+    fn by_hand(&self, index: usize, me: &str) -> String {
+        let edit = self.run.compiled.edits.get(index).map(|e| &e.action);
+        if let Some(EditKind::FailOver(from, ..)) = edit {
+            let names = self.run.names();
+            let after = names.find(from).map_or_else(|| from.clone(), |p| self.label(p));
+            return format!("The order to take the place of {after} reaches {me}.");
+        }
+        if let Some(EditKind::Evict(_, lock, _)) = edit {
+            let locks = &self.run.names().locks;
+            let lock = locks.iter().position(|l| l == lock).unwrap_or(0);
+            let lock = self.lock(LockId(lock as u16));
+            return format!("{me} finds its memory short, and picks {lock} to throw out.");
+        }
+        let token = match edit {
+            Some(EditKind::Send(_, token, _)) => format!("The token {token}"),
+            _ => "A token".into(),
+        };
+        format!("{token} that somebody sends by hand reaches {me}.")
+    }
+
+    /// Describes a resumed client's belief in a grant that has ended.
+    pub fn still_believes(&self, id: EventId, node: ProcId) -> String {
+        let at = self.run.record.event(id).at;
+        let mut beliefs = self.open_at(IntervalKind::Belief, id).filter(|i| i.client == node);
+        let over = beliefs.find_map(|i| {
+            let truth = self.interval(IntervalKind::Truth, i.grant)?;
+            let ended = truth.ended.filter(|end| *end < id)?;
+            let lapsed = matches!(
+                self.run.record.event(ended).note(),
+                Some(Testimony::Free(_, TruthEnd::Expired(_)))
+            );
+            let by_time = lapsed && self.term(i.grant).is_some();
+            Some((
+                self.lock(i.lock),
+                if by_time { "its lease expired" } else { "that ended" },
+                truth.to,
+            ))
+        });
+        over.map_or_else(String::new, |(lock, what, ended)| {
+            let ago = self.ago(ended, at);
+            format!(" It still believes that it holds {lock}, but {what} {ago}.")
+        })
+    }
+
+    /// Names the high-water marks that a resource lost in this restart.
+    pub fn forgotten(&self, restart: EventId) -> String {
+        let marks = crate::run::why::forgotten(self.run, restart);
+        match marks.as_slice() {
+            [] => String::new(),
+            [(_, token)] => {
+                format!(" It has forgotten the highest token, {}.", self.figure(*token))
+            }
+            many => {
+                let each = many
+                    .iter()
+                    .map(|(l, token)| format!("{} of {}", self.figure(*token), self.lock(*l)));
+                let each: Vec<String> = each.collect();
+                format!(" It has forgotten the highest tokens: {}.", and(&each))
+            }
+        }
+    }
+
+    fn crash(&self, id: EventId, node: ProcId, how: CrashKind) -> String {
+        let me = self.label(node);
+        let what = match how {
+            CrashKind::Kill => "crashes",
+            CrashKind::Power => "loses its power",
+            CrashKind::Clean => "is shut down",
+        };
+        let mut truths = self.open_at(IntervalKind::Truth, id);
+        let held = truths.find(|i| i.client == node && i.began < id);
+        let held = held.map_or_else(String::new, |i| {
+            let service = self.service();
+            format!(" For {service} it still holds {}.", self.lock(i.lock))
+        });
+        format!("{me} {what}.{held}")
+    }
+}
