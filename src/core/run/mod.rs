@@ -3,7 +3,6 @@
 
 mod branch;
 mod compile;
-mod compile_programs;
 mod divergence;
 mod edit;
 mod edit_codec;

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use super::compile::{Builder, Programs, place_of};
-use super::names::Names;
-use super::scenario::ClientSpec;
+use super::{Builder, Programs, place_of};
+use crate::run::names::Names;
+use crate::run::scenario::ClientSpec;
 use crate::sim::{self, Instr, Scanner, Task, Trigger, local_name};
 use crate::systems::{Op, Vocabulary, link_origins, link_writes, parse_word};
 

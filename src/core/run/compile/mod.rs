@@ -1,5 +1,7 @@
 //! Compiles a scenario and its edits into a plan for the simulator. Errors carry their position.
 
+mod programs;
+
 use std::rc::Rc;
 
 use super::edit::{Edit, EditKind, MOST_EDITS, StopTarget, When, parse_edit};
