@@ -52,8 +52,8 @@ impl SearchGoal {
         ("stall", SearchGoal::Stall),
     ];
 
-    fn is_met(self, harm: [bool; 5], ear: Fingerprint, end: Micros) -> bool {
-        let told = |figure: fn(&Verdict) -> u64| figure(&ear.close(end).verdict) > 0;
+    fn is_met(self, harm: [bool; 5], sink: Fingerprint, end: Micros) -> bool {
+        let told = |figure: fn(&Verdict) -> u64| figure(&sink.close(end).verdict) > 0;
         match self {
             SearchGoal::Harm => harm.contains(&true),
             SearchGoal::Corruption => harm[0],
@@ -290,9 +290,9 @@ impl ExhaustiveSearch {
 
     /// Judges the run without a pause under the check of a row.
     fn judge_plain(&mut self, row: usize) {
-        let (ear, end) = heard(&self.worlds[row].1);
-        let harm = ear.harm();
-        self.rows[row].plain = Some(Baseline { harm, met: self.aim.is_met(harm, ear, end) });
+        let (sink, end) = heard(&self.worlds[row].1);
+        let harm = sink.harm();
+        self.rows[row].plain = Some(Baseline { harm, met: self.aim.is_met(harm, sink, end) });
         self.runs += 1;
     }
 
@@ -385,7 +385,7 @@ impl ExhaustiveSearch {
         let worlds = self.worlds.iter().skip(usize::from(turned) * checks);
         for ((still, row), world) in self.stills.iter_mut().zip(&mut self.rows).zip(worlds) {
             let mut before = 0;
-            let (ear, end) = match still {
+            let (sink, end) = match still {
                 Some(still) => {
                     let back = still.from.plus(length);
                     still.go_to(back);
@@ -394,9 +394,9 @@ impl ExhaustiveSearch {
                 }
                 None => heard(&world.1),
             };
-            self.work += u64::from(ear.heard() - before);
-            let harm = ear.harm();
-            row.count(index, harm, self.aim.is_met(harm, ear, end));
+            self.work += u64::from(sink.heard() - before);
+            let harm = sink.harm();
+            row.count(index, harm, self.aim.is_met(harm, sink, end));
             self.runs += 1;
         }
         self.tried += 1;
@@ -424,9 +424,9 @@ impl CheckResult {
 /// Runs and judges the scenario without a pause.
 fn heard(compiled: &Compiled) -> (Fingerprint, Micros) {
     let mut world = World::new(compiled.plan.clone());
-    let mut ear = Fingerprint::new(compiled.plan.procs.len(), Some(&compiled.setup));
-    world.run(&mut ear);
-    (ear, world.now())
+    let mut sink = Fingerprint::new(compiled.plan.procs.len(), Some(&compiled.setup));
+    world.run(&mut sink);
+    (sink, world.now())
 }
 
 /// Whether an edit stops a process.
@@ -447,9 +447,9 @@ fn kept(compiled: &Compiled) -> Vec<String> {
 /// The instructions that main programs execute in the run without a pause, in order.
 fn executed(compiled: &Compiled) -> Vec<Execution> {
     let mut world = World::new(compiled.plan.clone());
-    world.call_roll();
+    world.log_executions();
     world.run(&mut Discard);
-    world.roll().to_vec()
+    world.executions().to_vec()
 }
 
 /// The length in this span that is written with the fewest digits, or the shortest of those.

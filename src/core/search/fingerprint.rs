@@ -50,7 +50,7 @@ pub(super) struct Fingerprint {
     /// The address of each message: from, to, number.
     addresses: Vec<u64>,
     next: u32,
-    bench: Option<Judge>,
+    judge: Option<Judge>,
 }
 
 impl Fingerprint {
@@ -62,7 +62,7 @@ impl Fingerprint {
             weighings: 0,
             addresses: Vec::with_capacity(32),
             next: 0,
-            bench: setup.map(|s| Judge::new(s.clone())),
+            judge: setup.map(|s| Judge::new(s.clone())),
         }
     }
 
@@ -86,12 +86,12 @@ impl Fingerprint {
 
     /// The kinds of harm so far.
     pub fn harm(&self) -> [bool; 5] {
-        self.bench.as_ref().map(|b| b.so_far().harm()).unwrap_or_default()
+        self.judge.as_ref().map(|j| j.so_far().harm()).unwrap_or_default()
     }
 
     /// Finishes the run and returns its judgement.
     pub fn close(self, end: Micros) -> Judgement {
-        self.bench.map(|b| b.close(end)).unwrap_or_default()
+        self.judge.map(|j| j.close(end)).unwrap_or_default()
     }
 }
 
@@ -130,8 +130,8 @@ impl Sink<Locks> for Fingerprint {
             self.weighed.add(word.0);
             self.weighings += 1;
         }
-        if let Some(bench) = &mut self.bench {
-            bench.hear(EventId(self.next), &event);
+        if let Some(judge) = &mut self.judge {
+            judge.hear(EventId(self.next), &event);
         }
         self.next += 1;
     }

@@ -31,7 +31,7 @@ const TICK: Micros = Micros(1);
 #[derive(Clone, Debug)]
 pub(super) struct PausedWorld {
     world: World<Locks>,
-    ear: Fingerprint,
+    sink: Fingerprint,
     who: ProcId,
     /// When the pause began.
     pub from: Micros,
@@ -59,62 +59,62 @@ impl PausedWorld {
         plan.edits += 1;
         let nodes = plan.procs.len();
         let mut world = World::new(Rc::new(plan));
-        let mut ear = Fingerprint::new(nodes, setup);
+        let mut sink = Fingerprint::new(nodes, setup);
         while world.halt(who).map(|h| h.1) != Some(FOREVER) {
-            if !world.step(&mut ear) {
+            if !world.step(&mut sink) {
                 return None;
             }
         }
         let from = world.now();
-        Some(PausedWorld { world, ear, who, from })
+        Some(PausedWorld { world, sink, who, from })
     }
 
     /// Advances to just before `at`, with the process still paused.
     pub fn go_to(&mut self, at: Micros) {
-        while self.world.next_due().is_some_and(|due| due.at < at) && self.world.step(&mut self.ear)
-        {
-        }
+        while self.world.next_due().is_some_and(|due| due.at < at)
+            && self.world.step(&mut self.sink)
+        {}
     }
 
     /// How many events there were so far.
     pub fn heard(&self) -> u32 {
-        self.ear.heard()
+        self.sink.heard()
     }
 
     /// Runs a copy that resumes at `back`, and returns its sink and end time. `back` must not
     /// precede the time passed to `go_to`.
     pub fn hear(&self, back: Micros) -> (Fingerprint, Micros) {
-        let (mut world, mut ear) =
-            (self.world.clone().resuming_at(self.who, back), self.ear.clone());
-        world.run(&mut ear);
-        (ear, world.now())
+        let (mut world, mut sink) =
+            (self.world.clone().resuming_at(self.who, back), self.sink.clone());
+        world.run(&mut sink);
+        (sink, world.now())
     }
 
     /// Like `hear`, but traces every queue entry that was handled or still pending at the end.
     fn trace(&self, back: Micros) -> (u64, Trace) {
-        let (mut world, mut ear) =
-            (self.world.clone().resuming_at(self.who, back), self.ear.clone());
+        let (mut world, mut sink) =
+            (self.world.clone().resuming_at(self.who, back), self.sink.clone());
         let mut trace = Trace::default();
         let until = world.until();
         while let Some(due) = world.next_due().filter(|due| due.at <= until) {
-            let before = ear.weighings;
-            let address = due.message.map_or(0, |m| ear.address(m));
-            if !world.step(&mut ear) {
+            let before = sink.weighings;
+            let address = due.message.map_or(0, |m| sink.address(m));
+            if !world.step(&mut sink) {
                 break;
             }
             let entry = TraceEntry { at: due.at, what: due.what, address };
             trace.last = due.at;
             trace.add(due.whom.map(|p| p.0), entry);
-            if ear.weighings > before {
+            if sink.weighings > before {
                 trace.add(Some(JUDGE), entry);
             }
         }
         for due in world.all_due() {
-            let address = due.message.map_or(0, |m| ear.address(m));
+            let address = due.message.map_or(0, |m| sink.address(m));
             trace.add(due.whom.map(|p| p.0), TraceEntry { at: due.at, what: due.what, address });
         }
         trace.end(until);
-        (ear.order(), trace)
+        (sink.order(), trace)
     }
 
     /// The time after which no event and no deadline of the paused process remains. Also returns

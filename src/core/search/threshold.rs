@@ -216,7 +216,7 @@ enum Landmark {
 fn deeds(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
     let mut found: Vec<(Landmark, EventId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
-        let deed = match event.note() {
+        let landmark = match event.note() {
             Some(
                 Testimony::Serve(op, ..) | Testimony::Mark(op) | Testimony::Reject(op, None, _),
             ) => Landmark::Operation(op.section, op.cell, None),
@@ -231,7 +231,7 @@ fn deeds(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
             }
             _ => continue,
         };
-        found.push((deed, EventId(index as u32)));
+        found.push((landmark, EventId(index as u32)));
     }
     found
 }

@@ -3,125 +3,14 @@
 
 use std::fmt::Debug;
 
+use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId, TimerId};
 use super::kernel::{Due, Kernel};
-use super::network::{ConnId, Departure, InFlight, MessageFault};
-use super::process::{TaskState, TimerKey};
+use super::network::{Departure, InFlight, MessageFault};
+use super::process::{TaskState, TimerKey, Waiting};
 use super::program::{Instr, Outcome, Pc, Trigger};
-use super::record::{Causes, EventId, MessageInfo, MsgId, Sink, What};
+use super::record::{Causes, MessageInfo, Sink, What};
 use super::rng::{Purpose, keyed, up_to};
 use super::time::{ClockKind, Clocks, Local, Micros};
-
-/// A process of a scenario: the index of its lane.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct ProcId(pub u16);
-
-/// The types that the simulated systems plug into the simulator.
-pub trait Domain: Sized + 'static {
-    /// A statement that an actor records as an event.
-    type Note: Clone + PartialEq + Debug;
-    /// The payload of a message.
-    type Body: Clone + Debug;
-    /// A program instruction other than control flow.
-    type Op: Clone + Debug;
-    /// A piece of state that an actor exposes for display.
-    type Fact: Clone + PartialEq + Debug;
-    /// The configurable settings.
-    type Settings: Clone + Debug;
-    /// The state of an observer that sees all processes. Actors use it only for their notes.
-    type Commons: Clone + Default + Debug;
-
-    /// The word that names an operation: `write` for `write balance = 90`.
-    fn verb(op: &Self::Op) -> &'static str;
-}
-
-/// How a process crashes, which decides the data that it loses.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum CrashKind {
-    /// The process is killed; the operating system's cache survives.
-    Kill,
-    /// The machine loses power; only what was synced survives.
-    Power,
-    /// An orderly shut-down: everything written is synced first.
-    Clean,
-}
-
-/// How a process is temporarily stopped. A stopped process executes nothing, and arriving messages
-/// wait in its inbox. Other processes cannot tell the kinds apart.
-///
-/// Overlapping stops of one kind merge. Stops of different kinds are independent, and the process
-/// resumes when the last one ends. A clock stays stopped while any active stop affects it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Halt {
-    /// All clocks run on: garbage collection, `SIGSTOP`, a starved processor.
-    Pause,
-    /// The host sleeps: the monotonic clock stands still, wall and boot time run on.
-    Suspend,
-    /// A virtual machine is stopped: all its clocks stand still, and stay behind from then on.
-    Freeze,
-}
-
-impl Halt {
-    /// All kinds, from the mildest.
-    pub const ALL: [Halt; 3] = [Halt::Pause, Halt::Suspend, Halt::Freeze];
-
-    /// The kind's name.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Halt::Pause => "pause",
-            Halt::Suspend => "suspend",
-            Halt::Freeze => "freeze",
-        }
-    }
-
-    /// Whether this kind of stop also stops the given clock.
-    pub const fn stops(self, clock: ClockKind) -> bool {
-        match self {
-            Halt::Pause => false,
-            Halt::Suspend => matches!(clock, ClockKind::Mono),
-            Halt::Freeze => true,
-        }
-    }
-}
-
-/// Disk state in two layers: the operating system's cache and durable storage.
-///
-/// Actor state outside a `Disk` is volatile.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Disk<T> {
-    cached: T,
-    durable: T,
-}
-
-impl<T: Clone> Disk<T> {
-    /// A disk that holds `value` durably.
-    pub fn new(value: T) -> Disk<T> {
-        Disk { cached: value.clone(), durable: value }
-    }
-
-    /// The current value, including unsynced writes.
-    pub fn read(&self) -> &T {
-        &self.cached
-    }
-
-    /// Gives write access to the cached value. A power loss discards unsynced changes.
-    pub fn write(&mut self) -> &mut T {
-        &mut self.cached
-    }
-
-    /// Makes everything written durable (`fsync`).
-    pub fn sync(&mut self) {
-        self.durable.clone_from(&self.cached);
-    }
-
-    /// Keeps only the data that survives this kind of crash.
-    pub fn crash(&mut self, how: CrashKind) {
-        match how {
-            CrashKind::Kill => {}
-            CrashKind::Power => self.cached.clone_from(&self.durable),
-            CrashKind::Clean => self.sync(),
-        }
-    }
-}
 
 /// Whether a call is over at once or waits.
 #[derive(Clone, PartialEq, Debug)]
@@ -130,17 +19,6 @@ pub enum Flow {
     Done(Outcome),
     /// The task waits until [`Cx::finish`].
     Wait(Waiting),
-}
-
-/// The reply that a blocked instruction waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Waiting {
-    /// The instruction's verb.
-    pub verb: &'static str,
-    /// The process that must reply.
-    pub on: ProcId,
-    /// The timeout deadline, on the process's monotonic clock.
-    pub until: Option<Local>,
 }
 
 /// Prints no actor state. A `Debug` in each actor's vtable would add dead code to the web build.
@@ -207,17 +85,10 @@ impl<D: Domain> Clone for Box<dyn Actor<D>> {
     }
 }
 
-/// A handle to a timer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct TimerId {
-    pub(super) slot: u32,
-    pub(super) generation: u32,
-}
-
 /// An actor's access to the kernel during a callback. All of the actor's effects go through this
 /// context.
 pub struct Cx<'a, D: Domain> {
-    pub(super) core: &'a mut Kernel<D>,
+    pub(super) kernel: &'a mut Kernel<D>,
     pub(super) sink: &'a mut dyn Sink<D>,
     pub(super) me: ProcId,
     pub(super) causes: Causes,
@@ -233,41 +104,41 @@ impl<D: Domain> Cx<'_, D> {
     /// The true time, which may differ from all of the process's clocks. Use it only for notes
     /// about clocks, never for decisions.
     pub fn now(&self) -> Micros {
-        self.core.now
+        self.kernel.now
     }
 
     /// Whether this process is stopped. A stopped process emits notes only when its clocks change.
     pub fn is_still(&self) -> bool {
-        self.core.procs[usize::from(self.me.0)].is_still()
+        self.kernel.procs[usize::from(self.me.0)].is_still()
     }
 
     /// Reads one of this process's clocks.
     pub fn clock(&self, kind: ClockKind) -> Local {
-        self.core.procs[usize::from(self.me.0)].clocks.get(kind).read(self.core.now)
+        self.kernel.procs[usize::from(self.me.0)].clocks.get(kind).read(self.kernel.now)
     }
 
     /// The true time at which one of this process's clocks reached a past reading. A process uses
     /// it to report late after a pause.
     pub fn passed(&self, kind: ClockKind, reading: Local) -> Micros {
-        self.core.procs[usize::from(self.me.0)].clocks.get(kind).passed(reading)
+        self.kernel.procs[usize::from(self.me.0)].clocks.get(kind).passed(reading)
     }
 
     /// The true time at which one of this process's clocks will reach `reading`, if the clock does
     /// not change. `None` if the clock is stopped short of it.
     pub fn when(&self, kind: ClockKind, reading: Local) -> Option<Micros> {
-        let now = self.core.now;
-        self.core.procs[usize::from(self.me.0)].clocks.get(kind).when(now, reading)
+        let now = self.kernel.now;
+        self.kernel.procs[usize::from(self.me.0)].clocks.get(kind).when(now, reading)
     }
 
     /// Whether a task still waits for a reply. A terminated task does not.
     pub fn waits(&self, task: usize) -> bool {
-        let tasks = &self.core.procs[usize::from(self.me.0)].tasks;
+        let tasks = &self.kernel.procs[usize::from(self.me.0)].tasks;
         tasks.get(task).is_some_and(|t| matches!(t.state, TaskState::Waiting(_)))
     }
 
     /// Records a note. The note becomes the cause of the following events.
     pub fn note(&mut self, note: D::Note) -> EventId {
-        let id = self.core.emit(self.me, What::Note(note), self.causes, self.sink);
+        let id = self.kernel.emit(self.me, What::Note(note), self.causes, self.sink);
         self.causes = Causes::one(id);
         id
     }
@@ -281,23 +152,23 @@ impl<D: Domain> Cx<'_, D> {
     /// request.
     pub fn ask(&mut self, to: ProcId, body: D::Body, note: Option<D::Note>) -> MsgId {
         let lives = [self.life(self.me), self.life(to)];
-        let conn = self.core.wire.conn(self.me, to, lives);
+        let conn = self.kernel.network.conn(self.me, to, lives);
         self.send(conn, body, note)
     }
 
     /// Sends on a connection that a request came on.
     pub fn send(&mut self, conn: ConnId, body: D::Body, note: Option<D::Note>) -> MsgId {
-        let (from, to) = (self.me, self.core.wire.other_end(conn, self.me));
-        let number = self.core.wire.count_send(from, to);
+        let (from, to) = (self.me, self.kernel.network.other_end(conn, self.me));
+        let number = self.kernel.network.count_send(from, to);
         let message =
             self.announce(conn, (from, to, number), body, None, |id| What::Send(id, note));
         let (id, sent) = (message.id, message.sent);
         self.causes = Causes::one(sent);
         let (mut lost, mut travel) = (false, self.travel(from, to, number));
         let mut copies = Vec::new();
-        for (a, b, n, fault, edit) in &self.core.plan.message_faults {
+        for (a, b, n, fault, edit) in &self.kernel.plan.message_faults {
             if (*a, *b, *n) == (from, to, number) {
-                self.core.used[*edit].get_or_insert(sent);
+                self.kernel.used[*edit].get_or_insert(sent);
                 match fault {
                     MessageFault::Drop => lost = true,
                     MessageFault::Delay(span) => travel = travel.plus(*span),
@@ -306,10 +177,10 @@ impl<D: Domain> Cx<'_, D> {
             }
         }
         for later in copies {
-            let later = later.unwrap_or(self.core.wire.latency(from, to));
+            let later = later.unwrap_or(self.kernel.network.latency(from, to));
             // The network makes the copy, so it does not count as a send.
             let lives = [self.life(from), self.life(to)];
-            let apart = self.core.wire.apart(from, to, lives);
+            let apart = self.kernel.network.apart(from, to, lives);
             let (body, numbered) = (message.body.clone(), (from, to, number));
             let copy = self.announce(apart, numbered, body, Some(id), |copy| What::Copy(copy, id));
             self.depart(copy, travel.plus(later), false);
@@ -327,9 +198,9 @@ impl<D: Domain> Cx<'_, D> {
         copy_of: Option<MsgId>,
         what: impl FnOnce(MsgId) -> What<D::Note>,
     ) -> InFlight<D::Body> {
-        let id = MsgId(self.core.next_message);
-        self.core.next_message += 1;
-        let sent = EventId(self.core.next_event);
+        let id = MsgId(self.kernel.next_message);
+        self.kernel.next_message += 1;
+        let sent = EventId(self.kernel.next_event);
         let (delivered, lost, shown) = (None, None, body.clone());
         self.sink.message(MessageInfo {
             from,
@@ -342,44 +213,44 @@ impl<D: Domain> Cx<'_, D> {
             lost,
             copy_of,
         });
-        self.core.emit(from, what(id), self.causes, self.sink);
+        self.kernel.emit(from, what(id), self.causes, self.sink);
         InFlight { id, from, to, conn, body, sent, due: false }
     }
 
     /// Puts a message on its stream, unless it is lost there.
     fn depart(&mut self, message: InFlight<D::Body>, travel: Micros, lost: bool) {
         let (id, from, sent) = (message.id, message.from, message.sent);
-        match self.core.wire.depart(message, self.core.now, travel, lost) {
-            Departure::Due(slot, at) => self.core.schedule(at, Due::Arrive(slot)),
+        match self.kernel.network.depart(message, self.kernel.now, travel, lost) {
+            Departure::Due(slot, at) => self.kernel.schedule(at, Due::Arrive(slot)),
             Departure::Lost => {
-                self.core.emit(from, What::Lose(id), Causes::one(sent), self.sink);
+                self.kernel.emit(from, What::Lose(id), Causes::one(sent), self.sink);
             }
         }
     }
 
     fn travel(&self, from: ProcId, to: ProcId, number: u32) -> Micros {
-        let least = self.core.wire.latency(from, to);
-        let jitter = self.core.plan.jitter;
+        let least = self.kernel.network.latency(from, to);
+        let jitter = self.kernel.plan.jitter;
         if jitter == Micros::ZERO {
             return least;
         }
         let owner = u64::from(from.0) << 16 | u64::from(to.0);
-        let draw = keyed(self.core.plan.seed, Purpose::Jitter, owner, u64::from(number));
+        let draw = keyed(self.kernel.plan.seed, Purpose::Jitter, owner, u64::from(number));
         least.plus(Micros(up_to(draw, jitter.0)))
     }
 
     fn life(&self, p: ProcId) -> u32 {
-        self.core.procs[usize::from(p.0)].life
+        self.kernel.procs[usize::from(p.0)].life
     }
 
     /// Abandons the connection to `peer`. The next request opens a new one.
     pub fn abandon(&mut self, peer: ProcId) {
-        self.core.wire.abandon(self.me, peer);
+        self.kernel.network.abandon(self.me, peer);
     }
 
     /// The connection to `peer` on which this process sends now.
     pub fn connection(&self, peer: ProcId) -> Option<ConnId> {
-        self.core.wire.current(self.me, peer)
+        self.kernel.network.current(self.me, peer)
     }
 
     /// Abandons `conn` if it is still the current connection to `peer`.
@@ -391,12 +262,12 @@ impl<D: Domain> Cx<'_, D> {
 
     /// Sets a timer on one of this process's clocks; `key` comes back in [`Actor::on_timer`].
     pub fn timer(&mut self, clock: ClockKind, deadline: Local, key: u64) -> TimerId {
-        self.core.set_timer(self.me, clock, deadline, TimerKey::Actor(key), self.causes)
+        self.kernel.set_timer(self.me, clock, deadline, TimerKey::Actor(key), self.causes)
     }
 
     /// Cancels a timer. Does nothing if the timer has already fired.
     pub fn cancel(&mut self, id: TimerId) {
-        let proc = &mut self.core.procs[usize::from(self.me.0)];
+        let proc = &mut self.kernel.procs[usize::from(self.me.0)];
         if proc.timers[id.slot as usize].generation == id.generation {
             proc.free_timer(id.slot);
         }
@@ -404,7 +275,7 @@ impl<D: Domain> Cx<'_, D> {
 
     /// Completes a task's pending call. The task continues when this handler returns.
     pub fn finish(&mut self, task: usize, outcome: Outcome) {
-        let now = &mut self.core.procs[usize::from(self.me.0)].tasks[task];
+        let now = &mut self.kernel.procs[usize::from(self.me.0)].tasks[task];
         if matches!(now.state, TaskState::Waiting(_)) {
             now.state = TaskState::Ready;
             now.outcome = outcome;
@@ -414,8 +285,8 @@ impl<D: Domain> Cx<'_, D> {
     /// Ends the main program and every task that began with the process. The process ends with its
     /// last handler, or at once where none is running.
     pub fn stop_program(&mut self) {
-        let tasks = self.core.plan.procs[usize::from(self.me.0)].tasks.clone();
-        let proc = &mut self.core.procs[usize::from(self.me.0)];
+        let tasks = self.kernel.plan.procs[usize::from(self.me.0)].tasks.clone();
+        let proc = &mut self.kernel.procs[usize::from(self.me.0)];
         proc.stopping = !proc.exited;
         for (index, task) in tasks.iter().enumerate() {
             if task.trigger == Trigger::Start && proc.tasks[index].state != TaskState::Ended {
@@ -423,10 +294,10 @@ impl<D: Domain> Cx<'_, D> {
             }
         }
         // Release the messages and timers that were deferred for paused tasks.
-        let kept: Vec<usize> = proc.kept.iter().map(|k| k.0).collect();
-        for task in kept {
-            let at = self.core.now;
-            self.core.schedule(at, Due::ResumeTask(self.me.0, task as u16));
+        let deferred: Vec<usize> = proc.deferred.iter().map(|k| k.0).collect();
+        for task in deferred {
+            let at = self.kernel.now;
+            self.kernel.schedule(at, Due::ResumeTask(self.me.0, task as u16));
         }
     }
 
@@ -434,15 +305,15 @@ impl<D: Domain> Cx<'_, D> {
     /// has any handler.
     pub fn notify(&mut self, notice: &str) -> bool {
         let mut any = false;
-        let tasks = self.core.plan.procs[usize::from(self.me.0)].tasks.clone();
+        let tasks = self.kernel.plan.procs[usize::from(self.me.0)].tasks.clone();
         for (index, task) in tasks.iter().enumerate() {
             let waits = matches!(&task.trigger, Trigger::Notice(name) if name == notice);
-            let now = &mut self.core.procs[usize::from(self.me.0)].tasks[index];
+            let now = &mut self.kernel.procs[usize::from(self.me.0)].tasks[index];
             any |= waits;
             if waits && matches!(now.state, TaskState::Idle | TaskState::Ended) {
                 now.state = TaskState::Ready;
                 now.pc = 0;
-                let id = self.core.emit(self.me, What::Handle(index), self.causes, self.sink);
+                let id = self.kernel.emit(self.me, What::Handle(index), self.causes, self.sink);
                 self.causes = Causes::one(id);
             }
         }
@@ -451,15 +322,15 @@ impl<D: Domain> Cx<'_, D> {
 
     /// Shuts this process down cleanly after this handler returns.
     pub fn leave(&mut self) {
-        let now = self.core.now;
-        self.core.schedule(now, Due::Leave(self.me.0));
+        let now = self.kernel.now;
+        self.kernel.schedule(now, Due::Leave(self.me.0));
     }
 
     /// Whether the process's programs react to a failure. They do if they have a handler for
     /// `notice`, or if a waiting task tests its outcome next.
     pub fn takes_notice(&self, notice: &str) -> bool {
-        let proc = &self.core.procs[usize::from(self.me.0)];
-        let tasks = &self.core.plan.procs[usize::from(self.me.0)].tasks;
+        let proc = &self.kernel.procs[usize::from(self.me.0)];
+        let tasks = &self.kernel.plan.procs[usize::from(self.me.0)].tasks;
         tasks.iter().zip(&proc.tasks).any(|(task, now)| {
             let waits = matches!(now.state, TaskState::Waiting(_));
             let next = task.lines.get(now.pc).map(|line| &line.instr);
@@ -470,33 +341,33 @@ impl<D: Domain> Cx<'_, D> {
 
     /// Whether a task of this process is a handler: a notice starts it.
     pub fn is_handler(&self, task: usize) -> bool {
-        let tasks = &self.core.plan.procs[usize::from(self.me.0)].tasks;
+        let tasks = &self.kernel.plan.procs[usize::from(self.me.0)].tasks;
         tasks.get(task).is_some_and(|t| t.trigger != Trigger::Start)
     }
 
     /// The line that a task of this process is executing.
     pub fn pc(&self, task: usize) -> Pc {
-        self.core.procs[usize::from(self.me.0)].tasks[task].pc
+        self.kernel.procs[usize::from(self.me.0)].tasks[task].pc
     }
 
     /// The locals of this process.
     pub fn locals(&self) -> &[i64] {
-        &self.core.procs[usize::from(self.me.0)].locals
+        &self.kernel.procs[usize::from(self.me.0)].locals
     }
 
     /// Sets a local of this process.
     pub fn set_local(&mut self, place: usize, value: i64) {
-        self.core.procs[usize::from(self.me.0)].locals[place] = value;
+        self.kernel.procs[usize::from(self.me.0)].locals[place] = value;
     }
 
     /// The state of the observer that sees all processes. Like [`Cx::now`], it is only for notes.
     /// No process may base a decision on it.
     pub fn commons(&mut self) -> &mut D::Commons {
-        &mut self.core.commons
+        &mut self.kernel.commons
     }
 
     /// A random number for this process: the same key gives the same number in every run.
     pub fn random(&self, purpose: Purpose, ordinal: u64) -> u64 {
-        keyed(self.core.plan.seed, purpose, u64::from(self.me.0), ordinal)
+        keyed(self.kernel.plan.seed, purpose, u64::from(self.me.0), ordinal)
     }
 }

@@ -1,17 +1,15 @@
-//! Control of a world for searches: inspect the event queue, log executed instructions, and
-//! reschedule a pause's end.
+//! Control of a world from outside. Conformance tests advance time and inject faults. Searches
+//! inspect the event queue, log executed instructions and reschedule the end of a pause.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::actor::{Domain, Halt, ProcId};
-use super::kernel::{Due, Kernel};
-use super::record::MsgId;
+use super::domain::{Domain, Halt, MsgId, ProcId};
+use super::kernel::{Due, Execution, Kernel};
+use super::plan::Fault;
+use super::record::Sink;
 use super::time::Micros;
 use super::world::World;
-
-/// One execution of an instruction by a main task: process, verb and occurrence number.
-pub type Execution = (ProcId, &'static str, u32);
 
 /// A pending entry of the event queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,27 +25,50 @@ pub struct Pending {
 }
 
 impl<D: Domain> World<D> {
+    /// Handles everything due up to `at`, then advances the time to `at`.
+    pub fn run_until(&mut self, at: Micros, sink: &mut dyn Sink<D>) {
+        while !self.kernel.over && self.next_due().is_some_and(|due| due.at <= at) {
+            self.step(sink);
+        }
+        self.kernel.now = self.kernel.now.max(at.min(self.kernel.plan.until));
+    }
+
+    /// Injects a fault now. Returns false if the fault does not apply. A cut lasts until it is
+    /// healed. A cut with a duration must be planned before the run.
+    pub fn strike(&mut self, fault: &Fault<D>, sink: &mut dyn Sink<D>) -> bool {
+        !matches!(fault, Fault::Cut(_, Some(_))) && self.fault(fault, 0, 0, sink)
+    }
+
+    /// Resumes a stopped process now.
+    pub fn let_go(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
+        let now = self.kernel.now;
+        for place in &mut self.kernel.procs[usize::from(p.0)].halts {
+            *place = place.map(|until| until.min(now));
+        }
+        self.halts_over(p, sink);
+    }
+
     /// The next queue entry. It may be a cancelled entry that has no effect.
     pub fn next_due(&self) -> Option<Pending> {
-        let Reverse((at, _, due)) = self.core.queue.peek()?;
-        Some(self.core.pending(*at, *due))
+        let Reverse((at, _, due)) = self.kernel.queue.peek()?;
+        Some(self.kernel.pending(*at, *due))
     }
 
     /// All queue entries, in order.
     pub fn all_due(&self) -> Vec<Pending> {
-        let mut queue = self.core.queue.clone();
-        let next = || queue.pop().map(|Reverse((at, _, due))| self.core.pending(at, due));
+        let mut queue = self.kernel.queue.clone();
+        let next = || queue.pop().map(|Reverse((at, _, due))| self.kernel.pending(at, due));
         std::iter::from_fn(next).collect()
     }
 
     /// Starts logging the instructions that main tasks execute, in this world and its clones.
-    pub fn call_roll(&mut self) {
-        self.core.roll = Some(Vec::new());
+    pub fn log_executions(&mut self) {
+        self.kernel.executions = Some(Vec::new());
     }
 
     /// The logged instructions, in order.
-    pub fn roll(&self) -> &[Execution] {
-        self.core.roll.as_deref().unwrap_or_default()
+    pub fn executions(&self) -> &[Execution] {
+        self.kernel.executions.as_deref().unwrap_or_default()
     }
 
     /// Reschedules a paused process to resume at `at`, which must not be in the past.
@@ -57,15 +78,15 @@ impl<D: Domain> World<D> {
     #[must_use]
     pub fn resuming_at(mut self, p: ProcId, at: Micros) -> World<D> {
         let world = &mut self;
-        let proc = &mut world.core.procs[usize::from(p.0)];
+        let proc = &mut world.kernel.procs[usize::from(p.0)];
         let until = proc.halts[Halt::Pause as usize].replace(at);
-        let mut due = std::mem::take(&mut world.core.queue).into_vec();
+        let mut due = std::mem::take(&mut world.kernel.queue).into_vec();
         // A stop of another kind that ends at the same time has its own entry.
         let own = due.iter_mut().filter(|d| Some(d.0.0) == until && d.0.2 == Due::Resume(p.0));
         if let Some(Reverse((when, ..))) = own.max_by_key(|d| d.0.1) {
             *when = at;
         }
-        world.core.queue = BinaryHeap::from(due);
+        world.kernel.queue = BinaryHeap::from(due);
         self
     }
 }
@@ -76,7 +97,7 @@ impl<D: Domain> Kernel<D> {
         let (whom, what) = match due {
             Due::Start(p) => (Some(p), (0, 0)),
             Due::Arrive(slot) => {
-                let arriving = self.wire.get(slot);
+                let arriving = self.network.get(slot);
                 message = arriving.map(|m| m.id);
                 (arriving.map(|m| m.to.0), (1, 0))
             }

@@ -1,18 +1,18 @@
 //! Applies faults to a world: stops and resumes, network cuts, clock changes, crashes and restarts.
 
-use super::actor::{CrashKind, Domain, ProcId};
+use super::domain::{CrashKind, Domain, EventId, ProcId};
 use super::kernel::Due;
 use super::plan::Fault;
 use super::process::InboxEntry;
-use super::record::{Causes, EventId, Sink, What};
+use super::record::{Causes, Sink, What};
 use super::time::{Clocks, Micros};
 use super::world::World;
 
 impl<D: Domain> World<D> {
     /// Starts or stops a process's clocks to match its active stops.
     pub(super) fn sync_clocks(&mut self, p: ProcId, causes: Causes, sink: &mut dyn Sink<D>) {
-        let now = self.core.now;
-        let proc = &mut self.core.procs[usize::from(p.0)];
+        let now = self.kernel.now;
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
         let before = proc.clocks;
         if proc.set_clocks(now) {
             self.clocks_changed(p, before, causes, sink);
@@ -26,7 +26,7 @@ impl<D: Domain> World<D> {
         causes: Causes,
         sink: &mut dyn Sink<D>,
     ) {
-        self.core.replan_timers(p);
+        self.kernel.replan_timers(p);
         self.with_actor(p, causes, sink, |actor, cx| actor.on_clock(cx, &before));
     }
 
@@ -38,11 +38,11 @@ impl<D: Domain> World<D> {
         sink: &mut dyn Sink<D>,
         change: impl FnOnce(&mut Clocks, Micros),
     ) -> bool {
-        let now = self.core.now;
-        let clocks = &mut self.core.procs[usize::from(p.0)].clocks;
+        let now = self.kernel.now;
+        let clocks = &mut self.kernel.procs[usize::from(p.0)].clocks;
         let before = *clocks;
         change(clocks, now);
-        let id = self.core.emit(p, what, Causes::NONE, sink);
+        let id = self.kernel.emit(p, what, Causes::NONE, sink);
         self.clocks_changed(p, before, Causes::one(id), sink);
         true
     }
@@ -50,8 +50,8 @@ impl<D: Domain> World<D> {
     /// Clears a process's expired stops, and resumes the process if none remains. Otherwise some of
     /// its clocks may still restart.
     pub(super) fn halts_over(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
-        let now = self.core.now;
-        let proc = &mut self.core.procs[usize::from(p.0)];
+        let now = self.kernel.now;
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
         let mut any = false;
         for place in &mut proc.halts {
             if place.is_some_and(|until| until <= now) {
@@ -63,7 +63,7 @@ impl<D: Domain> World<D> {
         match (any, proc.is_still()) {
             (true, false) => self.resume(p, sink),
             (true, true) if proc.set_clocks(now) => {
-                let id = self.core.emit(p, What::Wake, Causes::NONE, sink);
+                let id = self.kernel.emit(p, What::Wake, Causes::NONE, sink);
                 self.clocks_changed(p, before, Causes::one(id), sink);
             }
             _ => {}
@@ -74,29 +74,29 @@ impl<D: Domain> World<D> {
     /// deadline. The plan can put timers first.
     fn resume(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
         let index = usize::from(p.0);
-        let id = self.core.emit(p, What::Resume, Causes::NONE, sink);
+        let id = self.kernel.emit(p, What::Resume, Causes::NONE, sink);
         self.sync_clocks(p, Causes::one(id), sink);
-        self.core.procs[index].resumed = Some(id);
-        for task in 0..self.core.procs[index].tasks.len() {
-            self.core.restart_work(p, task);
+        self.kernel.procs[index].resumed = Some(id);
+        for task in 0..self.kernel.procs[index].tasks.len() {
+            self.kernel.restart_work(p, task);
         }
-        if self.core.now >= self.core.plan.procs[index].start {
+        if self.kernel.now >= self.kernel.plan.procs[index].start {
             self.start(p, What::Start, sink);
         }
-        if self.core.plan.timers_first {
+        if self.kernel.plan.timers_first {
             self.late_timers(p, sink);
         }
-        let resumed = self.core.procs[index].resumed;
-        if self.core.procs[index].ready().is_some() {
-            self.core.procs[index].resumed = None;
+        let resumed = self.kernel.procs[index].resumed;
+        if self.kernel.procs[index].ready().is_some() {
+            self.kernel.procs[index].resumed = None;
             self.run_ready(p, Causes::NONE.and(resumed), sink);
         }
-        while !self.core.procs[index].is_still() {
-            let Some(letter) = self.core.procs[index].inbox.pop_front() else {
+        while !self.kernel.procs[index].is_still() {
+            let Some(entry) = self.kernel.procs[index].inbox.pop_front() else {
                 break;
             };
-            self.core.procs[index].resumed = Some(id);
-            self.read_letter(p, letter, sink);
+            self.kernel.procs[index].resumed = Some(id);
+            self.handle_entry(p, entry, sink);
         }
         self.late_timers(p, sink);
     }
@@ -104,44 +104,44 @@ impl<D: Domain> World<D> {
     /// Resumes one task in the same order as a process: program, messages, timers. A terminated
     /// task releases its deferred messages and timers.
     pub(super) fn resume_task(&mut self, p: ProcId, task: usize, sink: &mut dyn Sink<D>) {
-        let (index, now) = (usize::from(p.0), self.core.now);
-        match self.core.procs[index].tasks[task].paused_until {
+        let (index, now) = (usize::from(p.0), self.kernel.now);
+        match self.kernel.procs[index].tasks[task].paused_until {
             Some(until) if until > now => return,
             Some(_) => {
-                let id = self.core.emit(p, What::ResumeTask(task), Causes::NONE, sink);
-                self.core.procs[index].tasks[task].paused_until = None;
-                self.core.procs[index].resumed = Some(id);
+                let id = self.kernel.emit(p, What::ResumeTask(task), Causes::NONE, sink);
+                self.kernel.procs[index].tasks[task].paused_until = None;
+                self.kernel.procs[index].resumed = Some(id);
             }
             None => {}
         }
-        let proc = &mut self.core.procs[index];
-        let (letters, timers) = proc.take_kept(task);
+        let proc = &mut self.kernel.procs[index];
+        let (entries, timers) = proc.take_deferred(task);
         if proc.is_still() {
             // These arrived before anything that is queued for the process.
-            letters.into_iter().rev().for_each(|letter| proc.inbox.push_front(letter));
+            entries.into_iter().rev().for_each(|entry| proc.inbox.push_front(entry));
             proc.late.splice(0..0, timers);
             proc.resumed = None;
             return;
         }
-        self.core.restart_work(p, task);
+        self.kernel.restart_work(p, task);
         let (first, last) =
-            if self.core.plan.timers_first { (timers, Vec::new()) } else { (Vec::new(), timers) };
-        let resumed = self.core.procs[index].resumed;
+            if self.kernel.plan.timers_first { (timers, Vec::new()) } else { (Vec::new(), timers) };
+        let resumed = self.kernel.procs[index].resumed;
         first.into_iter().for_each(|id| self.timer(p, id, sink));
         self.run_ready(p, Causes::NONE.and(resumed), sink);
-        for letter in letters {
-            let proc = &mut self.core.procs[index];
+        for entry in entries {
+            let proc = &mut self.kernel.procs[index];
             if proc.alive && !proc.exited {
                 proc.resumed = resumed;
-                self.post(p, letter, sink);
+                self.post(p, entry, sink);
             }
         }
         last.into_iter().for_each(|id| self.timer(p, id, sink));
-        self.core.procs[index].resumed = None;
+        self.kernel.procs[index].resumed = None;
     }
 
     fn late_timers(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
-        let late = std::mem::take(&mut self.core.procs[usize::from(p.0)].late);
+        let late = std::mem::take(&mut self.kernel.procs[usize::from(p.0)].late);
         for id in late {
             self.timer(p, id, sink);
         }
@@ -157,28 +157,28 @@ impl<D: Domain> World<D> {
     ) -> bool {
         match fault {
             Fault::Halt(p, how, span) => {
-                let id = EventId(self.core.next_event);
-                let stopped = self.core.halt(*p, *how, *span, Causes::NONE, sink);
+                let id = EventId(self.kernel.next_event);
+                let stopped = self.kernel.halt(*p, *how, *span, Causes::NONE, sink);
                 self.sync_clocks(*p, Causes::one(id), sink);
                 stopped
             }
             Fault::PauseTask(p, task, span) => {
-                self.core.pause_task(*p, *task, *span, Causes::NONE, sink)
+                self.kernel.pause_task(*p, *task, *span, Causes::NONE, sink)
             }
             Fault::Cut(ways, span) => {
                 for (from, to) in ways {
-                    self.core.wire.cut(*from, *to);
-                    self.core.emit(*from, What::Cut(*to), Causes::NONE, sink);
+                    self.kernel.network.cut(*from, *to);
+                    self.kernel.emit(*from, What::Cut(*to), Causes::NONE, sink);
                 }
                 if let Some(span) = span {
-                    self.core.faults_left += 1;
-                    let at = self.core.now.plus(*span);
-                    self.core.schedule(at, Due::Heal(index));
+                    self.kernel.faults_left += 1;
+                    let at = self.kernel.now.plus(*span);
+                    self.kernel.schedule(at, Due::Heal(index));
                 }
                 true
             }
             Fault::Heal(ways) => {
-                ways.iter().fold(false, |any, way| self.core.heal(*way, true, sink) | any)
+                ways.iter().fold(false, |any, way| self.kernel.heal(*way, true, sink) | any)
             }
             Fault::Crash(p, how) => self.crash(*p, *how, sink),
             Fault::Restart(p) => self.restart(*p, sink),
@@ -195,20 +195,21 @@ impl<D: Domain> World<D> {
                 })
             }
             Fault::Set(settings) => {
-                self.core.settings = settings.clone();
+                self.kernel.settings = settings.clone();
                 for actor in &mut self.actors {
                     actor.on_settings(settings);
                 }
-                self.core.emit(ProcId(0), What::Set(edit), Causes::NONE, sink);
+                self.kernel.emit(ProcId(0), What::Set(edit), Causes::NONE, sink);
                 true
             }
             Fault::Outside(p, body) => {
-                let proc = &self.core.procs[usize::from(p.0)];
-                let heeds = self.actors[usize::from(p.0)].heeds(body, self.core.now, &proc.clocks);
+                let proc = &self.kernel.procs[usize::from(p.0)];
+                let heeds =
+                    self.actors[usize::from(p.0)].heeds(body, self.kernel.now, &proc.clocks);
                 if !proc.alive || proc.exited || !heeds {
                     return false;
                 }
-                let arrived = self.core.emit(*p, What::Outside(edit), Causes::NONE, sink);
+                let arrived = self.kernel.emit(*p, What::Outside(edit), Causes::NONE, sink);
                 self.post(*p, InboxEntry::Outside { body: body.clone(), arrived }, sink);
                 true
             }
@@ -217,37 +218,37 @@ impl<D: Domain> World<D> {
 
     fn restart(&mut self, p: ProcId, sink: &mut dyn Sink<D>) -> bool {
         let index = usize::from(p.0);
-        if self.core.procs[index].alive {
+        if self.kernel.procs[index].alive {
             return false;
         }
-        self.core.procs[index].revive(&self.core.plan.procs[index]);
-        self.core.programs_left += u32::from(!self.core.procs[index].tasks.is_empty());
+        self.kernel.procs[index].revive(&self.kernel.plan.procs[index]);
+        self.kernel.programs_left += u32::from(!self.kernel.procs[index].tasks.is_empty());
         self.start(p, What::Restart, sink);
         true
     }
 
     pub(super) fn crash(&mut self, p: ProcId, how: CrashKind, sink: &mut dyn Sink<D>) -> bool {
-        let proc = &mut self.core.procs[usize::from(p.0)];
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
         if !proc.alive || proc.exited {
             return false;
         }
         proc.die();
         proc.dark = how == CrashKind::Power;
-        let conns = self.core.wire.open_to(p);
-        self.core.wire.abandon_all(p);
-        let has_program = !self.core.procs[usize::from(p.0)].tasks.is_empty();
-        self.core.programs_left -= u32::from(has_program);
-        let id = self.core.emit(p, What::Crash(how), Causes::NONE, sink);
+        let conns = self.kernel.network.open_to(p);
+        self.kernel.network.abandon_all(p);
+        let has_program = !self.kernel.procs[usize::from(p.0)].tasks.is_empty();
+        self.kernel.programs_left -= u32::from(has_program);
+        let id = self.kernel.emit(p, What::Crash(how), Causes::NONE, sink);
         // A crash ends all stops. Clocks that were stopped stay behind.
         self.sync_clocks(p, Causes::one(id), sink);
         // The operating system of a killed process closes its connections. A machine without power,
         // or behind a cut, sends nothing.
         for conn in conns {
-            let peer = self.core.wire.other_end(conn, p);
-            if how != CrashKind::Power && !self.core.wire.is_cut(p, peer) {
-                let at = self.core.now.plus(self.core.wire.latency(p, peer));
-                self.core.resets_left += 1;
-                self.core.schedule(at, Due::Reset(peer.0, conn, id.0));
+            let peer = self.kernel.network.other_end(conn, p);
+            if how != CrashKind::Power && !self.kernel.network.is_cut(p, peer) {
+                let at = self.kernel.now.plus(self.kernel.network.latency(p, peer));
+                self.kernel.resets_left += 1;
+                self.kernel.schedule(at, Due::Reset(peer.0, conn, id.0));
             }
         }
         self.with_actor(p, Causes::one(id), sink, |actor, cx| actor.on_crash(cx, how));

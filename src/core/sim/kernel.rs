@@ -4,14 +4,16 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::rc::Rc;
 
-use super::actor::{Domain, Halt, ProcId, TimerId};
-use super::control::Execution;
-use super::network::{ConnId, Network, Slot};
+use super::domain::{ConnId, Domain, EventId, Halt, ProcId, TimerId};
+use super::network::{Network, Slot};
 use super::plan::Plan;
 use super::process::{Deferred, Process, TaskState, TimerKey, TimerSlot};
 use super::program::Instr;
-use super::record::{Causes, Event, EventId, Sink, What};
+use super::record::{Causes, Event, Sink, What};
 use super::time::{ClockKind, Local, Micros};
+
+/// One execution of an instruction by a main task: process, verb and occurrence number.
+pub type Execution = (ProcId, &'static str, u32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Due {
@@ -34,7 +36,7 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) created: u64,
     pub(super) queue: BinaryHeap<Reverse<(Micros, u64, Due)>>,
     pub(super) procs: Vec<Process<D::Body>>,
-    pub(super) wire: Network<D::Body>,
+    pub(super) network: Network<D::Body>,
     pub(super) settings: Rc<D::Settings>,
     pub(super) next_event: u32,
     pub(super) next_message: u32,
@@ -49,7 +51,7 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) dry: bool,
     pub(super) commons: D::Commons,
     /// The instructions that main tasks executed, if a search enabled this log.
-    pub(super) roll: Option<Vec<Execution>>,
+    pub(super) executions: Option<Vec<Execution>>,
 }
 
 impl<D: Domain> Kernel<D> {
@@ -96,7 +98,7 @@ impl<D: Domain> Kernel<D> {
         causes: Causes,
         sink: &mut dyn Sink<D>,
     ) -> bool {
-        let told = task == 0 && self.roll.is_some();
+        let told = task == 0 && self.executions.is_some();
         if !told && !self.plan.stops.iter().any(|s| s.proc == p && s.task == task) {
             return false;
         }
@@ -121,8 +123,8 @@ impl<D: Domain> Kernel<D> {
                 1
             }
         };
-        if let (0, Some(roll)) = (task, &mut self.roll) {
-            roll.push((p, verb, count));
+        if let (0, Some(executions)) = (task, &mut self.executions) {
+            executions.push((p, verb, count));
         }
         let plan = self.plan.clone();
         let mut stopped = false;
@@ -271,8 +273,9 @@ impl<D: Domain> Kernel<D> {
             };
             let proc = &self.procs[index];
             // A timer that has come due stays due, even if the clock is set back.
-            let is_kept = |k: &(usize, _)| matches!(&k.1, Deferred::Timer(timer) if *timer == id);
-            let due = proc.late.contains(&id) || proc.kept.iter().any(is_kept);
+            let is_deferred =
+                |k: &(usize, _)| matches!(&k.1, Deferred::Timer(timer) if *timer == id);
+            let due = proc.late.contains(&id) || proc.deferred.iter().any(is_deferred);
             if proc.timers[slot].live && !due {
                 self.plan_timer(p, slot as u32);
             }
@@ -285,7 +288,7 @@ impl<D: Domain> Kernel<D> {
         all: bool,
         sink: &mut dyn Sink<D>,
     ) -> bool {
-        let Some(again) = self.wire.heal(way.0, way.1, all, self.now) else {
+        let Some(again) = self.network.heal(way.0, way.1, all, self.now) else {
             return false;
         };
         self.emit(way.0, What::Heal(way.1), Causes::NONE, sink);

@@ -6,11 +6,14 @@
 //! byte-identical [`Event`]s, natively and in the browser.
 
 mod actor;
-mod by_hand;
 mod collections;
 mod control;
+mod delivery;
+mod disk;
+mod domain;
 mod expr;
 mod faults;
+mod interpreter;
 mod kernel;
 mod network;
 mod plan;
@@ -22,18 +25,22 @@ mod scanner;
 mod time;
 mod world;
 
-pub use actor::{Actor, CrashKind, Cx, Disk, Domain, Flow, Halt, ProcId, TimerId, Waiting};
+pub use actor::{Actor, Cx, Flow};
 pub use collections::{Set, Table, TableEntry, sort, sort_by_key};
-pub use control::{Execution, Pending};
+pub use control::Pending;
+pub use disk::Disk;
+pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 pub use expr::{Binary, Expr};
-pub use network::{ConnId, MessageFault};
+pub use interpreter::MOST_STEPS;
+pub use kernel::Execution;
+pub use network::MessageFault;
 pub use plan::{Fault, Plan, ProcPlan, Stop};
-pub use process::TaskState;
+pub use process::{TaskState, Waiting};
 pub use program::{
     Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,
 };
-pub use record::{Causes, Discard, Event, EventId, Limit, MessageInfo, MsgId, Record, Sink, What};
+pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
 pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner, instead, list, meant};
 pub use time::{Clock, ClockKind, Clocks, Local, Micros, Ratio};
-pub use world::{MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, World};
+pub use world::{MOST_AT_ONCE, MOST_EVENTS, World};

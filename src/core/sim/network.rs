@@ -6,13 +6,8 @@
 
 use std::collections::VecDeque;
 
-use super::actor::ProcId;
-use super::record::{EventId, MsgId};
+use super::domain::{ConnId, EventId, MsgId, ProcId};
 use super::time::Micros;
-
-/// A connection between two processes; a new one is opened after a time-out or a reset.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct ConnId(pub u32);
 
 /// A fault on one message. An edit names the message by sender, receiver and number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

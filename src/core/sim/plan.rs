@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use super::actor::{Actor, CrashKind, Domain, Halt, ProcId};
+use super::actor::Actor;
+use super::domain::{CrashKind, Domain, Halt, ProcId};
 use super::network::MessageFault;
 use super::program::Task;
 use super::time::{Clocks, Micros, Ratio};

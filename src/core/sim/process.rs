@@ -2,12 +2,22 @@
 
 use std::collections::VecDeque;
 
-use super::actor::{Domain, Halt, ProcId, TimerId, Waiting};
-use super::network::ConnId;
+use super::domain::{ConnId, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 use super::plan::ProcPlan;
 use super::program::{Outcome, Pc};
-use super::record::{Causes, EventId, MsgId};
+use super::record::Causes;
 use super::time::{ClockKind, Clocks, Local, Micros};
+
+/// The reply that a blocked instruction waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Waiting {
+    /// The instruction's verb.
+    pub verb: &'static str,
+    /// The process that must reply.
+    pub on: ProcId,
+    /// The timeout deadline, on the process's monotonic clock.
+    pub until: Option<Local>,
+}
 
 /// The execution state of a task.
 #[derive(Clone, PartialEq, Debug)]
@@ -64,7 +74,7 @@ pub(super) struct TimerSlot {
 /// A message or timer that is deferred until a paused task resumes.
 #[derive(Clone, Debug)]
 pub(super) enum Deferred<B> {
-    Letter(InboxEntry<B>),
+    Entry(InboxEntry<B>),
     Timer(TimerId),
 }
 
@@ -100,7 +110,7 @@ pub(super) struct Process<B> {
     pub(super) inbox: VecDeque<InboxEntry<B>>,
     pub(super) late: Vec<TimerId>,
     /// Deferred messages and timers in arrival order, each with its paused task.
-    pub(super) kept: Vec<(usize, Deferred<B>)>,
+    pub(super) deferred: Vec<(usize, Deferred<B>)>,
     /// How often each task executed each verb. Counted only if an edit or a search needs it.
     pub(super) executed: Vec<(usize, &'static str, u32)>,
 }
@@ -134,7 +144,7 @@ impl<B> Process<B> {
             free_timers: Vec::new(),
             inbox: VecDeque::new(),
             late: Vec::new(),
-            kept: Vec::new(),
+            deferred: Vec::new(),
             executed: Vec::new(),
         }
     }
@@ -172,16 +182,16 @@ impl<B> Process<B> {
     }
 
     /// Takes a task's deferred messages and timers, each in order.
-    pub(super) fn take_kept(&mut self, task: usize) -> (Vec<InboxEntry<B>>, Vec<TimerId>) {
-        let (mut letters, mut timers) = (Vec::new(), Vec::new());
-        for (of, kept) in std::mem::take(&mut self.kept) {
-            match kept {
-                kept if of != task => self.kept.push((of, kept)),
-                Deferred::Letter(letter) => letters.push(letter),
+    pub(super) fn take_deferred(&mut self, task: usize) -> (Vec<InboxEntry<B>>, Vec<TimerId>) {
+        let (mut entries, mut timers) = (Vec::new(), Vec::new());
+        for (of, deferred) in std::mem::take(&mut self.deferred) {
+            match deferred {
+                deferred if of != task => self.deferred.push((of, deferred)),
+                Deferred::Entry(entry) => entries.push(entry),
                 Deferred::Timer(timer) => timers.push(timer),
             }
         }
-        (letters, timers)
+        (entries, timers)
     }
 
     pub(super) fn end(&mut self, task: usize) {
@@ -212,7 +222,7 @@ impl<B> Process<B> {
             self.free_timer(slot as u32);
         }
         self.late.clear();
-        self.kept.retain(|k| matches!(k.1, Deferred::Letter(_)));
+        self.deferred.retain(|k| matches!(k.1, Deferred::Entry(_)));
     }
 
     pub(super) fn die(&mut self) {
@@ -221,7 +231,7 @@ impl<B> Process<B> {
         self.halts = [None; 3];
         self.resumed = None;
         self.inbox.clear();
-        self.kept.clear();
+        self.deferred.clear();
         self.clear_timers();
         for task in 0..self.tasks.len() {
             self.end(task);

@@ -1,17 +1,8 @@
 //! The event record: a run's events and messages in order, with their causes. The record is stored
 //! outside the world.
 
-use super::actor::{CrashKind, Domain, Halt, ProcId};
-use super::network::ConnId;
+use super::domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId};
 use super::time::{Micros, Ratio};
-
-/// The index of an event in its record.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct EventId(pub u32);
-
-/// The index of a message in its record, in the order of sending.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct MsgId(pub u32);
 
 /// Up to three events that caused another event, the nearest first.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -101,7 +92,7 @@ pub enum What<N> {
     ClockStep(i64),
     /// A clock runs at another rate.
     ClockRate(Ratio),
-    /// A setting changed from here on; the index counts the scenario's changes.
+    /// A setting changed from here on. The index identifies the edit.
     Set(usize),
     /// An external message reaches a process's inbox. The index identifies the edit.
     Outside(usize),

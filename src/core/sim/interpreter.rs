@@ -1,0 +1,189 @@
+//! Executes the programs of a process, one instruction at a time.
+
+use super::actor::Flow;
+use super::domain::{Domain, EventId, ProcId};
+use super::kernel::Due;
+use super::process::{TaskNow, TaskState, TimerKey};
+use super::program::{Instr, Outcome};
+use super::record::{Causes, Limit, Sink, What};
+use super::time::ClockKind;
+use super::world::World;
+
+/// How many instructions a task may execute without waiting; a longer stretch ends the run.
+pub const MOST_STEPS: u32 = 10_000;
+
+impl<D: Domain> World<D> {
+    /// Runs every task of `p` that is ready until all wait.
+    pub(super) fn run_ready(&mut self, p: ProcId, causes: Causes, sink: &mut dyn Sink<D>) {
+        loop {
+            let proc = &self.kernel.procs[usize::from(p.0)];
+            if proc.is_still() || !proc.alive {
+                return;
+            }
+            let Some(task) = proc.ready() else { return self.leave(p, causes, sink) };
+            self.run_task(p, task, causes, sink);
+        }
+    }
+
+    fn run_task(&mut self, p: ProcId, task: usize, causes: Causes, sink: &mut dyn Sink<D>) {
+        let tasks = self.kernel.plan.procs[usize::from(p.0)].tasks.clone();
+        let lines = &tasks[task].lines;
+        let now = &self.kernel.procs[usize::from(p.0)].tasks[task];
+        let resumed = self.kernel.procs[usize::from(p.0)].resumed;
+        let mut causes = causes.and(now.last).and(resumed);
+        for _ in 0..MOST_STEPS {
+            let pc = self.kernel.procs[usize::from(p.0)].tasks[task].pc;
+            let Some(line) = lines.get(pc) else {
+                self.end_task(p, task, causes, sink);
+                return;
+            };
+            if self.kernel.stop_before(p, task, &line.instr, causes, sink) {
+                let stopped = EventId(self.kernel.next_event - 1);
+                self.sync_clocks(p, Causes::one(stopped), sink);
+                return;
+            }
+            causes = self.execute(p, task, &line.instr, causes, sink);
+            let proc = &mut self.kernel.procs[usize::from(p.0)];
+            proc.tasks[task].last = causes.iter().next();
+            if proc.tasks[task].state != TaskState::Ready || !proc.alive {
+                return;
+            }
+        }
+        self.limit(p, Limit::Steps, sink);
+    }
+
+    fn execute(
+        &mut self,
+        p: ProcId,
+        task: usize,
+        instr: &Instr<D::Op>,
+        causes: Causes,
+        sink: &mut dyn Sink<D>,
+    ) -> Causes {
+        let now = self.kernel.now;
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
+        let pc = proc.tasks[task].pc;
+        let mut next = pc + 1;
+        let mut after = causes;
+        match instr {
+            Instr::Nop => {}
+            Instr::Work(span) => {
+                proc.tasks[task].state = TaskState::Working(*span, now);
+                after = Causes::one(self.kernel.emit(p, What::Work(*span), causes, sink));
+                self.kernel.plan_work(p, task, *span);
+            }
+            Instr::Sleep(span) => {
+                let until = proc.clocks.mono.read(now).plus(*span);
+                proc.tasks[task].state = TaskState::Sleeping(until);
+                after = Causes::one(self.kernel.emit(p, What::Sleep(*span), causes, sink));
+                self.kernel.set_timer(
+                    p,
+                    ClockKind::Mono,
+                    until,
+                    TimerKey::Task(task as u16),
+                    after,
+                );
+            }
+            Instr::Let(place, expr) => proc.locals[*place] = expr.eval(&proc.locals),
+            Instr::Goto(to) => next = *to,
+            Instr::Again(to) => {
+                next = *to;
+                proc.tasks[task].again = true;
+            }
+            Instr::OnOutcome(outcome, negated, to) => {
+                if (proc.tasks[task].outcome == *outcome) != *negated {
+                    next = *to;
+                }
+            }
+            Instr::If(expr, to) => {
+                if expr.eval(&proc.locals) != 0 {
+                    next = *to;
+                }
+            }
+            Instr::Repeat { counter, times, end } => {
+                // Entering a loop from outside resets its counter, regardless of how the task last
+                // left it.
+                if !std::mem::take(&mut proc.tasks[task].again) {
+                    proc.counters[*counter] = 0;
+                }
+                let count = &mut proc.counters[*counter];
+                if *times == u32::MAX || *count < *times {
+                    *count = count.saturating_add(1);
+                } else {
+                    *count = 0;
+                    next = end + 1;
+                }
+            }
+            Instr::Break { counter, end } => {
+                proc.counters[*counter] = 0;
+                next = end + 1;
+            }
+            // A task that stops another one goes on.
+            Instr::Stop(which) => self.end_task(p, which.unwrap_or(task), causes, sink),
+            Instr::Call(op) => after = self.call(p, task, op, causes, sink),
+        }
+        self.kernel.procs[usize::from(p.0)].tasks[task].pc = next;
+        after
+    }
+
+    fn call(
+        &mut self,
+        p: ProcId,
+        task: usize,
+        op: &D::Op,
+        causes: Causes,
+        sink: &mut dyn Sink<D>,
+    ) -> Causes {
+        let mut flow = Flow::Done(Outcome::Ok);
+        let causes =
+            self.with_actor(p, causes, sink, |actor, cx| flow = actor.on_call(cx, task, op));
+        let now = &mut self.kernel.procs[usize::from(p.0)].tasks[task];
+        match flow {
+            Flow::Done(outcome) => now.outcome = outcome,
+            Flow::Wait(waiting) => now.state = TaskState::Waiting(waiting),
+        }
+        causes
+    }
+
+    /// Ends a task. Ending the main task also ends the process.
+    fn end_task(&mut self, p: ProcId, task: usize, causes: Causes, sink: &mut dyn Sink<D>) {
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
+        if proc.tasks[task].state == TaskState::Ended {
+            return;
+        }
+        proc.end(task);
+        let deferred = proc.deferred.iter().any(|k| k.0 == task);
+        let id = self.kernel.emit(p, What::End(task), causes, sink);
+        if deferred {
+            let now = self.kernel.now;
+            self.kernel.schedule(now, Due::ResumeTask(p.0, task as u16));
+        }
+        if task == 0 {
+            self.exit(p, id, sink);
+        }
+    }
+
+    /// Exits the process. None of its tasks or timers runs again.
+    fn exit(&mut self, p: ProcId, id: EventId, sink: &mut dyn Sink<D>) {
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
+        for other in 1..proc.tasks.len() {
+            proc.end(other);
+        }
+        proc.exited = true;
+        proc.inbox.clear();
+        proc.deferred.clear();
+        proc.clear_timers();
+        self.kernel.programs_left -= 1;
+        self.with_actor(p, Causes::one(id), sink, |actor, cx| actor.on_exit(cx));
+    }
+
+    /// A process that stopped its own program ends with its last handler.
+    fn leave(&mut self, p: ProcId, causes: Causes, sink: &mut dyn Sink<D>) {
+        let proc = &self.kernel.procs[usize::from(p.0)];
+        let idle = |t: &TaskNow| matches!(t.state, TaskState::Idle | TaskState::Ended);
+        if proc.stopping && !proc.exited && proc.tasks.iter().all(idle) {
+            let id = self.kernel.emit(p, What::End(0), causes, sink);
+            self.exit(p, id, sink);
+        }
+    }
+}
