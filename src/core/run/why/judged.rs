@@ -1,7 +1,7 @@
 //! Causes taken from the judge's findings. Examples: the newer grant behind a late write, the
 //! overwritten write, a promise still in force.
 
-use super::{Walk, ended};
+use super::walk::{Walk, ended};
 use crate::judge::{Finding, IntervalKind, Operation, Testimony};
 use crate::sim::EventId;
 

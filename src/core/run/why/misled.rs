@@ -1,6 +1,6 @@
 //! Causes of wrong decisions: a lagging server, or a client that sorts the lock queue differently.
 
-use super::{Walk, answer};
+use super::walk::{Walk, answer};
 use crate::judge::{Ask, Grant, Interval, IntervalKind, Rejection, Seat, Testimony};
 use crate::run::run::Run;
 use crate::sim::{EventId, ProcId, What};

@@ -1,6 +1,6 @@
 //! Causes of refused and queued lock requests.
 
-use super::{Walk, answer};
+use super::walk::{Walk, answer};
 use crate::judge::{Ask, IntervalKind, LockId, Reason, Testimony, TruthEnd};
 use crate::run::run::Run;
 use crate::sim::{Event, EventId, Outcome, ProcId};

@@ -6,9 +6,9 @@
 //! - the faults that kept a session silent
 //! - the restart in which a resource lost its high-water mark
 
-use super::Walk;
+use super::walk::Walk;
 use crate::judge::{
-    Ask, BeliefEnd, Grant, LockId, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd,
+    Ask, BeliefEnd, Grant, LockId, Operation, ServerRole, SessionState, Testimony, Token,
 };
 use crate::run::run::Run;
 use crate::sim::{Event, EventId, Micros, MsgId, Outcome, ProcId, Set, Table, What};
@@ -51,28 +51,6 @@ fn raised(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<(LockId, T
 
 fn shared_mark(run: &Run, at: EventId, lock: LockId) -> LockId {
     if run.setting("resource.marks", at) == "shared" { LockId(0) } else { lock }
-}
-
-/// Minor events that an explanation must still include. An expiry needs the renewal that it was
-/// counted from. A request needs the end of the belief that it was sent under.
-pub(super) fn decisive(run: &Run, id: EventId) -> Vec<EventId> {
-    let mut found = super::known(run, id);
-    found.retain(|reason| {
-        let reason = run.record.event(*reason).note();
-        match run.record.event(id).note() {
-            Some(Testimony::Free(_, TruthEnd::Expired(_))) => {
-                matches!(reason, Some(Testimony::Extend(..)))
-            }
-            Some(
-                Testimony::Read(_)
-                | Testimony::Write(..)
-                | Testimony::Check(..)
-                | Testimony::Ask { ask: Ask::Renew, .. },
-            ) => matches!(reason, Some(Testimony::Doubt(..))),
-            _ => false,
-        }
-    });
-    found
 }
 
 impl Walk<'_> {
@@ -209,10 +187,7 @@ impl Walk<'_> {
         let mut found = events.filter(|(_, e)| kept(e)).map(|(id, _)| id);
         let Some(last) = found.next() else { return Vec::new() };
         let first = found.last().unwrap_or(last);
-        let cut = |id| {
-            let mut reasons = super::known(self.run, id).into_iter();
-            reasons.find(|id| matches!(self.run.record.event(*id).what, What::Cut(_)))
-        };
+        let cut = |id| Walk { run: self.run, id, event: self.run.record.event(id) }.holding_cut();
         if cut(first).is_some() && cut(first) == cut(last) {
             vec![first]
         } else {
