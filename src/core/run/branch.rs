@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use super::run::Fnv;
+use super::fnv::Fnv;
 use crate::sim::{Micros, sort_by_key};
 
 /// The number of recent unnamed branches to keep. Named branches are always kept.

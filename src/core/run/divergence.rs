@@ -45,7 +45,7 @@ impl Divergence {
 /// the resource.
 fn said(run: &Run, event: &Event<Testimony>) -> [Option<i64>; 2] {
     let carried = event.message().and_then(|_| event::token(&run.record, event));
-    [carried, event::read_token(run, event)].map(|token| token.map(|t| t.0))
+    [carried, run.read_token(event)].map(|token| token.map(|t| t.0))
 }
 
 /// Compares events of runs with different nodes. Only time, node id and kind are comparable.

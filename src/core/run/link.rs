@@ -11,7 +11,7 @@
 //! `?edits=at+3s+pause+client-a+for+12s;…`.
 
 use super::edit_codec::{mark, shorten};
-use super::run::Fnv;
+use super::fnv::Fnv;
 
 /// The version of the link format. New pieces in the edit codec do not need a new version.
 pub const VERSION: u32 = 1;

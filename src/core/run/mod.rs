@@ -8,6 +8,7 @@ mod edit;
 mod edit_codec;
 pub mod event;
 mod evidence;
+mod fnv;
 pub mod link;
 mod names;
 pub mod perspective;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::compile::Compiled;
-use super::edit::EditKind;
 use super::event;
+use super::fnv::Fnv;
 use super::names::Names;
-use crate::judge::{Judgement, SessionState, Testimony, judge};
+use crate::judge::{Judgement, SessionState, Testimony, Token, judge};
 use crate::sim::{Discard, Event, EventId, Limit, Micros, ProcId, Record, What, World};
 use crate::systems::{Locks, UNORDERED};
 
@@ -73,7 +73,7 @@ fn firsts(record: &Record<Locks>, nodes: usize) -> Vec<Firsts> {
 impl Run {
     /// Runs a compiled scenario to its end and judges it.
     pub fn of(compiled: Compiled) -> Run {
-        let mut world = World::new(compiled.plan.clone());
+        let mut world = compiled.world();
         let mut record = Record::default();
         let mut keyframes = vec![world.clone()];
         let (mut every, mut next) = (KEYFRAME_EVERY, KEYFRAME_EVERY);
@@ -95,7 +95,7 @@ impl Run {
         let end = world.now();
         let judgement = judge(&record.events, &compiled.setup, end);
         let edit_events = world.used_edits().to_vec();
-        let is_set = |i: usize| matches!(compiled.edits[i].action, EditKind::Set(_, _, None));
+        let is_set = |i: usize| matches!(compiled.edits[i].setting(), Some((_, _, None)));
         let unused_edits =
             (0..edit_events.len()).filter(|i| edit_events[*i].is_none() && !is_set(*i)).collect();
         let cut_off = world.unfinished();
@@ -130,14 +130,21 @@ impl Run {
 
     /// The value of a setting at a given time, edits included.
     pub fn setting_at(&self, key: &str, at: Micros) -> String {
-        let changes = self.compiled.edits.iter().filter_map(|e| match &e.action {
-            EditKind::Set(k, value, Some(when)) if k == key && *when <= at => Some((*when, value)),
+        let changes = self.compiled.edits.iter().filter_map(|e| match e.setting()? {
+            (k, value, Some(when)) if k == key && when <= at => Some((when, value)),
             _ => None,
         });
         match changes.max_by_key(|c| c.0) {
-            Some((_, value)) => value.clone(),
+            Some((_, value)) => value.into(),
             None => self.compiled.settings.text(key),
         }
+    }
+
+    /// The token that a read presents to the resource, if the client has one and the setting
+    /// requires it.
+    pub fn read_token(&self, event: &Event<Testimony>) -> Option<Token> {
+        let Some(Testimony::Read(op)) = event.note() else { return None };
+        op.token.filter(|_| self.setting_at("resource.reads", event.at) == "token")
     }
 
     /// Whether token order matters at an event. True if tokens are ordered, or if the resource or
@@ -205,24 +212,5 @@ impl Run {
             }
         }
         hash.0
-    }
-}
-
-/// An incremental 64-bit FNV-1a hasher.
-pub(super) struct Fnv(pub(super) u64);
-
-impl Fnv {
-    pub(super) fn new() -> Fnv {
-        Fnv(0xCBF2_9CE4_8422_2325)
-    }
-
-    pub(super) fn bytes(&mut self, bytes: &[u8]) {
-        for byte in bytes {
-            self.0 = (self.0 ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01B3);
-        }
-    }
-
-    pub(super) fn number(&mut self, number: u64) {
-        self.bytes(&number.to_le_bytes());
     }
 }

@@ -3,11 +3,14 @@
 
 use std::rc::Rc;
 
-use super::{Builder, Programs, place_of};
+use super::builder::{Builder, place_of};
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
 use crate::sim::{self, Instr, Scanner, Task, Trigger, local_name};
 use crate::systems::{Op, Vocabulary, link_origins, link_writes, parse_word};
+
+/// The tasks and the local names of each node.
+pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
 
 impl Builder<'_> {
     pub(super) fn programs(&mut self, names: &mut Names, vocabulary: &mut Vocabulary) -> Programs {

@@ -103,6 +103,12 @@ pub enum EditNumber {
 }
 
 impl Edit {
+    /// The key, value and time of a `set` edit.
+    pub fn setting(&self) -> Option<(&str, &str, Option<Micros>)> {
+        let EditKind::Set(key, value, at) = &self.action else { return None };
+        Some((key, value, *at))
+    }
+
     /// Whether the edit is a fault. `heal`, `restart`, `set` and `send` are not.
     pub fn is_fault(&self) -> bool {
         use EditKind::{Heal, Restart, Send, Set};

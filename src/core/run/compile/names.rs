@@ -1,0 +1,214 @@
+//! Collects and checks the nodes, locks and cells of a scenario.
+
+use super::builder::Builder;
+use crate::judge::{CellId, LockId};
+use crate::run::names::{Names, Node, NodeKind};
+use crate::sim::{ProcId, list};
+use crate::systems::{Settings, System, Vocabulary};
+
+/// How many nodes a scenario may have, clients and servers alike.
+pub const MOST_NODES: usize = 64;
+
+/// The maximum number of cells across all resources.
+pub const MOST_CELLS: usize = 64;
+
+/// Keywords of expressions, programs and assertions. Cells and locks cannot use them as names.
+const RESERVED: [&str; 14] = [
+    "done", "and", "or", "not", "no", "before", "at", "as", "token", "value", "within", "shared",
+    "where", "version",
+];
+
+impl Builder<'_> {
+    /// Nodes in lane order (clients, lock service, resources), and the locks.
+    pub(super) fn names(
+        &mut self,
+        system: &dyn System,
+        settings: &Settings,
+    ) -> (Names, Vocabulary) {
+        let s = self.scenario;
+        let mut names = Names {
+            token_word: system.token_word(),
+            group: system.group(),
+            traffic: system.traffic(),
+            rules: system.rules(),
+            ..Names::default()
+        };
+        for (id, client) in &s.clients {
+            let label = client.label.clone().unwrap_or_else(|| label_of(id));
+            names.nodes.push(Node { id: id.clone(), label, kind: NodeKind::Client });
+            if let Some(text) = &client.start {
+                self.span(&["clients", id, "start"], text);
+            }
+        }
+        if s.clients.is_empty() {
+            self.wrong(&["clients"], 0, "expected at least one client");
+        }
+        if s.locks.is_empty() {
+            self.wrong(&["locks"], 0, "expected at least one lock");
+        }
+        let first = ProcId(names.nodes.len() as u16);
+        for (id, label, _) in system.servers(settings, s.locks.len(), first) {
+            names.nodes.push(Node { id, label, kind: NodeKind::Service });
+        }
+        if names.led() && names.of_kind(NodeKind::Service).nth(1).is_none() {
+            // A single server needs no group name.
+            names.group = None;
+        }
+        if s.gateway {
+            let (id, label) = ("gateway".to_string(), "Gateway".to_string());
+            names.nodes.push(Node { id, label, kind: NodeKind::Gateway });
+        }
+        if !s.cells.is_empty() || s.resources.is_empty() {
+            let (id, label) = ("resource".to_string(), "Resource".to_string());
+            names.nodes.push(Node { id, label, kind: NodeKind::Resource });
+        }
+        for (id, resource) in &s.resources {
+            let label = resource.label.clone().unwrap_or_else(|| label_of(id));
+            names.nodes.push(Node { id: id.clone(), label, kind: NodeKind::Resource });
+        }
+        self.check_ids(&names);
+        tell_apart(&mut names.nodes);
+        self.check_locks();
+        names.locks.clone_from(&s.locks);
+        let gateway = names.of_kind(NodeKind::Gateway).next();
+        let locks = s.locks.clone();
+        let exclusive = system.exclusive();
+        let stepless = system.stepless();
+        let vocabulary =
+            Vocabulary { locks, gateway, exclusive, stepless, ..Vocabulary::default() };
+        (names, vocabulary)
+    }
+
+    fn check_locks(&mut self) {
+        for (index, lock) in self.scenario.locks.iter().enumerate() {
+            let good = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+            let path = ["locks", &index.to_string()];
+            let named = lock.chars().all(good) && lock.starts_with(char::is_alphabetic);
+            if !named || RESERVED.contains(&lock.as_str()) {
+                let message = format!(
+                    "found `{lock}`, expected a name of letters, digits, `_` and `-` that is no \
+                     word of the grammar"
+                );
+                self.wrong(&path, 0, message);
+            }
+            if self.scenario.locks[..index].contains(lock) {
+                self.wrong(&path, 0, format!("two locks are called `{lock}`"));
+            }
+        }
+    }
+
+    fn check_ids(&mut self, names: &Names) {
+        if names.nodes.len() > MOST_NODES {
+            self.wrong(&["clients"], 0, format!("expected at most {MOST_NODES} nodes in all"));
+        }
+        for (index, node) in names.nodes.iter().enumerate() {
+            let section = if node.kind == NodeKind::Client { "clients" } else { "resources" };
+            let good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+            if !node.id.chars().all(good) || !node.id.starts_with(|c: char| c.is_ascii_lowercase())
+            {
+                let message = format!(
+                    "found `{}`, expected an id of lower-case letters, digits and `-`; what people read \
+                     is its `label`",
+                    node.id
+                );
+                self.wrong(&[section, &node.id], 0, message);
+            }
+            if names.nodes[..index].iter().any(|other| other.id == node.id) {
+                self.wrong(&[section, &node.id], 0, format!("two nodes are called `{}`", node.id));
+            }
+        }
+    }
+
+    pub(super) fn cells(
+        &mut self,
+        names: &mut Names,
+        vocabulary: &mut Vocabulary,
+    ) -> Vec<(CellId, i64)> {
+        let s = self.scenario;
+        let mut initial = Vec::new();
+        let mut add = |home: &str, cell: &str, value: i64, guard: LockId, names: &mut Names| {
+            let Some(home) = names.find(home) else { return };
+            initial.push((CellId(names.cells.len() as u16), value));
+            names.cells.push(cell.to_string());
+            names.guards.push(guard);
+            names.homes.push(home);
+        };
+        for (cell, value) in &s.cells {
+            add("resource", cell, *value, LockId(0), names);
+        }
+        let mut unknown = Vec::new();
+        for (id, resource) in &s.resources {
+            let guard = match &resource.lock {
+                None => Some(0),
+                Some(lock) => s.locks.iter().position(|l| l == lock),
+            };
+            let guard = guard.unwrap_or_else(|| {
+                unknown.push(id.clone());
+                0
+            });
+            for (cell, value) in &resource.cells {
+                add(id, cell, *value, LockId(guard as u16), names);
+            }
+        }
+        for id in unknown {
+            let known = list(s.locks.iter().map(String::as_str));
+            self.wrong(
+                &["resources", &id, "lock"],
+                0,
+                format!("no such lock; the locks are {known}"),
+            );
+        }
+        self.check_cells(names);
+        vocabulary.cells.clone_from(&names.cells);
+        vocabulary.guards.clone_from(&names.guards);
+        vocabulary.homes.clone_from(&names.homes);
+        initial
+    }
+
+    fn check_cells(&mut self, names: &Names) {
+        if names.cells.len() > MOST_CELLS {
+            self.wrong(&["cells"], 0, format!("expected at most {MOST_CELLS} cells in all"));
+        }
+        for (index, cell) in names.cells.iter().enumerate() {
+            let word = RESERVED.contains(&cell.as_str());
+            if word || names.cells[..index].contains(cell) {
+                let by = if word { "a word of programs or assertions" } else { "another cell" };
+                self.wrong(&["cells", cell], 0, format!("the name `{cell}` is taken by {by}"));
+            }
+            let good = |c: char| c.is_alphanumeric() || c == '_';
+            if !cell.chars().all(good) || !cell.starts_with(char::is_alphabetic) {
+                let message = format!("found `{cell}`, expected a name of letters, digits and `_`");
+                self.wrong(&["cells", cell], 0, message);
+            }
+        }
+    }
+}
+
+/// Appends the node id to duplicate labels, so that sentences can tell the nodes apart.
+fn tell_apart(nodes: &mut [Node]) {
+    let labels: Vec<String> = nodes.iter().map(|node| node.label.clone()).collect();
+    for (node, label) in nodes.iter_mut().zip(&labels) {
+        if labels.iter().filter(|other| *other == label).count() > 1 {
+            node.label = format!("{label} ({})", node.id);
+        }
+    }
+}
+
+/// `Client A` for `client-a`.
+fn label_of(id: &str) -> String {
+    let mut label = String::new();
+    for (index, word) in id.split('-').enumerate() {
+        let mut chars = word.chars();
+        let Some(first) = chars.next() else { continue };
+        if index > 0 {
+            label.push(' ');
+        }
+        if index == 0 || word.len() == 1 {
+            label.push(first.to_ascii_uppercase());
+        } else {
+            label.push(first);
+        }
+        label.push_str(chars.as_str());
+    }
+    label
+}

@@ -1,0 +1,102 @@
+//! Compiles the settings of a scenario and the edits that change them.
+
+use super::builder::{Builder, place_of};
+use crate::run::edit::Edit;
+use crate::run::names::{Names, NodeKind};
+use crate::run::scenario::Scenario;
+use crate::sim::{Micros, ProcId, list, sort_by_key};
+use crate::systems::{SettingKind, Settings, SettingsError, System};
+
+/// Settings that shape the whole run and cannot change in the middle of it.
+const FIXED: [&str; 17] = [
+    "client.clock",
+    "lease.clock",
+    "link.delay",
+    "link.jitter",
+    "resume.order",
+    "lock.first_token",
+    "redis.version",
+    "redis.files",
+    "redis.restart_delay",
+    "redis.replicas",
+    "redlock.masters",
+    "zookeeper.servers",
+    "zookeeper.tick",
+    "zookeeper.sync_limit",
+    "zookeeper.init_limit",
+    "zookeeper.version",
+    "zookeeper.created",
+];
+
+/// The default settings of a scenario.
+pub(super) fn defaults(system: &dyn System, scenario: &Scenario) -> Settings {
+    Settings::defaults(system.settings(), system.presets()).with_locks(&scenario.locks)
+}
+
+impl Builder<'_> {
+    /// Rejects edits that change the number of nodes.
+    pub(super) fn same_nodes(&mut self, system: &dyn System, settings: &Settings, names: &Names) {
+        let first = ProcId(self.scenario.clients.len() as u16);
+        let servers = system.servers(settings, self.scenario.locks.len(), first).len();
+        if servers != names.of_kind(NodeKind::Service).count() {
+            let message = "an edit changes how many nodes there are; write it into the scenario";
+            self.wrong(&["edits"], 0, message);
+        }
+    }
+
+    /// The error for a setting value that is valid in general, but not in this scenario.
+    pub(super) fn unfit(&self, settings: &Settings, key: &str, text: &str) -> Option<String> {
+        let spec = settings.specs().iter().find(|s| s.key == key)?;
+        let clients = &self.scenario.clients;
+        if spec.kind == SettingKind::Client && text != "none" && !clients.contains_key(text) {
+            let known = list(["none"].into_iter().chain(clients.keys().map(String::as_str)));
+            return Some(format!("found `{text}` for {key}, expected one of {known}"));
+        }
+        let needs = key == "gateway.bypass" || (key, text) == ("resource.check", "gateway");
+        (needs && text != "none" && !self.scenario.gateway)
+            .then(|| "the scenario has no gateway; write `gateway = true` in it".to_string())
+    }
+
+    /// Applies the settings that hold from the start; returns those that change later, in order.
+    pub(super) fn set_from_start(
+        &mut self,
+        edits: &[Edit],
+        texts: &[String],
+        settings: &mut Settings,
+    ) -> Vec<(Micros, usize, Settings)> {
+        let mut later = Vec::new();
+        for (index, edit) in edits.iter().enumerate() {
+            let Some((key, value, at)) = edit.setting() else { continue };
+            let path = ["edits".to_string(), index.to_string()];
+            let path = [path[0].as_str(), path[1].as_str()];
+            let text = texts.get(index).map_or("", String::as_str);
+            let mut scratch = settings.clone();
+            let set = if at.is_none() { settings.set(key, value) } else { scratch.set(key, value) };
+            if let Err(error) = set {
+                let culprit = if matches!(error, SettingsError::Key(_)) { key } else { value };
+                self.wrong(&path, place_of(text, culprit), error.to_string());
+            } else if let Some(message) = self.unfit(settings, key, value) {
+                self.wrong(&path, place_of(text, value), message);
+            }
+            if let Some(at) = at {
+                let whole = |k: &&str| {
+                    key.strip_prefix(k).is_some_and(|r| r.is_empty() || r.starts_with('.'))
+                };
+                if FIXED.iter().any(whole) {
+                    let message = format!("`{key}` holds for a whole run; write it without `at`");
+                    self.wrong(&path, place_of(text, key), message);
+                }
+                later.push((at, index, key, value));
+            }
+        }
+        sort_by_key(&mut later, |l| l.0);
+        let mut current = settings.clone();
+        let mut changes = Vec::new();
+        for (at, index, key, value) in later {
+            if current.set(key, value).is_ok() {
+                changes.push((at, index, current.clone()));
+            }
+        }
+        changes
+    }
+}
