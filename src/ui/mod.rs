@@ -4,6 +4,8 @@
 //! One reducer holds the state of an open lesson. The state and its logic are plain Rust and are
 //! tested natively. Components and browser access (animation, storage, the live region) compile
 //! only for wasm32.
+//!
+//! Each folder imports only from those before it: `strings`, `state`, `browser`, `view`.
 
 pub mod state;
 pub mod strings;
@@ -14,4 +16,4 @@ mod browser;
 mod view;
 
 #[cfg(target_arch = "wasm32")]
-pub use view::app::start;
+pub use view::start;

@@ -9,19 +9,19 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
-use yew::{NodeRef, UseReducerDispatcher};
+use yew::NodeRef;
 
-use super::scroll::{PlayheadMove, Viewport};
+use super::dispatch::{Dispatcher, Shared};
+use super::panel_feed::Feed;
+use super::scroll::{PlayheadMove, Viewport, time_at, y_at};
 use crate::diagram::{Picture, Shape};
 use crate::narrate;
 use crate::sim::Micros;
 use crate::ui::browser;
-use crate::ui::state::drag::Number;
-use crate::ui::state::shown_run::{Playhead, ShownRun, StepSize};
+use crate::ui::state::model::Number;
+use crate::ui::state::playhead::{Playhead, StepSize};
+use crate::ui::state::shown_run::ShownRun;
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::PageStore;
-use crate::ui::view::side_panels::Feed;
-use crate::ui::view::widgets::Shared;
 
 /// The playhead's normal speed, in pixels per second.
 const PACE: f64 = 72.0;
@@ -124,7 +124,7 @@ type Tick = Closure<dyn FnMut(f64)>;
 /// The animation loop. Each open lesson has one.
 pub struct Player {
     nodes: Nodes,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     inner: RefCell<Inner>,
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
@@ -134,11 +134,7 @@ pub struct Player {
 
 impl Player {
     /// Creates a paused player.
-    pub fn new(
-        nodes: Nodes,
-        to: UseReducerDispatcher<PageStore>,
-        state: Shared<State>,
-    ) -> Rc<Player> {
+    pub fn new(nodes: Nodes, to: Dispatcher, state: Shared<State>) -> Rc<Player> {
         let inner = Inner {
             show: None,
             flights: Vec::new(),
@@ -189,7 +185,7 @@ impl Player {
         inner.jumps = state.jumps;
         inner.event = state.head.event;
         inner.speed = f64::from(state.speed) / 4.0;
-        inner.scale = f64::from(crate::ui::view::diagram::scale(state)) / 100.0;
+        inner.scale = f64::from(super::scroll::scale(state)) / 100.0;
         if jumped {
             inner.at = state.head.at.0 as f64;
         }
@@ -485,26 +481,4 @@ fn flights(picture: &Picture) -> Vec<MovingMessage> {
 fn tenths(length: f64) -> String {
     let tenths = (length * 10.0) as i64;
     format!("{}.{}", tenths / 10, tenths % 10)
-}
-
-/// Converts a time to a y coordinate, with subpixel precision.
-pub fn y_at(picture: &Picture, at: f64) -> f64 {
-    let next = picture.knots.partition_point(|k| k.at.0 as f64 <= at);
-    let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));
-    match (next.checked_sub(1).and_then(knot), knot(next)) {
-        (Some(a), Some(b)) => a.1 + (b.1 - a.1) * (at - a.0) / (b.0 - a.0).max(1.0),
-        (Some(only), None) | (None, Some(only)) => only.1,
-        (None, None) => f64::from(picture.header_height),
-    }
-}
-
-/// Converts a y coordinate to a time, with subpixel precision.
-fn time_at(picture: &Picture, y: f64) -> f64 {
-    let next = picture.knots.partition_point(|k| f64::from(k.y) <= y);
-    let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));
-    match (next.checked_sub(1).and_then(knot), knot(next)) {
-        (Some(a), Some(b)) => a.0 + (b.0 - a.0) * (y - a.1) / (b.1 - a.1).max(1.0),
-        (Some(only), None) => only.0,
-        _ => 0.0,
-    }
 }

@@ -9,7 +9,7 @@
 //! - Attributes: literals, values in braces, `{name}` for `name={name}`, `key`, `ref`, and the
 //!   listeners in [`on`].
 //!
-//! Mount components with [`part`](super::part::part).
+//! Mount components with [`part`](super::component::part).
 
 use std::rc::Rc;
 

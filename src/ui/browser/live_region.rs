@@ -5,13 +5,12 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use web_sys::Element;
-use yew::{NodeRef, UseReducerDispatcher};
+use yew::NodeRef;
 
+use super::dispatch::{Dispatcher, Shared};
 use crate::ui::browser;
 use crate::ui::state::announcer::{Announcer, DueAnnouncement};
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::PageStore;
-use crate::ui::view::widgets::Shared;
 
 /// How long a notice is shown, in milliseconds.
 const NOTICE: u32 = 4000;
@@ -33,7 +32,7 @@ impl LiveRegion {
     }
 
     /// Queues the state's new announcement, if any. Called after every render.
-    pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) {
+    pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &Dispatcher) {
         let (number, wish) = &state.spoken;
         let before = self.heard.replace((*number, Some(state.clone()))).0;
         if before == *number {
@@ -56,7 +55,7 @@ impl LiveRegion {
         let words = said.and_then(|saying| match (saying, &self.heard.borrow().1) {
             (DueAnnouncement::Words(words), _) => Some(words),
             (DueAnnouncement::Summary, Some(s)) => Some(match s.look.eyes {
-                Some(_) => crate::ui::view::selection::eyes_stand(s),
+                Some(_) => s.perspective_summary(),
                 None => s.show.summary(s.head).to_string(),
             }),
             (DueAnnouncement::Summary, None) => None,

@@ -4,8 +4,9 @@ use std::cell::Cell;
 
 use web_sys::Element;
 
-use super::animation::y_at;
 use crate::diagram::Picture;
+use crate::ui::browser;
+use crate::ui::state::State;
 
 /// Cached measurements of the diagram's viewport, in screen pixels. Querying the browser would
 /// force a layout.
@@ -95,4 +96,39 @@ impl Viewport {
         };
         Some((wanted.max(0.0) * scale).round() as i32)
     }
+}
+
+/// Converts a time to a y coordinate, with subpixel precision.
+pub fn y_at(picture: &Picture, at: f64) -> f64 {
+    let next = picture.knots.partition_point(|k| k.at.0 as f64 <= at);
+    let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));
+    match (next.checked_sub(1).and_then(knot), knot(next)) {
+        (Some(a), Some(b)) => a.1 + (b.1 - a.1) * (at - a.0) / (b.0 - a.0).max(1.0),
+        (Some(only), None) | (None, Some(only)) => only.1,
+        (None, None) => f64::from(picture.header_height),
+    }
+}
+
+/// Converts a y coordinate to a time, with subpixel precision.
+pub(super) fn time_at(picture: &Picture, y: f64) -> f64 {
+    let next = picture.knots.partition_point(|k| f64::from(k.y) <= y);
+    let knot = |i: usize| picture.knots.get(i).map(|k| (k.at.0 as f64, f64::from(k.y)));
+    match (next.checked_sub(1).and_then(knot), knot(next)) {
+        (Some(a), Some(b)) => a.0 + (b.0 - a.0) * (y - a.1) / (b.1 - a.1).max(1.0),
+        (Some(only), None) => only.0,
+        _ => 0.0,
+    }
+}
+
+/// The diagram renders in bands of this height: the visible bands plus one on either side.
+const STRETCH: i32 = 200;
+
+/// The diagram's displayed size, in per cent of its layout size.
+pub fn scale(state: &State) -> i32 {
+    if state.present { browser::wall() } else { 100 }
+}
+
+/// The vertical range to draw for a viewport.
+pub fn in_sight(top: i32, height: i32) -> (i32, i32) {
+    ((top / STRETCH - 1) * STRETCH, ((top + height) / STRETCH + 2) * STRETCH)
 }

@@ -7,13 +7,14 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, Storage};
-use yew::{UseReducerDispatcher, hook, use_effect_with};
+use yew::{hook, use_effect_with};
 
+use super::dispatch::{Dispatcher, Shared};
 use super::{Listener, window};
-use crate::ui::state::saved_store::{KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage};
+use crate::ui::state::saved_store::{
+    KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
+};
 use crate::ui::state::{Action, State};
-use crate::ui::view::lesson_page::PageStore;
-use crate::ui::view::widgets::Shared;
 use crate::ui::{browser, strings};
 
 /// The delay before saving a change, in milliseconds.
@@ -21,15 +22,13 @@ const WAITS: u32 = 150;
 /// The session storage key for the tab's id.
 const TAB_KEY: &str = "lockscope.tab";
 
-type To = UseReducerDispatcher<PageStore>;
-
 thread_local! {
     /// The in-memory copy of the learner's work.
     static MEMORY: RefCell<SavedStore> = RefCell::default();
     /// This tab's id, and its id before the last reload.
     static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
     /// The pending write.
-    static NEXT: RefCell<Option<(Timeout, Shared<State>, To)>> = const { RefCell::new(None) };
+    static NEXT: RefCell<Option<(Timeout, Shared<State>, Dispatcher)>> = const { RefCell::new(None) };
 }
 
 /// Local storage. Blocked storage reads as empty and refuses writes.
@@ -97,7 +96,7 @@ pub fn recall(state: State) -> State {
 }
 
 /// Merges the state's work into storage, and passes other tabs' changes to the page.
-fn write(state: &State, to: &To) {
+fn write(state: &State, to: &Dispatcher) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
     let all = with_memory(|memory, local| memory.keep(local, &state.lesson.id, &kept));
     // Also dispatch when the storage status changes, so that the page shows the warning.
@@ -115,7 +114,7 @@ fn flush() {
 
 /// Saves changes, and merges changes from other tabs.
 #[hook]
-pub fn use_store(state: &Shared<State>, to: &To) {
+pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     let (now, sender) = (state.clone(), to.clone());
     let due = (!state.playing && state.hold.is_none()).then_some(state.keeps);
     use_effect_with(due, move |due| {
@@ -160,7 +159,7 @@ pub fn save_file(state: &State) -> bool {
 pub fn load_file(
     field: &HtmlInputElement,
     state: Shared<State>,
-    to: To,
+    to: Dispatcher,
     tell: impl Fn(String) + 'static,
 ) {
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
@@ -181,13 +180,13 @@ pub fn load_file(
         to.dispatch(Action::TakeOver(Rc::new(kept)));
         tell(came.map_or_else(
             |why| strings::not_imported(&why),
-            |came| strings::imported(&came, id, keeping().is_none()),
+            |came| import_summary(&came, id, keeping().is_none()),
         ));
     });
 }
 
 /// Deletes unreadable stored data, then saves again.
-pub fn discard(state: &State, to: &To) {
+pub fn discard(state: &State, to: &Dispatcher) {
     with_memory(|memory, local| memory.discard(local));
     write(state, to);
     // Trigger a render to remove the warning.

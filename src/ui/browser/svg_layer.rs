@@ -10,12 +10,12 @@ use std::rc::Rc;
 use web_sys::Document;
 use yew::{Html, Properties, component, use_effect_with, use_mut_ref, use_node_ref};
 
+use super::dispatch::Shared;
 use super::html::html;
+use super::svg_nodes::group;
 use crate::diagram::{Element, Mark, Picture};
 use crate::sim::Micros;
 use crate::ui::browser;
-use crate::ui::view::diagram::group;
-use crate::ui::view::widgets::Shared;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 

@@ -1,11 +1,12 @@
 //! Routing: parses and builds the URL fragment that identifies a page, run and position.
 
-use super::selection::{AS, View};
+use super::model::View;
+use super::open::nodes;
+use super::selection::AS;
 use super::{Destination, State, own_edits};
 use crate::lesson::Level;
+use crate::run::Link;
 use crate::run::link::decode;
-use crate::run::{Link, node_ids};
-use crate::systems::Registry;
 
 /// The destination of a URL.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -86,12 +87,6 @@ impl Route {
         };
         link.write(&nodes(lesson, state.variant), hash)
     }
-}
-
-/// A variant's node ids. Links refer to nodes by their index in this list.
-pub(crate) fn nodes(lesson: &crate::lesson::Lesson, variant: usize) -> Vec<String> {
-    let scenario = lesson.variants.get(variant).map(|v| lesson.scenario_of(v));
-    scenario.map_or_else(Vec::new, |s| node_ids(&s, &Registry::standard()))
 }
 
 #[cfg(test)]

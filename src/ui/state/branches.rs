@@ -1,22 +1,16 @@
 //! Branch management: keeps branches and saved work in sync with the page's state.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::history::Snapshot;
-use super::open::own_edits;
-use super::saved_work::{SavedAnswer, SavedWork, Solved, Undo};
-use super::shown_run::{Playhead, simulated};
-use super::tasks::CommittedAnswer;
+use super::answer::CommittedAnswer;
+use super::playhead::Playhead;
+use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
+use super::shown_run::{own_edits, simulated};
 use super::{Action, State};
 use crate::lesson::{Card, Class, Lesson};
 use crate::narrate::{self, Tone};
 use crate::run::{Branch, RunKey};
-use crate::sim::Table;
 use crate::ui::strings;
-
-/// A cache of verdicts by branch id, so that each run is judged once.
-pub type Verdicts = Rc<RefCell<Table<u64, Option<(Tone, String)>>>>;
 
 /// Classifies an action by its effect on saved work.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -3,22 +3,11 @@
 
 use std::rc::Rc;
 
-use super::history::Snapshot;
-use super::open::own_edits;
+use super::model::Cards;
+use super::shown_run::own_edits;
 use super::{Action, State};
 use crate::lesson::{Card, Class, misconception};
 use crate::ui::strings;
-
-/// The progress of card sorting.
-#[derive(Clone, Debug)]
-pub struct Cards {
-    /// The card on top.
-    pub top: usize,
-    /// The tray that the learner chose for each card.
-    pub said: Vec<Option<Class>>,
-    /// The story position to return to. Set while the learner sorts cards.
-    pub sorting: Option<Rc<Snapshot>>,
-}
 
 impl Cards {
     /// Starts with `count` unsorted cards.

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use super::State;
+use super::action::Against;
 use super::branches::name_of;
-use super::shown_run::Playhead;
+use super::model::{Comparison, Side};
+use super::playhead::Playhead;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate::{self, Count, Headline};
 use crate::run::{Divergence, Run, RunKey};
@@ -13,39 +15,6 @@ use crate::ui::strings;
 
 /// The space above the divergence, in pixels.
 const ABOVE: i32 = 120;
-
-/// The run to compare the current run with.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Against {
-    /// A branch, by its id.
-    Branch(u64),
-    /// The same run with one defence switched the other way.
-    Defence(usize),
-}
-
-/// One of the two runs.
-#[derive(Debug)]
-pub struct Side {
-    /// The display name.
-    pub name: String,
-    /// The inputs that determine the run.
-    pub course: RunKey,
-    /// The run, or the reason why it cannot be simulated.
-    pub run: Result<Run, String>,
-}
-
-/// A comparison of two runs.
-#[derive(Debug)]
-pub struct Comparison {
-    /// The comparison's title.
-    pub title: String,
-    /// The two runs. The current run comes first, or for a defence, the run with the defence on.
-    pub sides: [Side; 2],
-    /// The names of the two runs in sentences.
-    pub called: [&'static str; 2],
-    /// The divergence. `None` if the runs are equal or one cannot be simulated.
-    pub parting: Option<Divergence>,
-}
 
 impl Comparison {
     /// Compares the run on screen with another one.

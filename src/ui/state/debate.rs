@@ -5,28 +5,10 @@
 use std::rc::Rc;
 
 use super::State;
-use super::open::own_edits;
-use crate::lesson::{Design, Point, RunOutcome};
+use super::model::{DebatePosition, Trial};
+use super::shown_run::own_edits;
+use crate::lesson::{Point, RunOutcome};
 use crate::ui::strings;
-
-/// The learner's position in the debate.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct DebatePosition {
-    /// The indices of the last opened point and its run. They are on screen while the story is
-    /// suspended.
-    pub at: Option<(usize, usize)>,
-    /// All claims are shown side by side.
-    pub table: bool,
-}
-
-/// A label on a design, with the outcomes of the attacks so far.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Trial {
-    /// The labelled design.
-    pub design: Design,
-    /// The outcome of each attack, in order.
-    pub outcomes: Vec<RunOutcome>,
-}
 
 impl Trial {
     /// Whether the label is still on.

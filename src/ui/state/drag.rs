@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
-use super::shown_run::{Playhead, ShownRun, picture, picture_frozen, simulated};
-use super::{Action, Snapshot, State};
+use super::model::{Drag, Number};
+use super::playhead::Playhead;
+use super::shown_run::{ShownRun, picture, picture_frozen, simulated};
+use super::{Action, State};
 use crate::diagram::{Frozen, Point};
 use crate::narrate;
 use crate::run::{EditKind as Deed, EditNumber, StopTarget};
@@ -17,15 +19,6 @@ const LONGEST: Micros = Micros::from_secs(600);
 const GRAIN: u64 = 10_000;
 const FINE: u64 = 1_000;
 
-/// Identifies one time value of an edit.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Number {
-    /// The index of the edit.
-    pub edit: usize,
-    /// The time value within that edit.
-    pub span: EditNumber,
-}
-
 /// A drag handle on the start or end of a pause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DragHandle {
@@ -37,20 +30,6 @@ pub struct DragHandle {
     pub point: Point,
     /// The length of the pause.
     pub length: Micros,
-}
-
-/// A drag in progress.
-#[derive(Clone, Debug)]
-pub struct Drag {
-    /// The value that the drag changes.
-    pub number: Number,
-    /// The current time of the dragged edge.
-    pub edge: Micros,
-    map: Rc<Frozen>,
-    /// The time that the value is measured from.
-    from: Micros,
-    show: Rc<ShownRun>,
-    before: Snapshot,
 }
 
 impl Drag {

@@ -1,9 +1,9 @@
 //! Faults that the learner injects at the playhead, and their conversion to edits.
 
-use super::{Action, State};
+use super::State;
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{Edit, EditKind as Deed, MOST_EDITS, NodeKind, StopTarget, Ways, When, event};
+use crate::run::{Edit, EditKind as Deed, NodeKind, StopTarget, Ways, When, event};
 use crate::sim::{CrashKind, Halt, Micros, ProcId, Ratio, What};
 use crate::ui::strings;
 
@@ -55,18 +55,6 @@ pub enum Fault {
 }
 
 impl State {
-    /// Whether an action would exceed the limit on edits per run.
-    pub(crate) fn is_full(&self, action: &Action) -> bool {
-        let adds = match action {
-            Action::Break(_) | Action::Send(_) => true,
-            Action::Defend(index) => {
-                self.lesson.defences.get(*index).is_some_and(|d| !self.edits.contains(&d.edit.text))
-            }
-            _ => false,
-        };
-        adds && self.edits.len() >= MOST_EDITS
-    }
-
     /// Whether the lesson offers this kind of fault. A lesson that lists none offers all.
     pub fn offers(&self, fault: &str) -> bool {
         let faults = &self.lesson.faults;

@@ -3,25 +3,13 @@
 use std::rc::Rc;
 
 use super::State;
-use super::shown_run::{Playhead, ShownRun};
-use crate::lesson::Level;
-use crate::run::RunKey;
+use super::saved_work::Snapshot;
+use super::shown_run::ShownRun;
 use crate::sim::Micros;
 use crate::ui::strings;
 
 /// The maximum depth of the undo stack.
 pub const MOST_UNDO: usize = 50;
-
-/// An undo or redo entry: a run and the learner's position in it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Snapshot {
-    /// The task, or `None` for the story.
-    pub level: Option<Level>,
-    /// The inputs that determine the run.
-    pub course: RunKey,
-    /// The playhead.
-    pub head: Playhead,
-}
 
 impl State {
     /// Captures the current run and position for undo.

@@ -1,7 +1,8 @@
 //! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
-use super::selection::{SelectAction, View};
-use super::shown_run::StepSize;
+use super::action::SelectAction;
+use super::model::View;
+use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
 use crate::sim::ProcId;
 

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::shown_run::Playhead;
+use super::playhead::Playhead;
 use crate::narrate::{self, NodeReport};
 use crate::run::Run;
 use crate::sim::{EventId, ProcId, World};

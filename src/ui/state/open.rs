@@ -3,20 +3,17 @@
 use std::rc::Rc;
 
 use super::State;
-use super::address::nodes;
 use super::announcer::Announcement;
-use super::branches::Verdicts;
-use super::cards::Cards;
-use super::debate::DebatePosition;
-use super::presenter::HandCount;
+use super::model::{Cards, DebatePosition, HandCount, Selection, Verdicts, View};
+use super::playhead::StepSize;
 use super::saved_work::SavedWork;
-use super::selection::{Selection, View};
-use super::shown_run::{ShownRun, StepSize, simulated};
+use super::shown_run::{ShownRun, own_edits, simulated};
 use super::tasks::given;
 use crate::lesson::{Lesson, Level};
 use crate::run::link::{Integrity, RULES, VERSION, run_mark};
-use crate::run::{MOST_EDITS, Run, lengthen};
+use crate::run::{MOST_EDITS, Run, lengthen, node_ids};
 use crate::sim::ProcId;
+use crate::systems::Registry;
 use crate::ui::strings;
 
 /// The diagram's width until the page has measured it.
@@ -47,12 +44,6 @@ pub struct Destination {
     pub mark: Integrity,
     /// Unrecognised parts of the link.
     pub unread: Vec<String>,
-}
-
-/// The edits that a variant begins with.
-pub fn own_edits(lesson: &Lesson, variant: usize) -> Vec<String> {
-    let found = lesson.variants.get(variant);
-    found.map(|v| v.edits.iter().map(|e| e.text.clone()).collect()).unwrap_or_default()
 }
 
 impl State {
@@ -264,4 +255,10 @@ fn notes_on(place: &Destination, show: &ShownRun, notes: &mut Vec<String>) {
     if let Some(words) = first {
         notes.insert(0, words);
     }
+}
+
+/// A variant's node ids. Links refer to nodes by their index in this list.
+pub(crate) fn nodes(lesson: &crate::lesson::Lesson, variant: usize) -> Vec<String> {
+    let scenario = lesson.variants.get(variant).map(|v| lesson.scenario_of(v));
+    scenario.map_or_else(Vec::new, |s| node_ids(&s, &Registry::standard()))
 }

@@ -2,7 +2,7 @@
 
 use super::State;
 use super::announcer::Announcement;
-use super::shown_run::{Playhead, StepSize};
+use super::playhead::{Playhead, StepSize};
 use crate::run::event;
 use crate::ui::strings;
 

@@ -3,34 +3,14 @@
 //! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
 //! page.
 
-use super::shown_run::Playhead;
+use super::action::HandCountChange;
+use super::model::HandCount;
+use super::playhead::Playhead;
 use super::{Action, State, own_edits};
 use crate::ui::strings;
 
 /// The maximum number of votes for one answer.
 const MOST: u32 = 9_999;
-
-/// The vote counts for one question.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct HandCount {
-    /// Each answer's counts in the first and second round.
-    pub hands: Vec<[u32; 2]>,
-    /// The class has discussed and votes again.
-    pub again: bool,
-    /// The class voted or skipped the question, so playback can continue.
-    pub over: bool,
-}
-
-/// A change to a tally.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HandCountChange {
-    /// Sets the count for an answer.
-    Set(usize, u32),
-    /// Starts the second round, after the discussion.
-    Again,
-    /// Closes the vote.
-    Over,
-}
 
 impl HandCount {
     /// A tally for a question with that many answers.
@@ -76,7 +56,7 @@ impl State {
         self.present = on;
         if on {
             // The class sees the whole run, so reset the selection and the perspective.
-            self.look = super::selection::Selection::default();
+            self.look = super::model::Selection::default();
         }
         self.vote = None;
         self.playing = false;
@@ -305,7 +285,8 @@ impl State {
 
 #[cfg(test)]
 mod tests {
-    use super::{HandCount, HandCountChange};
+    use crate::ui::state::action::HandCountChange;
+    use crate::ui::state::model::HandCount;
 
     #[test]
     fn hands_are_counted_twice() {

@@ -7,10 +7,9 @@
 
 use std::rc::Rc;
 
-use super::history::Snapshot;
-use super::saved_work::{SavedAnswer, SavedWork, Solved, Undo};
-use super::shown_run::Playhead;
-use super::tasks::{CommittedAnswer, ResourceOutcome};
+use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::playhead::Playhead;
+use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
 use crate::json::Json;
 use crate::lesson::Level;
 use crate::run::{Branch, Branches, RunKey, tidy};

@@ -49,6 +49,27 @@ pub struct Imported {
     pub gone: usize,
 }
 
+/// Summarises an import by lesson. `here` is the open lesson. `lasts` says whether the browser
+/// stored the result.
+pub fn import_summary(came: &[Imported], here: &str, lasts: bool) -> String {
+    let branches = |n: usize| if n == 1 { "one branch".into() } else { format!("{n} branches") };
+    let there = |came: &Imported| match came.lesson == here {
+        true => format!("{} in this lesson, under “{}”", branches(came.new), strings::RUNS),
+        false => format!("{} in the lesson “{}”", branches(came.new), came.lesson),
+    };
+    if came.is_empty() {
+        return "Loaded. Nothing in it was new.".into();
+    }
+    let gone: usize = came.iter().map(|c| c.gone).sum();
+    let room = if gone == 0 { String::new() } else { format!(" {}", strings::oldest_go(gone)) };
+    let end = if lasts {
+        ""
+    } else {
+        " This browser does not keep them: they last until you close the page."
+    };
+    format!("Loaded: {}.{room}{end}", came.iter().map(there).collect::<Vec<_>>().join("; "))
+}
+
 /// The work in all lessons that this page knows of.
 #[derive(Default, Debug)]
 pub struct SavedStore {

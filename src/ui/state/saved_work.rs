@@ -2,10 +2,10 @@
 //!
 //! Two tabs may change the work independently. Their versions always merge.
 
-use super::history::Snapshot;
-use super::tasks::{CommittedAnswer, ResourceOutcome};
+use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::playhead::Playhead;
 use crate::lesson::Level;
-use crate::run::Branches;
+use crate::run::{Branches, RunKey};
 use crate::sim::sort_by_key;
 
 /// The maximum number of tabs per lesson whose undo history is saved.
@@ -140,4 +140,15 @@ impl SavedWork {
         let branches = Branches::default().with_file(&self.branches);
         SavedWork { branches, undo: Vec::new(), ..self.clone() }
     }
+}
+
+/// An undo or redo entry: a run and the learner's position in it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Snapshot {
+    /// The task, or `None` for the story.
+    pub level: Option<Level>,
+    /// The inputs that determine the run.
+    pub course: RunKey,
+    /// The playhead.
+    pub head: Playhead,
 }

@@ -3,74 +3,15 @@
 use std::rc::Rc;
 
 use super::State;
+use super::action::SelectAction;
 use super::announcer::Announcement;
-use super::shown_run::Playhead;
-use crate::narrate::{self, Why};
+use super::model::{Explanation, View};
+use super::playhead::Playhead;
+use crate::narrate;
 use crate::run::event;
 use crate::run::perspective::{Observation, Perspective};
 use crate::sim::{EventId, Micros, MsgId, ProcId, TaskState, What, sort};
 use crate::ui::strings;
-
-/// The kind of picture that shows the run.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum View {
-    /// The space-time diagram, with time running down.
-    #[default]
-    Diagram,
-    /// A map of the nodes at one moment.
-    Topology,
-}
-
-/// An open “why?” query.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Explanation {
-    /// The causes of an event.
-    Event(Rc<Why>),
-    /// A node's obstacles and the beliefs it relies on.
-    Node(ProcId),
-}
-
-/// The learner's selection, view and perspective.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Selection {
-    /// The event that is selected.
-    pub chosen: Option<u32>,
-    /// The query whose answer is on screen.
-    pub asked: Option<Explanation>,
-    /// The current view.
-    pub view: View,
-    /// One node's observations, while the page shows that node's perspective.
-    pub eyes: Option<Rc<Perspective>>,
-}
-
-/// An action that changes the selection, view or perspective.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum SelectAction {
-    /// Selects an event.
-    Event(u32),
-    /// Selects the latest event of a line of a program: node, task, line.
-    Line(ProcId, usize, usize),
-    /// Clears the selection and the query.
-    Clear,
-    /// Asks why this event happened, by default the selected one. Asking again closes the answer.
-    Why(Option<u32>),
-    /// Asks what a node waits for and relies on.
-    WhyNode(ProcId),
-    /// Switches the view.
-    View(View),
-    /// Switches to a node's perspective, or to the global view with `None`.
-    Eyes(Option<ProcId>),
-}
-
-impl View {
-    /// The view's name in a URL.
-    pub const fn word(self) -> &'static str {
-        match self {
-            View::Diagram => "diagram",
-            View::Topology => "topology",
-        }
-    }
-}
 
 /// The prefix that marks a view name in a URL as a node's perspective.
 pub const AS: &str = "as-";
@@ -104,7 +45,7 @@ impl State {
             }
             SelectAction::View(view) => {
                 self.look.view = view;
-                self.done(strings::view_is(view));
+                self.done(view.announcement());
             }
             SelectAction::Eyes(node) => self.see_as(node),
         }
@@ -314,5 +255,17 @@ impl State {
                 time.map_or_else(String::new, narrate::reading)
             }
         }
+    }
+
+    /// Summarises the node's knowledge. This replaces the verdict, which a node never learns.
+    pub fn perspective_summary(&self) -> String {
+        let Some(eyes) = &self.look.eyes else { return String::new() };
+        let last = self.head.event.map(EventId);
+        let knows = narrate::knows_itself(&self.show.run, eyes, last);
+        if knows.lines.is_empty() {
+            return strings::EYES_ASLEEP.into();
+        }
+        let lines = knows.lines.iter().map(|(what, value)| format!("{what}: {value}"));
+        format!("{}: {}.", knows.title, lines.collect::<Vec<_>>().join("; "))
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
+use super::playhead::{Playhead, StepSize};
 use crate::diagram::{self, Frozen, Layout, Picture};
 use crate::judge::Finding;
 use crate::lesson::{Assertion, Lesson, Predict, anchor};
@@ -15,26 +16,6 @@ use crate::run::{self, Run};
 use crate::sim::{EventId, Micros, ProcId, World, sort, sort_by_key};
 use crate::systems::{Locks, Registry};
 use crate::ui::strings;
-
-/// The step size.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum StepSize {
-    /// To the next beat of the story.
-    Beat,
-    /// To the next event.
-    Event,
-    /// To the next decision.
-    Decision,
-}
-
-/// The playhead: the learner's position in a run. Everything up to `event` has happened.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Playhead {
-    /// The last event that has happened; none at the very start.
-    pub event: Option<u32>,
-    /// The time: at or after that event, and before the next one.
-    pub at: Micros,
-}
 
 /// A run with its derived display data.
 #[derive(Clone, Debug)]
@@ -379,4 +360,10 @@ impl ShownRun {
         }
         there
     }
+}
+
+/// The edits that a variant begins with.
+pub fn own_edits(lesson: &Lesson, variant: usize) -> Vec<String> {
+    let found = lesson.variants.get(variant);
+    found.map(|v| v.edits.iter().map(|e| e.text.clone()).collect()).unwrap_or_default()
 }

@@ -1,6 +1,7 @@
 //! State of the learner's exercises: tasks, predictions and observations at the resource.
 
 use super::announcer::Announcement;
+use super::answer::ResourceOutcome;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
@@ -15,34 +16,6 @@ const APART: Micros = Micros::from_secs(1);
 /// The earliest time for a manually sent token.
 const EARLIEST: Micros = Micros::from_millis(10);
 
-/// A learner's committed answer to a prediction.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct CommittedAnswer {
-    /// The index of the answer.
-    pub answer: usize,
-    /// The learner's confidence, in per cent.
-    pub sure: u32,
-    /// The learner's own reason. May be empty.
-    pub why: String,
-}
-
-/// The outcome of a late write at the resource.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ResourceOutcome {
-    /// The resource accepted the write.
-    Accepted,
-    /// The resource rejected the write.
-    Rejected,
-    /// No late write arrived.
-    Nothing,
-}
-
-impl ResourceOutcome {
-    /// All outcomes, in display order.
-    pub const ALL: [ResourceOutcome; 3] =
-        [ResourceOutcome::Accepted, ResourceOutcome::Rejected, ResourceOutcome::Nothing];
-}
-
 /// The status of a task step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepStatus {
@@ -52,6 +25,17 @@ pub enum StepStatus {
     Done,
     /// The step is incomplete in the part of the run that the learner has seen.
     Open,
+}
+
+impl StepStatus {
+    /// The text that stands for the status icon.
+    pub fn label(self) -> &'static str {
+        match self {
+            StepStatus::Given => "Done for you:",
+            StepStatus::Done => "Done:",
+            StepStatus::Open => "To do:",
+        }
+    }
 }
 
 /// Parses an assertion and returns it if it holds for the run.
@@ -292,7 +276,7 @@ impl State {
             *place = Some(seen);
         }
         let (was, _) = self.decided_by(question);
-        self.done(strings::looked(seen, was));
+        self.done(seen.feedback(was));
     }
 
     /// The outcome of a prediction's late write, and the event that decides the prediction.

@@ -1,6 +1,7 @@
 //! Runs the threshold search for an edit's duration and prepares the result for display.
 
 use super::State;
+use super::model::ThresholdResult;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate;
 use crate::run::{self, Run};
@@ -12,24 +13,6 @@ use crate::systems::Registry;
 const ABOVE: i32 = 44;
 /// The time shown before the first swapped arrow and after the last.
 const MARGIN: Micros = Micros::from_millis(60);
-
-/// The result of a threshold search.
-#[derive(Debug)]
-pub struct ThresholdResult {
-    /// The index of the edit whose length was varied.
-    pub edit: usize,
-    /// The label of the varied duration: `Length of the pause of Client A`.
-    pub label: String,
-    /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
-    /// write.
-    pub edge: Option<Threshold>,
-    /// The reason why there is no threshold for harm.
-    pub no_harm: Option<NoThreshold>,
-    /// The threshold where a write starts to follow a newer grant, if that differs from `edge`.
-    pub stale: Option<Threshold>,
-    /// The number of runs that the search took.
-    pub runs: u32,
-}
 
 impl ThresholdResult {
     /// Finds the threshold duration of the edit with this index in the current run.
@@ -66,7 +49,7 @@ impl ThresholdResult {
         let same = |s: &Threshold| edge.as_ref().is_some_and(|e| e.harmful == s.harmful);
         let runs = edge.iter().chain(&stale).map(|e| e.runs).sum();
         let stale = stale.filter(|s| edge.is_some() && !same(s));
-        let number = super::drag::Number { edit, span: run::EditNumber::Length };
+        let number = super::model::Number { edit, span: run::EditNumber::Length };
         Some(ThresholdResult { edit, label: state.label(number), edge, no_harm, stale, runs })
     }
 

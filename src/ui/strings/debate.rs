@@ -1,4 +1,4 @@
-//! User interface strings for the debate and the label exercise.
+//! Texts for the debate and the label exercise.
 
 // The debate.
 

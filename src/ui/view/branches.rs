@@ -3,13 +3,13 @@
 use web_sys::{HtmlInputElement, MouseEvent, SubmitEvent};
 use yew::{Callback, Html, component, use_node_ref, use_state_eq};
 
-use super::story::Props;
 use super::widgets::tone;
 use crate::run::Branch;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, storage};
-use crate::ui::state::comparison::Against;
+use crate::ui::state::action::Against;
 use crate::ui::state::{Action, branches};
 use crate::ui::strings;
 
@@ -20,7 +20,7 @@ const OLDER: usize = 30;
 
 /// Renders the branch list and the controls for saved work.
 #[component]
-pub fn Branches(props: &Props) -> Html {
+pub fn Branches(props: &StateProps) -> Html {
     let state = &props.state;
     let told = use_state_eq(String::new);
     // The paging offset: the number of newer branches to skip.
@@ -73,7 +73,7 @@ pub fn Branches(props: &Props) -> Html {
 }
 
 /// Renders a branch's name and verdict. The expanded row also shows its edits and actions.
-fn row(props: &Props, branch: &Branch) -> Html {
+fn row(props: &StateProps, branch: &Branch) -> Html {
     let (state, id) = (&props.state, branch.id);
     let name = state.name_of(branch);
     let here = id == state.branch;
@@ -119,7 +119,7 @@ fn row(props: &Props, branch: &Branch) -> Html {
 
 #[derive(yew::Properties, PartialEq)]
 struct RenameProps {
-    props: Props,
+    props: StateProps,
     id: u64,
     name: String,
 }
@@ -151,7 +151,7 @@ fn Rename(props: &RenameProps) -> Html {
 /// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
 /// warning.
 #[component]
-pub fn Unkept(props: &Props) -> Html {
+pub fn Unkept(props: &StateProps) -> Html {
     let read = use_state_eq(|| false);
     let Some((words, discards)) = storage::keeping().filter(|_| !*read) else { return html! {} };
     let (state, to) = (props.state.clone(), props.to.clone());
@@ -175,7 +175,7 @@ pub fn Unkept(props: &Props) -> Html {
 }
 
 /// The button that exports all branches.
-fn save(props: &Props) -> Html {
+fn save(props: &StateProps) -> Html {
     let (state, to) = (props.state.clone(), props.to.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let saved = storage::save_file(&state);
@@ -185,7 +185,7 @@ fn save(props: &Props) -> Html {
 }
 
 /// The controls that export and import all branches.
-fn files(props: &Props, told: &yew::UseStateHandle<String>) -> Html {
+fn files(props: &StateProps, told: &yew::UseStateHandle<String>) -> Html {
     let (state, to, setter) = (props.state.clone(), props.to.clone(), told.setter());
     let onchange = Callback::from(move |event: yew::Event| {
         let setter = setter.clone();

@@ -3,8 +3,8 @@
 use web_sys::MouseEvent;
 use yew::{Callback, Html};
 
-use super::story::Props;
 use crate::lesson::Class;
+use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
 use crate::ui::{browser, strings};
@@ -13,7 +13,7 @@ use crate::ui::{browser, strings};
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 
 /// A button that dispatches a card action and focuses the card's title.
-fn button(props: &Props, class: &'static str, words: &str, action: Action) -> Html {
+fn button(props: &StateProps, class: &'static str, words: &str, action: Action) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         to.dispatch(action.clone());
@@ -23,7 +23,7 @@ fn button(props: &Props, class: &'static str, words: &str, action: Action) -> Ht
 }
 
 /// Renders the top card with the learner's choice, and the trays below it.
-pub fn cards(props: &Props) -> Html {
+pub fn cards(props: &StateProps) -> Html {
     let state = &props.state;
     let all = state.lesson.cards.len();
     let Some((card, said)) = state.card().filter(|_| state.level.is_none()) else {
@@ -69,7 +69,7 @@ pub fn cards(props: &Props) -> Html {
 }
 
 /// Lists a tray's cards. Each card links to its run.
-fn tray(props: &Props, tray: Class) -> Html {
+fn tray(props: &StateProps, tray: Class) -> Html {
     let state = &props.state;
     let cards = state.tray(tray).into_iter().map(|card| {
         html! {
@@ -84,7 +84,7 @@ fn tray(props: &Props, tray: Class) -> Html {
 }
 
 /// Once all cards are sorted, shows the score and the misconceptions behind wrong choices.
-fn result(props: &Props) -> Html {
+fn result(props: &StateProps) -> Html {
     let state = &props.state;
     let all = state.lesson.cards.len();
     if !state.cards.done() {
@@ -103,7 +103,7 @@ fn result(props: &Props) -> Html {
 }
 
 /// The button that returns from card sorting to the story.
-pub fn back(props: &Props) -> Html {
+pub fn back(props: &StateProps) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         to.dispatch(Action::Story);

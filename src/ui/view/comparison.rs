@@ -1,14 +1,15 @@
 //! The dialog that compares two runs: their divergence, diagrams, verdicts and differing metrics.
 
 use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo};
+use yew::{Callback, Html, Properties, component, use_memo};
 
 use super::dialogs::dialog;
-use super::lesson_page::PageStore;
-use super::widgets::{Shared, node, tone};
+use super::widgets::tone;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
-use crate::ui::state::comparison::Comparison;
+use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::model::Comparison;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -17,12 +18,12 @@ const WIDTH: i32 = 460;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     versus: Shared<Comparison>,
 }
 
 /// Renders the dialog while a comparison is open.
-pub fn beside(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Option<Html> {
+pub fn beside(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
     let versus = Shared(state.versus.clone()?);
     Some(part::<Beside>("beside", Props { to: to.clone(), versus }))
 }

@@ -1,21 +1,21 @@
 //! The debate view: the list of points, the open point with its runs, and the table of claims.
 
 use web_sys::MouseEvent;
-use yew::{Callback, Html, UseReducerDispatcher};
+use yew::{Callback, Html};
 
 use super::dialogs::dialog;
-use super::lesson_page::PageStore;
-use super::story::{Props, mark, source};
-use super::widgets::{Shared, node};
+use super::prose::{mark, source};
 use crate::documents::{self, RunLinks};
 use crate::lesson::{Point, RunOutcome};
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
 /// A button that opens a point and focuses its title.
 fn to_point(
-    props: &Props,
+    props: &StateProps,
     class: &'static str,
     words: String,
     label: Option<String>,
@@ -32,7 +32,7 @@ fn to_point(
 }
 
 /// The debate card in the story column: the open point and the list of all points.
-pub fn debate(props: &Props) -> Html {
+pub fn debate(props: &StateProps) -> Html {
     let state = &props.state;
     if state.lesson.debate.is_empty() || state.level.is_some() {
         return html! {};
@@ -66,7 +66,7 @@ pub fn debate(props: &Props) -> Html {
 }
 
 /// Lists the points in one column per debater. With `brief`, shows only their ids.
-fn sides(props: &Props, brief: bool) -> Html {
+fn sides(props: &StateProps, brief: bool) -> Html {
     let lesson = &props.state.lesson;
     let opens = lesson.opens();
     let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
@@ -86,7 +86,7 @@ fn sides(props: &Props, brief: bool) -> Html {
 }
 
 /// Renders the open point: its claim, runs, concession and related points.
-fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
+fn hearing(props: &StateProps, index: usize, point: &Point, shown: usize) -> Html {
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
@@ -124,7 +124,7 @@ fn hearing(props: &Props, index: usize, point: &Point, shown: usize) -> Html {
 }
 
 /// Links to the opponent's related points.
-fn linked(props: &Props, words: &'static str, points: &[(usize, &Point)]) -> Html {
+fn linked(props: &StateProps, words: &'static str, points: &[(usize, &Point)]) -> Html {
     if points.is_empty() {
         return html! {};
     }
@@ -147,7 +147,7 @@ pub fn on_the_wall(point: &Point, shown: usize, brief: bool) -> Html {
     }
 }
 
-fn turns(props: &Props, index: usize) -> Html {
+fn turns(props: &StateProps, index: usize) -> Html {
     let all = props.state.lesson.debate.len();
     html! {
         <p class="sorting">
@@ -159,7 +159,7 @@ fn turns(props: &Props, index: usize) -> Html {
 
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
 /// open.
-pub fn side_by_side(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Option<Html> {
+pub fn side_by_side(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
     if !state.hearing.table {
         return None;
     }

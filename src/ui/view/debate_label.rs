@@ -3,19 +3,18 @@
 
 use gloo_timers::callback::Timeout;
 use web_sys::MouseEvent;
-use yew::{Callback, Html, UseReducerDispatcher, hook, use_effect_with};
+use yew::{Callback, Html, hook, use_effect_with};
 
-use super::lesson_page::PageStore;
-use super::story::Props;
 use crate::documents;
 use crate::lesson::RunOutcome;
+use crate::ui::browser::dispatch::{Dispatcher, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
-pub fn use_trial(state: &State, to: &UseReducerDispatcher<PageStore>) {
+pub fn use_trial(state: &State, to: &Dispatcher) {
     let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
     let to = to.clone();
     use_effect_with(tried, move |tried| {
@@ -25,7 +24,7 @@ pub fn use_trial(state: &State, to: &UseReducerDispatcher<PageStore>) {
 }
 
 /// The label, the button that pins it, and what each attack did.
-pub fn label(props: &Props) -> Html {
+pub fn label(props: &StateProps) -> Html {
     let state = &props.state;
     let Some(pin) = state.lesson.pin.as_ref().filter(|_| state.level.is_none()) else {
         return html! {};
@@ -74,7 +73,7 @@ fn progress(state: &State, done: usize, all: usize) -> Html {
 }
 
 /// Renders an attack, its outcome for this design, and a button that opens its run.
-fn attack(props: &Props, index: usize, outcome: Option<RunOutcome>) -> Html {
+fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html {
     let title = props.state.attack_title(index);
     let word = outcome.as_ref().map_or(strings::NOT_TRIED, documents::withstood);
     let harm = outcome.is_some_and(|o| o.harmed());

@@ -6,38 +6,33 @@
 use std::rc::Rc;
 
 use web_sys::{HtmlElement, MouseEvent};
-use yew::virtual_dom::{Key, VNode};
 use yew::{
-    Callback, Html, Properties, TargetCast, UseReducerDispatcher, component, hook, use_effect_with,
-    use_force_update, use_mut_ref, use_state_eq,
+    Callback, Html, Properties, TargetCast, component, hook, use_effect_with, use_force_update,
+    use_mut_ref, use_state_eq,
 };
 
-use super::lesson_page::PageStore;
-use super::transport::PLAY;
-use super::widgets::{Shared, icon, node, nodes, tag};
+use super::widgets::{PLAY, icon};
 use super::{edits, selection};
-use crate::diagram::{Area, Element, Fate, Mark, Picture, Primitive, Shape, defs, header, paths};
+use crate::diagram::{Fate, Picture, Shape, defs, header};
 use crate::lesson::{Block, Inline};
 use crate::narrate;
 use crate::sim::{Micros, ProcId};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
-use crate::ui::browser::scroll::{PlayheadMove, Viewport};
+use crate::ui::browser::scroll::{PlayheadMove, Viewport, in_sight, scale};
 use crate::ui::browser::svg_layer::{self, Layer};
+use crate::ui::browser::svg_nodes::{node, nodes};
 use crate::ui::browser::{self, use_box, use_width};
-use crate::ui::state::drag::{Drag, Number};
-use crate::ui::state::selection::Explanation;
+use crate::ui::state::model::{Drag, Explanation, Number};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
-
-/// The diagram renders in bands of this height: the visible bands plus one on either side.
-const STRETCH: i32 = 200;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub state: Shared<State>,
-    pub to: UseReducerDispatcher<PageStore>,
+    pub to: Dispatcher,
     pub nodes: Nodes,
     pub on_break: Callback<ProcId>,
     /// The player that handles drags. Presenter mode has none.
@@ -121,7 +116,7 @@ pub fn Stage(props: &Props) -> Html {
 }
 
 /// The large central play button, shown before the first event.
-fn begin(to: &UseReducerDispatcher<PageStore>) -> Html {
+fn begin(to: &Dispatcher) -> Html {
     let to = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         // The button disappears, so focus the diagram, where the playback shortcuts work.
@@ -131,11 +126,6 @@ fn begin(to: &UseReducerDispatcher<PageStore>) -> Html {
     html! {
         <button type="button" class="begin" {onclick}>{ icon(PLAY) }{ strings::PLAY_FROM_START }</button>
     }
-}
-
-/// The diagram's displayed size, in per cent of its layout size.
-pub fn scale(state: &State) -> i32 {
-    if state.present { browser::wall() } else { 100 }
 }
 
 /// The names above the lanes.
@@ -214,11 +204,6 @@ fn use_sight(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew:
     (now, onscroll)
 }
 
-/// The vertical range to draw for a viewport.
-pub fn in_sight(top: i32, height: i32) -> (i32, i32) {
-    ((top / STRETCH - 1) * STRETCH, ((top + height) / STRETCH + 2) * STRETCH)
-}
-
 #[derive(Properties, PartialEq)]
 struct HeadersProps {
     picture: Shared<Picture>,
@@ -263,36 +248,6 @@ fn Headers(props: &HeadersProps) -> Html {
             <>{ for buttons }</>
         </>
     }
-}
-
-/// Converts a mark to an SVG group. A highlighted mark gets a thicker line or a frame.
-pub fn group(mark: &Mark, lit: bool) -> Element {
-    let group = Element::new("g").with("data-event", mark.event.0);
-    let group = group.holding(paths(&mark.shape, mark.role).iter().map(Primitive::element));
-    if !lit {
-        return group;
-    }
-    // The CSS class underlines text. A sign gets a frame.
-    let framed = !matches!(
-        mark.shape,
-        Shape::Words(_) | Shape::Tick { .. } | Shape::Cap { .. } | Shape::PromiseEnd { .. }
-    );
-    let frame = (framed && !mark.grows()).then(|| frame(mark.bounds));
-    group.with("class", "lit").holding(frame)
-}
-
-/// Converts a mark to a keyed virtual DOM node.
-pub fn drawn(mark: &Mark, index: usize, lit: bool) -> VNode {
-    let mut group = tag(&group(mark, lit));
-    group.key = Some(Key::from(index));
-    group.into()
-}
-
-/// The frame around a highlighted mark.
-fn frame(area: Area) -> Element {
-    let frame = Element::new("rect").with("class", "frame").with("rx", 3);
-    let frame = frame.with("x", area.left - 3).with("y", area.top - 3);
-    frame.with("width", area.right - area.left + 6).with("height", area.bottom - area.top + 6)
 }
 
 #[derive(Properties, PartialEq)]

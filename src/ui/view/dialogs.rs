@@ -6,13 +6,12 @@
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlDialogElement, HtmlInputElement, MouseEvent, SubmitEvent};
 use yew::{
-    Callback, Html, Properties, UseReducerDispatcher, component, props, use_effect_with,
-    use_node_ref, use_state_eq,
+    Callback, Html, Properties, component, props, use_effect_with, use_node_ref, use_state_eq,
 };
 
-use super::lesson_page::PageStore;
-use super::widgets::{Choice, ChoiceProps, Shared};
+use super::widgets::{Choice, ChoiceProps};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::state::address::Route;
 use crate::ui::state::settings::{NamedValues, PageSettings};
@@ -220,11 +219,7 @@ pub fn settings(now: PageSettings, change: &SettingChange, on_close: Callback<()
 }
 
 /// The dialog that jumps to a step by its number.
-pub fn go(
-    state: &Shared<State>,
-    to: &UseReducerDispatcher<PageStore>,
-    on_close: Callback<()>,
-) -> Html {
+pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Html {
     let (all, step) = (state.show.stops.len(), state.show.step(state.head));
     let (stops, to, done) = (state.clone(), to.clone(), on_close.clone());
     let onsubmit = Callback::from(move |event: SubmitEvent| {

@@ -5,21 +5,19 @@ use web_sys::{
     FocusEvent, HtmlElement, HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent, PointerEvent,
     SubmitEvent,
 };
-use yew::{Callback, Html, UseReducerDispatcher, UseStateHandle, component, props, use_node_ref};
+use yew::{Callback, Html, UseStateHandle, component, props, use_node_ref};
 
-use super::lesson_page::PageStore;
-use super::story::Props;
-use super::widgets::{Choice, ChoiceProps, Shared};
+use super::widgets::{Choice, ChoiceProps};
 use crate::diagram::{Area, Mark, Shape};
 use crate::run::EditNumber;
 use crate::ui::browser::animation::{DragTarget, Player};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
-use crate::ui::state::drag::{DragHandle, Number, in_seconds, read};
+use crate::ui::state::drag::{DragHandle, in_seconds, read};
+use crate::ui::state::model::Number;
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
-
-type To = UseReducerDispatcher<PageStore>;
 
 /// The id of the field that opens beside a drag handle.
 const GRIP_FIELD: &str = "grip-field";
@@ -32,11 +30,11 @@ const LONG_STEP: i64 = 1_000_000;
 const SHORT_STEP: i64 = 1_000;
 
 /// Lists the current run's edits, with controls to change or remove each.
-pub fn edits(props: &Props) -> Html {
+pub fn edits(props: &StateProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let items = (0..state.edits.len()).map(|i| item(state, to, i));
     let act = |word: &'static str, action: Action, able: bool| {
-        let onclick = on(to, action);
+        let onclick = on_click(to, action);
         let off = (!able).then_some("true");
         html! { <button type="button" class="link" aria-disabled={off} {onclick}>{ word }</button> }
     };
@@ -56,14 +54,9 @@ pub fn edits(props: &Props) -> Html {
     }
 }
 
-fn on(to: &To, action: Action) -> Callback<MouseEvent> {
-    let to = to.clone();
-    Callback::from(move |_| to.dispatch(action.clone()))
-}
-
 /// Renders an edit's text and time fields. An edit with a duration also offers the threshold
 /// search.
-fn item(state: &State, to: &To, index: usize) -> Html {
+fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let Some(edit) = state.edits.get(index) else { return html! {} };
     let own = own_edits(&state.lesson, state.variant);
     let sender = to.clone();
@@ -91,7 +84,7 @@ fn item(state: &State, to: &To, index: usize) -> Html {
             if !numbers.is_empty() {
                 <div class="numbers">
                     if sought {
-                        <button type="button" class="plain seek" aria-haspopup="dialog" onclick={on(to, Action::Find(Some(index)))}>
+                        <button type="button" class="plain seek" aria-haspopup="dialog" onclick={on_click(to, Action::Find(Some(index)))}>
                             { strings::FIND }
                         </button>
                     }
@@ -115,7 +108,7 @@ pub fn first_length(state: &State) -> Option<String> {
 }
 
 /// A time field in seconds, between a decrement and an increment button.
-fn field(state: &State, to: &To, number: Number, word: &'static str, id: String) -> Html {
+fn field(state: &State, to: &Dispatcher, number: Number, word: &'static str, id: String) -> Html {
     let label = state.label(number);
     let value = state.show.number(number).unwrap_or_default();
     let typed = state.typed.as_ref().filter(|t| t.0 == number);
@@ -150,7 +143,7 @@ fn field(state: &State, to: &To, number: Number, word: &'static str, id: String)
     };
     let button = |by: i64, name: String, path: &'static str| {
         html! {
-            <button type="button" class="step" aria-label={name} onclick={on(to, Action::Nudge(number, by))}>
+            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Nudge(number, by))}>
                 <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg>
             </button>
         }
@@ -186,7 +179,7 @@ fn step(event: &KeyboardEvent) -> i64 {
 /// The handles are HTML elements outside the SVG, because an image cannot contain controls.
 pub fn grips(
     state: &Shared<State>,
-    to: &To,
+    to: &Dispatcher,
     player: &Shared<Player>,
     open: &UseStateHandle<Option<Number>>,
 ) -> Html {
@@ -258,7 +251,7 @@ fn grip_id(number: Number) -> String {
     format!("grip-{}", number_id(number))
 }
 
-fn field_here(state: &State, to: &To, number: Number) -> Html {
+fn field_here(state: &State, to: &Dispatcher, number: Number) -> Html {
     field(state, to, number, strings::number_word(number.span), GRIP_FIELD.into())
 }
 
@@ -281,7 +274,7 @@ fn opens_field(
 /// The drag handle on one pause edge.
 fn handle(
     state: &Shared<State>,
-    to: &To,
+    to: &Dispatcher,
     player: &Shared<Player>,
     grip: &DragHandle,
     open: &UseStateHandle<Option<Number>>,
@@ -386,7 +379,7 @@ fn capture(event: &PointerEvent) -> bool {
 }
 
 /// The dropdown that selects one of the lesson's runs as a starting point.
-pub fn runs(props: &Props) -> Html {
+pub fn runs(props: &StateProps) -> Html {
     let state = &props.state;
     // In a task, the learner must build the run.
     if state.lesson.variants.len() < 2 || state.level.is_some() {
@@ -414,7 +407,7 @@ pub fn runs(props: &Props) -> Html {
 }
 
 #[component]
-fn Write(props: &Props) -> Html {
+fn Write(props: &StateProps) -> Html {
     let input = use_node_ref();
     let (to, field) = (props.to.clone(), input.clone());
     let count = props.state.past.len();

@@ -6,18 +6,14 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use web_sys::MouseEvent;
-use yew::{
-    Callback, Html, Properties, UseReducerDispatcher, component, hook, use_effect_with, use_memo,
-    use_state,
-};
+use yew::{Callback, Html, Properties, component, hook, use_effect_with, use_memo, use_state};
 
-use super::lesson_page::PageStore;
-use super::widgets::Shared;
 use crate::narrate;
 use crate::run::{self, Run};
 use crate::search::{CheckResult, ExhaustiveSearch, SearchGoal};
 use crate::systems::Registry;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
@@ -102,16 +98,12 @@ pub fn use_prover() -> Shared<Prover> {
 #[derive(Properties, PartialEq)]
 struct Props {
     state: Shared<State>,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     prover: Shared<Prover>,
 }
 
 /// The panel, in the story of a lesson that offers pauses.
-pub fn section(
-    state: &Shared<State>,
-    to: &UseReducerDispatcher<PageStore>,
-    prover: &Shared<Prover>,
-) -> Html {
+pub fn section(state: &Shared<State>, to: &Dispatcher, prover: &Shared<Prover>) -> Html {
     if state.level.is_some() || !state.offers("pause") {
         return html! {};
     }

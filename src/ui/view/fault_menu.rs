@@ -2,16 +2,16 @@
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, Properties, UseReducerDispatcher, component, props, use_state_eq};
+use yew::{Callback, Html, Properties, component, props, use_state_eq};
 
 use super::dialogs::{dialog, whole};
-use super::lesson_page::PageStore;
-use super::widgets::{Choice, ChoiceProps, Shared};
+use super::widgets::{Choice, ChoiceProps};
 use crate::lesson::FAULTS;
 use crate::narrate;
 use crate::run::NodeKind;
 use crate::sim::{Halt, Micros, ProcId, Ratio};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::state::faults::{Fault, OCCASIONS};
 use crate::ui::state::keyboard::Act;
@@ -24,7 +24,7 @@ const LONGEST: Micros = Micros::from_secs(600);
 #[derive(Properties, PartialEq)]
 pub struct BreakProps {
     pub state: Shared<State>,
-    pub to: UseReducerDispatcher<PageStore>,
+    pub to: Dispatcher,
     pub node: ProcId,
     /// The fault that Enter injects.
     pub act: Option<Act>,

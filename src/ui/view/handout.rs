@@ -2,11 +2,11 @@
 
 use yew::{Html, hook, use_effect_with, use_state_eq};
 
-use super::widgets::node;
 use crate::diagram::{Layout, layout};
 use crate::documents::{self, PrintedRun};
 use crate::sim::EventId;
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::node;
 use crate::ui::browser::{self, Listener, use_media};
 use crate::ui::state::{State, own_edits};
 use crate::ui::strings;

@@ -1,16 +1,13 @@
 //! The lesson page: owns the state, lays out the panels and handles the keyboard.
 
-use std::rc::Rc;
-
 use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, MouseEvent};
 use yew::{
-    Callback, Html, Properties, Reducible, UseReducerDispatcher, UseStateHandle, UseStateSetter,
-    component, hook, use_callback, use_effect, use_effect_with, use_memo, use_mut_ref,
-    use_node_ref, use_reducer, use_state, use_state_eq,
+    Callback, Html, Properties, UseStateHandle, UseStateSetter, component, hook, use_callback,
+    use_effect, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_reducer, use_state,
+    use_state_eq,
 };
 
-use super::app::{Header, HeaderProps};
 use super::branches::Unkept;
 use super::comparison::beside;
 use super::debate::side_by_side;
@@ -20,35 +17,25 @@ use super::dialogs::{Take, TakeProps, go};
 use super::exhaustive::{Prover, use_prover};
 use super::fault_menu::{Break, BreakProps};
 use super::handout::use_paper;
-use super::inspector::{self, Log, Program};
+use super::header::{Header, HeaderProps};
+use super::log::Log;
+use super::program::Program;
 use super::side_panels::{self, Side};
-use super::story::{self, words};
-use super::widgets::Shared;
-use super::{presenter, selection, threshold, transport};
+use super::story::words;
+use super::{inspector, presenter, selection, threshold, transport};
 use crate::sim::ProcId;
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, PageStore, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
 use crate::ui::state::address::Route;
 use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, deed};
-use crate::ui::state::selection::View;
+use crate::ui::state::model::View;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
-
-/// The state, wrapped for Yew's reducer.
-#[derive(Clone)]
-pub struct PageStore(pub Rc<State>);
-
-impl Reducible for PageStore {
-    type Action = Action;
-
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Rc::new(PageStore(Rc::new(self.0.after(action))))
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -119,7 +106,7 @@ pub fn LessonPage(props: &Props) -> Html {
                 { part::<Head>("head", HeadProps { to: to.clone(), open: open.setter() }) }
                 { notes(&state, &to) }
                 if keeping().is_some() {
-                    { part::<Unkept>("unkept", story::Props { state: state.clone(), to: to.clone() }) }
+                    { part::<Unkept>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
                 }
                 { body(&controls, &break_node, &tab, Shared((*player).clone()), &prover) }
             }
@@ -132,7 +119,7 @@ pub fn LessonPage(props: &Props) -> Html {
 
 /// Connects the announcer to the live region, and returns the region's node reference.
 #[hook]
-fn use_speaker(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> yew::NodeRef {
+fn use_speaker(state: &Shared<State>, to: &Dispatcher) -> yew::NodeRef {
     let said = use_node_ref();
     let speaker = {
         let said = said.clone();
@@ -179,7 +166,7 @@ fn use_answer(asks: bool, tab: &UseStateHandle<usize>) {
 
 #[derive(Properties, PartialEq)]
 struct HeadProps {
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     open: UseStateSetter<Option<OpenDialog>>,
 }
 
@@ -204,7 +191,7 @@ fn Head(props: &HeadProps) -> Html {
 }
 
 /// Lists the problems with the opened link until the learner dismisses them.
-fn notes(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn notes(state: &State, to: &Dispatcher) -> Html {
     if state.notes.is_empty() {
         return html! {};
     }
@@ -224,7 +211,7 @@ fn notes(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
 
 /// Syncs storage, URL, title, focus and scroll position with the state.
 #[hook]
-fn use_surroundings(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) {
+fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
     use_store(state, to);
     {
         // The URL tracks the state, so that a reload or a copied link restores it.
@@ -279,7 +266,7 @@ fn use_surroundings(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>)
 #[hook]
 fn use_keys(
     state: &Shared<State>,
-    to: &UseReducerDispatcher<PageStore>,
+    to: &Dispatcher,
     open: &UseStateHandle<Option<OpenDialog>>,
     tab: &UseStateHandle<usize>,
 ) {
@@ -300,7 +287,7 @@ fn use_keys(
 fn dialog(
     open: Option<OpenDialog>,
     state: &Shared<State>,
-    to: &UseReducerDispatcher<PageStore>,
+    to: &Dispatcher,
     on_close: Callback<()>,
 ) -> Html {
     let (state, to) = (state.clone(), to.clone());
@@ -337,7 +324,7 @@ fn body(
         part::<Stage>("stage", props)
     };
     if controls.narrow {
-        let beside = inspector::Props { state: state.clone(), to: to.clone() };
+        let beside = StateProps { state: state.clone(), to: to.clone() };
         return html! {
             <main class="work narrow" id="lesson" tabindex="-1">
                 { lead(state) }
@@ -354,7 +341,7 @@ fn body(
                 if foggy {
                     { selection::eyes_card(state, to) }
                 } else {
-                    { words(&story::Props { state: state.clone(), to: to.clone() }, prover) }
+                    { words(&StateProps { state: state.clone(), to: to.clone() }, prover) }
                 }
             </div>
             { stage }
@@ -367,7 +354,7 @@ fn body(
 const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
 
 /// Renders the side panels as tabs on a narrow page.
-fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Shared<Prover>) -> Html {
+fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, prover: &Shared<Prover>) -> Html {
     let now = **chosen;
     let setter = chosen.setter();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -391,10 +378,10 @@ fn tabs(props: &inspector::Props, chosen: &UseStateHandle<usize>, prover: &Share
     let (state, to) = (props.state.clone(), props.to.clone());
     let panel = match now {
         0 if state.look.eyes.is_some() => selection::eyes_card(&state, &to),
-        0 => words(&story::Props { state, to }, prover),
+        0 => words(&StateProps { state, to }, prover),
         1 => inspector::knowledge(props),
-        2 => part::<Program>("program", inspector::Props { state, to }),
-        _ => part::<Log>("log", inspector::Props { state, to }),
+        2 => part::<Program>("program", StateProps { state, to }),
+        _ => part::<Log>("log", StateProps { state, to }),
     };
     let title = &props.state.lesson.title;
     html! {
@@ -421,7 +408,7 @@ const fn place_of(part: Panel) -> (&'static str, usize) {
 
 /// The state handles that keyboard commands use.
 struct KeyTargets {
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     open: UseStateSetter<Option<OpenDialog>>,
     tab: UseStateSetter<usize>,
 }

@@ -2,16 +2,14 @@
 //! result.
 
 use web_sys::{MouseEvent, SubmitEvent};
-use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_state_eq};
+use yew::{Callback, Html, Properties, component, use_state_eq};
 
-use super::lesson_page::PageStore;
-use super::story::Props;
-use super::widgets::Shared;
 use crate::lesson::Predict;
 use crate::narrate;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::state::tasks::{CommittedAnswer, ResourceOutcome};
+use crate::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -20,7 +18,7 @@ const SURENESS: [u32; 3] = [50, 70, 90];
 const LONGEST: &str = "200";
 
 /// Renders the prediction that is open at the playhead.
-pub fn prediction(props: &Props) -> Html {
+pub fn prediction(props: &StateProps) -> Html {
     let state = &props.state;
     let Some(index) = state.question().filter(|_| state.level.is_none()) else { return html! {} };
     let Some(question) = state.lesson.predictions.get(index) else { return html! {} };
@@ -63,7 +61,7 @@ fn answer(question: &Predict, index: usize) -> &str {
 }
 
 /// Asks the learner what happened at the resource, before any explanation.
-fn look(props: &Props, question: usize) -> Html {
+fn look(props: &StateProps, question: usize) -> Html {
     let buttons = ResourceOutcome::ALL.iter().map(|seen| {
         let (to, seen) = (props.to.clone(), *seen);
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -71,7 +69,7 @@ fn look(props: &Props, question: usize) -> Html {
             // The buttons go away; the focus stays in the card.
             browser::focus_soon("predict-title");
         });
-        html! { <button type="button" class="plain" {onclick}>{ strings::what_was_seen(seen) }</button> }
+        html! { <button type="button" class="plain" {onclick}>{ seen.label() }</button> }
     });
     let skip = {
         let to = props.to.clone();
@@ -89,7 +87,7 @@ fn look(props: &Props, question: usize) -> Html {
     }
 }
 
-fn outcome(props: &Props, index: usize, question: &Predict) -> Html {
+fn outcome(props: &StateProps, index: usize, question: &Predict) -> Html {
     let state: &State = &props.state;
     let words = match state.show.answer(question) {
         Some(index) => strings::run_says(answer(question, index)),
@@ -101,7 +99,7 @@ fn outcome(props: &Props, index: usize, question: &Predict) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(decides)));
     html! {
         <>
-            if let Some(seen) = looked { <p>{ strings::looked(seen, was) }</p> }
+            if let Some(seen) = looked { <p>{ seen.feedback(was) }</p> }
             <p>{ words }</p>
             if let Some(event) = decides {
                 <p>
@@ -117,7 +115,7 @@ fn outcome(props: &Props, index: usize, question: &Predict) -> Html {
 #[derive(Properties, PartialEq)]
 struct AskProps {
     state: Shared<State>,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     index: usize,
 }
 

@@ -2,21 +2,19 @@
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent};
-use yew::{Callback, Html, UseReducerDispatcher};
+use yew::{Callback, Html};
 
 use super::diagram::{self, Stage};
-use super::lesson_page::PageStore;
-use super::widgets::{Shared, icon};
-use super::{cards, debate, story, transport};
+use super::widgets::{BACK, FORWARD, icon};
+use super::{cards, debate, prose, transport};
 use crate::lesson::Predict;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::state::presenter::HandCountChange;
+use crate::ui::state::action::HandCountChange;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
-const BACK: &str = "M14 4 6 10l8 6z";
-const ON: &str = "M6 4l8 6-8 6z";
 const LEAVE: &str = "M5 5l10 10M15 5 5 15";
 const FEWER: &str = "M4 10h12";
 const MORE: &str = "M4 10h12M10 4v12";
@@ -28,7 +26,7 @@ pub fn view(controls: &transport::Props) -> Html {
     let body = match asked {
         Some((index, question)) => vote(state, to, index, question),
         None if state.cards.sorting.is_some() && state.heard().is_none() => {
-            let props = story::Props { state: state.clone(), to: to.clone() };
+            let props = StateProps { state: state.clone(), to: to.clone() };
             html! { <div class="vote">{ cards::cards(&props) }</div> }
         }
         None => lesson(controls),
@@ -49,7 +47,7 @@ pub fn view(controls: &transport::Props) -> Html {
                 <div class="corner">
                     <p class="count">{ strings::step_of(state.show.step(state.head), state.show.stops.len()) }</p>
                     { act(strings::PREVIOUS, BACK, Action::Turn(false)) }
-                    { act(strings::NEXT, ON, Action::Turn(true)) }
+                    { act(strings::NEXT, FORWARD, Action::Turn(true)) }
                     { act(strings::LEAVE, LEAVE, Action::Leave) }
                 </div>
             </main>
@@ -76,8 +74,8 @@ fn lesson(controls: &transport::Props) -> Html {
     let full = match (heard, beat, state.head.event) {
         (Some((_, point, run)), ..) => debate::on_the_wall(point, run, false),
         (None, Some(beat), _) => match followed {
-            Some(variant) => story::shown_there(variant, beat, state, to),
-            None => story::blocks(&beat.blocks, state, to),
+            Some(variant) => prose::shown_there(variant, beat, state, to),
+            None => prose::blocks(&beat.blocks, state, to),
         },
         (None, None, None) => html! { <p>{ &state.lesson.hook }</p> },
         (None, None, Some(_)) => html! {},
@@ -135,12 +133,7 @@ fn outcome(state: &State) -> Html {
 }
 
 /// Shows the question in large type, with count fields for two voting rounds.
-fn vote(
-    state: &Shared<State>,
-    to: &UseReducerDispatcher<PageStore>,
-    index: usize,
-    question: &Predict,
-) -> Html {
+fn vote(state: &Shared<State>, to: &Dispatcher, index: usize, question: &Predict) -> Html {
     let Some(tally) = state.tallies.get(index) else { return html! {} };
     let rounds = if tally.again { 0..2 } else { 0..1 };
     let rows = question.answers.iter().enumerate().map(|(i, answer)| {
@@ -170,13 +163,7 @@ fn vote(
     }
 }
 
-fn field(
-    to: &UseReducerDispatcher<PageStore>,
-    answer: usize,
-    hands: u32,
-    open: bool,
-    label: String,
-) -> Html {
+fn field(to: &Dispatcher, answer: usize, hands: u32, open: bool, label: String) -> Html {
     let sender = to.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());

@@ -4,33 +4,30 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, MouseEvent};
 use yew::{
-    Callback, Html, NodeRef, Properties, UseReducerDispatcher, component, use_effect_with,
-    use_node_ref, use_state_eq,
+    Callback, Html, NodeRef, Properties, component, use_effect_with, use_node_ref, use_state_eq,
 };
 
-use super::diagram::{drawn, in_sight};
 use super::evidence::badges;
-use super::inspector;
-use super::lesson_page::PageStore;
-use super::widgets::{Shared, icon, node, nodes};
+use super::widgets::icon;
 use crate::diagram::{self, Area, Mark, Picture, Point, defs, header, hit};
 use crate::narrate::{self, Missing};
 use crate::sim::{EventId, ProcId};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
-use crate::ui::browser::scroll::FIRST_HEIGHT;
+use crate::ui::browser::scroll::{FIRST_HEIGHT, in_sight};
+use crate::ui::browser::svg_nodes::{drawn, node, nodes};
 use crate::ui::browser::{self, use_width};
-use crate::ui::state::selection::{Explanation, SelectAction, View};
+use crate::ui::state::action::SelectAction;
+use crate::ui::state::model::{Explanation, View};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
-
-type To = UseReducerDispatcher<PageStore>;
 
 /// The hit tolerance around a mark, in pixels.
 const REACH: i32 = 14;
 
 /// A click handler that dispatches a selection action.
-pub fn sees(to: &To, see: SelectAction) -> Callback<MouseEvent> {
+pub fn sees(to: &Dispatcher, see: SelectAction) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {
         to.dispatch(Action::See(see.clone()));
@@ -50,7 +47,7 @@ pub fn place(event: &MouseEvent, scale: i32, top: i32) -> Option<Point> {
 
 /// Selects the visible mark under a click.
 fn selects<'m>(
-    to: &To,
+    to: &Dispatcher,
     marks: impl Iterator<Item = &'m Mark>,
     at: Point,
     name: impl Fn(EventId) -> Option<u32>,
@@ -61,7 +58,7 @@ fn selects<'m>(
 }
 
 /// The diagram's click handler. Only past events are selectable.
-pub fn on_diagram(state: &Shared<State>, to: &To, scale: i32) -> Callback<MouseEvent> {
+pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callback<MouseEvent> {
     let (state, to) = (state.clone(), to.clone());
     Callback::from(move |event: MouseEvent| {
         let picture = &state.show.picture;
@@ -77,7 +74,7 @@ const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1
 
 /// The corner button above the time axis. The button switches the view or leaves a node's
 /// perspective.
-pub fn corner(state: &State, to: &To) -> Html {
+pub fn corner(state: &State, to: &Dispatcher) -> Html {
     let plane = state.look.view == View::Topology;
     let (name, path, see) = match (state.look.eyes.is_some(), plane) {
         (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Eyes(None)),
@@ -91,7 +88,7 @@ pub fn corner(state: &State, to: &To) -> Html {
 }
 
 /// The selection bar below the diagram.
-pub fn chosen(state: &State, to: &To) -> Html {
+pub fn chosen(state: &State, to: &Dispatcher) -> Html {
     let Some(event) = state.look.chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
     let at = state.show.time(event);
@@ -124,7 +121,7 @@ pub fn chosen(state: &State, to: &To) -> Html {
 }
 
 /// The answer to “why?”, shown in place of the log.
-pub fn answer(state: &State, to: &To, asked: &Explanation) -> Html {
+pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
     let run = &state.show.run;
     let body = match asked {
         Explanation::Event(why) => {
@@ -185,7 +182,7 @@ pub fn answer(state: &State, to: &To, asked: &Explanation) -> Html {
 }
 
 /// Describes one obstacle, with buttons that select the events behind it.
-fn missing(missing: &Missing, to: &To) -> Html {
+fn missing(missing: &Missing, to: &Dispatcher) -> Html {
     let way = |event: Option<EventId>, word: &'static str| {
         let event = event?.0;
         let to = to.clone();
@@ -206,7 +203,7 @@ fn missing(missing: &Missing, to: &To) -> Html {
 }
 
 /// The button that enters or leaves a node's perspective.
-pub fn eyes_button(state: &State, to: &To, node: ProcId) -> Html {
+pub fn eyes_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
     if state.look.eyes.is_some() {
         return html! {
             <button type="button" class="plain" onclick={sees(to, SelectAction::Eyes(None))}>{ strings::LIFT_FOG }</button>
@@ -219,7 +216,7 @@ pub fn eyes_button(state: &State, to: &To, node: ProcId) -> Html {
 }
 
 /// The card that replaces the story in a node's perspective.
-pub fn eyes_card(state: &State, to: &To) -> Html {
+pub fn eyes_card(state: &State, to: &Dispatcher) -> Html {
     let Some(eyes) = &state.look.eyes else { return html! {} };
     let label = &state.show.run.names().node(eyes.node).label;
     html! {
@@ -231,55 +228,10 @@ pub fn eyes_card(state: &State, to: &To) -> Html {
     }
 }
 
-/// Summarises the node's knowledge. This replaces the verdict, which a node never learns.
-pub fn eyes_stand(state: &State) -> String {
-    let Some(eyes) = &state.look.eyes else { return String::new() };
-    let last = state.head.event.map(EventId);
-    let knows = narrate::knows_itself(&state.show.run, eyes, last);
-    if knows.lines.is_empty() {
-        return strings::EYES_ASLEEP.into();
-    }
-    let lines = knows.lines.iter().map(|(what, value)| format!("{what}: {value}"));
-    format!("{}: {}.", knows.title, lines.collect::<Vec<_>>().join("; "))
-}
-
-/// The log of one node's observations, timed by its own clock.
-pub fn eyes_log(state: &State, to: &To) -> Html {
-    let run = &state.show.run;
-    let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
-        return html! {};
-    };
-    let told: Vec<_> = seen.iter().filter(|s| narrate::worth_telling(run, s)).collect();
-    let newest = told.len().checked_sub(1);
-    let first = told.len().saturating_sub(inspector::PAGE);
-    let items = told.iter().enumerate().skip(first).map(|(index, seen)| {
-        let (to, event) = (to.clone(), seen.since.0);
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(Some(event))));
-        html! {
-            <li key={index}>
-                <button type="button" aria-current={(newest == Some(index)).then_some("step")} {onclick}>
-                    <span class="time">{ narrate::reading(seen.local) }</span>{ " " }
-                    <span>{ narrate::seen_sentence(run, eyes.node, seen) }</span>
-                </button>
-            </li>
-        }
-    });
-    let none = told.is_empty();
-    html! {
-        <section class="panel log" aria-labelledby="log-title">
-            <div class="panel-head"><h2 id="log-title">{ strings::HAPPENED }</h2></div>
-            <section class="log-scroll" id="log" tabindex="0" aria-label={strings::EVENTS}>
-                if none { <p class="quiet">{ strings::EYES_ASLEEP }</p> }
-                <div class="entries"><ol>{ for items }</ol></div>
-            </section>
-        </section>
-    }
-}
-
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub state: Shared<State>,
-    pub to: To,
+    pub to: Dispatcher,
     pub on_break: Callback<ProcId>,
 }
 
@@ -328,7 +280,7 @@ fn to_the_end(scroll: &NodeRef) {
     }
 }
 
-fn eyes(state: &Shared<State>, to: &To, width: i32, sight: Option<(i32, i32)>) -> Html {
+fn eyes(state: &Shared<State>, to: &Dispatcher, width: i32, sight: Option<(i32, i32)>) -> Html {
     let run = &state.show.run;
     let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
         return html! {};

@@ -2,7 +2,7 @@
 //! switches.
 
 use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, UseReducerDispatcher, component};
+use yew::{Callback, Html, Properties, component};
 
 use super::branches::Branches;
 use super::cards::{back, cards};
@@ -11,29 +11,24 @@ use super::debate_label::label;
 use super::edits::{edits, runs};
 use super::evidence::rule;
 use super::exhaustive::{self, Prover};
-use super::lesson_page::PageStore;
 use super::prediction::prediction;
+use super::prose::{blocks, evidence, kicker, shown_there};
 use super::tasks::{by_hand, levels, task, yours};
-use super::widgets::{Shared, node};
 use crate::documents::{reported, to_type};
-use crate::lesson::{Beat, Block, Inline, Lesson, LinkTarget, RealServer, Variant};
+use crate::lesson::{Beat, Lesson, RealServer, Variant};
 use crate::run::{RuleRef, Run};
 use crate::systems::{RESOURCE_RULES, Rules};
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::state::comparison::Against;
+use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::action::Against;
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
-#[derive(Clone, Properties, PartialEq)]
-pub struct Props {
-    pub state: Shared<State>,
-    pub to: UseReducerDispatcher<PageStore>,
-}
-
 /// Renders the whole column. Stateless parts are plain functions, because each component adds to
 /// the download.
-pub fn words(props: &Props, prover: &Shared<Prover>) -> Html {
+pub fn words(props: &StateProps, prover: &Shared<Prover>) -> Html {
     let state = &props.state;
     // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.level.is_none() && state.cards.sorting.is_some();
@@ -74,7 +69,7 @@ pub fn words(props: &Props, prover: &Shared<Prover>) -> Html {
 struct GroundsProps {
     lesson: Shared<Lesson>,
     run: Shared<Run>,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
 }
 
 /// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
@@ -85,7 +80,7 @@ fn Grounds(props: &GroundsProps) -> Html {
 }
 
 /// Commands to try on the learner's own machine, with copy buttons.
-fn machines(lesson: &Lesson, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
     if lesson.machines.is_empty() {
         return html! {};
     }
@@ -132,7 +127,7 @@ fn rules(run: &Run) -> Html {
 }
 
 /// The current beat's text, or the lesson's introduction before the first beat.
-fn story(props: &Props) -> Html {
+fn story(props: &StateProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let lesson = &state.lesson;
     let beat = state.beat();
@@ -183,12 +178,7 @@ fn story(props: &Props) -> Html {
 }
 
 /// The story section for a linked variant: its description, the sibling links and a back button.
-fn followed(
-    state: &State,
-    to: &UseReducerDispatcher<PageStore>,
-    variant: &Variant,
-    beat: &Beat,
-) -> Html {
+fn followed(state: &State, to: &Dispatcher, variant: &Variant, beat: &Beat) -> Html {
     let own = state.lesson.variants.iter().position(|v| v.name == beat.variant);
     let to_own = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -209,32 +199,8 @@ fn followed(
     }
 }
 
-/// A linked variant's description, and the beat's sibling links.
-pub fn shown_there(
-    variant: &Variant,
-    beat: &Beat,
-    state: &State,
-    to: &UseReducerDispatcher<PageStore>,
-) -> Html {
-    let rows: Vec<Block> = beat.blocks.iter().filter(|b| b.is_row()).cloned().collect();
-    html! {
-        <>
-            <p>{ variant.shows.as_deref().unwrap_or_default() }</p>
-            { blocks(&rows, state, to) }
-        </>
-    }
-}
-
-/// The line above the heading: the lesson's number, title and duration. Omits the title if the
-/// heading shows it.
-pub fn kicker(state: &State, titled: bool) -> String {
-    let lesson = &state.lesson;
-    let case = lesson.report.is_some();
-    strings::kicker(case, lesson.number, titled.then_some(&lesson.title), lesson.minutes)
-}
-
 /// The note that replaces outdated story text after the run diverges.
-fn strayed(state: &State, to: &UseReducerDispatcher<PageStore>, variant: usize) -> Html {
+fn strayed(state: &State, to: &Dispatcher, variant: usize) -> Html {
     let lesson = &state.lesson;
     let title = |i: usize| lesson.variants.get(i).map_or("", |v| v.title.as_str());
     let exact = own_edits(lesson, state.show.variant) == state.edits;
@@ -259,7 +225,7 @@ fn strayed(state: &State, to: &UseReducerDispatcher<PageStore>, variant: usize) 
 }
 
 /// The takeaways, shown at the end of the run.
-fn closing(props: &Props) -> Html {
+fn closing(props: &StateProps) -> Html {
     let state = &props.state;
     if !state.at_end() || state.level.is_some() {
         return html! {};
@@ -289,7 +255,7 @@ fn closing(props: &Props) -> Html {
 }
 
 /// Explains that this run does not reach the beat, and offers the run that does.
-fn elsewhere(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn elsewhere(state: &State, to: &Dispatcher) -> Html {
     let Some(beat) = state.turned.filter(|b| !state.speaks_of_this_run(*b)) else {
         return html! {};
     };
@@ -312,7 +278,7 @@ fn elsewhere(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     }
 }
 
-fn turns(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn turns(state: &State, to: &Dispatcher) -> Html {
     let turn = |forward: bool, word: &'static str| {
         let beat = state.neighbour(forward);
         let begins = !forward && beat.is_none() && state.beat().is_some();
@@ -352,94 +318,8 @@ fn turns(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     }
 }
 
-/// The popovers for all evidence badges in these blocks.
-fn evidence(list: &[Block], state: &State) -> Html {
-    let all = state.lesson.evidence.iter();
-    all.filter(|e| list.iter().any(|b| b.refers_to(&e.id))).map(|e| source(&e.id, state)).collect()
-}
-
-/// The popover for one piece of evidence.
-pub fn source(id: &str, state: &State) -> Html {
-    let Some(e) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
-    html! {
-        <div key={e.id.clone()} popover="auto" class="evidence" id={format!("evidence-{}", e.id)}>
-            <p><strong>{ e.kind.word() }</strong>{ ": " }{ strings::basis(e.kind) }</p>
-            <p>{ &e.says }</p>
-            <p class="quiet">{ &e.place }</p>
-        </div>
-    }
-}
-
-pub fn blocks(list: &[Block], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
-    let block = |block: &Block| match block {
-        Block::Paragraph(line) if block.is_row() => {
-            html! { <p class="run-row">{ inlines(line, state, to) }</p> }
-        }
-        Block::Paragraph(line) => html! { <p>{ inlines(line, state, to) }</p> },
-        Block::List(items) => html! { <ul>{ list_items(items, state, to) }</ul> },
-        Block::Steps(items) => html! { <ol>{ list_items(items, state, to) }</ol> },
-        Block::Code(text) => html! { <pre tabindex="0"><code>{ text }</code></pre> },
-        Block::Quote(inner) => html! { <blockquote>{ blocks(inner, state, to) }</blockquote> },
-    };
-    list.iter().map(block).collect()
-}
-
-fn list_items(items: &[Vec<Block>], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
-    items.iter().map(|item| html! { <li>{ blocks(item, state, to) }</li> }).collect()
-}
-
-/// The badge after a claim. The badge names the kind of evidence and opens its popover.
-pub fn mark(id: &str, state: &State) -> Html {
-    let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
-    let word = evidence.kind.word();
-    html! {
-        <button type="button" class="badge" popovertarget={format!("evidence-{id}")}
-            aria-label={strings::where_from(word)}>{ word }</button>
-    }
-}
-
-fn inlines(line: &[Inline], state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
-    let inline = |inline: &Inline| match inline {
-        Inline::Text(text) => html! { text },
-        Inline::Emphasis(inner) => html! { <em>{ inlines(inner, state, to) }</em> },
-        Inline::Strong(inner) => html! { <strong>{ inlines(inner, state, to) }</strong> },
-        Inline::Code(text) => html! { <code>{ text }</code> },
-        Inline::Link(LinkTarget::Lesson(id), inner) => {
-            html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
-        }
-        Inline::Link(target, inner) => {
-            let lesson = &state.lesson;
-            let (action, pressed) = match target {
-                LinkTarget::Beat(id) => {
-                    (lesson.beats.iter().position(|b| b.id == *id).map(Action::Beat), None)
-                }
-                LinkTarget::Run(name) => {
-                    let variant = lesson.variants.iter().position(|v| v.name == *name);
-                    let now = variant.is_some_and(|v| own_edits(lesson, v) == state.edits)
-                        && variant == Some(state.show.variant);
-                    (variant.map(Action::Follow), Some(now.to_string()))
-                }
-                LinkTarget::Level(level) => (Some(Action::Level(Some(*level))), None),
-                LinkTarget::Lesson(_) => (None, None),
-            };
-            let sender = to.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
-                action.iter().for_each(|action| sender.dispatch(action.clone()));
-                if matches!(action, Some(Action::Level(_))) {
-                    // The task replaces this text, so focus its title.
-                    browser::focus_soon("task-title");
-                }
-            });
-            let words = inlines(inner, state, to);
-            html! { <button type="button" class="link" aria-pressed={pressed} {onclick}>{ words }</button> }
-        }
-        Inline::Evidence(id) => mark(id, state),
-    };
-    line.iter().map(inline).collect()
-}
-
 /// Switches: each adds or removes one edit, and the same schedule runs again.
-fn defences(props: &Props) -> Html {
+fn defences(props: &StateProps) -> Html {
     let state = &props.state;
     if state.lesson.defences.is_empty() {
         return html! {};

@@ -4,9 +4,10 @@
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html};
 
-use super::story::{Props, kicker};
+use super::prose::kicker;
 use super::widgets::icon;
 use crate::lesson::Level;
+use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
 use crate::ui::state::tasks::StepStatus;
@@ -16,7 +17,7 @@ const TICK: &str = "M4 10.5l4 4 8-9";
 const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
 
 /// The buttons for the guidance levels, from worked example to goal only.
-pub fn levels(props: &Props) -> Html {
+pub fn levels(props: &StateProps) -> Html {
     let state = &props.state;
     let level = |level: Option<Level>| {
         let to = props.to.clone();
@@ -52,12 +53,12 @@ fn hint(words: Option<&String>) -> Html {
 }
 
 /// The task card: the goal, the status of each step, and optional help.
-pub fn task(props: &Props) -> Html {
+pub fn task(props: &StateProps) -> Html {
     let state = &props.state;
     let Some((index, task)) = state.task() else { return html! {} };
     let steps = task.steps.iter().enumerate().map(|(i, step)| {
         let standing = state.standing(i);
-        let word = strings::standing(standing);
+        let word = standing.label();
         html! {
             <li key={i}>
                 { sign(standing != StepStatus::Open, word) }
@@ -98,7 +99,7 @@ pub fn task(props: &Props) -> Html {
 }
 
 /// The form that sends a token to the resource at the playhead, if the lesson offers it.
-pub fn by_hand(props: &Props) -> Html {
+pub fn by_hand(props: &StateProps) -> Html {
     let state = &props.state;
     if !state.lesson.faults.iter().any(|f| f == "send") {
         return html! {};
@@ -120,7 +121,7 @@ pub fn by_hand(props: &Props) -> Html {
 }
 
 /// The closing checklist of completed and open exercises.
-pub fn yours(props: &Props) -> Html {
+pub fn yours(props: &StateProps) -> Html {
     let state = &props.state;
     let said = state.said.iter().filter(|s| s.is_some()).count();
     let all = state.said.len();

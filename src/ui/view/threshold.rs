@@ -1,19 +1,20 @@
 //! The threshold dialog: shows two runs side by side whose faults differ by one millisecond.
 
 use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, UseReducerDispatcher, component, use_memo, use_state_eq};
+use yew::{Callback, Html, Properties, component, use_memo, use_state_eq};
 
 use super::dialogs::dialog;
-use super::lesson_page::PageStore;
-use super::widgets::{Shared, node, tone};
+use super::widgets::tone;
 use crate::narrate;
 use crate::run::Run;
 use crate::search::{Goal, NoThreshold};
 use crate::sim::Micros;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::address::Route;
-use crate::ui::state::threshold::ThresholdResult;
+use crate::ui::state::model::ThresholdResult;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -23,12 +24,12 @@ const WIDTH: i32 = 460;
 #[derive(Properties, PartialEq)]
 struct Props {
     state: Shared<State>,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     found: Shared<ThresholdResult>,
 }
 
 /// Renders the dialog while a search result is open.
-pub fn found(state: &Shared<State>, to: &UseReducerDispatcher<PageStore>) -> Html {
+pub fn found(state: &Shared<State>, to: &Dispatcher) -> Html {
     let Some(found) = state.found.clone() else { return html! {} };
     part::<FoundDialog>(
         "found",

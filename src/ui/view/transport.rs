@@ -2,32 +2,27 @@
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent};
-use yew::{
-    Callback, Html, Properties, UseReducerDispatcher, component, props, use_memo, use_node_ref,
-};
+use yew::{Callback, Html, Properties, component, props, use_memo, use_node_ref};
 
-use super::lesson_page::PageStore;
-use super::selection::eyes_stand;
-use super::widgets::{Choice, ChoiceProps, Shared, icon, nodes, tone};
+use super::widgets::{BACK, Choice, ChoiceProps, FORWARD, PLAY, icon, tone};
 use crate::diagram::{miniature, miniature_x};
 use crate::narrate;
 use crate::run::Run;
 use crate::sim::Micros;
 use crate::ui::browser::animation::Nodes;
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::nodes;
 use crate::ui::browser::use_width;
 use crate::ui::state::keyboard::step;
-use crate::ui::state::shown_run::StepSize;
+use crate::ui::state::playhead::StepSize;
 use crate::ui::state::{Action, SPEEDS, State};
 use crate::ui::strings;
 
 const TO_START: &str = "M5 4v12M16 4l-8 6 8 6z";
-const BACK: &str = "M14 4 6 10l8 6z";
-pub const PLAY: &str = "M6 3.5v13l10-6.5z";
 const PAUSE: &str = "M6 4h3v12H6zM11.5 4h3v12h-3z";
 const DOTS: &str = "M4 9.5h.5v.5H4zM9.5 9.5h.5v.5h-.5zM15 9.5h.5v.5H15z";
-const FORWARD: &str = "M6 4l8 6-8 6z";
 /// The height of the scrubber's thumbnail.
 const STRIP: i32 = 32;
 
@@ -37,15 +32,10 @@ const SIZES: [(StepSize, &str); 3] =
 /// The transport bar's inputs.
 pub struct Props {
     pub state: Shared<State>,
-    pub to: UseReducerDispatcher<PageStore>,
+    pub to: Dispatcher,
     pub nodes: Nodes,
     pub narrow: bool,
     pub on_break: Callback<MouseEvent>,
-}
-
-fn on(to: &UseReducerDispatcher<PageStore>, action: Action) -> Callback<MouseEvent> {
-    let to = to.clone();
-    Callback::from(move |_| to.dispatch(action.clone()))
 }
 
 pub fn transport(props: &Props) -> Html {
@@ -55,7 +45,7 @@ pub fn transport(props: &Props) -> Html {
     let toggle = if state.playing { Action::Pause } else { Action::Play };
     let button = |name: &'static str, path: &'static str, class: &'static str, action: Action| {
         html! {
-            <button type="button" {class} aria-label={name} title={name} onclick={on(to, action)}>{ icon(path) }</button>
+            <button type="button" {class} aria-label={name} title={name} onclick={on_click(to, action)}>{ icon(path) }</button>
         }
     };
     let scrubber =
@@ -111,7 +101,7 @@ fn reading(props: &Props) -> Html {
 }
 
 /// A popover for rarely used controls on a narrow page.
-fn more(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn more(state: &State, to: &Dispatcher) -> Html {
     html! {
         <>
             <button type="button" class="square" popovertarget="tools" aria-label={strings::MORE_TOOLS} title={strings::MORE_TOOLS}>
@@ -125,17 +115,17 @@ fn more(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
     }
 }
 
-fn sizes(state: &State, to: &UseReducerDispatcher<PageStore>) -> Html {
+fn sizes(state: &State, to: &Dispatcher) -> Html {
     let buttons = SIZES.iter().map(|(size, word)| {
         let pressed = (*size == state.size).to_string();
         html! {
-            <button type="button" key={*word} aria-pressed={pressed} onclick={on(to, Action::Size(*size))}>{ *word }</button>
+            <button type="button" key={*word} aria-pressed={pressed} onclick={on_click(to, Action::Size(*size))}>{ *word }</button>
         }
     });
     html! { <div class="segments" role="group" aria-label={strings::STEP_SIZE}>{ for buttons }</div> }
 }
 
-fn speeds(state: &State, to: &UseReducerDispatcher<PageStore>, unseen: bool) -> Html {
+fn speeds(state: &State, to: &Dispatcher, unseen: bool) -> Html {
     let to = to.clone();
     let on_choice = Callback::from(move |value: String| {
         if let Ok(speed) = value.parse() {
@@ -161,7 +151,7 @@ fn speeds(state: &State, to: &UseReducerDispatcher<PageStore>, unseen: bool) -> 
 /// fit, and expand the text on touch.
 pub fn verdict(state: &State) -> Html {
     if state.look.eyes.is_some() {
-        return html! { <p class="verdict" id="verdict">{ tone(None) }<span>{ eyes_stand(state) }</span></p> };
+        return html! { <p class="verdict" id="verdict">{ tone(None) }<span>{ state.perspective_summary() }</span></p> };
     }
     let why = state.stopped.map(|why| html! { <span class="quiet">{ why }{ " " }</span> });
     if let Some(headline) = state.verdict() {
@@ -191,7 +181,7 @@ fn tone_class(tone: narrate::Tone) -> &'static str {
 #[derive(Properties, PartialEq)]
 struct ScrubberProps {
     state: Shared<State>,
-    to: UseReducerDispatcher<PageStore>,
+    to: Dispatcher,
     nodes: Nodes,
 }
 

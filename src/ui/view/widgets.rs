@@ -1,65 +1,16 @@
 //! Shared widgets and rendering helpers: icons, a dropdown, and conversion to virtual DOM nodes.
 
-use std::ops::Deref;
-use std::rc::Rc;
-
 use web_sys::HtmlSelectElement;
-use yew::virtual_dom::{VNode, VTag, VText};
 use yew::{Callback, Html, Properties, component, use_effect, use_node_ref};
 
 use crate::ui::browser::html::html;
 
-use crate::diagram::{Element, Primitive};
 use crate::narrate::Tone;
 
-/// A shared value that compares by pointer, which makes equality cheap.
-pub struct Shared<T>(pub Rc<T>);
-
-impl<T> Clone for Shared<T> {
-    fn clone(&self) -> Self {
-        Shared(self.0.clone())
-    }
-}
-
-impl<T> PartialEq for Shared<T> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl<T> Deref for Shared<T> {
-    type Target = T;
-
-    fn deref(&self) -> &T {
-        &self.0
-    }
-}
-
-/// Converts a picture element to a virtual DOM node.
-pub fn node(element: &Element) -> VNode {
-    if element.tag.is_empty() {
-        return VText::new(element.text.clone()).into();
-    }
-    tag(element).into()
-}
-
-/// Converts a non-text element to a virtual DOM tag.
-pub fn tag(element: &Element) -> VTag {
-    let mut tag = VTag::new(element.tag);
-    for (name, value) in &element.attributes {
-        tag.add_attribute(name, value.clone());
-    }
-    if !element.text.is_empty() {
-        tag.add_child(VText::new(element.text.clone()).into());
-    }
-    tag.add_children(element.children.iter().map(node));
-    tag
-}
-
-/// Converts primitives to nodes. The nodes have no keys, because callers rebuild the whole list.
-pub fn nodes(primitives: &[Primitive]) -> Html {
-    primitives.iter().map(|p| node(&p.element())).collect()
-}
+// The icon paths that several views share.
+pub const BACK: &str = "M14 4 6 10l8 6z";
+pub const PLAY: &str = "M6 3.5v13l10-6.5z";
+pub const FORWARD: &str = "M6 4l8 6-8 6z";
 
 /// An icon of the transport and the header, 20 by 20.
 pub fn icon(path: &'static str) -> Html {

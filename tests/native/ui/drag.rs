@@ -8,9 +8,9 @@ use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::drag::{DragHandle, Number, in_seconds, seconds};
+use lockscope::ui::state::drag::{DragHandle, in_seconds, seconds};
 use lockscope::ui::state::faults::Fault;
-use lockscope::ui::state::threshold::ThresholdResult;
+use lockscope::ui::state::model::{Number, ThresholdResult};
 use lockscope::ui::state::{Action, Destination, State};
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };

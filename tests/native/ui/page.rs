@@ -8,11 +8,11 @@ use crate::support::{lessons, released};
 use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
 use lockscope::lesson::Lesson;
 use lockscope::sim::{Micros, ProcId};
+use lockscope::ui::state::action::HandCountChange;
 use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::answer::CommittedAnswer;
 use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, deed};
-use lockscope::ui::state::presenter::HandCountChange;
-use lockscope::ui::state::shown_run::StepSize;
-use lockscope::ui::state::tasks::CommittedAnswer;
+use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::{Action, Destination, Fault, State};
 
 fn root() -> &'static Path {

@@ -9,12 +9,12 @@ use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Lesson, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
+use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
+use lockscope::ui::state::playhead::Playhead;
 use lockscope::ui::state::saved_store::{
-    Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage,
+    Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
 use lockscope::ui::state::saved_work::{SavedWork, Undo};
-use lockscope::ui::state::shown_run::Playhead;
-use lockscope::ui::state::tasks::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
 use lockscope::ui::strings;
 
@@ -522,6 +522,6 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
-    let words = strings::imported(&came, "herd", true);
+    let words = import_summary(&came, "herd", true);
     assert!(words.contains("280 older ones are not here. A name keeps a branch."), "{words}");
 }

@@ -4,13 +4,14 @@
 use crate::support::{lessons, released, released_text};
 use lockscope::lesson::{self, Lesson, Level, Located};
 use lockscope::sim::{Micros, ProcId};
+use lockscope::ui::state::action::SelectAction;
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::faults::Fault;
 use lockscope::ui::state::keyboard::{KeyCommand, Press, deed};
-use lockscope::ui::state::selection::SelectAction;
-use lockscope::ui::state::shown_run::StepSize;
-use lockscope::ui::state::tasks::{CommittedAnswer, ResourceOutcome, StepStatus};
+use lockscope::ui::state::playhead::StepSize;
+use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
 

@@ -1,0 +1,60 @@
+//! Basic DOM access: the window, the document, event listeners and event targets.
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Document, Element, HtmlInputElement, Window};
+
+/// The window, or `None` outside a page.
+pub fn window() -> Option<Window> {
+    web_sys::window()
+}
+
+/// The page's document.
+pub fn document() -> Option<Document> {
+    window()?.document()
+}
+
+/// A DOM event listener that unregisters when dropped.
+pub struct Listener {
+    target: web_sys::EventTarget,
+    name: &'static str,
+    closure: Closure<dyn FnMut(web_sys::Event)>,
+}
+
+impl Listener {
+    /// Registers `call` for the named event on `target`.
+    pub fn new(
+        target: &web_sys::EventTarget,
+        name: &'static str,
+        call: impl FnMut(web_sys::Event) + 'static,
+    ) -> Listener {
+        let closure = Closure::<dyn FnMut(web_sys::Event)>::new(call);
+        let _ = target.add_event_listener_with_callback(name, closure.as_ref().unchecked_ref());
+        Listener { target: target.clone(), name, closure }
+    }
+}
+
+impl Drop for Listener {
+    fn drop(&mut self) {
+        let call = self.closure.as_ref().unchecked_ref();
+        let _ = self.target.remove_event_listener_with_callback(self.name, call);
+    }
+}
+
+/// The value of the field with this id.
+pub fn typed(id: &str) -> Option<String> {
+    let field = document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?;
+    Some(field.value())
+}
+
+/// Whether the target or one of its ancestors matches the selector.
+pub(super) fn inside(target: Option<web_sys::EventTarget>, selector: &str) -> bool {
+    let element = target.and_then(|t| t.dyn_into::<Element>().ok());
+    element.is_some_and(|e| e.closest(selector).ok().flatten().is_some())
+}
+
+/// Reads an attribute from the closest `data-run` element around the event's target.
+pub fn marked(event: &web_sys::MouseEvent, attribute: &str) -> Option<String> {
+    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok())?;
+    element.closest("[data-run]").ok().flatten()?.get_attribute(attribute)
+}

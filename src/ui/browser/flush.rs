@@ -1,0 +1,36 @@
+//! Runs Yew's deferred renders early, so that input never meets a stale page.
+
+use std::pin::pin;
+use std::task::{Context, Waker};
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::KeyboardEvent;
+
+use super::dom::window;
+
+/// Flushes pending renders and effects before each key or pointer press.
+///
+/// After a slow render, Yew yields to the browser before effects run. The URL is then stale, a
+/// rendered dialog is still closed, and key listeners hold the old state. Fast input must not
+/// observe this.
+pub fn finish_before_hands() {
+    let Some(window) = window() else { return };
+    for name in ["keydown", "pointerdown"] {
+        let hand = Closure::<dyn FnMut(web_sys::Event)>::new(|event: web_sys::Event| {
+            // Skip the flush for auto-repeat, so that many repeats can share one render.
+            if !event.dyn_ref::<KeyboardEvent>().is_some_and(KeyboardEvent::repeat) {
+                finish_drawing();
+            }
+        });
+        let call = hand.as_ref().unchecked_ref();
+        let _ = window.add_event_listener_with_callback_and_bool(name, call, true);
+        hand.forget();
+    }
+}
+
+/// Runs Yew's deferred work now. Call this only from external events, never during a render.
+pub fn finish_drawing() {
+    // The first poll does all the work. The future then only waits for a timer with nothing to do.
+    let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
+}

@@ -1,0 +1,83 @@
+//! Moves the keyboard focus, and decides which element receives a key.
+
+use web_sys::{Element, HtmlElement, KeyboardEvent};
+
+use super::dom::{document, inside};
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+
+/// Whether the target element handles this key itself, instead of the playback shortcuts. Fields
+/// take all keys. Buttons and links take activation keys. The scrubber takes movement keys.
+pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
+    let fields = "input, select, textarea, dialog, pre, [role=tab], [contenteditable], .grip";
+    let presses = matches!(key, " " | "Enter") && inside(target.clone(), "button, a, summary");
+    let moves = ["Arrow", "Page", "Home", "End"].iter().any(|word| key.starts_with(word));
+    if inside(target.clone(), "input[type=range]") {
+        return moves;
+    }
+    presses || inside(target, fields)
+}
+
+/// Focuses the element with this id. Returns whether it exists.
+pub fn focus(id: &str) -> bool {
+    let element = document().and_then(|d| d.get_element_by_id(id));
+    let element = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
+    element.is_some_and(|e| e.focus().is_ok())
+}
+
+/// Focuses an element after the pending render.
+pub fn focus_soon(id: &'static str) {
+    let later = move || {
+        focus(id);
+    };
+    Timeout::new(0, later).forget();
+}
+
+/// Focuses this element after the pending render, if that render removed the focused element.
+pub fn keep_focus(id: &'static str) {
+    let later = move || {
+        let active = document().and_then(|d| d.active_element());
+        if active.is_none_or(|e| e.tag_name() == "BODY") {
+            focus(id);
+        }
+    };
+    Timeout::new(0, later).forget();
+}
+
+/// Focuses the field with this id and selects its text. Returns whether it exists.
+pub fn select(id: &str) -> bool {
+    let element = document().and_then(|d| d.get_element_by_id(id));
+    let Some(field) = element.and_then(|e| e.dyn_into::<web_sys::HtmlInputElement>().ok()) else {
+        return false;
+    };
+    let _ = field.focus();
+    field.select();
+    true
+}
+
+/// Focuses a field and selects its text after the pending render.
+pub fn select_soon(id: String) {
+    Timeout::new(0, move || {
+        select(&id);
+    })
+    .forget();
+}
+
+/// The element that should receive a key: normally the event's target. If a dialog has since opened
+/// or the target is gone, returns the focused element.
+pub fn belongs_to(event: &KeyboardEvent) -> Option<web_sys::EventTarget> {
+    let target: Option<Element> = event.target().and_then(|t| t.dyn_into().ok());
+    let active = || document().and_then(|d| d.active_element());
+    let opened = active().filter(|a| a.closest("dialog").ok().flatten().is_some());
+    opened.or(target.filter(|t| t.is_connected())).or_else(active).map(Into::into)
+}
+
+/// Whether an event comes from a dialog.
+pub fn in_dialog(target: Option<web_sys::EventTarget>) -> bool {
+    inside(target, "dialog")
+}
+
+/// Whether an event comes from a field that has an undo of its own.
+pub fn is_text_field(target: Option<web_sys::EventTarget>) -> bool {
+    inside(target, "input[type=text], input[type=number], textarea")
+}

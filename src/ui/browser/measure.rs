@@ -1,0 +1,65 @@
+//! Measures the window and its elements.
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{HtmlElement, ResizeObserver};
+use yew::{Callback, NodeRef, hook, use_effect_with, use_mut_ref, use_state_eq};
+
+use super::dom::{document, window};
+
+/// The diagram's scale in presenter mode, in per cent. The smallest text is 28 px in a 1280 by 720
+/// window.
+pub fn wall() -> i32 {
+    let side = |side: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
+        side.ok().and_then(|s| s.as_f64()).unwrap_or(0.0) as i32
+    };
+    let (width, height) =
+        window().map_or((0, 0), |w| (side(w.inner_width()), side(w.inner_height())));
+    (width * 234 / 1280).min(height * 234 / 720).max(168)
+}
+
+/// Tells the style sheet whether the presenter text fits its element.
+pub fn fit(id: &str) {
+    let Some(element) = document().and_then(|d| d.get_element_by_id(id)) else { return };
+    let _ = element.set_attribute("data-fits", "yes");
+    if element.scroll_height() > element.client_height() + 1 {
+        let _ = element.set_attribute("data-fits", "no");
+    }
+}
+
+/// Tracks an element's width in whole pixels. The width is 0 before the first render.
+#[hook]
+pub fn use_width(node: &NodeRef) -> i32 {
+    let width = use_state_eq(|| 0);
+    let setter = width.setter();
+    use_box(node, Callback::from(move |element: HtmlElement| setter.set(element.client_width())));
+    *width
+}
+
+/// Passes an element to the latest callback after the first render and after every resize.
+#[hook]
+pub fn use_box(node: &NodeRef, call: Callback<HtmlElement>) {
+    let latest = use_mut_ref(|| call.clone());
+    latest.replace(call);
+    let node = node.clone();
+    use_effect_with((), move |()| {
+        let element = node.cast::<HtmlElement>();
+        let measured = element.clone();
+        let closure = Closure::<dyn FnMut()>::new(move || {
+            if let Some(element) = &measured {
+                let call = latest.borrow().clone();
+                call.emit(element.clone());
+            }
+        });
+        let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok();
+        if let (Some(observer), Some(element)) = (&observer, &element) {
+            observer.observe(element);
+        }
+        move || {
+            if let Some(observer) = observer {
+                observer.disconnect();
+            }
+            drop(closure);
+        }
+    });
+}

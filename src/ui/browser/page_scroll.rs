@@ -1,0 +1,88 @@
+//! Scrolls parts of the page into view. `scroll` handles scrolling inside the diagram.
+
+use web_sys::{Element, HtmlElement};
+
+use super::dom::{document, inside, window};
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+
+/// Scrolls the element with this id into view after the pending render.
+pub fn reveal(id: &'static str) {
+    let later = move || {
+        if let Some(element) = document().and_then(|d| d.get_element_by_id(id)) {
+            unfold(&element);
+            element.scroll_into_view();
+        }
+    };
+    Timeout::new(0, later).forget();
+}
+
+/// Scrolls the story column to its top. In the tabbed layout, scrolls to the tabs if they are above
+/// the viewport. Does nothing while the learner uses controls further down.
+pub fn to_top_of_story() {
+    let Some(document) = document() else { return };
+    let found = |selector: &str| document.query_selector(selector).ok().flatten();
+    let active = || document.active_element().map(|e| e.unchecked_into());
+    // No element has the focus between leaving a field and pressing a control. Do not scroll then.
+    let column = "#words *, #tab-panel *";
+    let at_work = !inside(active(), "body *") || inside(active(), column);
+    if at_work && !inside(active(), ".turns, .levels, #predict") {
+        return;
+    }
+    if let Some(column) = found("#words") {
+        column.set_scroll_top(0);
+    } else if let Some(tabs) = found(".tabs").filter(|t| t.get_bounding_client_rect().top() < 0.0) {
+        tabs.scroll_into_view();
+    }
+}
+
+/// Scrolls the page back to the diagram unless it is fully visible.
+pub fn picture_in_sight() {
+    let found = |id: &str| document()?.get_element_by_id(id);
+    let (Some(page), Some(stage), Some(window)) = (found("lesson"), found("stage"), window())
+    else {
+        return;
+    };
+    let place = stage.get_bounding_client_rect();
+    let height = window.inner_height().ok().and_then(|h| h.as_f64()).unwrap_or(0.0);
+    if place.top() < 0.0 || place.bottom() > height {
+        page.scroll_into_view();
+    }
+}
+
+/// Opens every `details` element around an element.
+fn unfold(element: &Element) {
+    let mut around = element.closest("details").ok().flatten();
+    while let Some(details) = around {
+        let _ = details.set_attribute("open", "");
+        around = details.parent_element().and_then(|p| p.closest("details").ok().flatten());
+    }
+}
+
+/// Scrolls the current program line to the middle of its container, after the pending render.
+/// Measuring the line earlier would force a full page layout within the frame.
+pub fn center_line_soon() {
+    Timeout::new(0, center_line).forget();
+}
+
+fn center_line() {
+    let found = |selector: &str| {
+        let element = document()?.query_selector(selector).ok()??;
+        element.dyn_into::<HtmlElement>().ok()
+    };
+    if let (Some(lines), Some(line)) = (found(".programs"), found(".programs .current")) {
+        let middle = line.offset_top() + line.offset_height() / 2;
+        lines.set_scroll_top(middle - lines.client_height() / 2);
+    }
+}
+
+/// Scrolls the selected entry into view in the side panel's log.
+pub fn reveal_lit() {
+    let later = || {
+        let found = document().and_then(|d| d.query_selector(".side .entries .lit").ok().flatten());
+        if let Some(element) = found {
+            element.scroll_into_view_with_bool(false);
+        }
+    };
+    Timeout::new(0, later).forget();
+}

@@ -1,0 +1,74 @@
+//! Moves text into and out of the page: fetching, the clipboard, downloads and printing.
+
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Response};
+
+use super::dom::{document, window};
+use js_sys::Array;
+use wasm_bindgen_futures::JsFuture;
+
+/// The URL of a packed lesson. Lessons from the build have a version parameter. Manually added
+/// lessons have none.
+pub fn lesson(id: &str) -> String {
+    let boot = document().and_then(|d| d.get_element_by_id("boot"));
+    let known = boot.and_then(|b| b.get_attribute("data-lessons")).unwrap_or_default();
+    let mut versions = known.split(' ').filter_map(|l| l.strip_prefix(id)?.strip_prefix('='));
+    match versions.next() {
+        Some(version) => format!("lessons/{id}.json?v={version}"),
+        None => format!("lessons/{id}.json"),
+    }
+}
+
+/// Fetches a text file relative to the page.
+///
+/// # Errors
+/// Gives a short reason for the failure.
+pub async fn fetch_text(path: &str) -> Result<String, String> {
+    let window = window().ok_or("there is no window")?;
+    let given = JsFuture::from(window.fetch_with_str(path)).await;
+    let response: Response =
+        given.and_then(JsCast::dyn_into).map_err(|_| "no answer from the server".to_string())?;
+    if !response.ok() {
+        return Err(format!("the server answers {}", response.status()));
+    }
+    let broken = || "the answer broke off".to_string();
+    let text = JsFuture::from(response.text().map_err(|_| broken())?).await;
+    text.ok().and_then(|t| t.as_string()).ok_or_else(broken)
+}
+
+/// Copies text to the clipboard. Returns whether that succeeded.
+pub async fn copy(text: String) -> bool {
+    let Some(window) = window() else { return false };
+    // The clipboard is undefined outside a secure context, despite its type.
+    let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());
+    if clipboard.is_ok_and(|c| c.is_undefined()) {
+        return false;
+    }
+    JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok()
+}
+
+/// Offers text as a download. Returns whether that succeeded.
+pub fn save(name: &str, kind: &str, text: &str) -> bool {
+    let Some(document) = document() else { return false };
+    let parts = Array::of1(&JsValue::from_str(text));
+    let options = BlobPropertyBag::new();
+    options.set_type(kind);
+    let Ok(blob) = Blob::new_with_str_sequence_and_options(&parts, &options) else { return false };
+    let Ok(url) = web_sys::Url::create_object_url_with_blob(&blob) else { return false };
+    let anchor: Option<HtmlAnchorElement> =
+        document.create_element("a").ok().and_then(|a| a.dyn_into().ok());
+    if let Some(anchor) = &anchor {
+        anchor.set_href(&url);
+        anchor.set_download(name);
+        anchor.click();
+    }
+    let _ = web_sys::Url::revoke_object_url(&url);
+    anchor.is_some()
+}
+
+/// Opens the browser's own dialog for printing.
+pub fn print() {
+    if let Some(window) = window() {
+        let _ = window.print();
+    }
+}

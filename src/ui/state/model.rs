@@ -1,0 +1,289 @@
+//! The data of an open lesson: [`State`] and its parts. The logic of each part has its own file.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use super::announcer::Announcement;
+use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::playhead::{Playhead, StepSize};
+use super::saved_work::{SavedWork, Snapshot};
+use super::shown_run::ShownRun;
+use crate::diagram::Frozen;
+use crate::lesson::{Class, Design, Lesson, Level, RunOutcome};
+use crate::narrate::{Tone, Why};
+use crate::run::perspective::Perspective;
+use crate::run::{Branch, Divergence, EditNumber, Run, RunKey};
+use crate::search::{NoThreshold, Threshold};
+use crate::sim::{Micros, ProcId, Table};
+
+/// The playback speeds, in quarters of normal speed.
+pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];
+
+/// Everything about an open lesson.
+#[derive(Clone, Debug)]
+pub struct State {
+    /// The lesson.
+    pub lesson: Rc<Lesson>,
+    /// The current task, or `None` for the story.
+    pub level: Option<Level>,
+    /// For each task step, whether the task's initial run completes it.
+    pub given: Vec<bool>,
+    /// Whether each task is solved, by index. The page announces each success once.
+    pub solved: Vec<bool>,
+    /// The beat that the learner was moving to when a question intervened.
+    pub toward: Option<usize>,
+    /// The learner requested the shown solution instead of finding it.
+    pub shown_solution: bool,
+    /// The variant that the learner started from. The variant determines the clients.
+    pub variant: usize,
+    /// All edits of the run on screen, the variant's own first.
+    pub edits: Vec<String>,
+    /// The runs that the beats were written for, by variant; none for a variant without beats.
+    pub written: Rc<Vec<Option<Rc<Run>>>>,
+    /// The run on screen.
+    pub show: Rc<ShownRun>,
+    /// The playhead.
+    pub head: Playhead,
+    /// Counts the changes of `head` that did not come from playing.
+    pub jumps: u32,
+    /// The last jump led to another time in another run.
+    pub elsewhere: bool,
+    /// The latest time that the learner has seen in this run. The scrubber's thumbnail hides the
+    /// rest.
+    pub seen: Micros,
+    /// Playback is running.
+    pub playing: bool,
+    /// The step size of the transport buttons.
+    pub size: StepSize,
+    /// The playback speed, in quarters of normal speed.
+    pub speed: u32,
+    /// Whether playback stops at beats as well as questions.
+    pub stop_at_beats: bool,
+    /// The reason why playback stopped automatically.
+    pub stopped: Option<&'static str>,
+    /// A beat that the learner opened although this run does not reach it.
+    pub turned: Option<usize>,
+    /// The beat that the learner opened and has not left. Several beats can share an event.
+    pub told: Option<usize>,
+    /// The committed answer to each prediction.
+    pub said: Vec<Option<CommittedAnswer>>,
+    /// The learner's observation at the resource, for each prediction that asks for one.
+    pub looked: Vec<Option<ResourceOutcome>>,
+    /// The predictions whose observation question the learner skipped.
+    pub skipped: Vec<usize>,
+    /// The progress of card sorting.
+    pub cards: Cards,
+    /// The learner's position in the debate.
+    pub hearing: DebatePosition,
+    /// The label on the current design, with the attack outcomes.
+    pub trial: Option<Rc<Trial>>,
+    /// The node whose program is shown.
+    pub program: ProcId,
+    /// The lesson's original seed. The `lesson` field carries the current run's seed.
+    pub own_seed: u64,
+    /// The saved work, which outlives the page.
+    pub kept: Rc<SavedWork>,
+    /// The branch on screen.
+    pub branch: u64,
+    /// The branch that the last nudge created. The next nudge replaces it.
+    pub fresh: Option<u64>,
+    /// The branch that was just deleted.
+    pub deleted: Option<Branch>,
+    /// The id of a run that could not be put on screen, and why.
+    pub unopened: Option<(u64, String)>,
+    /// The cached verdicts of branches.
+    pub verdicts: Verdicts,
+    /// Counts the changes that need saving.
+    pub keeps: u32,
+    /// The open comparison of two runs.
+    pub versus: Option<Rc<Comparison>>,
+    /// Problems with the opened link, one sentence each.
+    pub notes: Vec<String>,
+    /// The invalid edit and its error message.
+    pub wrong: Option<(String, String)>,
+    /// The open result of a threshold search.
+    pub found: Option<Rc<ThresholdResult>>,
+    /// The drag in progress.
+    pub hold: Option<Drag>,
+    /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
+    pub nudged: Option<Number>,
+    /// The pending text in a time field, and whether it was rejected.
+    pub typed: Option<(Number, String, bool)>,
+    /// The undo stack, newest last.
+    pub past: Vec<Snapshot>,
+    /// The redo stack, newest last.
+    pub future: Vec<Snapshot>,
+    /// The latest screen reader announcement. The counter distinguishes identical announcements.
+    pub spoken: (u32, Announcement),
+    /// A short-lived visible notice.
+    pub notice: Option<&'static str>,
+    /// Presenter mode is on.
+    pub present: bool,
+    /// The class's vote counts for each prediction.
+    pub tallies: Vec<HandCount>,
+    /// The prediction that a class is voting on.
+    pub vote: Option<usize>,
+    /// The screen is black.
+    pub blank: bool,
+    /// The selection, view and perspective.
+    pub look: Selection,
+}
+
+/// The kind of picture that shows the run.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum View {
+    /// The space-time diagram, with time running down.
+    #[default]
+    Diagram,
+    /// A map of the nodes at one moment.
+    Topology,
+}
+
+/// An open “why?” query.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Explanation {
+    /// The causes of an event.
+    Event(Rc<Why>),
+    /// A node's obstacles and the beliefs it relies on.
+    Node(ProcId),
+}
+
+/// The learner's selection, view and perspective.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Selection {
+    /// The event that is selected.
+    pub chosen: Option<u32>,
+    /// The query whose answer is on screen.
+    pub asked: Option<Explanation>,
+    /// The current view.
+    pub view: View,
+    /// One node's observations, while the page shows that node's perspective.
+    pub eyes: Option<Rc<Perspective>>,
+}
+
+impl View {
+    /// The view's name in a URL.
+    pub const fn word(self) -> &'static str {
+        match self {
+            View::Diagram => "diagram",
+            View::Topology => "topology",
+        }
+    }
+
+    /// The announcement after a switch to this view.
+    pub fn announcement(self) -> String {
+        match self {
+            View::Diagram => "The picture is the diagram: time runs down.".into(),
+            View::Topology => "The picture is the topology: this moment on a plane.".into(),
+        }
+    }
+}
+
+/// Identifies one time value of an edit.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Number {
+    /// The index of the edit.
+    pub edit: usize,
+    /// The time value within that edit.
+    pub span: EditNumber,
+}
+
+/// A drag in progress.
+#[derive(Clone, Debug)]
+pub struct Drag {
+    /// The value that the drag changes.
+    pub number: Number,
+    /// The current time of the dragged edge.
+    pub edge: Micros,
+    pub(super) map: Rc<Frozen>,
+    /// The time that the value is measured from.
+    pub(super) from: Micros,
+    pub(super) show: Rc<ShownRun>,
+    pub(super) before: Snapshot,
+}
+
+/// The progress of card sorting.
+#[derive(Clone, Debug)]
+pub struct Cards {
+    /// The card on top.
+    pub top: usize,
+    /// The tray that the learner chose for each card.
+    pub said: Vec<Option<Class>>,
+    /// The story position to return to. Set while the learner sorts cards.
+    pub sorting: Option<Rc<Snapshot>>,
+}
+
+/// The learner's position in the debate.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct DebatePosition {
+    /// The indices of the last opened point and its run. They are on screen while the story is
+    /// suspended.
+    pub at: Option<(usize, usize)>,
+    /// All claims are shown side by side.
+    pub table: bool,
+}
+
+/// A label on a design, with the outcomes of the attacks so far.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Trial {
+    /// The labelled design.
+    pub design: Design,
+    /// The outcome of each attack, in order.
+    pub outcomes: Vec<RunOutcome>,
+}
+
+/// The vote counts for one question.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct HandCount {
+    /// Each answer's counts in the first and second round.
+    pub hands: Vec<[u32; 2]>,
+    /// The class has discussed and votes again.
+    pub again: bool,
+    /// The class voted or skipped the question, so playback can continue.
+    pub over: bool,
+}
+
+/// A cache of verdicts by branch id, so that each run is judged once.
+pub type Verdicts = Rc<RefCell<Table<u64, Option<(Tone, String)>>>>;
+
+/// One of the two runs.
+#[derive(Debug)]
+pub struct Side {
+    /// The display name.
+    pub name: String,
+    /// The inputs that determine the run.
+    pub course: RunKey,
+    /// The run, or the reason why it cannot be simulated.
+    pub run: Result<Run, String>,
+}
+
+/// A comparison of two runs.
+#[derive(Debug)]
+pub struct Comparison {
+    /// The comparison's title.
+    pub title: String,
+    /// The two runs. The current run comes first, or for a defence, the run with the defence on.
+    pub sides: [Side; 2],
+    /// The names of the two runs in sentences.
+    pub called: [&'static str; 2],
+    /// The divergence. `None` if the runs are equal or one cannot be simulated.
+    pub parting: Option<Divergence>,
+}
+
+/// The result of a threshold search.
+#[derive(Debug)]
+pub struct ThresholdResult {
+    /// The index of the edit whose length was varied.
+    pub edit: usize,
+    /// The label of the varied duration: `Length of the pause of Client A`.
+    pub label: String,
+    /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
+    /// write.
+    pub edge: Option<Threshold>,
+    /// The reason why there is no threshold for harm.
+    pub no_harm: Option<NoThreshold>,
+    /// The threshold where a write starts to follow a newer grant, if that differs from `edge`.
+    pub stale: Option<Threshold>,
+    /// The number of runs that the search took.
+    pub runs: u32,
+}

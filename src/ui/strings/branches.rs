@@ -1,0 +1,121 @@
+//! Texts for the branch list and saved work.
+
+use crate::run::MOST_UNNAMED;
+
+pub const BRANCHES: &str = "Branches";
+pub const ON_SCREEN: &str = "on screen";
+pub const NOT_SEEN: &str = "not seen to its end";
+pub const NAME_IT: &str = "Name";
+pub const RENAME: &str = "Rename";
+pub const DELETE: &str = "Delete";
+pub const COMPARE: &str = "Compare";
+pub const FORGET: &str = "Forget my answers";
+pub const FORGOTTEN: &str = "Your predictions and tasks of this lesson are forgotten.";
+pub const NO_SUCH_RUN: &str = "this lesson has no such run any more";
+pub const LATEST: &str = "Show the latest";
+pub const KEEPS_NOTHING: &str = "This browser keeps nothing here: your runs and answers last until you close \
+     the page.";
+pub const KEEPS_NO_MORE: &str = "There is no more room in this browser’s storage: new runs and answers last \
+     until you close the page.";
+pub const SAVE_WORK: &str = "Save to a file";
+pub const LOAD_WORK: &str = "Load a file";
+pub const WORK_SAVED: &str = "Saved as lockscope-branches.json.";
+pub const NOT_SAVED: &str = "The browser did not allow saving.";
+pub const YOUR_WORK: &str = "Your work";
+pub const WORK_STAYS: &str = "Branches, undo, predictions and tasks go nowhere. They stay in this browser until it \
+     clears them; Safari does so after a week without a visit. A file holds the work of all lessons; loading one adds \
+     to what is here.";
+pub const UNREADABLE: &str = "the browser could not read the file";
+pub const NOT_UTF_8: &str = "its letters are not stored as UTF-8. Save it again with that encoding, or take the file as \
+     it was downloaded";
+pub const DISCARD: &str = "Discard it and begin anew";
+
+pub fn branch_name(
+    title: &str,
+    more: &[&str],
+    missing: &[&str],
+    empty: bool,
+    seed: Option<u64>,
+) -> String {
+    let mut name = title.to_string();
+    let count = more.len();
+    match more {
+        [] => {}
+        [one] => name.push_str(&format!(", with: {one}")),
+        [.., last] => name.push_str(&format!(", with {count} edits, last: {last}")),
+    }
+    // If only an edit's number changed, the name already shows the new value.
+    let words = |edit: &str| edit.rsplit_once(' ').map(|e| e.0.to_string());
+    let instead = |edit: &&&str| more.iter().any(|other| words(other) == words(edit));
+    let without: Vec<&str> = missing.iter().filter(|edit| !instead(edit)).copied().collect();
+    match without.as_slice() {
+        [] if missing.is_empty() => {}
+        [] => name.push_str(", changed"),
+        _ if empty => name.push_str(", with nothing done to it"),
+        [one] => name.push_str(&format!(", without: {one}")),
+        [..] => name.push_str(&format!(", without {} of its edits", without.len())),
+    }
+    if let Some(seed) = seed {
+        name.push_str(&format!(", seed {seed}"));
+    }
+    name
+}
+
+/// States the retention rule. The list shows it from the start, before any branch is evicted.
+pub fn branches_kept() -> String {
+    format!("the latest {MOST_UNNAMED} runs, and all that you name")
+}
+
+pub fn older_branches(count: usize) -> String {
+    format!("Show {count} older")
+}
+
+/// The message for an import that exceeds the limit on unnamed branches.
+pub(crate) fn oldest_go(gone: usize) -> String {
+    format!(
+        "Of the branches without a name, the latest {MOST_UNNAMED} are kept, so {gone} older ones are not here. A \
+         name keeps a branch."
+    )
+}
+
+pub fn branch_opened(name: &str) -> String {
+    format!("On screen: {name}.")
+}
+
+/// The count of the learner's branches, as a suffix for the collapsed section's heading.
+pub fn made(count: usize) -> String {
+    if count == 0 { String::new() } else { format!(" · {count}") }
+}
+
+pub fn not_opened(name: &str, why: &str) -> String {
+    format!("“{name}” cannot be put on screen: {why}.")
+}
+
+pub fn renamed(name: &str) -> String {
+    format!("Called “{name}”.")
+}
+
+pub fn deleted(name: &str) -> String {
+    format!("Deleted: {name}.")
+}
+
+pub fn revived(name: &str) -> String {
+    format!("Back again: {name}.")
+}
+
+pub fn act_on(act: &str, name: &str) -> String {
+    format!("{act}: {name}")
+}
+
+pub fn keeps_foreign(why: &str) -> String {
+    format!(
+        "What is stored in this browser under Lockscope’s name cannot be read ({why}). It is left as it \
+         is, and new runs and answers last until you close the page."
+    )
+}
+
+pub fn not_imported(why: &str) -> String {
+    format!(
+        "Nothing was loaded: {why}. “{LOAD_WORK}” reads what “{SAVE_WORK}” has written, such as lockscope-branches.json."
+    )
+}

@@ -1,0 +1,87 @@
+//! Texts for the edit list, its time fields and the drag handles.
+
+use super::faults::BAD_LENGTH;
+use crate::narrate;
+use crate::run::EditNumber;
+use crate::sim::Micros;
+
+pub const EDITS: &str = "What is done to this run";
+pub const NO_EDITS: &str = "Nothing. Everybody is punctual.";
+pub const FROM_LESSON: &str = "from the lesson";
+pub const NO_OCCASION: &str = "found no occasion";
+pub const ADD_EDIT: &str = "Add an edit";
+pub const ADD: &str = "Add";
+pub const EDIT_EXAMPLE: &str = "For example: at 3s pause client-a for 12s";
+pub const EMPTY_EDIT: &str =
+    "character 1: found nothing, expected an edit such as `at 3s pause client-a for 12s`";
+pub const RUN: &str = "Run";
+pub const YOUR_OWN: &str = "Your own";
+pub const UNDO: &str = "Undo";
+pub const REDO: &str = "Redo";
+pub const UNDONE: &str = "Undone. The run before is back.";
+pub const REDONE: &str = "Done again.";
+pub const ADDED: &str = "Edit added. Undo brings the run before back.";
+pub const EDITS_FULL: &str = "A run has at most 200 edits: take one away first.";
+pub const FIND: &str = "Find the millisecond";
+pub const DRAG: &str = "drag to change";
+
+/// The one-word name of an edit's time value.
+pub fn number_word(span: EditNumber) -> &'static str {
+    match span {
+        EditNumber::Moment => "Start",
+        EditNumber::Length => "Length",
+        EditNumber::Value => "Value",
+    }
+}
+
+/// The label of a time value: `Length of the pause of Client A`.
+pub fn number(span: EditNumber, thing: &str) -> String {
+    format!("{} of {thing}", number_word(span))
+}
+
+/// The accessible name of a time field.
+pub fn in_seconds(label: &str) -> String {
+    format!("{label}, seconds")
+}
+
+pub fn less(label: &str) -> String {
+    format!("{label}: 0.1 s less")
+}
+
+pub fn more(label: &str) -> String {
+    format!("{label}: 0.1 s more")
+}
+
+pub fn bad_number(span: EditNumber) -> &'static str {
+    match span {
+        EditNumber::Moment => "A moment is a number of seconds from 0 to 600, such as 3 or 0.5.",
+        _ => BAD_LENGTH,
+    }
+}
+
+/// The label beside the end of a pause during a drag.
+pub fn paused_for(length: Micros) -> String {
+    format!("paused {}", narrate::span(length))
+}
+
+/// The label beside the start of a pause during a drag.
+pub fn starts_at(at: Micros) -> String {
+    format!("from {}", narrate::moment(at))
+}
+
+/// The accessible name of a drag handle.
+pub fn grip(label: &str, value: Micros) -> String {
+    format!("{label}: {}. Drag, or use the arrow keys.", narrate::span(value))
+}
+
+pub fn at_character(character: usize, message: &str) -> String {
+    format!("character {character}: {message}")
+}
+
+pub fn removed(edit: &str) -> String {
+    format!("Removed: {edit}.")
+}
+
+pub fn remove(edit: &str) -> String {
+    format!("Remove: {edit}")
+}

@@ -1,0 +1,69 @@
+//! Texts for the exhaustive search.
+
+pub const PROVE_TITLE: &str = "Proof in the small";
+pub const PROVE: &str = "Try every pause";
+pub const PROVE_ABOUT: &str = "Once before every instruction, with every length that changes an order. Which of them do harm?";
+pub const PROVE_STOP: &str = "Stop";
+pub const PROVE_AGAIN: &str = "Try again";
+pub const PROVE_ON: &str = "Go on";
+/// The notice after opening a harmful schedule.
+pub const HARM_OPENED: &str =
+    "A schedule that does harm is on screen, at its harm. Undo brings back what was there.";
+pub const PROVE_BOUNDS: &str = "What was tried";
+pub const PROVE_CAPTION: &str = "Schedules that do harm, by what the resource checks";
+pub const CHECKED: &str = "Checked";
+pub const DO_HARM: &str = "Do harm; open the first of a kind";
+pub const KINDS_OF_HARM: [&str; 5] =
+    ["corruption", "lost update", "torn section", "invariant broken", "duplicate work"];
+pub const TOKEN_IS_NOT_ALL: &str = "A token is checked, and some still do harm. The check compares the writes of two \
+     holders: it sees no reads, and it does not keep the writes of one section together.";
+
+/// A check's name in the table.
+pub fn check_word(check: &str) -> String {
+    if check == "none" { "nothing".into() } else { check.into() }
+}
+
+/// `33 of 105`.
+pub fn of(count: usize, all: usize) -> String {
+    format!("{count} of {all}")
+}
+
+/// The button that opens the first run with that kind of harm.
+pub fn open_harm(kind: &str, count: usize, edits: &[String]) -> String {
+    format!("{kind} {count}: open the first, {}", edits.join(", "))
+}
+
+/// The button for harm that also occurs without a pause. The button opens that run.
+pub fn open_without_pause(kind: &str, count: usize) -> String {
+    format!("{kind} {count}, and without a pause too: open the run without one")
+}
+
+/// The progress text while the search collects durations.
+pub fn counting(done: usize, all: usize) -> String {
+    format!("Looking for the lengths that change an order: {done} of {all} instructions.")
+}
+
+/// The progress text while the search tries schedules.
+pub fn trying(done: usize, all: usize) -> String {
+    format!("Trying: {done} of {all} schedules.")
+}
+
+/// The text for a search stopped before it had counted the schedules.
+pub fn stopped_counting(done: usize, all: usize) -> String {
+    format!("Stopped after {done} of {all} instructions. Nothing has been tried yet.")
+}
+
+/// The text for a search stopped while trying schedules.
+pub fn stopped_trying(done: usize, all: usize) -> String {
+    format!("Stopped after {done} of {all} schedules. The figures are about those.")
+}
+
+/// The text for a finished search. Zero schedules means that the runs were too long.
+pub fn all_tried(schedules: usize, runs: u64) -> String {
+    if schedules == 0 {
+        return "Nothing was tried: runs of this scenario have more steps than this search takes. Pauses \
+                of your own can still be tried, one by one."
+            .into();
+    }
+    format!("All {schedules} schedules are tried, in {runs} runs.")
+}

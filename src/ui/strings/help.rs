@@ -1,0 +1,70 @@
+//! Texts for the help dialog: the keys, and the list that explains the diagram's marks.
+
+pub const HELP: &str = "Keys and help";
+pub const LETTERS_WORK: &str = "These keys work";
+/// The keyboard shortcuts and their descriptions.
+pub const KEYS: &[(&str, &str)] = &[
+    ("Space", "play or pause"),
+    ("→ and ←", "next and previous event"),
+    ("Shift with → or ←", "next and previous decision"),
+    ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
+    ("Home and End", "start and end of the run"),
+    ("On an edge of a pause: ↓ and ↑", "0.1 s later or earlier; with Shift 1 s, with Alt 1 ms"),
+    ("Ctrl or ⌘ with Z, and with Shift", "undo and redo what you did to the run"),
+    ("Esc", "closes what is open, then selects nothing, then lifts the fog"),
+];
+/// The single-character shortcuts.
+pub const LETTER_KEYS: &[(&str, &str)] = &[
+    ("K", "play or pause"),
+    ("G", "go to a step by its number"),
+    (", and .", "slower and faster"),
+    ("[ and ]", "select the previous and the next lane"),
+    ("I", "break something at this moment"),
+    ("E", "change the length of the first pause"),
+    ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
+    ("F", "switch the first defence on or off"),
+    ("1, 2, 3, 4", "to the log, the diagram, the program, what each one knows"),
+    ("L", "copy the link to this very step"),
+    ("W", "why did the selected event happen; again, and the answer goes"),
+    ("V", "the topology in place of the diagram, and back"),
+    ("S", "see as the selected lane, and lift the fog"),
+    ("?", "this help"),
+];
+pub const PRESENT_KEYS_TITLE: &str = "On a projector";
+pub const PRESENT_KEYS: &[(&str, &str)] = &[
+    ("Page down and Page up", "next and previous part of the story"),
+    (". or B", "black screen; any key brings it back"),
+    ("Esc", "leaves"),
+];
+pub const KEYS_TITLE: &str = "Keys";
+pub const KEYS_NOTE: &str = "Keys work wherever the focus is. In a field they type, and on a button Space and Enter press it.";
+pub const HOW_TO_READ: &str = "How to read the picture";
+/// The diagram's legend: each symbol and its meaning.
+pub const LEGEND: &[(&str, &str)] = &[
+    (
+        "Time runs down",
+        "One lane a process. Where nothing happens, the lane is folded and the seconds are written.",
+    ),
+    ("Hatched bar: belief", "The client will act as holder, without asking again."),
+    ("Solid bar: truth", "The lock service says that it is the holder."),
+    (
+        "Ladder",
+        "The process is stopped. Two strokes: paused, its clocks run on. A moon: its host sleeps. A star of ice: frozen with all its clocks.",
+    ),
+    ("Number in a plate", "The token that a grant or a message carries."),
+    ("Band with dotted edges", "Two clients believe at the same time."),
+    (
+        "Slim bar on a narrow lane",
+        "Whose the lock is at that one of several servers. Its letter and its pattern say whose.",
+    ),
+    (
+        "Bracket, then an empty bar",
+        "How long a try took, and for how long its client may act, by its own count.",
+    ),
+    ("Empty bar under a solid one", "What the holder was promised and is true no longer."),
+    (
+        "Small boxes",
+        "What several servers answered: a tick for yes, a stroke for no, nothing where none came.",
+    ),
+    ("Square, octagon, starburst", "A write was accepted; it was rejected; harm was done."),
+];

@@ -1,0 +1,42 @@
+//! Texts for tasks and guidance levels.
+
+use crate::lesson::Level;
+
+/// The levels of guidance.
+pub const LEVELS: &str = "How much help";
+pub const BACK_TO_STORY: &str = "Back to the story.";
+pub const HINT: &str = "A hint";
+pub const SHOW_SOLUTION: &str = "Show a solution";
+pub const SOLUTION_SHOWN: &str = "A solution is on screen. Play it. Your own run is one undo away.";
+pub const GOAL_OPEN: &str = "Not reached yet. The run on screen decides.";
+pub const GOAL_IN_THIS_RUN: &str = "Reached: this run does it.";
+pub const GOAL_IN_ANOTHER_RUN: &str = "Reached before; not in this run.";
+pub const GOAL_REACHED: &str = "Goal reached: this run does it.";
+pub const SEND_A_TOKEN: &str = "Send a token by hand";
+pub const SEND: &str = "Send";
+pub const FINISHED: &str = "You have done this lesson";
+pub const STILL_YOURS: &str = "Still to do by yourself";
+
+pub fn level(level: Option<Level>) -> &'static str {
+    match level {
+        None => "Show me",
+        Some(Level::Help) => "Help me",
+        Some(Level::Challenge) => "Challenge",
+    }
+}
+
+pub fn done_or_open(done: bool) -> &'static str {
+    if done { "Done:" } else { "Open:" }
+}
+
+pub fn predictions(said: usize, all: usize) -> String {
+    format!("{said} of {all} predictions made")
+}
+
+pub fn sent(token: i64) -> String {
+    format!("Sent token {token}. What the resource does with it stands in the picture.")
+}
+
+pub fn cards_sorted(sorted: usize, all: usize) -> String {
+    format!("{sorted} of {all} cards sorted")
+}
