@@ -12,7 +12,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::NodeRef;
 
 use super::dispatch::{Dispatcher, Shared};
-use super::panel_feed::Feed;
+use super::panel_feed::PanelFeed;
 use super::scroll::{PlayheadMove, Viewport, time_at, y_at};
 use crate::diagram::{Picture, Shape};
 use crate::narrate;
@@ -128,7 +128,7 @@ pub struct Player {
     inner: RefCell<Inner>,
     moved: Cell<bool>,
     /// The render scheduler for the side panels.
-    pub side: Feed,
+    pub side: PanelFeed,
     tick: RefCell<Option<Tick>>,
 }
 
@@ -156,7 +156,7 @@ impl Player {
             to,
             inner: RefCell::new(inner),
             moved: Cell::new(false),
-            side: Feed::new(state),
+            side: PanelFeed::new(state),
             tick,
         });
         let weak = Rc::downgrade(&player);

@@ -36,12 +36,12 @@ impl<T: FunctionProvider + 'static> AnyComponent for Of<T> {
 
 #[derive(Properties)]
 struct Props {
-    piece: Rc<dyn AnyComponent>,
+    inner: Rc<dyn AnyComponent>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
-        Rc::ptr_eq(&self.piece, &other.piece) || self.piece.same(&*other.piece)
+        Rc::ptr_eq(&self.inner, &other.inner) || self.inner.same(&*other.inner)
     }
 }
 
@@ -56,19 +56,19 @@ impl Hook for Draw {
     }
 }
 
-fn use_piece(piece: &Rc<dyn AnyComponent>) -> Draw {
-    Draw(piece.clone())
+fn use_inner(inner: &Rc<dyn AnyComponent>) -> Draw {
+    Draw(inner.clone())
 }
 
 #[component]
 fn Carrier(props: &Props) -> HtmlResult {
-    use_piece(&props.piece)
+    use_inner(&props.inner)
 }
 
 /// Mounts component `T` with these properties. The key must distinguish it from its siblings and
 /// from other components that can take its position. Yew treats two components with the same key as
 /// one.
 pub fn part<T: FunctionProvider + 'static>(key: impl Into<Key>, props: T::Properties) -> Html {
-    let piece: Rc<dyn AnyComponent> = Rc::new(Of::<T>(props));
-    VChild::<Carrier>::new(Props { piece }, Some(key.into())).into()
+    let inner: Rc<dyn AnyComponent> = Rc::new(Of::<T>(props));
+    VChild::<Carrier>::new(Props { inner }, Some(key.into())).into()
 }

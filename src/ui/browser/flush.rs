@@ -14,13 +14,13 @@ use super::dom::window;
 /// After a slow render, Yew yields to the browser before effects run. The URL is then stale, a
 /// rendered dialog is still closed, and key listeners hold the old state. Fast input must not
 /// observe this.
-pub fn finish_before_hands() {
+pub fn flush_before_input() {
     let Some(window) = window() else { return };
     for name in ["keydown", "pointerdown"] {
         let hand = Closure::<dyn FnMut(web_sys::Event)>::new(|event: web_sys::Event| {
             // Skip the flush for auto-repeat, so that many repeats can share one render.
             if !event.dyn_ref::<KeyboardEvent>().is_some_and(KeyboardEvent::repeat) {
-                finish_drawing();
+                flush_renders();
             }
         });
         let call = hand.as_ref().unchecked_ref();
@@ -30,7 +30,7 @@ pub fn finish_before_hands() {
 }
 
 /// Runs Yew's deferred work now. Call this only from external events, never during a render.
-pub fn finish_drawing() {
+pub fn flush_renders() {
     // The first poll does all the work. The future then only waits for a timer with nothing to do.
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }

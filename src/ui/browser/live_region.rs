@@ -18,7 +18,7 @@ const NOTICE: u32 = 4000;
 /// Announces the state's messages to a screen reader.
 pub struct LiveRegion {
     region: NodeRef,
-    voice: RefCell<Announcer>,
+    announcer: RefCell<Announcer>,
     timer: RefCell<Option<Timeout>>,
     notice: RefCell<Option<Timeout>>,
     heard: RefCell<(u32, Option<Shared<State>>)>,
@@ -27,13 +27,13 @@ pub struct LiveRegion {
 impl LiveRegion {
     /// A speaker that writes into this node.
     pub fn new(region: NodeRef) -> Rc<LiveRegion> {
-        let (voice, timer, notice) = Default::default();
-        Rc::new(LiveRegion { region, voice, timer, notice, heard: Default::default() })
+        let (announcer, timer, notice) = Default::default();
+        Rc::new(LiveRegion { region, announcer, timer, notice, heard: Default::default() })
     }
 
     /// Queues the state's new announcement, if any. Called after every render.
     pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &Dispatcher) {
-        let (number, wish) = &state.spoken;
+        let (number, announcement) = &state.spoken;
         let before = self.heard.replace((*number, Some(state.clone()))).0;
         if before == *number {
             return;
@@ -43,18 +43,18 @@ impl LiveRegion {
             let over = Timeout::new(NOTICE, move || to.dispatch(Action::Seen));
             *self.notice.borrow_mut() = Some(over);
         }
-        let telling = browser::settings().telling;
-        self.voice.borrow_mut().wish(browser::now(), telling, wish.clone());
+        let verbosity = browser::settings().verbosity;
+        self.announcer.borrow_mut().announce(browser::now(), verbosity, announcement.clone());
         self.turn();
     }
 
     /// Writes the announcement that is due, and sets a timer for the next one.
     fn turn(self: &Rc<Self>) {
         let now = browser::now();
-        let said = self.voice.borrow_mut().due(now);
+        let said = self.announcer.borrow_mut().due(now);
         let words = said.and_then(|saying| match (saying, &self.heard.borrow().1) {
             (DueAnnouncement::Words(words), _) => Some(words),
-            (DueAnnouncement::Summary, Some(s)) => Some(match s.look.eyes {
+            (DueAnnouncement::Summary, Some(s)) => Some(match s.selection.perspective {
                 Some(_) => s.perspective_summary(),
                 None => s.show.summary(s.head).to_string(),
             }),
@@ -63,7 +63,7 @@ impl LiveRegion {
         if let (Some(words), Some(region)) = (words, self.region.cast::<Element>()) {
             region.set_text_content(Some(&words));
         }
-        let next = self.voice.borrow().next();
+        let next = self.announcer.borrow().next();
         let again = next.map(|at| {
             let weak = Rc::downgrade(self);
             // A timer may fire a little early.

@@ -25,7 +25,7 @@ const AHEAD: f64 = 10.0 * APART;
 
 /// A throttled write to the browser: immediate, or delayed after a recent write. Writes are
 /// expensive, and only the last of a series matters.
-struct Soon {
+struct ThrottledWrite {
     /// The pending text and its timer.
     next: RefCell<Option<(Timeout, String)>>,
     /// The time of the last write, in milliseconds.
@@ -34,9 +34,9 @@ struct Soon {
     due: Cell<f64>,
 }
 
-impl Soon {
-    const fn new() -> Soon {
-        Soon { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
+impl ThrottledWrite {
+    const fn new() -> ThrottledWrite {
+        ThrottledWrite { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
     }
 
     /// Calls `write` now or after a delay. `write` must [`take`](Soon::take) the text.
@@ -65,22 +65,22 @@ impl Soon {
 
 thread_local! {
     /// The URL fragment.
-    static HASH: Soon = const { Soon::new() };
+    static HASH: ThrottledWrite = const { ThrottledWrite::new() };
     /// The title of the tab.
-    static TITLE: Soon = const { Soon::new() };
+    static TITLE: ThrottledWrite = const { ThrottledWrite::new() };
 }
 
 /// Schedules a throttled change of the URL fragment.
 pub fn replace_hash_soon(new: String) {
     if new == hash() {
-        HASH.with(Soon::forget);
+        HASH.with(ThrottledWrite::forget);
     } else {
         HASH.with(|soon| soon.put(new, write_hash));
     }
 }
 
 fn write_hash() {
-    if let Some(new) = HASH.with(Soon::take)
+    if let Some(new) = HASH.with(ThrottledWrite::take)
         && !replace_hash(&new)
     {
         // The browser refused, so retry.
@@ -94,15 +94,15 @@ pub fn set_title_soon(title: String) {
 }
 
 fn write_title() {
-    if let (Some(title), Some(document)) = (TITLE.with(Soon::take), document()) {
+    if let (Some(title), Some(document)) = (TITLE.with(ThrottledWrite::take), document()) {
         document.set_title(&title);
     }
 }
 
 /// Cancels pending URL and title writes when the lesson closes.
 pub fn forget_address() {
-    HASH.with(Soon::forget);
-    TITLE.with(Soon::forget);
+    HASH.with(ThrottledWrite::forget);
+    TITLE.with(ThrottledWrite::forget);
 }
 
 /// This page's full URL with another fragment. `fragment` includes its `#`.

@@ -22,7 +22,7 @@ mod transfer;
 
 pub use device::{apple, now, reduced_motion, use_media};
 pub use dom::{Listener, document, marked, typed, window};
-pub use flush::{finish_before_hands, finish_drawing};
+pub use flush::{flush_before_input, flush_renders};
 pub use keyboard::{
     belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, select, select_soon,
     takes_key,

@@ -11,16 +11,16 @@ use crate::ui::state::State;
 const PATIENCE: u32 = 6;
 
 /// Schedules side panel renders during playback, and holds the state to render.
-pub struct Feed {
+pub struct PanelFeed {
     pub latest: RefCell<Shared<State>>,
     /// The number of frames that the latest state has waited, or `None` once rendered.
     waits: Cell<Option<u32>>,
     pub again: RefCell<Option<UseForceUpdateHandle>>,
 }
 
-impl Feed {
-    pub fn new(state: Shared<State>) -> Feed {
-        Feed { latest: RefCell::new(state), waits: Cell::new(None), again: RefCell::new(None) }
+impl PanelFeed {
+    pub fn new(state: Shared<State>) -> PanelFeed {
+        PanelFeed { latest: RefCell::new(state), waits: Cell::new(None), again: RefCell::new(None) }
     }
 
     /// Records the page's latest state.

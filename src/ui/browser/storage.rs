@@ -24,7 +24,7 @@ const TAB_KEY: &str = "lockscope.tab";
 
 thread_local! {
     /// The in-memory copy of the learner's work.
-    static MEMORY: RefCell<SavedStore> = RefCell::default();
+    static STORE: RefCell<SavedStore> = RefCell::default();
     /// This tab's id, and its id before the last reload.
     static TABS: Cell<[u64; 2]> = const { Cell::new([0, 0]) };
     /// The pending write.
@@ -56,15 +56,15 @@ impl TextStorage for LocalStorage {
     }
 }
 
-fn with_memory<T>(call: impl FnOnce(&mut SavedStore, &LocalStorage) -> T) -> T {
+fn with_store<T>(call: impl FnOnce(&mut SavedStore, &LocalStorage) -> T) -> T {
     let local = LocalStorage(window().and_then(|w| w.local_storage().ok().flatten()));
-    MEMORY.with_borrow_mut(|memory| call(memory, &local))
+    STORE.with_borrow_mut(|store| call(store, &local))
 }
 
 /// The warning about unsaved work, if any. The flag says whether discarding unreadable data would
 /// help.
 pub fn keeping() -> Option<(String, bool)> {
-    with_memory(|memory, local| match &memory.keeping {
+    with_store(|store, local| match &store.keeping {
         StorageStatus::All => None,
         StorageStatus::NoMore if local.0.is_none() => Some((strings::KEEPS_NOTHING.into(), false)),
         StorageStatus::NoMore => Some((strings::KEEPS_NO_MORE.into(), false)),
@@ -91,14 +91,14 @@ fn tabs() -> [u64; 2] {
 
 /// Loads the lesson's saved work into the state.
 pub fn recall(state: State) -> State {
-    let kept = with_memory(|memory, local| memory.recall(local, &state.lesson.id));
+    let kept = with_store(|store, local| store.recall(local, &state.lesson.id));
     state.recall(kept, &tabs())
 }
 
 /// Merges the state's work into storage, and passes other tabs' changes to the page.
 fn write(state: &State, to: &Dispatcher) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
-    let all = with_memory(|memory, local| memory.keep(local, &state.lesson.id, &kept));
+    let all = with_store(|store, local| store.keep(local, &state.lesson.id, &kept));
     // Also dispatch when the storage status changes, so that the page shows the warning.
     if all != kept || keeping() != was {
         to.dispatch(Action::TakeOver(Rc::new(all)));
@@ -116,7 +116,7 @@ fn flush() {
 #[hook]
 pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     let (now, sender) = (state.clone(), to.clone());
-    let due = (!state.playing && state.hold.is_none()).then_some(state.keeps);
+    let due = (!state.playing && state.drag.is_none()).then_some(state.keeps);
     use_effect_with(due, move |due| {
         if due.is_some_and(|keeps| keeps > 0) {
             NEXT.set(Some((Timeout::new(WAITS, flush), now, sender)));
@@ -131,7 +131,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
                 let key =
                     js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
                 if key.is_some_and(|key| key == OLD_KEY || key.strip_prefix(KEY) == Some(&id)) {
-                    let kept = with_memory(|memory, local| memory.recall(local, &id));
+                    let kept = with_store(|store, local| store.recall(local, &id));
                     sender.dispatch(Action::TakeOver(Rc::new(kept)));
                 }
             };
@@ -148,9 +148,9 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
 /// Offers all saved work as a download. Returns whether that succeeded.
 pub fn save_file(state: &State) -> bool {
     let kept = state.to_keep(tabs()[0]);
-    let file = with_memory(|memory, local| {
-        memory.keep(local, &state.lesson.id, &kept);
-        memory.file(local)
+    let file = with_store(|store, local| {
+        store.keep(local, &state.lesson.id, &kept);
+        store.file(local)
     });
     browser::save("lockscope-branches.json", "application/json", &file)
 }
@@ -173,9 +173,9 @@ pub fn load_file(
         flush();
         // The current run counts as saved work, even before its first change.
         let (id, own) = (&state.lesson.id, state.to_keep(tabs()[0]));
-        let (came, kept) = with_memory(|memory, local| {
-            memory.keep(local, id, &own);
-            (memory.load(local, &bytes), memory.recall(local, id))
+        let (came, kept) = with_store(|store, local| {
+            store.keep(local, id, &own);
+            (store.load(local, &bytes), store.recall(local, id))
         });
         to.dispatch(Action::TakeOver(Rc::new(kept)));
         tell(came.map_or_else(
@@ -187,7 +187,7 @@ pub fn load_file(
 
 /// Deletes unreadable stored data, then saves again.
 pub fn discard(state: &State, to: &Dispatcher) {
-    with_memory(|memory, local| memory.discard(local));
+    with_store(|store, local| store.discard(local));
     write(state, to);
     // Trigger a render to remove the warning.
     to.dispatch(Action::TakeOver(Rc::default()));

@@ -20,7 +20,7 @@ use crate::ui::browser;
 const SVG: &str = "http://www.w3.org/2000/svg";
 
 #[derive(Clone, Properties, PartialEq)]
-pub struct Props {
+pub struct LayerProps {
     pub picture: Shared<Picture>,
     /// Whether the layer holds marks that grow over time, rather than marks that appear whole.
     pub grows: bool,
@@ -34,7 +34,7 @@ pub struct Props {
     pub lit: Rc<Vec<u32>>,
 }
 
-impl Props {
+impl LayerProps {
     fn holds(&self, mark: &Mark) -> bool {
         let (top, bottom) = self.stretch;
         let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
@@ -44,7 +44,7 @@ impl Props {
 
 /// A layer of marks. The layer renders when playback reaches an event, not in between.
 #[component]
-pub fn Layer(props: &Props) -> Html {
+pub fn Layer(props: &LayerProps) -> Html {
     let place = use_node_ref();
     let drawn = use_mut_ref(Drawn::default);
     let here = place.clone();
@@ -72,7 +72,7 @@ struct DrawnMark {
 }
 
 impl Drawn {
-    fn show(&mut self, props: &Props, place: &web_sys::Element, document: &Document) {
+    fn show(&mut self, props: &LayerProps, place: &web_sys::Element, document: &Document) {
         let picture = &props.picture;
         let before = self.picture.replace(picture.clone());
         let was = |index: usize| before.as_ref().and_then(|b| b.marks.get(index));

@@ -140,7 +140,7 @@ pub enum SelectAction {
     /// Switches the view.
     View(View),
     /// Switches to a node's perspective, or to the global view with `None`.
-    Eyes(Option<ProcId>),
+    Perspective(Option<ProcId>),
 }
 
 /// A change to a tally.

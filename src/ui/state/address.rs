@@ -33,11 +33,11 @@ impl Route {
         }
         let Some(reading) = Link::read(text) else { return Route::Unknown(decode(text)) };
         let (link, mut unread) = (reading.link, reading.unread);
-        let eyes = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
+        let perspective = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
         let view = match link.view.as_deref() {
             Some("topology") => View::Topology,
             Some("diagram") | None => View::Diagram,
-            Some(_) if eyes.is_some() => View::Diagram,
+            Some(_) if perspective.is_some() => View::Diagram,
             Some(view) => {
                 unread.push(format!("view={view}"));
                 View::Diagram
@@ -56,7 +56,7 @@ impl Route {
             event: link.event,
             present: link.present,
             view,
-            eyes,
+            perspective,
             level,
             mark: reading.mark,
             unread,

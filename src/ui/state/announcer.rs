@@ -53,16 +53,16 @@ pub struct Announcer {
 
 impl Announcer {
     /// Queues a request.
-    pub fn wish(&mut self, now: u64, telling: Verbosity, wish: Announcement) {
+    pub fn announce(&mut self, now: u64, verbosity: Verbosity, announcement: Announcement) {
         // Pending announcements describe a position that the learner has left.
-        if !matches!(wish, Announcement::Passed { .. }) {
+        if !matches!(announcement, Announcement::Passed { .. }) {
             self.waiting.clear();
             self.still = None;
             self.now = None;
         }
-        match wish {
-            _ if telling == Verbosity::Off => {}
-            Announcement::Step { decision: false, .. } if telling == Verbosity::Decisions => {}
+        match announcement {
+            _ if verbosity == Verbosity::Off => {}
+            Announcement::Step { decision: false, .. } if verbosity == Verbosity::Decisions => {}
             Announcement::Step { words, .. } | Announcement::Done(words) => self.now = Some(words),
             Announcement::Moving => self.still = Some(now + STILL),
             Announcement::Passed { kind, words } => {
@@ -117,26 +117,26 @@ mod tests {
 
     /// Replays timed requests and returns timed announcements. Polls only as often as the page
     /// does.
-    fn told(telling: Verbosity, script: &[(u64, Announcement)]) -> Vec<String> {
-        let mut voice = Announcer::default();
+    fn told(verbosity: Verbosity, script: &[(u64, Announcement)]) -> Vec<String> {
+        let mut announcer = Announcer::default();
         let mut said = Vec::new();
-        let mut turn = |voice: &mut Announcer, at: u64| {
-            while let Some(saying) = voice.due(at) {
+        let mut turn = |announcer: &mut Announcer, at: u64| {
+            while let Some(saying) = announcer.due(at) {
                 said.push(match saying {
                     DueAnnouncement::Words(words) => format!("{at} {words}"),
                     DueAnnouncement::Summary => format!("{at} (summary)"),
                 });
             }
         };
-        for (at, wish) in script {
-            while let Some(next) = voice.next().filter(|next| next < at) {
-                turn(&mut voice, next);
+        for (at, announcement) in script {
+            while let Some(next) = announcer.next().filter(|next| next < at) {
+                turn(&mut announcer, next);
             }
-            voice.wish(*at, telling, wish.clone());
-            turn(&mut voice, *at);
+            announcer.announce(*at, verbosity, announcement.clone());
+            turn(&mut announcer, *at);
         }
-        while let Some(next) = voice.next() {
-            turn(&mut voice, next);
+        while let Some(next) = announcer.next() {
+            turn(&mut announcer, next);
         }
         said
     }

@@ -14,21 +14,21 @@ use crate::ui::strings;
 
 /// Classifies an action by its effect on saved work.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Sort {
+pub(crate) enum SaveEffect {
     /// A nudge. The flag is set if the previous nudge changed the same value.
-    Nudges(bool),
+    Nudge(bool),
     /// A merge of another tab's work.
-    Hears,
+    Merge,
     /// Any other action.
     Other,
 }
 
-impl Sort {
-    pub(crate) fn of(action: &Action, before: &State) -> Sort {
+impl SaveEffect {
+    pub(crate) fn of(action: &Action, before: &State) -> SaveEffect {
         match action {
-            Action::Nudge(number, _) => Sort::Nudges(before.nudged == Some(*number)),
-            Action::TakeOver(_) => Sort::Hears,
-            _ => Sort::Other,
+            Action::Nudge(number, _) => SaveEffect::Nudge(before.nudged == Some(*number)),
+            Action::TakeOver(_) => SaveEffect::Merge,
+            _ => SaveEffect::Other,
         }
     }
 }
@@ -58,15 +58,16 @@ impl State {
     /// Each run that the learner makes becomes a branch, as does the lesson run it came from. Runs
     /// that the story opens do not. Consecutive nudges of one value share a branch. Work merged
     /// from another tab needs no new write.
-    pub(crate) fn keep_up(&mut self, before: &State, action: Sort) {
-        if self.hold.is_some() {
+    pub(crate) fn keep_up(&mut self, before: &State, action: SaveEffect) {
+        if self.drag.is_some() {
             return;
         }
-        let known = if action == Sort::Hears { self.kept.clone() } else { before.kept.clone() };
+        let known =
+            if action == SaveEffect::Merge { self.kept.clone() } else { before.kept.clone() };
         let moved = self.variant != before.variant
             || self.lesson.scenario.seed != before.lesson.scenario.seed
             || self.edits != before.edits
-            || before.hold.is_some();
+            || before.drag.is_some();
         if moved {
             self.change_branch(before, action);
         }
@@ -74,7 +75,7 @@ impl State {
             let id = self.branch;
             self.keep_mut().branches.tell(id);
         }
-        if action != Sort::Hears {
+        if action != SaveEffect::Merge {
             self.keep_answers(before);
         }
         let undo = |s: &State| (s.past.len(), s.future.len());
@@ -93,15 +94,15 @@ impl State {
         Rc::make_mut(&mut self.kept)
     }
 
-    fn change_branch(&mut self, before: &State, action: Sort) {
+    fn change_branch(&mut self, before: &State, action: SaveEffect) {
         let (course, head, left) = (self.course(), self.head, before.branch);
         let id = course.id();
         if id == left {
             return;
         }
         // After a drag, use the playhead from before the drag.
-        let was = before.hold.as_ref().map_or(before.head, |h| h.before_head());
-        let goes_on = action == Sort::Nudges(true);
+        let was = before.drag.as_ref().map_or(before.head, |h| h.before_head());
+        let goes_on = action == SaveEffect::Nudge(true);
         let step = self.fresh.filter(|fresh| goes_on && *fresh == left);
         let theirs = self.cards.sorting.is_some() || self.is_lessons(&course);
         let from = self.lessons_course(left).filter(|_| !theirs && before.cards.sorting.is_none());
@@ -116,7 +117,7 @@ impl State {
             _ => branches.leave(left, was.event, was.at),
         }
         let new = !theirs && branches.visit(&course, head.event, head.at);
-        self.fresh = (new && matches!(action, Sort::Nudges(_))).then_some(id);
+        self.fresh = (new && matches!(action, SaveEffect::Nudge(_))).then_some(id);
         self.branch = id;
         self.deleted = None;
     }
@@ -143,8 +144,8 @@ impl State {
 
     /// Marks both verdicts as seen, because a comparison reveals them.
     pub(crate) fn tell_compared(&mut self) {
-        let Some(versus) = self.versus.clone() else { return };
-        for side in versus.sides.iter().filter(|s| s.run.is_ok()) {
+        let Some(comparison) = self.comparison.clone() else { return };
+        for side in comparison.sides.iter().filter(|s| s.run.is_ok()) {
             let id = side.course.id();
             if self.kept.branches.get(id).is_some_and(|b| !b.told) {
                 self.keep_mut().branches.tell(id);
@@ -317,9 +318,9 @@ impl State {
 
     /// Opens one of two compared runs at the divergence.
     fn open_side(&mut self, side: usize) {
-        let Some(versus) = self.versus.take() else { return };
-        let Some(chosen) = versus.sides.get(side) else { return };
-        let head = versus.head(side);
+        let Some(comparison) = self.comparison.take() else { return };
+        let Some(chosen) = comparison.sides.get(side) else { return };
+        let head = comparison.head(side);
         if chosen.course == self.course() {
             return self.jump_and_say(head);
         }

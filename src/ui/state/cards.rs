@@ -71,7 +71,7 @@ impl State {
             return;
         }
         self.cards.top = card;
-        self.hearing.at = None;
+        self.debate.at = None;
         self.begin_sorting();
         match self.cards.said.get(card).copied().flatten() {
             Some(_) => self.show_card(card),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::State;
 use super::action::Against;
 use super::branches::name_of;
-use super::model::{Comparison, Side};
+use super::model::{ComparedRun, Comparison};
 use super::playhead::Playhead;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate::{self, Count, Headline};
@@ -22,7 +22,7 @@ impl Comparison {
         let own = state.course();
         let side = |name: String, course: RunKey| {
             let run = state.run_of(&course);
-            Side { name, course, run }
+            ComparedRun { name, course, run }
         };
         let (title, sides, called) = match against {
             Against::Branch(id) => {
@@ -44,11 +44,11 @@ impl Comparison {
                 (defence.title.clone(), both, strings::WITH_AND_WITHOUT)
             }
         };
-        let parting = match (&sides[0].run, &sides[1].run) {
+        let divergence = match (&sides[0].run, &sides[1].run) {
             (Ok(one), Ok(other)) => Divergence::of(one, other),
             _ => None,
         };
-        Some(Comparison { title, sides, called, parting })
+        Some(Comparison { title, sides, called, divergence })
     }
 
     /// Both runs, if both could be simulated.
@@ -62,7 +62,9 @@ impl Comparison {
     /// Describes the divergence.
     pub fn words(&self) -> String {
         match self.runs() {
-            Some([one, other]) => narrate::parting(one, other, self.parting.as_ref(), self.called),
+            Some([one, other]) => {
+                narrate::parting(one, other, self.divergence.as_ref(), self.called)
+            }
             None => {
                 let why = self.sides.iter().find_map(|s| s.run.as_ref().err());
                 why.map_or_else(String::new, |why| strings::cannot_compare(why))
@@ -82,8 +84,8 @@ impl Comparison {
 
     /// A side's first differing event.
     pub fn place(&self, side: usize) -> Option<u32> {
-        let parting = self.parting.as_ref()?;
-        let event = if side == 0 { parting.here } else { parting.there };
+        let divergence = self.divergence.as_ref()?;
+        let event = if side == 0 { divergence.here } else { divergence.there };
         event.map(|e| e.0)
     }
 
@@ -91,14 +93,14 @@ impl Comparison {
     pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
         let runs = self.runs()?;
         let pictures = diagram::layout_both(runs, &Layout { width, ..Layout::default() });
-        let from = self.parting.map_or(Micros::ZERO, |p| p.at);
+        let from = self.divergence.map_or(Micros::ZERO, |p| p.at);
         let top = pictures.iter().map(|p| (p.y_of(from) - ABOVE).max(p.header_height)).min();
         let bottom = pictures.iter().map(|p| p.height).max();
-        let marks = self.parting.map_or([None, None], |p| [p.here, p.there]);
+        let marks = self.divergence.map_or([None, None], |p| [p.here, p.there]);
         let mut sides =
             runs.into_iter().zip(&pictures).zip(marks).map(|((run, picture), event)| {
                 let highlight = event.map(|e| shown(run, e)).unwrap_or_default();
-                let rule = self.parting.map(|p| p.at);
+                let rule = self.divergence.map(|p| p.at);
                 diagram::still(
                     run,
                     picture,

@@ -21,7 +21,7 @@ impl Trial {
 impl State {
     /// The current point's index, the point, and the index of its shown run.
     pub fn heard(&self) -> Option<(usize, &Point, usize)> {
-        let (index, shown) = self.hearing.at.filter(|_| self.cards.sorting.is_some())?;
+        let (index, shown) = self.debate.at.filter(|_| self.cards.sorting.is_some())?;
         Some((index, self.lesson.debate.get(index)?, shown))
     }
 
@@ -33,7 +33,7 @@ impl State {
         let name = &run.variant.text;
         let Some(variant) = lesson.variants.iter().position(|v| v.name == *name) else { return };
         self.begin_sorting();
-        self.hearing = DebatePosition { at: Some((index, shown)), table: false };
+        self.debate = DebatePosition { at: Some((index, shown)), table: false };
         let words = strings::heard(&point.id, &point.by, &point.title, &run.shows);
         let edits = own_edits(&lesson, variant);
         if self.variant != variant || self.edits != edits {
@@ -46,7 +46,7 @@ impl State {
     /// Opens or closes the table of all claims.
     pub(crate) fn show_all_claims(&mut self, on: bool) {
         self.playing = false;
-        self.hearing.table = on && !self.lesson.debate.is_empty();
+        self.debate.table = on && !self.lesson.debate.is_empty();
     }
 }
 

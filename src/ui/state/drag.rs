@@ -8,7 +8,7 @@ use super::shown_run::{ShownRun, picture, picture_frozen, simulated};
 use super::{Action, State};
 use crate::diagram::{Frozen, Point};
 use crate::narrate;
-use crate::run::{EditKind as Deed, EditNumber, StopTarget};
+use crate::run::{EditKind, EditNumber, StopTarget};
 use crate::sim::{EventId, Micros, ProcId, What};
 use crate::ui::strings;
 
@@ -48,7 +48,7 @@ impl Drag {
 impl ShownRun {
     /// The first event, start time, node and duration of an edit's pause in this run.
     fn pause(&self, edit: usize) -> Option<(EventId, Micros, ProcId, Micros)> {
-        let Deed::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
+        let EditKind::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
             return None;
         };
         let id = (*self.run.edit_events.get(edit)?)?;
@@ -76,8 +76,8 @@ impl ShownRun {
     }
 
     /// The drag handles of pauses up to `until`, in edit order.
-    pub fn grips(&self, until: Micros) -> Vec<DragHandle> {
-        let mut grips = Vec::new();
+    pub fn drag_handles(&self, until: Micros) -> Vec<DragHandle> {
+        let mut drag_handles = Vec::new();
         for edit in 0..self.run.compiled.edits.len() {
             let Some((id, start, node, length)) = self.pause(edit) else { continue };
             let Some(lane) = self.picture.lanes.get(usize::from(node.0)) else { continue };
@@ -90,34 +90,39 @@ impl ShownRun {
             for (span, at, there) in edges {
                 if there && at <= until {
                     let point = Point { x: lane.x, y: self.picture.y_of(at) };
-                    grips.push(DragHandle { number: Number { edit, span }, node, point, length });
+                    drag_handles.push(DragHandle {
+                        number: Number { edit, span },
+                        node,
+                        point,
+                        length,
+                    });
                 }
             }
         }
-        grips
+        drag_handles
     }
 }
 
 impl State {
     /// The current drag handles. The dragged handle stays under the pointer even when the run
     /// changes.
-    pub fn grips(&self) -> Vec<DragHandle> {
-        let mut grips = match self.head.event {
-            Some(_) => self.show.grips(self.head.at),
+    pub fn drag_handles(&self) -> Vec<DragHandle> {
+        let mut drag_handles = match self.head.event {
+            Some(_) => self.show.drag_handles(self.head.at),
             None => Vec::new(),
         };
-        let Some(hold) = &self.hold else { return grips };
-        let y = hold.map.y_of(hold.edge);
-        match grips.iter_mut().find(|g| g.number == hold.number) {
+        let Some(drag) = &self.drag else { return drag_handles };
+        let y = drag.map.y_of(drag.edge);
+        match drag_handles.iter_mut().find(|g| g.number == drag.number) {
             Some(grip) => grip.point.y = y,
             None => {
-                let held = hold.show.grips(Micros(u64::MAX)).into_iter();
-                if let Some(grip) = held.into_iter().find(|g| g.number == hold.number) {
-                    grips.push(DragHandle { point: Point { y, ..grip.point }, ..grip });
+                let held = drag.show.drag_handles(Micros(u64::MAX)).into_iter();
+                if let Some(grip) = held.into_iter().find(|g| g.number == drag.number) {
+                    drag_handles.push(DragHandle { point: Point { y, ..grip.point }, ..grip });
                 }
             }
         }
-        grips
+        drag_handles
     }
 
     /// Ends a drag or a series of nudges when another action arrives.
@@ -136,7 +141,7 @@ impl State {
     pub(crate) fn take_hand(&mut self, action: Action) {
         match action {
             Action::Grab(number) => self.grab(number),
-            Action::Drag(y, fine) => self.drag(y, fine),
+            Action::Drag(y, fine) => self.drag_to(y, fine),
             Action::Cancel => self.cancel(),
             Action::Nudge(number, by) => self.nudge(number, by),
             Action::Type(number, text) => self.typed = Some((number, text, false)),
@@ -174,40 +179,40 @@ impl State {
         self.stopped = None;
         self.typed = None;
         let (show, before) = (self.show.clone(), self.snapshot());
-        self.hold = Some(Drag { number, edge, map, from, show, before });
+        self.drag = Some(Drag { number, edge, map, from, show, before });
     }
 
     fn count_from(&self, span: EditNumber, start: Micros) -> Micros {
         if span == EditNumber::Length { start } else { Micros::ZERO }
     }
 
-    fn drag(&mut self, y: i32, fine: bool) {
-        let Some(hold) = self.hold.clone() else { return };
+    fn drag_to(&mut self, y: i32, fine: bool) {
+        let Some(drag) = self.drag.clone() else { return };
         let grain = if fine { FINE } else { GRAIN };
-        let asked = hold.map.time_of(y).0.saturating_sub(hold.from.0);
-        let value = within(hold.number.span, Micros((asked + grain / 2) / grain * grain));
-        if self.show.number(hold.number) == Some(value) {
+        let asked = drag.map.time_of(y).0.saturating_sub(drag.from.0);
+        let value = within(drag.number.span, Micros((asked + grain / 2) / grain * grain));
+        if self.show.number(drag.number) == Some(value) {
             return;
         }
-        let Some(edits) = self.edits_with(hold.number, value) else { return };
-        let (edge, width) = (hold.from.plus(value), self.show.picture.room);
-        let lay_out = |run: &_| picture_frozen(run, width, &hold.map, edge);
+        let Some(edits) = self.edits_with(drag.number, value) else { return };
+        let (edge, width) = (drag.from.plus(value), self.show.picture.room);
+        let lay_out = |run: &_| picture_frozen(run, width, &drag.map, edge);
         let show = ShownRun::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
         let Ok(show) = show else { return };
         // The playhead stays where it was before the drag, or follows the edge beyond that.
-        let head = hold.show.seen_in(&show, hold.before.head);
+        let head = drag.show.seen_in(&show, drag.before.head);
         let head = if head.at < edge { show.head_at(edge) } else { head };
         self.show = Rc::new(show);
         self.edits = edits;
         self.jump(head);
-        self.hold = Some(Drag { edge, ..hold });
+        self.drag = Some(Drag { edge, ..drag });
     }
 
     /// Commits a drag: lays the diagram out again and records a single undo step.
     fn let_go(&mut self) {
-        let Some(hold) = self.hold.take() else { return };
-        if self.edits == *hold.before.course.edits {
-            self.put_back(hold);
+        let Some(drag) = self.drag.take() else { return };
+        if self.edits == *drag.before.course.edits {
+            self.put_back(drag);
             return;
         }
         let mut show = (*self.show).clone();
@@ -215,21 +220,21 @@ impl State {
         self.show = Rc::new(show);
         self.jumps += 1;
         self.wrong = None;
-        self.remember(hold.before);
-        let words = self.told(hold.number);
+        self.remember(drag.before);
+        let words = self.told(drag.number);
         self.done(words);
     }
 
     fn cancel(&mut self) {
-        if let Some(hold) = self.hold.take() {
-            self.put_back(hold);
+        if let Some(drag) = self.drag.take() {
+            self.put_back(drag);
         }
     }
 
-    fn put_back(&mut self, hold: Drag) {
-        self.show = hold.show;
-        self.edits.clone_from(&hold.before.course.edits);
-        self.head = hold.before.head;
+    fn put_back(&mut self, drag: Drag) {
+        self.show = drag.show;
+        self.edits.clone_from(&drag.before.course.edits);
+        self.head = drag.before.head;
         self.jumps += 1;
     }
 
@@ -297,7 +302,7 @@ impl State {
         let label =
             |id: &String| names.find(id).map_or(id.clone(), |p| names.node(p).label.clone());
         let thing = match &edit.action {
-            Deed::Halt(whom, ..) => {
+            EditKind::Halt(whom, ..) => {
                 let node = names.find(whom.node());
                 let label = node.map_or(whom.node(), |p| &names.node(p).label);
                 match whom {
@@ -305,16 +310,18 @@ impl State {
                     StopTarget::Task(_, task) => strings::a_pause_of(&format!("{task}, {label}")),
                 }
             }
-            Deed::Crash(node, ..) => strings::a_crash_of(&label(node)),
-            Deed::Clock(node, ..) | Deed::Rate(node, ..) => strings::a_clock_of(&label(node)),
-            Deed::Duplicate(from, to, n, _) => strings::a_copy_of(&label(from), &label(to), *n),
-            Deed::Restart(node, _) => strings::a_restart_of(&label(node)),
-            Deed::Cut(..) => strings::A_CUT.into(),
-            Deed::Heal(..) => strings::A_HEALING.into(),
-            Deed::Delay(from, to, n, _) => strings::a_delay_of(&label(from), &label(to), *n),
-            Deed::Set(key, ..) if number.span == EditNumber::Value => return key.clone(),
-            Deed::Set(key, ..) => strings::a_change_of(key),
-            Deed::Send(..) => strings::A_TOKEN.into(),
+            EditKind::Crash(node, ..) => strings::a_crash_of(&label(node)),
+            EditKind::Clock(node, ..) | EditKind::Rate(node, ..) => {
+                strings::a_clock_of(&label(node))
+            }
+            EditKind::Duplicate(from, to, n, _) => strings::a_copy_of(&label(from), &label(to), *n),
+            EditKind::Restart(node, _) => strings::a_restart_of(&label(node)),
+            EditKind::Cut(..) => strings::A_CUT.into(),
+            EditKind::Heal(..) => strings::A_HEALING.into(),
+            EditKind::Delay(from, to, n, _) => strings::a_delay_of(&label(from), &label(to), *n),
+            EditKind::Set(key, ..) if number.span == EditNumber::Value => return key.clone(),
+            EditKind::Set(key, ..) => strings::a_change_of(key),
+            EditKind::Send(..) => strings::A_TOKEN.into(),
             _ => String::new(),
         };
         strings::number(number.span, &thing)

@@ -3,7 +3,7 @@
 use super::State;
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{Edit, EditKind as Deed, NodeKind, StopTarget, Ways, When, event};
+use crate::run::{Edit, EditKind, NodeKind, StopTarget, Ways, When, event};
 use crate::sim::{CrashKind, Halt, Micros, ProcId, Ratio, What};
 use crate::ui::strings;
 
@@ -131,53 +131,56 @@ impl State {
         let number = |from, to| self.next_message(from, to).unwrap_or(1);
         let action = match fault {
             Fault::Pause(node, span) => {
-                Deed::Halt(StopTarget::Process(Halt::Pause, id(*node)), When::At(now), *span)
+                EditKind::Halt(StopTarget::Process(Halt::Pause, id(*node)), When::At(now), *span)
             }
             Fault::PauseBefore(node, word, span) => {
                 let number = self.next_time(*node, word).unwrap_or(1);
                 let when = When::Before((*word).into(), number);
                 let whom = StopTarget::Process(Halt::Pause, id(*node));
-                return (Edit { action: Deed::Halt(whom, when, *span) }, None);
+                return (Edit { action: EditKind::Halt(whom, when, *span) }, None);
             }
             Fault::Lose(from, to) => {
-                return (Edit { action: Deed::Drop(id(*from), id(*to), number(*from, *to)) }, None);
+                return (
+                    Edit { action: EditKind::Drop(id(*from), id(*to), number(*from, *to)) },
+                    None,
+                );
             }
             Fault::Delay(from, to, span) => {
-                let action = Deed::Delay(id(*from), id(*to), number(*from, *to), *span);
+                let action = EditKind::Delay(id(*from), id(*to), number(*from, *to), *span);
                 return (Edit { action }, None);
             }
             Fault::Duplicate(from, to, span) => {
                 let number = number(*from, *to);
-                let action = Deed::Duplicate(id(*from), id(*to), number, Some(*span));
+                let action = EditKind::Duplicate(id(*from), id(*to), number, Some(*span));
                 return (Edit { action }, None);
             }
             Fault::Suspend(node, span) => {
-                Deed::Halt(StopTarget::Process(Halt::Suspend, id(*node)), When::At(now), *span)
+                EditKind::Halt(StopTarget::Process(Halt::Suspend, id(*node)), When::At(now), *span)
             }
             Fault::Freeze(node, span) => {
-                Deed::Halt(StopTarget::Process(Halt::Freeze, id(*node)), When::At(now), *span)
+                EditKind::Halt(StopTarget::Process(Halt::Freeze, id(*node)), When::At(now), *span)
             }
             Fault::PauseTask(node, task, span) => {
                 let whom =
                     StopTarget::Task(id(*node), self.task_name(*node, *task).replace(' ', "-"));
-                Deed::Halt(whom, When::At(now), *span)
+                EditKind::Halt(whom, When::At(now), *span)
             }
             Fault::Clock(node, forward, span) => {
                 let by = i64::try_from(span.0).unwrap_or(i64::MAX);
-                Deed::Clock(id(*node), if *forward { by } else { -by }, now)
+                EditKind::Clock(id(*node), if *forward { by } else { -by }, now)
             }
-            Fault::Rate(node, rate) => Deed::Rate(id(*node), *rate, now),
-            Fault::PowerOff(node) => Deed::Crash(id(*node), CrashKind::Power, now),
-            Fault::ShutDown(node) => Deed::Crash(id(*node), CrashKind::Clean, now),
-            Fault::Crash(node) => Deed::Crash(id(*node), CrashKind::Kill, now),
-            Fault::Restart(node) => Deed::Restart(id(*node), now),
-            Fault::Cut(a, b, span) => Deed::Cut(ways(*a, *b), now, Some(*span)),
+            Fault::Rate(node, rate) => EditKind::Rate(id(*node), *rate, now),
+            Fault::PowerOff(node) => EditKind::Crash(id(*node), CrashKind::Power, now),
+            Fault::ShutDown(node) => EditKind::Crash(id(*node), CrashKind::Clean, now),
+            Fault::Crash(node) => EditKind::Crash(id(*node), CrashKind::Kill, now),
+            Fault::Restart(node) => EditKind::Restart(id(*node), now),
+            Fault::Cut(a, b, span) => EditKind::Cut(ways(*a, *b), now, Some(*span)),
             Fault::CutOneWay(a, b, span) => {
-                Deed::Cut(Ways::OneWay(id(*a), id(*b)), now, Some(*span))
+                EditKind::Cut(Ways::OneWay(id(*a), id(*b)), now, Some(*span))
             }
-            Fault::Heal(a, b) => Deed::Heal(ways(*a, *b), now),
-            Fault::CutSides(a, b, span) => Deed::Cut(sides(a, b), now, Some(*span)),
-            Fault::HealSides(a, b) => Deed::Heal(sides(a, b), now),
+            Fault::Heal(a, b) => EditKind::Heal(ways(*a, *b), now),
+            Fault::CutSides(a, b, span) => EditKind::Cut(sides(a, b), now, Some(*span)),
+            Fault::HealSides(a, b) => EditKind::Heal(sides(a, b), now),
         };
         (Edit { action }, Some(now))
     }

@@ -75,7 +75,7 @@ pub enum KeyCommand {
 
 /// Maps a key press in a lesson to its command, if any. `letters` enables single-character
 /// shortcuts.
-pub fn deed(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
+pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
     let Press { key, shift, ctrl, alt, meta, apple } = press;
     let size = match (shift, if apple { alt } else { ctrl }) {
         (true, _) => StepSize::Decision,
@@ -95,10 +95,12 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
         "PageDown" if state.present => return Some(KeyCommand::Turn(true)),
         "PageUp" if state.present => return Some(KeyCommand::Turn(false)),
         "Escape" if state.present => return Some(KeyCommand::Leave),
-        "Escape" if state.look.chosen.is_some() || state.look.asked.is_some() => {
+        "Escape" if state.selection.chosen.is_some() || state.selection.asked.is_some() => {
             return act(Action::See(SelectAction::Clear));
         }
-        "Escape" if state.look.eyes.is_some() => return act(Action::See(SelectAction::Eyes(None))),
+        "Escape" if state.selection.perspective.is_some() => {
+            return act(Action::See(SelectAction::Perspective(None)));
+        }
         _ if !letters => return None,
         "k" | "K" => return act(toggle(state)),
         "." | "b" | "B" if state.present => return Some(KeyCommand::Blank),
@@ -124,10 +126,10 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
         "4" => Some(KeyCommand::To(Panel::Knows)),
         "l" | "L" => Some(KeyCommand::Link),
         "w" | "W" => act(Action::See(SelectAction::Why(None))),
-        "v" | "V" if state.look.eyes.is_none() => {
+        "v" | "V" if state.selection.perspective.is_none() => {
             act(Action::See(SelectAction::View(other_view(state))))
         }
-        "s" | "S" => act(Action::See(SelectAction::Eyes(other_eyes(state)))),
+        "s" | "S" => act(Action::See(SelectAction::Perspective(other_perspective(state)))),
         _ => None,
     }
 }
@@ -135,7 +137,9 @@ pub fn deed(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
 /// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
 /// switch runs.
 pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
-    let told = state.level.is_none() && state.cards.sorting.is_none() && state.look.eyes.is_none();
+    let told = state.level.is_none()
+        && state.cards.sorting.is_none()
+        && state.selection.perspective.is_none();
     match size {
         StepSize::Beat if state.present => Action::Turn(forward),
         StepSize::Beat if told => Action::Next(forward),
@@ -144,15 +148,15 @@ pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
 }
 
 fn other_view(state: &State) -> View {
-    match state.look.view {
+    match state.selection.view {
         View::Diagram => View::Topology,
         View::Topology => View::Diagram,
     }
 }
 
 /// Toggles between the selected node's perspective and the global view.
-fn other_eyes(state: &State) -> Option<ProcId> {
-    state.look.eyes.is_none().then_some(state.program)
+fn other_perspective(state: &State) -> Option<ProcId> {
+    state.selection.perspective.is_none().then_some(state.program)
 }
 
 fn toggle(state: &State) -> Action {

@@ -20,7 +20,7 @@ const COPIES: usize = 2;
 pub struct LiveVerdict {
     /// The checkpoints, then the current judge. Each has its count of consumed events, in ascending
     /// order.
-    benches: Vec<(u32, Judge)>,
+    judges: Vec<(u32, Judge)>,
     /// The events that can change the verdict. Computed on first use.
     turns: Option<Vec<u32>>,
     /// The cached verdict, with its event and time.
@@ -57,25 +57,25 @@ impl LiveVerdict {
     /// Judges the events up to `last`, at time `now`.
     pub fn judge(&mut self, run: &Run, last: EventId, now: Micros) -> Judgement {
         let wanted = last.0 + 1;
-        self.benches.retain(|(heard, _)| *heard <= wanted);
-        let (mut heard, mut bench) = match self.benches.last() {
+        self.judges.retain(|(heard, _)| *heard <= wanted);
+        let (mut heard, mut judge) = match self.judges.last() {
             // Clone a checkpoint so that it stays available.
-            Some((heard, bench)) if heard % APART == 0 => (*heard, bench.clone()),
-            Some(_) => self.benches.pop().unwrap_or_default(),
+            Some((heard, judge)) if heard % APART == 0 => (*heard, judge.clone()),
+            Some(_) => self.judges.pop().unwrap_or_default(),
             None => (0, Judge::new(run.compiled.setup.clone())),
         };
         for event in run.record.events.iter().take(wanted as usize).skip(heard as usize) {
-            bench.hear(EventId(heard), event);
+            judge.hear(EventId(heard), event);
             heard += 1;
             if heard % APART == 0 {
-                self.benches.push((heard, bench.clone()));
-                let over = self.benches.len().saturating_sub(COPIES);
-                self.benches.drain(..over);
+                self.judges.push((heard, judge.clone()));
+                let over = self.judges.len().saturating_sub(COPIES);
+                self.judges.drain(..over);
             }
         }
-        let judgement = bench.clone().close(now);
+        let judgement = judge.clone().close(now);
         if heard % APART != 0 {
-            self.benches.push((heard, bench));
+            self.judges.push((heard, judge));
         }
         judgement
     }

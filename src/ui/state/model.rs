@@ -74,7 +74,7 @@ pub struct State {
     /// The progress of card sorting.
     pub cards: Cards,
     /// The learner's position in the debate.
-    pub hearing: DebatePosition,
+    pub debate: DebatePosition,
     /// The label on the current design, with the attack outcomes.
     pub trial: Option<Rc<Trial>>,
     /// The node whose program is shown.
@@ -96,7 +96,7 @@ pub struct State {
     /// Counts the changes that need saving.
     pub keeps: u32,
     /// The open comparison of two runs.
-    pub versus: Option<Rc<Comparison>>,
+    pub comparison: Option<Rc<Comparison>>,
     /// Problems with the opened link, one sentence each.
     pub notes: Vec<String>,
     /// The invalid edit and its error message.
@@ -104,7 +104,7 @@ pub struct State {
     /// The open result of a threshold search.
     pub found: Option<Rc<ThresholdResult>>,
     /// The drag in progress.
-    pub hold: Option<Drag>,
+    pub drag: Option<Drag>,
     /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
     pub nudged: Option<Number>,
     /// The pending text in a time field, and whether it was rejected.
@@ -120,13 +120,13 @@ pub struct State {
     /// Presenter mode is on.
     pub present: bool,
     /// The class's vote counts for each prediction.
-    pub tallies: Vec<HandCount>,
+    pub hand_counts: Vec<HandCount>,
     /// The prediction that a class is voting on.
     pub vote: Option<usize>,
     /// The screen is black.
     pub blank: bool,
     /// The selection, view and perspective.
-    pub look: Selection,
+    pub selection: Selection,
 }
 
 /// The kind of picture that shows the run.
@@ -158,7 +158,7 @@ pub struct Selection {
     /// The current view.
     pub view: View,
     /// One node's observations, while the page shows that node's perspective.
-    pub eyes: Option<Rc<Perspective>>,
+    pub perspective: Option<Rc<Perspective>>,
 }
 
 impl View {
@@ -248,7 +248,7 @@ pub type Verdicts = Rc<RefCell<Table<u64, Option<(Tone, String)>>>>;
 
 /// One of the two runs.
 #[derive(Debug)]
-pub struct Side {
+pub struct ComparedRun {
     /// The display name.
     pub name: String,
     /// The inputs that determine the run.
@@ -263,11 +263,11 @@ pub struct Comparison {
     /// The comparison's title.
     pub title: String,
     /// The two runs. The current run comes first, or for a defence, the run with the defence on.
-    pub sides: [Side; 2],
+    pub sides: [ComparedRun; 2],
     /// The names of the two runs in sentences.
     pub called: [&'static str; 2],
     /// The divergence. `None` if the runs are equal or one cannot be simulated.
-    pub parting: Option<Divergence>,
+    pub divergence: Option<Divergence>,
 }
 
 /// The result of a threshold search.

@@ -37,7 +37,7 @@ pub struct Destination {
     /// The view to show.
     pub view: View,
     /// The node whose perspective to show.
-    pub eyes: Option<String>,
+    pub perspective: Option<String>,
     /// The task, or `None` for the story.
     pub level: Option<Level>,
     /// The result of the link's version and integrity check.
@@ -63,10 +63,14 @@ impl State {
         notes_on(place, &show, &mut notes);
         let mut state = State {
             said: vec![None; lesson.predictions.len()],
-            tallies: lesson.predictions.iter().map(|p| HandCount::of(p.answers.len())).collect(),
+            hand_counts: lesson
+                .predictions
+                .iter()
+                .map(|p| HandCount::of(p.answers.len()))
+                .collect(),
             vote: None,
             blank: false,
-            look: Selection { view: place.view, ..Selection::default() },
+            selection: Selection { view: place.view, ..Selection::default() },
             present: place.present,
             notice: None,
             skipped: Vec::new(),
@@ -77,7 +81,7 @@ impl State {
             shown_solution: false,
             level,
             cards: Cards::of(lesson.cards.len()),
-            hearing: DebatePosition::default(),
+            debate: DebatePosition::default(),
             trial: None,
             given: given(&lesson, level),
             lesson: Rc::new(lesson),
@@ -104,11 +108,11 @@ impl State {
             deleted: None,
             verdicts: Verdicts::default(),
             keeps: 0,
-            versus: None,
+            comparison: None,
             notes,
             wrong,
             found: None,
-            hold: None,
+            drag: None,
             nudged: None,
             typed: None,
             past: Vec::new(),
@@ -116,7 +120,7 @@ impl State {
             spoken: (0, Announcement::Moving),
         };
         state.branch = state.course().id();
-        if let Some(id) = &place.eyes {
+        if let Some(id) = &place.perspective {
             state.look_through(id);
         }
         Ok(state.recall(SavedWork::default(), &[]))

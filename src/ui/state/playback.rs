@@ -31,7 +31,7 @@ impl State {
             self.playing = false;
             self.jumps += 1;
             let verdict = &self.show.headline;
-            let words = match self.look.eyes {
+            let words = match self.selection.perspective {
                 // A node never learns the verdict.
                 Some(_) => strings::NOTHING_MORE_SEEN.into(),
                 None => format!("{} {}", verdict.word, verdict.rest),
@@ -72,7 +72,7 @@ impl State {
         self.toward = None;
         self.turned = None;
         self.told = None;
-        self.look.chosen = None;
+        self.selection.chosen = None;
         self.playing = false;
         self.jumps += 1;
     }
@@ -80,12 +80,12 @@ impl State {
     /// Goes to an event and selects it.
     pub(crate) fn go_to(&mut self, event: Option<u32>) {
         self.jump_and_say(self.show.head(event));
-        self.look.chosen = event;
+        self.selection.chosen = event;
     }
 
     /// Steps to the adjacent stop, or to the adjacent observation in a node's perspective.
     pub(crate) fn step(&mut self, size: StepSize, forward: bool) {
-        let head = self.stepped_with_eyes(forward);
+        let head = self.stepped_in_perspective(forward);
         let head = head.unwrap_or_else(|| self.show.stepped(self.head, size, forward));
         self.jump_and_say(head);
     }
@@ -116,8 +116,8 @@ impl State {
         }
     }
 
-    pub(crate) fn say(&mut self, wish: Announcement) {
-        self.spoken = (self.spoken.0 + 1, wish);
+    pub(crate) fn say(&mut self, announcement: Announcement) {
+        self.spoken = (self.spoken.0 + 1, announcement);
     }
 
     /// Announces a completed action.

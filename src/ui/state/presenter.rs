@@ -48,15 +48,15 @@ impl State {
 
     /// The last question that has votes and that the run has answered.
     pub fn voted(&self) -> Option<usize> {
-        let counted = |i: usize| self.tallies.get(i).is_some_and(|t| t.all(0) > 0);
-        (0..self.tallies.len()).rev().find(|i| counted(*i) && self.answered(*i))
+        let counted = |i: usize| self.hand_counts.get(i).is_some_and(|t| t.all(0) > 0);
+        (0..self.hand_counts.len()).rev().find(|i| counted(*i) && self.answered(*i))
     }
 
     pub(crate) fn on_projector(&mut self, on: bool) {
         self.present = on;
         if on {
             // The class sees the whole run, so reset the selection and the perspective.
-            self.look = super::model::Selection::default();
+            self.selection = super::model::Selection::default();
         }
         self.vote = None;
         self.playing = false;
@@ -85,7 +85,7 @@ impl State {
         questions.find_map(|(i, question)| {
             let (asked, shown) = (*question)?;
             let open = self.said.get(i).is_some_and(Option::is_none)
-                && self.tallies.get(i).is_some_and(|t| !t.over);
+                && self.hand_counts.get(i).is_some_and(|t| !t.over);
             let reached = if arriving { Some(asked) <= target } else { Some(asked) < target };
             (open && reached && from < Some(shown)).then_some(i)
         })
@@ -112,9 +112,9 @@ impl State {
     }
 
     pub(crate) fn count(&mut self, count: HandCountChange) {
-        let Some(tally) = self.vote.and_then(|v| self.tallies.get_mut(v)) else { return };
-        tally.take(count);
-        if tally.over {
+        let Some(hand_count) = self.vote.and_then(|v| self.hand_counts.get_mut(v)) else { return };
+        hand_count.take(count);
+        if hand_count.over {
             self.vote = None;
         }
     }
@@ -290,7 +290,7 @@ mod tests {
 
     #[test]
     fn hands_are_counted_twice() {
-        let mut tally = HandCount::of(2);
+        let mut hand_count = HandCount::of(2);
         for count in [
             HandCountChange::Set(0, 1),
             HandCountChange::Set(0, 11),
@@ -299,12 +299,12 @@ mod tests {
             HandCountChange::Again,
             HandCountChange::Set(1, 14),
         ] {
-            tally.take(count);
+            hand_count.take(count);
         }
-        assert_eq!(tally.hands, [[11, 0], [3, 14]]);
-        assert_eq!([tally.all(0), tally.all(1)], [14, 14]);
-        assert!(!tally.over);
-        tally.take(HandCountChange::Over);
-        assert!(tally.over);
+        assert_eq!(hand_count.hands, [[11, 0], [3, 14]]);
+        assert_eq!([hand_count.all(0), hand_count.all(1)], [14, 14]);
+        assert!(!hand_count.over);
+        hand_count.take(HandCountChange::Over);
+        assert!(hand_count.over);
     }
 }

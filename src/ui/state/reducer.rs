@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::announcer::Announcement;
-use super::branches::Sort;
+use super::branches::SaveEffect;
 use super::model::{Comparison, ThresholdResult};
 use super::playhead::Playhead;
 use super::shown_run::picture;
@@ -21,14 +21,14 @@ impl State {
     #[must_use]
     pub fn after(&self, action: Action) -> State {
         let mut next = self.clone();
-        let sort = Sort::of(&action, self);
+        let effect = SaveEffect::of(&action, self);
         if !(next.present && next.asks_first(&action)) {
             next.take(action);
         }
         // A new run invalidates the selection and the time seen so far.
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
-            next.look_anew();
+            next.reset_selection();
         }
         if next.jumps != self.jumps {
             next.elsewhere = !same && next.head.at != self.head.at;
@@ -37,7 +37,7 @@ impl State {
         next.ask_to_look(self);
         next.notice_the_goal();
         next.keep_label();
-        next.keep_up(self, sort);
+        next.keep_up(self, effect);
         next
     }
 
@@ -104,7 +104,8 @@ impl State {
             Action::TryAttack => self.try_attack(),
             Action::Compare(against) => {
                 self.playing = false;
-                self.versus = against.and_then(|other| Comparison::of(self, &other)).map(Rc::new);
+                self.comparison =
+                    against.and_then(|other| Comparison::of(self, &other)).map(Rc::new);
                 self.tell_compared();
             }
             edit => self.take_edit(edit),

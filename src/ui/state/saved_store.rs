@@ -95,8 +95,8 @@ impl StoredLesson {
     }
 
     /// Merges the stored work into memory.
-    fn hear(&mut self, shelf: &dyn TextStorage) -> Result<(), String> {
-        let Some(text) = shelf.get(&self.name()).filter(|text| *text != self.copy) else {
+    fn hear(&mut self, storage: &dyn TextStorage) -> Result<(), String> {
+        let Some(text) = storage.get(&self.name()).filter(|text| *text != self.copy) else {
             return Ok(());
         };
         for (_, kept) in saved_format::read(&text)?.iter().filter(|l| l.0 == self.id) {
@@ -107,12 +107,12 @@ impl StoredLesson {
     }
 
     /// Merges the writes of other tabs, then stores the result.
-    fn save(&mut self, shelf: &dyn TextStorage) -> StorageStatus {
-        if let Err(why) = self.hear(shelf) {
+    fn save(&mut self, storage: &dyn TextStorage) -> StorageStatus {
+        if let Err(why) = self.hear(storage) {
             return StorageStatus::Foreign(why);
         }
         let text = saved_format::write([(self.id.as_str(), &self.kept)].into_iter()).to_string();
-        self.ahead = !shelf.set(&self.name(), &text);
+        self.ahead = !storage.set(&self.name(), &text);
         if self.ahead {
             return StorageStatus::NoMore;
         }
@@ -130,32 +130,32 @@ impl SavedStore {
         &mut self.lessons[place]
     }
 
-    fn hear(&mut self, shelf: &dyn TextStorage, id: &str) -> &mut StoredLesson {
+    fn hear(&mut self, storage: &dyn TextStorage, id: &str) -> &mut StoredLesson {
         let lesson = self.lesson(id);
         // The next write attempt reports unreadable data.
-        lesson.ahead |= lesson.hear(shelf).is_err();
+        lesson.ahead |= lesson.hear(storage).is_err();
         lesson
     }
 
     /// A lesson's work, merged from memory and storage.
-    pub fn recall(&mut self, shelf: &dyn TextStorage, id: &str) -> SavedWork {
-        self.hear(shelf, id);
-        self.save(shelf);
+    pub fn recall(&mut self, storage: &dyn TextStorage, id: &str) -> SavedWork {
+        self.hear(storage, id);
+        self.save(storage);
         self.lesson(id).kept.clone()
     }
 
     /// Saves work for a lesson. Returns the merged result.
-    pub fn keep(&mut self, shelf: &dyn TextStorage, id: &str, kept: &SavedWork) -> SavedWork {
+    pub fn keep(&mut self, storage: &dyn TextStorage, id: &str, kept: &SavedWork) -> SavedWork {
         let lesson = self.lesson(id);
         lesson.kept.merge(kept);
         lesson.ahead = true;
-        self.save(shelf);
+        self.save(storage);
         self.lesson(id).kept.clone()
     }
 
     /// Writes all unsaved changes to storage.
-    fn save(&mut self, shelf: &dyn TextStorage) {
-        let old = shelf.get(OLD_KEY);
+    fn save(&mut self, storage: &dyn TextStorage) {
+        let old = storage.get(OLD_KEY);
         match old.as_deref().map_or_else(|| Ok(Vec::new()), saved_format::read) {
             Err(why) => return self.keeping = StorageStatus::Foreign(why),
             Ok(lessons) => {
@@ -167,35 +167,35 @@ impl SavedStore {
         }
         self.keeping = StorageStatus::All;
         for lesson in self.lessons.iter_mut().filter(|l| l.ahead) {
-            let keeping = lesson.save(shelf);
+            let keeping = lesson.save(storage);
             if keeping != StorageStatus::All {
                 self.keeping = keeping;
             }
         }
         if old.is_some() && self.keeping == StorageStatus::All {
-            shelf.remove(OLD_KEY);
+            storage.remove(OLD_KEY);
         }
     }
 
     /// Deletes unreadable stored data, then saves again.
-    pub fn discard(&mut self, shelf: &dyn TextStorage) {
+    pub fn discard(&mut self, storage: &dyn TextStorage) {
         let ahead = self.lessons.iter().filter(|l| l.ahead).map(StoredLesson::name);
         for name in ahead.chain([OLD_KEY.into()]) {
-            if shelf.get(&name).is_some_and(|text| saved_format::read(&text).is_err()) {
-                shelf.remove(&name);
+            if storage.get(&name).is_some_and(|text| saved_format::read(&text).is_err()) {
+                storage.remove(&name);
             }
         }
-        self.save(shelf);
+        self.save(storage);
     }
 
     /// Serialises the work in all lessons for export.
-    pub fn file(&mut self, shelf: &dyn TextStorage) -> String {
-        for name in shelf.names() {
+    pub fn file(&mut self, storage: &dyn TextStorage) -> String {
+        for name in storage.names() {
             if let Some(id) = name.strip_prefix(KEY) {
-                self.hear(shelf, id);
+                self.hear(storage, id);
             }
         }
-        self.save(shelf);
+        self.save(storage);
         let all: Vec<_> = self.lessons.iter().map(|l| (l.id.as_str(), l.kept.for_file())).collect();
         let made = all.iter().filter(|l| l.1 != SavedWork::default()).map(|l| (l.0, &l.1));
         format!("{:#}\n", saved_format::write(made))
@@ -206,11 +206,15 @@ impl SavedStore {
     ///
     /// # Errors
     /// Describes the problem in the file and its location.
-    pub fn load(&mut self, shelf: &dyn TextStorage, file: &[u8]) -> Result<Vec<Imported>, String> {
+    pub fn load(
+        &mut self,
+        storage: &dyn TextStorage,
+        file: &[u8],
+    ) -> Result<Vec<Imported>, String> {
         let text = std::str::from_utf8(file).map_err(|_| strings::NOT_UTF_8)?;
         let mut all = Vec::new();
         for (id, new) in saved_format::read(text.trim_start_matches('\u{feff}'))? {
-            let lesson = self.hear(shelf, &id);
+            let lesson = self.hear(storage, &id);
             let (before, theirs) = (lesson.kept.branches.clone(), new.branches.clone());
             lesson.kept.branches = before.with_file(&theirs);
             // Undo histories belong to their tabs and are not imported.
@@ -229,7 +233,7 @@ impl SavedStore {
                 all.push(Imported { lesson: id, new, gone });
             }
         }
-        self.save(shelf);
+        self.save(storage);
         Ok(all)
     }
 }

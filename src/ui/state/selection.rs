@@ -19,10 +19,10 @@ pub const AS: &str = "as-";
 impl State {
     /// The URL name of the current view or perspective. `None` for the global diagram.
     pub(crate) fn view_word(&self) -> Option<String> {
-        if let Some(eyes) = &self.look.eyes {
-            return Some(format!("{AS}{}", self.show.run.names().node(eyes.node).id));
+        if let Some(perspective) = &self.selection.perspective {
+            return Some(format!("{AS}{}", self.show.run.names().node(perspective.node).id));
         }
-        let view = self.look.view;
+        let view = self.selection.view;
         (view != View::Diagram).then(|| view.word().into())
     }
 
@@ -34,20 +34,20 @@ impl State {
                 None => self.done(strings::NOT_YET_EXECUTED.into()),
             },
             SelectAction::Clear => {
-                (self.look.chosen, self.look.asked) = (None, None);
+                (self.selection.chosen, self.selection.asked) = (None, None);
                 self.done(strings::NOTHING_SELECTED.into());
             }
             SelectAction::Why(event) => self.ask_why(event),
             SelectAction::WhyNode(node) => {
-                self.look.asked = Some(Explanation::Node(node));
+                self.selection.asked = Some(Explanation::Node(node));
                 let words = self.obstacles(node).into_iter().map(|m| m.words);
                 self.done(words.collect::<Vec<_>>().join(" "));
             }
             SelectAction::View(view) => {
-                self.look.view = view;
+                self.selection.view = view;
                 self.done(view.announcement());
             }
-            SelectAction::Eyes(node) => self.see_as(node),
+            SelectAction::Perspective(node) => self.see_as(node),
         }
     }
 
@@ -56,9 +56,9 @@ impl State {
         if Some(event) > self.head.event {
             self.jump(self.show.head(Some(event)));
         }
-        self.look.chosen = Some(event);
+        self.selection.chosen = Some(event);
         if let Some(event) = self.show.run.record.events.get(event as usize)
-            && self.look.eyes.is_none()
+            && self.selection.perspective.is_none()
         {
             self.program = event.node;
         }
@@ -67,52 +67,53 @@ impl State {
     }
 
     fn ask_why(&mut self, event: Option<u32>) {
-        let wanted = event.or(self.look.chosen).or(self.head.event);
-        let shown = match &self.look.asked {
+        let wanted = event.or(self.selection.chosen).or(self.head.event);
+        let shown = match &self.selection.asked {
             Some(Explanation::Event(why)) => Some(why.event.0),
             _ => None,
         };
         let Some(wanted) = wanted.filter(|w| Some(*w) != shown) else {
-            self.look.asked = None;
+            self.selection.asked = None;
             return;
         };
-        if self.look.eyes.is_some() {
+        if self.selection.perspective.is_some() {
             return self.done(strings::WHY_IS_FOG.into());
         }
         self.playing = false;
         let why = narrate::why(&self.show.run, EventId(wanted));
         let count = why.steps.len();
         let missing = why.missing.as_ref().map_or("", |m| m.words.as_str());
-        self.look.chosen = Some(wanted);
+        self.selection.chosen = Some(wanted);
         self.done(strings::why_told(count, missing));
-        self.look.asked = Some(Explanation::Event(Rc::new(why)));
+        self.selection.asked = Some(Explanation::Event(Rc::new(why)));
     }
 
     pub(crate) fn see_as(&mut self, node: Option<ProcId>) {
-        (self.look.chosen, self.look.asked) = (None, None);
+        (self.selection.chosen, self.selection.asked) = (None, None);
         match node {
             Some(node) => {
                 self.playing = false;
-                self.look.view = View::Diagram;
+                self.selection.view = View::Diagram;
                 self.program = node;
-                self.look.eyes = Some(Rc::new(Perspective::of(&self.show.run, node)));
+                self.selection.perspective = Some(Rc::new(Perspective::of(&self.show.run, node)));
                 let label = self.show.run.names().node(node).label.clone();
                 self.done(strings::sees_as(&label));
             }
             None => {
-                self.look.eyes = None;
+                self.selection.perspective = None;
                 self.done(strings::FOG_LIFTED.into());
             }
         }
     }
 
     /// Clears the selection after the run changes. The perspective stays with the same node.
-    pub(crate) fn look_anew(&mut self) {
-        (self.look.chosen, self.look.asked) = (None, None);
+    pub(crate) fn reset_selection(&mut self) {
+        (self.selection.chosen, self.selection.asked) = (None, None);
         let nodes = self.show.run.names().nodes.len();
-        let node = self.look.eyes.as_ref().map(|e| e.node);
+        let node = self.selection.perspective.as_ref().map(|e| e.node);
         let node = node.filter(|n| usize::from(n.0) < nodes);
-        self.look.eyes = node.map(|node| Rc::new(Perspective::of(&self.show.run, node)));
+        self.selection.perspective =
+            node.map(|node| Rc::new(Perspective::of(&self.show.run, node)));
     }
 
     /// A node's obstacles and the beliefs it relies on, at the playhead.
@@ -127,32 +128,32 @@ impl State {
 
     /// The node's observations up to the playhead, while a perspective is active.
     pub fn seen_so_far(&self) -> Option<&[Observation]> {
-        let eyes = self.look.eyes.as_ref()?;
-        Some(eyes.until(&self.show.run, self.head.event.map(EventId)))
+        let perspective = self.selection.perspective.as_ref()?;
+        Some(perspective.until(&self.show.run, self.head.event.map(EventId)))
     }
 
     /// Describes an event from the current perspective. In a node's perspective, describes its
     /// latest observation up to that event, if any.
     pub fn event_told(&self, event: u32) -> Option<String> {
         let run = &self.show.run;
-        let Some(eyes) = &self.look.eyes else {
+        let Some(perspective) = &self.selection.perspective else {
             return Some(narrate::sentence_then(run, EventId(event)));
         };
-        let seen = eyes.seen.iter().rev().find(|s| s.since <= EventId(event))?;
-        let words = narrate::seen_sentence(run, eyes.node, seen);
+        let seen = perspective.seen.iter().rev().find(|s| s.since <= EventId(event))?;
+        let words = narrate::seen_sentence(run, perspective.node, seen);
         Some(format!("{}. {words}", narrate::reading(seen.local)))
     }
 
     /// Whether an event is visible from the current perspective.
     pub fn sees(&self, event: u32) -> bool {
-        let Some(eyes) = &self.look.eyes else { return true };
-        eyes.seen.iter().any(|s| s.since.0 == event)
+        let Some(perspective) = &self.selection.perspective else { return true };
+        perspective.seen.iter().any(|s| s.since.0 == event)
     }
 
     /// The position of the node's next or previous observation, while a perspective is active.
-    pub(crate) fn stepped_with_eyes(&self, forward: bool) -> Option<Playhead> {
-        let (run, eyes) = (&self.show.run, self.look.eyes.as_ref()?);
-        let mut stops: Vec<u32> = eyes
+    pub(crate) fn stepped_in_perspective(&self, forward: bool) -> Option<Playhead> {
+        let (run, perspective) = (&self.show.run, self.selection.perspective.as_ref()?);
+        let mut stops: Vec<u32> = perspective
             .seen
             .iter()
             .filter(|s| narrate::worth_telling(run, s))
@@ -174,10 +175,10 @@ impl State {
     /// The events to highlight: the causal chain of a query, or the selection and its related
     /// events.
     pub fn lit(&self) -> Vec<u32> {
-        if let Some(Explanation::Event(why)) = &self.look.asked {
+        if let Some(Explanation::Event(why)) = &self.selection.asked {
             return why.thread.iter().map(|id| id.0).collect();
         }
-        let Some(chosen) = self.look.chosen else { return Vec::new() };
+        let Some(chosen) = self.selection.chosen else { return Vec::new() };
         let record = &self.show.run.record;
         let message = record.events.get(chosen as usize).and_then(|e| e.message());
         let mut lit = vec![chosen];
@@ -247,11 +248,11 @@ impl State {
 
     /// Formats the displayed time. A node's perspective uses that node's clock.
     pub fn shown_moment(&self, at: Micros) -> String {
-        match &self.look.eyes {
+        match &self.selection.perspective {
             None => narrate::moment(at),
-            Some(eyes) => {
+            Some(perspective) => {
                 let last = self.head.event.map(EventId);
-                let time = narrate::own_time(&self.show.run, eyes, last);
+                let time = narrate::own_time(&self.show.run, perspective, last);
                 time.map_or_else(String::new, narrate::reading)
             }
         }
@@ -259,11 +260,11 @@ impl State {
 
     /// Summarises the node's knowledge. This replaces the verdict, which a node never learns.
     pub fn perspective_summary(&self) -> String {
-        let Some(eyes) = &self.look.eyes else { return String::new() };
+        let Some(perspective) = &self.selection.perspective else { return String::new() };
         let last = self.head.event.map(EventId);
-        let knows = narrate::knows_itself(&self.show.run, eyes, last);
+        let knows = narrate::knows_itself(&self.show.run, perspective, last);
         if knows.lines.is_empty() {
-            return strings::EYES_ASLEEP.into();
+            return strings::PERSPECTIVE_ASLEEP.into();
         }
         let lines = knows.lines.iter().map(|(what, value)| format!("{what}: {value}"));
         format!("{}: {}.", knows.title, lines.collect::<Vec<_>>().join("; "))

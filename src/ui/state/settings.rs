@@ -83,7 +83,7 @@ pub struct PageSettings {
     /// The motion preference.
     pub motion: Motion,
     /// The verbosity of screen reader announcements.
-    pub telling: Verbosity,
+    pub verbosity: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
     /// Whether playback stops at beats as well as questions.
@@ -95,7 +95,7 @@ impl Default for PageSettings {
         PageSettings {
             theme: Theme::Auto,
             motion: Motion::Auto,
-            telling: Verbosity::Events,
+            verbosity: Verbosity::Events,
             letters: true,
             stops: true,
         }
@@ -115,7 +115,7 @@ impl PageSettings {
             match key {
                 "theme" => take(&mut settings.theme, word),
                 "motion" => take(&mut settings.motion, word),
-                "telling" => take(&mut settings.telling, word),
+                "telling" => take(&mut settings.verbosity, word),
                 "letters" => take(&mut settings.letters, word),
                 "stops" => take(&mut settings.stops, word),
                 _ => {}
@@ -126,7 +126,7 @@ impl PageSettings {
 
     /// The line that [`PageSettings::parse`] reads.
     pub fn line(self) -> String {
-        let PageSettings { theme, motion, telling, letters, stops } = self;
+        let PageSettings { theme, motion, verbosity, letters, stops } = self;
         let words = [
             VERSION,
             " theme=",
@@ -134,7 +134,7 @@ impl PageSettings {
             " motion=",
             motion.word(),
             " telling=",
-            telling.word(),
+            verbosity.word(),
             " letters=",
             letters.word(),
             " stops=",
@@ -158,10 +158,10 @@ mod tests {
     fn settings_survive_the_browser() {
         for (theme, _) in Theme::ALL {
             for (motion, _) in Motion::ALL {
-                for (telling, _) in Verbosity::ALL {
+                for (verbosity, _) in Verbosity::ALL {
                     for (letters, stops) in [(true, false), (false, true)] {
-                        let (theme, motion, telling) = (*theme, *motion, *telling);
-                        let all = PageSettings { theme, motion, telling, letters, stops };
+                        let (theme, motion, verbosity) = (*theme, *motion, *verbosity);
+                        let all = PageSettings { theme, motion, verbosity, letters, stops };
                         assert_eq!(PageSettings::parse(&all.line()), all);
                     }
                 }

@@ -45,7 +45,7 @@ pub struct ShownRun {
     pub decided: u32,
     hash: OnceCell<u64>,
     moments: Moments,
-    hearing: RefCell<LiveVerdict>,
+    live_verdict: RefCell<LiveVerdict>,
 }
 
 impl ShownRun {
@@ -120,7 +120,7 @@ impl ShownRun {
             run,
             hash: OnceCell::new(),
             moments: Moments::default(),
-            hearing: RefCell::default(),
+            live_verdict: RefCell::default(),
         })
     }
 
@@ -197,7 +197,7 @@ impl ShownRun {
         if Some(event) == self.last() {
             return Some(self.headline.clone());
         }
-        Some(self.hearing.borrow_mut().verdict(&self.run, EventId(event), head.at))
+        Some(self.live_verdict.borrow_mut().verdict(&self.run, EventId(event), head.at))
     }
 
     fn list(&self, size: StepSize) -> Cow<'_, [u32]> {

@@ -44,7 +44,7 @@ impl State {
             && self.looking().is_none()
             && self.toward.is_none()
             && self.strayed().is_none()
-            && self.look.eyes.is_none()
+            && self.selection.perspective.is_none()
     }
 
     /// Whether the playhead has reached the last event.

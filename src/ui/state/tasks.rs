@@ -6,7 +6,7 @@ use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
 use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
-use crate::run::{Edit, EditKind as Deed, NodeKind, Run};
+use crate::run::{Edit, EditKind, NodeKind, Run};
 use crate::sim::Micros;
 use crate::ui::strings;
 
@@ -97,7 +97,7 @@ impl State {
     }
 
     /// The status of a step of the current task.
-    pub fn standing(&self, step: usize) -> StepStatus {
+    pub fn status(&self, step: usize) -> StepStatus {
         let step_of =
             |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
         let given = self.given.get(step).copied().unwrap_or(false);
@@ -209,7 +209,7 @@ impl State {
     pub(crate) fn send(&mut self, token: i64) {
         let Some(resource) = self.target() else { return };
         let sent = self.show.run.compiled.edits.iter().filter_map(|edit| match &edit.action {
-            Deed::Send(_, _, at) => Some(at.unwrap_or_default()),
+            EditKind::Send(_, _, at) => Some(at.unwrap_or_default()),
             _ => None,
         });
         let mut sent: Vec<Micros> = sent.collect();
@@ -219,7 +219,7 @@ impl State {
         let near = |at: Micros, other: Micros| at < other.plus(APART) && other <= at.plus(APART);
         let later = |at, other: Micros| if near(at, other) { other.plus(APART) } else { at };
         let at = sent.into_iter().fold(now, later);
-        let edit = Edit { action: Deed::Send(resource, token, Some(at)) };
+        let edit = Edit { action: EditKind::Send(resource, token, Some(at)) };
         let mut edits = self.edits.clone();
         edits.push(edit.to_string());
         self.edit(self.variant, edits, Some(at), strings::sent(token));

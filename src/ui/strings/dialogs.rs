@@ -18,11 +18,11 @@ pub const NOT_COPIED: &str =
     "The browser did not allow copying. Select the text and copy it with the keyboard:";
 pub const SETTINGS: &str = "Settings";
 pub const MOTION: &str = "Motion";
-pub const TELLING: &str = "Tell a screen reader";
+pub const VERBOSITY: &str = "Tell a screen reader";
 pub const THEMES: &[(&str, &str)] =
     &[("auto", "As the system"), ("light", "Light"), ("dark", "Dark")];
 pub const MOTIONS: &[(&str, &str)] = &[("auto", "As the system"), ("reduced", "Reduced")];
-pub const TELLINGS: &[(&str, &str)] =
+pub const VERBOSITIES: &[(&str, &str)] =
     &[("off", "Nothing"), ("decisions", "Decisions"), ("events", "Every event")];
 pub const FORGETS: &str = "This browser keeps nothing: settings last until you close the page.";
 pub const LETTERS: &str = "Single-letter keys";

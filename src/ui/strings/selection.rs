@@ -16,7 +16,7 @@ pub const DIAGRAM: &str = "Diagram";
 pub const TOPOLOGY: &str = "Topology";
 pub const LIFT_FOG: &str = "Lift the fog";
 pub const SELECTED_EVENT: &str = "Selected";
-pub const EYES_NOTE: &str = "Only what it did, sent and read is here, by its own clock. Slow and dead look the same from here.";
+pub const PERSPECTIVE_NOTE: &str = "Only what it did, sent and read is here, by its own clock. Slow and dead look the same from here.";
 
 pub fn selected(label: &str) -> String {
     format!("{label} is selected.")
@@ -39,11 +39,11 @@ pub fn sees_as(label: &str) -> String {
     format!("You see what {label} sees. Everything else is fog.")
 }
 
-pub fn eyes_title(label: &str) -> String {
+pub fn perspective_title(label: &str) -> String {
     format!("You are {label}")
 }
 
-pub fn eyes_picture(label: &str) -> String {
+pub fn perspective_picture(label: &str) -> String {
     format!("What {label} has seen, by its own clock")
 }
 

@@ -30,7 +30,7 @@ pub fn start() {
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
     browser::gather_address();
-    browser::finish_before_hands();
+    browser::flush_before_input();
     let Some(root) = browser::window()
         .and_then(|window| window.document())
         .and_then(|document| document.get_element_by_id("app"))
@@ -122,7 +122,10 @@ fn Loader(props: &LoaderProps) -> Html {
     };
     let body = match &*state {
         Loaded::Yes(state) => {
-            return part::<LessonPage>("page", super::lesson_page::Props { state: state.clone() });
+            return part::<LessonPage>(
+                "page",
+                super::lesson_page::LessonPageProps { state: state.clone() },
+            );
         }
         Loaded::Not => html! { <p class="quiet">{ strings::LOADING }</p> },
         Loaded::Failed(words) => failure(words, again),

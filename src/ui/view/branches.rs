@@ -151,7 +151,7 @@ fn Rename(props: &RenameProps) -> Html {
 /// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
 /// warning.
 #[component]
-pub fn Unkept(props: &StateProps) -> Html {
+pub fn StorageWarning(props: &StateProps) -> Html {
     let read = use_state_eq(|| false);
     let Some((words, discards)) = storage::keeping().filter(|_| !*read) else { return html! {} };
     let (state, to) = (props.state.clone(), props.to.clone());

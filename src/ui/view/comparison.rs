@@ -19,19 +19,19 @@ const WIDTH: i32 = 460;
 #[derive(Properties, PartialEq)]
 struct Props {
     to: Dispatcher,
-    versus: Shared<Comparison>,
+    comparison: Shared<Comparison>,
 }
 
 /// Renders the dialog while a comparison is open.
-pub fn beside(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
-    let versus = Shared(state.versus.clone()?);
-    Some(part::<Beside>("beside", Props { to: to.clone(), versus }))
+pub fn comparison_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
+    let comparison = Shared(state.comparison.clone()?);
+    Some(part::<ComparisonDialog>("beside", Props { to: to.clone(), comparison }))
 }
 
 #[component]
-fn Beside(props: &Props) -> Html {
-    let versus = &props.versus;
-    let pictures = use_memo(versus.clone(), |versus| versus.pictures(WIDTH));
+fn ComparisonDialog(props: &Props) -> Html {
+    let comparison = &props.comparison;
+    let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(WIDTH));
     let shut = props.to.clone();
     let on_close = Callback::from(move |()| shut.dispatch(Action::Compare(None)));
     let sides = (0..2).map(|i| {
@@ -40,19 +40,19 @@ fn Beside(props: &Props) -> Html {
     });
     let body = html! {
         <>
-            <p class="turned" id="parting">{ versus.words() }</p>
-            if versus.parting.is_some() { <p class="quiet">{ strings::ABOVE_EQUAL }</p> }
+            <p class="turned" id="parting">{ comparison.words() }</p>
+            if comparison.divergence.is_some() { <p class="quiet">{ strings::ABOVE_EQUAL }</p> }
             <div class="edge versus">{ for sides }</div>
-            { figures(versus) }
+            { figures(comparison) }
         </>
     };
-    dialog(versus.title.clone(), "edge-dialog versus-dialog", on_close, body)
+    dialog(comparison.title.clone(), "edge-dialog versus-dialog", on_close, body)
 }
 
 /// One of the two runs.
 fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
-    let Some(side) = props.versus.sides.get(index) else { return html! {} };
-    let verdicts = props.versus.verdicts();
+    let Some(side) = props.comparison.sides.get(index) else { return html! {} };
+    let verdicts = props.comparison.verdicts();
     let verdict = verdicts.as_ref().and_then(|v| v.get(index));
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Side(index)));
@@ -72,18 +72,18 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
 }
 
 /// The counts that differ, side by side.
-fn figures(versus: &Comparison) -> Html {
-    if versus.runs().is_none() {
+fn figures(comparison: &Comparison) -> Html {
+    if comparison.runs().is_none() {
         return html! {};
     }
-    let figures = versus.figures();
+    let figures = comparison.figures();
     if figures.is_empty() {
         return html! { <p class="quiet">{ strings::NO_FIGURE_DIFFERS }</p> };
     }
     let rows = figures.iter().map(|(one, other)| {
         html! { <tr><th scope="row">{ one.about }</th><td>{ one.text() }</td><td>{ other.text() }</td></tr> }
     });
-    let heads = versus.sides.iter().map(|s| html! { <th scope="col">{ &s.name }</th> });
+    let heads = comparison.sides.iter().map(|s| html! { <th scope="col">{ &s.name }</th> });
     html! {
         <table class="figures">
             <caption>{ strings::FIGURES_DIFFER }</caption>

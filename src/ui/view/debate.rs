@@ -45,7 +45,7 @@ pub fn debate(props: &StateProps) -> Html {
         Some((index, point, shown)) => html! {
             <>
                 <h1 id="point-title" tabindex="-1">{ strings::point_of(&point.id, &point.title) }</h1>
-                { hearing(props, index, point, shown) }
+                { open_point(props, index, point, shown) }
                 { turns(props, index) }
             </>
         },
@@ -86,7 +86,7 @@ fn sides(props: &StateProps, brief: bool) -> Html {
 }
 
 /// Renders the open point: its claim, runs, concession and related points.
-fn hearing(props: &StateProps, index: usize, point: &Point, shown: usize) -> Html {
+fn open_point(props: &StateProps, index: usize, point: &Point, shown: usize) -> Html {
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
@@ -136,7 +136,7 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &Point)]) -
 
 /// Renders the open point in presenter mode: the claim and the run's result. With `brief`, omits
 /// the claim.
-pub fn on_the_wall(point: &Point, shown: usize, brief: bool) -> Html {
+pub fn presented_point(point: &Point, shown: usize, brief: bool) -> Html {
     let shows = point.runs.get(shown).map_or("", |run| run.shows.as_str());
     let claim = || html! { <p>{ strings::claims(&point.by) }{ " " }{ &point.claim }</p> };
     html! {
@@ -159,8 +159,8 @@ fn turns(props: &StateProps, index: usize) -> Html {
 
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
 /// open.
-pub fn side_by_side(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
-    if !state.hearing.table {
+pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
+    if !state.debate.table {
         return None;
     }
     let table = documents::debate(&state.lesson, RunLinks::Page)?;

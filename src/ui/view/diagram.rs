@@ -30,7 +30,7 @@ use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub struct DiagramProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
     pub nodes: Nodes,
@@ -40,11 +40,11 @@ pub struct Props {
 }
 
 #[component]
-pub fn Stage(props: &Props) -> Html {
+pub fn Diagram(props: &DiagramProps) -> Html {
     let (state, parts) = (&props.state, &props.nodes);
     let scale = scale(state);
     let width = use_width(&parts.scroll) * 100 / scale;
-    let (stretch, onscroll) = use_sight(state, parts);
+    let (stretch, onscroll) = use_viewport(state, parts);
     let to = props.to.clone();
     use_effect_with(width, move |width| {
         if *width > 0 {
@@ -54,10 +54,10 @@ pub fn Stage(props: &Props) -> Html {
     // The time value whose field is open beside its drag handle.
     let open = use_state_eq(|| None::<Number>);
     let picture = Shared(state.show.picture.clone());
-    let least = state.hold.as_ref().map_or(0, Drag::height);
+    let least = state.drag.as_ref().map_or(0, Drag::height);
     let size = (picture.width, picture.height.max(least), picture.header_height);
     let player = props.player.as_ref();
-    let grips = player.map(|player| edits::grips(state, &props.to, player, &open));
+    let drag_handles = player.map(|player| edits::drag_handles(state, &props.to, player, &open));
     let (all, step) = (state.show.stops.len(), state.show.step(state.head));
     let name = strings::diagram_name(step, all);
     let hash = format!("{:016x}", state.show.hash());
@@ -75,15 +75,15 @@ pub fn Stage(props: &Props) -> Html {
     };
     let lit = Rc::new(state.lit());
     // Draw growing marks in full. One clip rectangle hides the future.
-    let still = svg_layer::Props {
+    let still = svg_layer::LayerProps {
         picture: picture.clone(),
         grows: true,
         at: None,
         stretch,
         lit: lit.clone(),
     };
-    let signs = svg_layer::Props { picture: picture.clone(), grows: false, at, stretch, lit };
-    let asked = matches!(state.look.asked, Some(Explanation::Event(_)));
+    let signs = svg_layer::LayerProps { picture: picture.clone(), grows: false, at, stretch, lit };
+    let asked = matches!(state.selection.asked, Some(Explanation::Event(_)));
     let choose = selection::on_diagram(state, &props.to, scale);
     let bounds = format!("0 {} {} {}", size.2, size.0, size.1 - size.2);
     let shown = |length: i32| length * scale / 100;
@@ -95,7 +95,7 @@ pub fn Stage(props: &Props) -> Html {
                 <div class="stage-head" style={box_style.clone()}>
                     { headers }
                 </div>
-                { for grips }
+                { for drag_handles }
                 <svg class={if asked { "picture dims" } else { "picture" }} role="img" aria-label={name} onclick={choose} viewBox={bounds} style={box_style}
                     width={shown(size.0).to_string()} height={shown(size.1 - size.2).to_string()}>
                     { node(&defs()) }
@@ -163,7 +163,7 @@ fn arrivals(picture: &Picture, at: Micros) -> Html {
 
 /// Returns the vertical range to draw around the viewport, and the scroll handler.
 #[hook]
-fn use_sight(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
+fn use_viewport(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
     let scale = scale(state);
     let jumps = use_mut_ref(|| state.jumps);
     // A jump scrolls only after the render, so draw the destination range now.

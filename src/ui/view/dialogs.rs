@@ -93,14 +93,14 @@ pub fn whole() -> Callback<FocusEvent> {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct TakeProps {
+pub struct ExportProps {
     pub state: Shared<State>,
     pub on_close: Callback<()>,
 }
 
 /// The export dialog: offers the run as a link, a picture, data and a report.
 #[component]
-pub fn Take(props: &TakeProps) -> Html {
+pub fn ExportDialog(props: &ExportProps) -> Html {
     let state = &props.state;
     let told = use_state_eq(String::new);
     // Text that the clipboard refused, shown for manual copying.
@@ -209,7 +209,7 @@ pub fn settings(now: PageSettings, change: &SettingChange, on_close: Callback<()
         <>
             { row(strings::THEME, "theme", strings::THEMES, now.theme.word()) }
             { row(strings::MOTION, "motion", strings::MOTIONS, now.motion.word()) }
-            { row(strings::TELLING, "telling", strings::TELLINGS, now.telling.word()) }
+            { row(strings::VERBOSITY, "telling", strings::VERBOSITIES, now.verbosity.word()) }
             { switch(change, strings::LETTERS, "letters", now.letters) }
             { switch(change, strings::STOP_AT_BEATS, "stops", now.stops) }
             <p role="status" class="quiet">if browser::forgets() { { strings::FORGETS } }</p>

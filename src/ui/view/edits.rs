@@ -177,14 +177,14 @@ fn step(event: &KeyboardEvent) -> i64 {
 /// The drag handles that overlay the diagram: pause edges and the playhead.
 ///
 /// The handles are HTML elements outside the SVG, because an image cannot contain controls.
-pub fn grips(
+pub fn drag_handles(
     state: &Shared<State>,
     to: &Dispatcher,
     player: &Shared<Player>,
     open: &UseStateHandle<Option<Number>>,
 ) -> Html {
     let header = state.show.picture.header_height;
-    let all = state.grips();
+    let all = state.drag_handles();
     let handles = all.iter().map(|grip| handle(state, to, player, grip, open));
     let field = all.iter().find(|g| Some(g.number) == **open).map(|grip| {
         let style = format!("left:{}px;top:{}px", grip.point.x + 18, grip.point.y - header + 8);
@@ -281,7 +281,7 @@ fn handle(
 ) -> Html {
     let DragHandle { number, point, length, .. } = *grip;
     let header = state.show.picture.header_height;
-    let held = state.hold.as_ref().is_some_and(|h| h.number == number);
+    let held = state.drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
     let (down, over, up) = (player.clone(), player.clone(), player.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {

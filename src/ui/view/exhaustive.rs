@@ -25,8 +25,8 @@ const FOLLOW: u64 = 120;
 
 /// A background search. The search survives while its panel is hidden.
 #[derive(Default)]
-pub struct Prover {
-    proof: RefCell<Option<ExhaustiveSearch>>,
+pub struct SearchDriver {
+    search: RefCell<Option<ExhaustiveSearch>>,
     /// The timer for the next slice, or `None` while stopped.
     next: RefCell<Option<Timeout>>,
     /// The callback that renders the panel again.
@@ -34,7 +34,7 @@ pub struct Prover {
     shown: RefCell<u64>,
 }
 
-impl Prover {
+impl SearchDriver {
     /// Starts a new search from the current run.
     fn start(self: &Rc<Self>, state: &State) {
         let given = &state.show.run.compiled;
@@ -42,7 +42,7 @@ impl Prover {
         let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
         let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
         // The current run compiles, with or without its pauses.
-        *self.proof.borrow_mut() = ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).ok();
+        *self.search.borrow_mut() = ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).ok();
         self.go_on();
         self.draw();
     }
@@ -55,10 +55,10 @@ impl Prover {
     fn slice(self: &Rc<Self>) {
         let begun = browser::now();
         let mut more = false;
-        if let Some(proof) = self.proof.borrow_mut().as_mut() {
-            more = proof.step();
+        if let Some(search) = self.search.borrow_mut().as_mut() {
+            more = search.step();
             while more && browser::now().saturating_sub(begun) < SLICE {
-                more = proof.step();
+                more = search.step();
             }
         }
         if more {
@@ -88,65 +88,65 @@ impl Prover {
 /// The lesson page's search. The search stops when the page unmounts, because other lessons cannot
 /// use it.
 #[hook]
-pub fn use_prover() -> Shared<Prover> {
-    let prover = Shared(use_memo((), |()| Prover::default()));
-    let leaving = prover.clone();
+pub fn use_search_driver() -> Shared<SearchDriver> {
+    let driver = Shared(use_memo((), |()| SearchDriver::default()));
+    let leaving = driver.clone();
     use_effect_with((), move |()| move || leaving.stop());
-    prover
+    driver
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     state: Shared<State>,
     to: Dispatcher,
-    prover: Shared<Prover>,
+    driver: Shared<SearchDriver>,
 }
 
 /// The panel, in the story of a lesson that offers pauses.
-pub fn section(state: &Shared<State>, to: &Dispatcher, prover: &Shared<Prover>) -> Html {
+pub fn section(state: &Shared<State>, to: &Dispatcher, driver: &Shared<SearchDriver>) -> Html {
     if state.level.is_some() || !state.offers("pause") {
         return html! {};
     }
-    let (state, to, prover) = (state.clone(), to.clone(), prover.clone());
-    part::<Prove>("prove", Props { state, to, prover })
+    let (state, to, driver) = (state.clone(), to.clone(), driver.clone());
+    part::<ExhaustivePanel>("prove", Props { state, to, driver })
 }
 
 #[component]
-fn Prove(props: &Props) -> Html {
-    let prover = &props.prover;
+fn ExhaustivePanel(props: &Props) -> Html {
+    let driver = &props.driver;
     let frame = use_state(|| 0_u32);
     {
         // Each render installs a callback with its own counter value.
         let (setter, number) = (frame.setter(), *frame);
         let drawn = Callback::from(move |()| setter.set(number.wrapping_add(1)));
-        *prover.drawn.borrow_mut() = Some(drawn);
-        let prover = prover.clone();
-        use_effect_with((), move |()| move || *prover.drawn.borrow_mut() = None);
+        *driver.drawn.borrow_mut() = Some(drawn);
+        let driver = driver.clone();
+        use_effect_with((), move |()| move || *driver.drawn.borrow_mut() = None);
     }
-    let held = prover.proof.borrow();
-    let proof = held.as_ref().filter(|p| p.counts(&props.state.show.run.compiled));
-    let going = prover.next.borrow().is_some() && proof.is_some();
-    if !going && prover.next.borrow().is_some() {
+    let held = driver.search.borrow();
+    let search = held.as_ref().filter(|p| p.counts(&props.state.show.run.compiled));
+    let going = driver.next.borrow().is_some() && search.is_some();
+    if !going && driver.next.borrow().is_some() {
         // The run has changed, so cancel the obsolete search.
-        *prover.next.borrow_mut() = None;
+        *driver.next.borrow_mut() = None;
     }
     let press = {
-        let (prover, state) = (prover.clone(), props.state.clone());
+        let (driver, state) = (driver.clone(), props.state.clone());
         Callback::from(
-            move |_: MouseEvent| if going { prover.stop() } else { prover.0.start(&state) },
+            move |_: MouseEvent| if going { driver.stop() } else { driver.0.start(&state) },
         )
     };
     // A stopped search can resume. The resume button then disappears, so focus its neighbour.
-    let stopped = proof.is_some_and(|p| !going && !p.is_done());
+    let stopped = search.is_some_and(|p| !going && !p.is_done());
     let on = stopped.then(|| {
-        let prover = prover.clone();
+        let driver = driver.clone();
         Callback::from(move |_: MouseEvent| {
-            prover.0.go_on();
-            prover.draw();
+            driver.0.go_on();
+            driver.draw();
             browser::focus("prove");
         })
     });
-    let word = match proof {
+    let word = match search {
         None => strings::PROVE,
         Some(_) if going => strings::PROVE_STOP,
         Some(_) => strings::PROVE_AGAIN,
@@ -161,26 +161,26 @@ fn Prove(props: &Props) -> Html {
                 <>if let Some(on) = on { <button type="button" class="plain" onclick={on}>{ strings::PROVE_ON }</button> }</>
             </p>
             // Separate fragments preserve the identity and focus of the button above.
-            <>{ for proof.map(|proof| progress(proof, going)) }</>
-            <p role="status" class="aloud">{ proof.map(|proof| told(proof, going)) }</p>
-            <>{ for proof.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
-            <>{ for proof.filter(|p| p.tried > 0).map(|proof| table(props, proof)) }</>
-            <>{ for proof.filter(|_| !going).map(bounds) }</>
+            <>{ for search.map(|search| progress(search, going)) }</>
+            <p role="status" class="aloud">{ search.map(|search| told(search, going)) }</p>
+            <>{ for search.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
+            <>{ for search.filter(|p| p.tried > 0).map(|search| table(props, search)) }</>
+            <>{ for search.filter(|_| !going).map(bounds) }</>
         </details>
     }
 }
 
 /// The visible progress indicator.
-fn progress(proof: &ExhaustiveSearch, going: bool) -> Html {
-    let (done, all) = if proof.counted() {
-        (proof.tried, proof.schedules.len())
+fn progress(search: &ExhaustiveSearch, going: bool) -> Html {
+    let (done, all) = if search.counted() {
+        (search.tried, search.schedules.len())
     } else {
-        (proof.counted_places(), proof.places.len())
+        (search.counted_places(), search.places.len())
     };
-    let words = if proof.is_done() {
-        strings::all_tried(all, proof.runs)
+    let words = if search.is_done() {
+        strings::all_tried(all, search.runs)
     } else {
-        match (proof.counted(), going) {
+        match (search.counted(), going) {
             (false, true) => strings::counting(done, all),
             (false, false) => strings::stopped_counting(done, all),
             (true, true) => strings::trying(done, all),
@@ -198,40 +198,40 @@ fn progress(proof: &ExhaustiveSearch, going: bool) -> Html {
 }
 
 /// The progress text for screen readers: at the start, at each quarter, and with the result.
-fn told(proof: &ExhaustiveSearch, going: bool) -> String {
-    let all = proof.schedules.len();
+fn told(search: &ExhaustiveSearch, going: bool) -> String {
+    let all = search.schedules.len();
     if going {
-        if !proof.counted() {
-            return strings::counting(0, proof.places.len());
+        if !search.counted() {
+            return strings::counting(0, search.places.len());
         }
-        let quarter = (proof.tried * 4).checked_div(all).unwrap_or(0);
+        let quarter = (search.tried * 4).checked_div(all).unwrap_or(0);
         return strings::trying(all * quarter / 4, all);
     }
-    if !proof.counted() {
-        return strings::stopped_counting(proof.counted_places(), proof.places.len());
+    if !search.counted() {
+        return strings::stopped_counting(search.counted_places(), search.places.len());
     }
-    let rows = proof.rows.iter().map(|row| {
-        let count = strings::of(row.harmful, proof.tried);
+    let rows = search.rows.iter().map(|row| {
+        let count = strings::of(row.harmful, search.tried);
         format!("{}: {count}", strings::check_word(&row.check))
     });
     let rows: Vec<String> = rows.collect();
-    let plain = narrate::without_pause(proof).unwrap_or_default();
+    let plain = narrate::without_pause(search).unwrap_or_default();
     let mut words = format!("{plain} {}. {}.", strings::PROVE_CAPTION, rows.join(", "));
-    if !proof.is_done() {
-        words = format!("{} {words}", strings::stopped_trying(proof.tried, all));
+    if !search.is_done() {
+        words = format!("{} {words}", strings::stopped_trying(search.tried, all));
     }
     words
 }
 
 /// The results by check. Each kind of harm links to an example run.
-fn table(props: &Props, proof: &ExhaustiveSearch) -> Html {
-    let rows = proof.rows.iter().enumerate().map(|(index, row)| {
-        let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, proof, (index, row), kind));
+fn table(props: &Props, search: &ExhaustiveSearch) -> Html {
+    let rows = search.rows.iter().enumerate().map(|(index, row)| {
+        let kinds = (0..row.kinds.len()).filter_map(|kind| way(props, search, (index, row), kind));
         html! {
             <tr key={index} data-check={row.check.clone()}>
                 <th scope="row">{ strings::check_word(&row.check) }</th>
                 <td>
-                    <p class={(row.harmful > 0).then_some("harm")}>{ strings::of(row.harmful, proof.tried) }</p>
+                    <p class={(row.harmful > 0).then_some("harm")}>{ strings::of(row.harmful, search.tried) }</p>
                     <ul>{ for kinds }</ul>
                 </td>
             </tr>
@@ -240,7 +240,7 @@ fn table(props: &Props, proof: &ExhaustiveSearch) -> Html {
     let all = |row: &CheckResult| row.check == "token" && row.harmful > 0;
     html! {
         <>
-            <>if proof.rows.iter().any(all) { <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p> }</>
+            <>if search.rows.iter().any(all) { <p class="surprise">{ strings::TOKEN_IS_NOT_ALL }</p> }</>
             <table>
                 <caption class="aloud">{ strings::PROVE_CAPTION }</caption>
                 <thead><tr>
@@ -256,16 +256,16 @@ fn table(props: &Props, proof: &ExhaustiveSearch) -> Html {
 /// A button that opens the first run with this kind of harm under this check.
 fn way(
     props: &Props,
-    proof: &ExhaustiveSearch,
+    search: &ExhaustiveSearch,
     (index, row): (usize, &CheckResult),
     kind: usize,
 ) -> Option<Html> {
     let first = (*row.firsts.get(kind)?)?;
     let (count, word) = (*row.kinds.get(kind)?, *strings::KINDS_OF_HARM.get(kind)?);
     let (edits, label) = if row.plain.is_some_and(|plain| plain.harm.get(kind) == Some(&true)) {
-        (proof.plain_edits(index), strings::open_without_pause(word, count))
+        (search.plain_edits(index), strings::open_without_pause(word, count))
     } else {
-        let edits = proof.edits(first, index);
+        let edits = search.edits(first, index);
         let label = strings::open_harm(word, count, &edits);
         (edits, label)
     };
@@ -296,8 +296,8 @@ fn first_harm(state: &State, edits: &[String]) -> u32 {
 }
 
 /// Lists the bounds of the search.
-fn bounds(proof: &ExhaustiveSearch) -> Html {
-    let said = narrate::bounds(proof).into_iter().map(|words| html! { <li>{ words }</li> });
+fn bounds(search: &ExhaustiveSearch) -> Html {
+    let said = narrate::bounds(search).into_iter().map(|words| html! { <li>{ words }</li> });
     html! {
         <>
             <h3>{ strings::PROVE_BOUNDS }</h3>

@@ -22,7 +22,7 @@ use crate::ui::strings;
 const LONGEST: Micros = Micros::from_secs(600);
 
 #[derive(Properties, PartialEq)]
-pub struct BreakProps {
+pub struct FaultMenuProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
     pub node: ProcId,
@@ -33,7 +33,7 @@ pub struct BreakProps {
 
 /// The dialog that offers the lesson's faults for a process at the playhead.
 #[component]
-pub fn Break(props: &BreakProps) -> Html {
+pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let state = &props.state;
     let node = use_state_eq(|| props.node);
     let length = use_state_eq(|| "12".to_string());
@@ -109,7 +109,7 @@ type WhyNot = Option<String>;
 /// A button that injects a fault of the typed duration. Enter presses the `ready` button. A
 /// disabled button shows the reason.
 fn act_button(
-    props: &BreakProps,
+    props: &FaultMenuProps,
     length: &str,
     wrong: yew::UseStateSetter<bool>,
     (word, why_not, ready): (&'static str, WhyNot, bool),
@@ -311,10 +311,10 @@ fn break_ways(
     (peer, side): (&yew::UseStateHandle<ProcId>, &yew::UseStateHandle<Vec<ProcId>>),
     (offers, act): Offer<'_>,
 ) -> Html {
-    let (cut, lose, hold) = (offers("cut"), offers("drop"), offers("delay"));
+    let (cut, lose, drag) = (offers("cut"), offers("drop"), offers("delay"));
     let twice = offers("duplicate");
     let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
-    let Some(other) = other(&peers, **peer).filter(|_| cut || lose || hold || twice) else {
+    let Some(other) = other(&peers, **peer).filter(|_| cut || lose || drag || twice) else {
         return html! {};
     };
     let world = state.show.world(state.head);
@@ -339,7 +339,7 @@ fn break_ways(
                     { act(Some(Act::Cut), strings::CUT, None, Box::new(move |d| Fault::Cut(me, Some(other), d))) }
                     { act(None, strings::CUT_ONE_WAY, None, Box::new(move |d| Fault::CutOneWay(me, other, d))) }
                 }
-                if hold {
+                if drag {
                     { act(None, strings::DELAY, next(), Box::new(move |d| Fault::Delay(me, other, d))) }
                 }
                 if lose {

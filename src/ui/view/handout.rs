@@ -16,7 +16,7 @@ use crate::ui::strings;
 ///
 /// Some browsers signal printing through the media query, others through the event.
 #[hook]
-pub fn use_paper(state: &State) -> Html {
+pub fn use_handout(state: &State) -> Html {
     let media = use_media("print");
     let asked = use_state_eq(|| false);
     let setter = asked.setter();
@@ -27,21 +27,21 @@ pub fn use_paper(state: &State) -> Html {
                 Listener::new(&window, name, move |_| {
                     setter.set(now);
                     // The browser prints the DOM as it is when this handler returns.
-                    browser::finish_drawing();
+                    browser::flush_renders();
                 })
             })
         });
         move || drop(listeners)
     });
     if media || *asked {
-        paper(state)
+        handout(state)
     } else {
         html! {}
     }
 }
 
 /// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
-fn paper(state: &State) -> Html {
+fn handout(state: &State) -> Html {
     let (lesson, show) = (&state.lesson, &state.show);
     let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));

@@ -24,9 +24,10 @@ pub fn knowledge(props: &StateProps) -> Html {
     let show = &state.show;
     let names = show.run.names();
     // A perspective shows one node, so it needs no grouping.
-    let crowd = names.of_kind(NodeKind::Client).count() > MANY && state.look.eyes.is_none();
-    let told = |node: &ProcId| match &state.look.eyes {
-        Some(eyes) => eyes.node == *node,
+    let crowd =
+        names.of_kind(NodeKind::Client).count() > MANY && state.selection.perspective.is_none();
+    let told = |node: &ProcId| match &state.selection.perspective {
+        Some(perspective) => perspective.node == *node,
         None => !crowd || state.program == *node || names.node(*node).kind != NodeKind::Client,
     };
     let nodes = (0..names.nodes.len()).map(|lane| ProcId(lane as u16)).filter(told);
@@ -100,12 +101,12 @@ fn places(state: &State) -> Html {
 /// observations.
 pub fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
     let (show, head) = (&state.show, state.head);
-    let Some(eyes) = &state.look.eyes else {
+    let Some(perspective) = &state.selection.perspective else {
         let before = show.stepped(head, StepSize::Event, false);
         return [head, before].map(|head| show.knows(head, node));
     };
     let before = state.seen_so_far().unwrap_or_default();
     let before = before.iter().rev().map(|s| s.since.0).find(|s| Some(*s) < head.event);
-    let at = |event: Option<u32>| narrate::knows_itself(&show.run, eyes, event.map(EventId));
+    let at = |event: Option<u32>| narrate::knows_itself(&show.run, perspective, event.map(EventId));
     [head.event, before].map(|event| Rc::new(at(event)))
 }

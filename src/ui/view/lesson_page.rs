@@ -8,20 +8,20 @@ use yew::{
     use_state_eq,
 };
 
-use super::branches::Unkept;
-use super::comparison::beside;
-use super::debate::side_by_side;
+use super::branches::StorageWarning;
+use super::comparison::comparison_dialog;
+use super::debate::claims_dialog;
 use super::debate_label::use_trial;
-use super::diagram::{Stage, lead};
-use super::dialogs::{Take, TakeProps, go};
-use super::exhaustive::{Prover, use_prover};
-use super::fault_menu::{Break, BreakProps};
-use super::handout::use_paper;
+use super::diagram::{Diagram, lead};
+use super::dialogs::{ExportDialog, ExportProps, go};
+use super::exhaustive::{SearchDriver, use_search_driver};
+use super::fault_menu::{FaultMenu, FaultMenuProps};
+use super::handout::use_handout;
 use super::header::{Header, HeaderProps};
 use super::log::Log;
 use super::program::Program;
-use super::side_panels::{self, Side};
-use super::story::words;
+use super::side_panels::{self, SidePanels};
+use super::story::story_column;
 use super::{inspector, presenter, selection, threshold, transport};
 use crate::sim::ProcId;
 use crate::ui::browser::animation::{Nodes, Player};
@@ -32,24 +32,24 @@ use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
 use crate::ui::state::address::Route;
-use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, deed};
+use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, command_for};
 use crate::ui::state::model::View;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub struct LessonPageProps {
     pub state: Shared<State>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum OpenDialog {
-    Sheet(DialogKind),
-    Take,
+    Dialog(DialogKind),
+    ExportDialog,
 }
 
 #[component]
-pub fn LessonPage(props: &Props) -> Html {
+pub fn LessonPage(props: &LessonPageProps) -> Html {
     let first = props.state.clone();
     let model = use_reducer(move || PageStore(first.0));
     let to = model.dispatcher();
@@ -66,13 +66,13 @@ pub fn LessonPage(props: &Props) -> Html {
         let (player, state) = ((*player).clone(), state.clone());
         use_effect(move || player.sync(&state));
     }
-    let said = use_speaker(&state, &to);
+    let said = use_live_region(&state, &to);
     let tab = use_state_eq(|| 0_usize);
     use_surroundings(&state, &to);
     use_trial(&state, &to);
     use_sight_of_story(&state, *tab == 0);
     use_sight_of_picture(state.playing && narrow);
-    use_answer(state.look.asked.is_some() && narrow, &tab);
+    use_answer(state.selection.asked.is_some() && narrow, &tab);
     use_keys(&state, &to, &open, &tab);
     let close = {
         let setter = open.setter();
@@ -85,18 +85,18 @@ pub fn LessonPage(props: &Props) -> Html {
     // Keep the callback stable across steps, so that its consumers need not render again.
     let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
         to.dispatch(Action::Program(node));
-        setter.set(Some(OpenDialog::Sheet(DialogKind::Break(None))));
+        setter.set(Some(OpenDialog::Dialog(DialogKind::Break(None))));
     });
     let dialog = dialog(*open, &state, &to, close);
-    let controls = transport::Props {
+    let controls = transport::TransportProps {
         state: state.clone(),
         to: to.clone(),
         nodes: nodes.clone(),
         narrow,
-        on_break: opening(OpenDialog::Sheet(DialogKind::Break(None))),
+        on_break: opening(OpenDialog::Dialog(DialogKind::Break(None))),
     };
     let class = if state.present { "lesson present" } else { "page lesson" };
-    let (paper, prover) = (use_paper(&state), use_prover());
+    let (paper, driver) = (use_handout(&state), use_search_driver());
     html! {
         <div {class}>
             { paper }
@@ -106,9 +106,9 @@ pub fn LessonPage(props: &Props) -> Html {
                 { part::<Head>("head", HeadProps { to: to.clone(), open: open.setter() }) }
                 { notes(&state, &to) }
                 if keeping().is_some() {
-                    { part::<Unkept>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
+                    { part::<StorageWarning>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
                 }
-                { body(&controls, &break_node, &tab, Shared((*player).clone()), &prover) }
+                { body(&controls, &break_node, &tab, Shared((*player).clone()), &driver) }
             }
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
             if let Some(words) = state.notice { <p class="notice" aria-hidden="true">{ words }</p> }
@@ -119,7 +119,7 @@ pub fn LessonPage(props: &Props) -> Html {
 
 /// Connects the announcer to the live region, and returns the region's node reference.
 #[hook]
-fn use_speaker(state: &Shared<State>, to: &Dispatcher) -> yew::NodeRef {
+fn use_live_region(state: &Shared<State>, to: &Dispatcher) -> yew::NodeRef {
     let said = use_node_ref();
     let speaker = {
         let said = said.clone();
@@ -175,7 +175,7 @@ struct HeadProps {
 #[component]
 fn Head(props: &HeadProps) -> Html {
     let (to, open) = (&props.to, props.open.clone());
-    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(OpenDialog::Take)));
+    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(OpenDialog::ExportDialog)));
     let sender = to.clone();
     let on_change =
         Callback::from(move |()| sender.dispatch(Action::StopAtBeats(browser::settings().stops)));
@@ -215,7 +215,7 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
     use_store(state, to);
     {
         // The URL tracks the state, so that a reload or a copied link restores it.
-        let at_rest = (!state.playing && state.hold.is_none()).then(|| Route::of(state));
+        let at_rest = (!state.playing && state.drag.is_none()).then(|| Route::of(state));
         use_effect_with(at_rest, |hash| {
             if let Some(hash) = hash {
                 browser::replace_hash_soon(hash.clone());
@@ -292,36 +292,39 @@ fn dialog(
 ) -> Html {
     let (state, to) = (state.clone(), to.clone());
     match open {
-        None => beside(&state, &to)
-            .or_else(|| side_by_side(&state, &to))
-            .unwrap_or_else(|| threshold::found(&state, &to)),
-        Some(OpenDialog::Sheet(DialogKind::Break(act))) => {
+        None => comparison_dialog(&state, &to)
+            .or_else(|| claims_dialog(&state, &to))
+            .unwrap_or_else(|| threshold::threshold_dialog(&state, &to)),
+        Some(OpenDialog::Dialog(DialogKind::Break(act))) => {
             let node = state.program;
-            part::<Break>("break", BreakProps { state, to, node, act, on_close })
+            part::<FaultMenu>("break", FaultMenuProps { state, to, node, act, on_close })
         }
-        Some(OpenDialog::Sheet(DialogKind::Go)) => go(&state, &to, on_close),
-        Some(OpenDialog::Take) => part::<Take>("take", TakeProps { state, on_close }),
+        Some(OpenDialog::Dialog(DialogKind::Go)) => go(&state, &to, on_close),
+        Some(OpenDialog::ExportDialog) => {
+            part::<ExportDialog>("take", ExportProps { state, on_close })
+        }
     }
 }
 
 fn body(
-    controls: &transport::Props,
+    controls: &transport::TransportProps,
     on_break: &Callback<ProcId>,
     tab: &UseStateHandle<usize>,
     player: Shared<Player>,
-    prover: &Shared<Prover>,
+    driver: &Shared<SearchDriver>,
 ) -> Html {
     let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
     let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
-    let foggy = state.look.eyes.is_some();
+    let in_perspective = state.selection.perspective.is_some();
     let at_rest = (!state.playing).then(|| state.clone());
-    let side = side_panels::Props { at_rest, player: player.clone(), to: to.clone() };
-    let stage = if foggy || state.look.view != View::Diagram {
-        selection::other(selection::Props { state: shown, to: sender, on_break })
+    let side = side_panels::SidePanelsProps { at_rest, player: player.clone(), to: to.clone() };
+    let stage = if in_perspective || state.selection.view != View::Diagram {
+        selection::other(selection::OtherPictureProps { state: shown, to: sender, on_break })
     } else {
         let (nodes, player) = (nodes.clone(), Some(player));
-        let props = super::diagram::Props { state: shown, to: sender, nodes, on_break, player };
-        part::<Stage>("stage", props)
+        let props =
+            super::diagram::DiagramProps { state: shown, to: sender, nodes, on_break, player };
+        part::<Diagram>("stage", props)
     };
     if controls.narrow {
         let beside = StateProps { state: state.clone(), to: to.clone() };
@@ -331,22 +334,22 @@ fn body(
                 { stage }
                 { transport::transport(controls) }
                 { transport::verdict(state) }
-                { tabs(&beside, tab, prover) }
+                { tabs(&beside, tab, driver) }
             </main>
         };
     }
     html! {
         <main class="work" id="lesson" tabindex="-1">
             <div class="words" id="words" tabindex="-1">
-                if foggy {
-                    { selection::eyes_card(state, to) }
+                if in_perspective {
+                    { selection::perspective_card(state, to) }
                 } else {
-                    { words(&StateProps { state: state.clone(), to: to.clone() }, prover) }
+                    { story_column(&StateProps { state: state.clone(), to: to.clone() }, driver) }
                 }
             </div>
             { stage }
             { transport::transport(controls) }
-            { part::<Side>("side", side) }
+            { part::<SidePanels>("side", side) }
         </main>
     }
 }
@@ -354,7 +357,7 @@ fn body(
 const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
 
 /// Renders the side panels as tabs on a narrow page.
-fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, prover: &Shared<Prover>) -> Html {
+fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<SearchDriver>) -> Html {
     let now = **chosen;
     let setter = chosen.setter();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -377,8 +380,8 @@ fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, prover: &Shared<Prov
     });
     let (state, to) = (props.state.clone(), props.to.clone());
     let panel = match now {
-        0 if state.look.eyes.is_some() => selection::eyes_card(&state, &to),
-        0 => words(&StateProps { state, to }, prover),
+        0 if state.selection.perspective.is_some() => selection::perspective_card(&state, &to),
+        0 => story_column(&StateProps { state, to }, driver),
         1 => inspector::knowledge(props),
         2 => part::<Program>("program", StateProps { state, to }),
         _ => part::<Log>("log", StateProps { state, to }),
@@ -437,9 +440,9 @@ impl KeyTargets {
             meta: event.meta_key(),
             apple: browser::apple(),
         };
-        let Some(deed) = deed(press, state, browser::settings().letters) else { return };
+        let Some(command) = command_for(press, state, browser::settings().letters) else { return };
         // Shortcuts work with any focus, but never override a control's own keys.
-        let everywhere = match deed {
+        let everywhere = match command {
             KeyCommand::Turn(_) | KeyCommand::Leave => true,
             KeyCommand::Blank => !browser::is_text_field(target.clone()),
             _ => false,
@@ -448,10 +451,10 @@ impl KeyTargets {
             return;
         }
         event.prevent_default();
-        if deed == KeyCommand::Do(Action::Next(true)) && state.neighbour(true).is_none() {
+        if command == KeyCommand::Do(Action::Next(true)) && state.neighbour(true).is_none() {
             browser::reveal("closing");
         }
-        if deed == KeyCommand::Length {
+        if command == KeyCommand::Length {
             self.tab.set(0);
             if let Some(id) = super::edits::first_length(state) {
                 // Select an existing field at once, so that it receives a quickly typed next key.
@@ -461,11 +464,11 @@ impl KeyTargets {
             }
             return;
         }
-        self.act(deed, state);
+        self.act(command, state);
     }
 
-    fn act(&self, deed: KeyCommand, state: &State) {
-        match deed {
+    fn act(&self, command: KeyCommand, state: &State) {
+        match command {
             KeyCommand::Do(action @ Action::See(_)) => {
                 self.to.dispatch(action);
                 // The focused element may disappear with the closed panel.
@@ -475,7 +478,7 @@ impl KeyTargets {
             KeyCommand::Turn(forward) => self.to.dispatch(Action::Turn(forward)),
             KeyCommand::Leave => self.to.dispatch(Action::Leave),
             KeyCommand::Blank => self.to.dispatch(Action::Blank(true)),
-            KeyCommand::Open(sheet) => self.open.set(Some(OpenDialog::Sheet(sheet))),
+            KeyCommand::Open(sheet) => self.open.set(Some(OpenDialog::Dialog(sheet))),
             KeyCommand::To(what) => {
                 let (id, tab) = place_of(what);
                 if tab < TABS.len() {

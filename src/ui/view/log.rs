@@ -53,7 +53,7 @@ pub fn Log(props: &StateProps) -> Html {
     let list = use_memo((run.clone(), *filter), |(run, filter)| listed(state, run, *filter));
     let phases = use_memo(run.clone(), |run| narrate::phases(run));
     // In the wide layout, scroll the log to the event selected in the diagram.
-    use_effect_with(state.look.chosen, |chosen| {
+    use_effect_with(state.selection.chosen, |chosen| {
         if chosen.is_some() {
             browser::reveal_lit();
         }
@@ -90,8 +90,8 @@ pub fn Log(props: &StateProps) -> Html {
         Some(_) => state.show.summary(state.head),
         None => strings::NOTHING_YET.into(),
     };
-    if state.look.eyes.is_some() {
-        return eyes_log(state, &props.to);
+    if state.selection.perspective.is_some() {
+        return perspective_log(state, &props.to);
     }
     html! {
         <section class="panel log" aria-labelledby="log-title">
@@ -101,9 +101,9 @@ pub fn Log(props: &StateProps) -> Html {
             </div>
             <p class="stands">{ &*now }</p>
             if first > 0 { { turn(*back + 1, strings::EARLIER) } }
-            <section class={if state.look.asked.is_some() { "log-scroll reads" } else { "log-scroll" }} id="log"
+            <section class={if state.selection.asked.is_some() { "log-scroll reads" } else { "log-scroll" }} id="log"
                 tabindex="0" aria-label={strings::EVENTS}>
-                if let Some(asked) = &state.look.asked {
+                if let Some(asked) = &state.selection.asked {
                     { answer(state, &props.to, asked) }
                 } else {
                     <div class="entries">{ for groups }</div>
@@ -219,9 +219,10 @@ fn Entry(props: &EntryProps) -> Html {
 }
 
 /// The log of one node's observations, timed by its own clock.
-fn eyes_log(state: &State, to: &Dispatcher) -> Html {
+fn perspective_log(state: &State, to: &Dispatcher) -> Html {
     let run = &state.show.run;
-    let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
+    let Some((perspective, seen)) = state.selection.perspective.as_ref().zip(state.seen_so_far())
+    else {
         return html! {};
     };
     let told: Vec<_> = seen.iter().filter(|s| narrate::worth_telling(run, s)).collect();
@@ -234,7 +235,7 @@ fn eyes_log(state: &State, to: &Dispatcher) -> Html {
             <li key={index}>
                 <button type="button" aria-current={(newest == Some(index)).then_some("step")} {onclick}>
                     <span class="time">{ narrate::reading(seen.local) }</span>{ " " }
-                    <span>{ narrate::seen_sentence(run, eyes.node, seen) }</span>
+                    <span>{ narrate::seen_sentence(run, perspective.node, seen) }</span>
                 </button>
             </li>
         }
@@ -244,7 +245,7 @@ fn eyes_log(state: &State, to: &Dispatcher) -> Html {
         <section class="panel log" aria-labelledby="log-title">
             <div class="panel-head"><h2 id="log-title">{ strings::HAPPENED }</h2></div>
             <section class="log-scroll" id="log" tabindex="0" aria-label={strings::EVENTS}>
-                if none { <p class="quiet">{ strings::EYES_ASLEEP }</p> }
+                if none { <p class="quiet">{ strings::PERSPECTIVE_ASLEEP }</p> }
                 <div class="entries"><ol>{ for items }</ol></div>
             </section>
         </section>

@@ -23,9 +23,10 @@ pub fn prediction(props: &StateProps) -> Html {
     let Some(index) = state.question().filter(|_| state.level.is_none()) else { return html! {} };
     let Some(question) = state.lesson.predictions.get(index) else { return html! {} };
     let body = match state.said.get(index).and_then(Option::as_ref) {
-        None => {
-            part::<Ask>(index, AskProps { state: props.state.clone(), to: props.to.clone(), index })
-        }
+        None => part::<QuestionForm>(
+            index,
+            QuestionProps { state: props.state.clone(), to: props.to.clone(), index },
+        ),
         Some(said) => html! {
             <>
                 <p class="question">{ &question.question }</p>
@@ -113,14 +114,14 @@ fn outcome(props: &StateProps, index: usize, question: &Predict) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct AskProps {
+struct QuestionProps {
     state: Shared<State>,
     to: Dispatcher,
     index: usize,
 }
 
 #[component]
-fn Ask(props: &AskProps) -> Html {
+fn QuestionForm(props: &QuestionProps) -> Html {
     let chosen = use_state_eq(|| None::<usize>);
     let sure = use_state_eq(|| 70_u32);
     let index = props.index;

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent};
 use yew::{Callback, Html};
 
-use super::diagram::{self, Stage};
+use super::diagram::{self, Diagram};
 use super::widgets::{BACK, FORWARD, icon};
 use super::{cards, debate, prose, transport};
 use crate::lesson::Predict;
@@ -20,7 +20,7 @@ const FEWER: &str = "M4 10h12";
 const MORE: &str = "M4 10h12M10 4v12";
 
 /// The page as a class sees it.
-pub fn view(controls: &transport::Props) -> Html {
+pub fn view(controls: &transport::TransportProps) -> Html {
     let (state, to) = (&controls.state, &controls.to);
     let asked = state.vote.and_then(|i| Some((i, state.lesson.predictions.get(i)?)));
     let body = match asked {
@@ -58,7 +58,7 @@ pub fn view(controls: &transport::Props) -> Html {
 
 /// Renders the current text and the diagram. At the beat's own event, the text gets all the space
 /// it needs. Later, the style sheet replaces overflowing text with the event's sentence.
-fn lesson(controls: &transport::Props) -> Html {
+fn lesson(controls: &transport::TransportProps) -> Html {
     let (state, to) = (&controls.state, &controls.to);
     let beat = state.beat().and_then(|i| state.lesson.beats.get(i));
     let beat = beat.filter(|_| state.strayed().is_none());
@@ -72,21 +72,21 @@ fn lesson(controls: &transport::Props) -> Html {
         (None, None) => beat.map_or(&state.lesson.title, |b| &b.title).clone(),
     };
     let full = match (heard, beat, state.head.event) {
-        (Some((_, point, run)), ..) => debate::on_the_wall(point, run, false),
+        (Some((_, point, run)), ..) => debate::presented_point(point, run, false),
         (None, Some(beat), _) => match followed {
-            Some(variant) => prose::shown_there(variant, beat, state, to),
+            Some(variant) => prose::linked_variant(variant, beat, state, to),
             None => prose::blocks(&beat.blocks, state, to),
         },
         (None, None, None) => html! { <p>{ &state.lesson.hook }</p> },
         (None, None, Some(_)) => html! {},
     };
     let brief = match heard {
-        Some((_, point, run)) => debate::on_the_wall(point, run, true),
+        Some((_, point, run)) => debate::presented_point(point, run, true),
         None => diagram::caption(state),
     };
-    let stage = part::<Stage>(
+    let stage = part::<Diagram>(
         "wall",
-        diagram::Props {
+        diagram::DiagramProps {
             state: state.clone(),
             to: to.clone(),
             nodes: controls.nodes.clone(),
@@ -113,33 +113,33 @@ fn lesson(controls: &transport::Props) -> Html {
 /// Shows the vote counts once the run has revealed the answer.
 fn outcome(state: &State) -> Html {
     let Some(index) = state.voted() else { return html! {} };
-    let (Some(tally), Some(question)) =
-        (state.tallies.get(index), state.lesson.predictions.get(index))
+    let (Some(hand_count), Some(question)) =
+        (state.hand_counts.get(index), state.lesson.predictions.get(index))
     else {
         return html! {};
     };
     let Some(right) = state.show.answer(question) else { return html! {} };
     let answer = question.answers.get(right).map_or("", |a| a.text.trim_end_matches('.'));
     let hands = |round: usize| {
-        let own = tally.hands.get(right).and_then(|h| h.get(round)).copied().unwrap_or(0);
-        strings::hands(own, tally.all(round))
+        let own = hand_count.hands.get(right).and_then(|h| h.get(round)).copied().unwrap_or(0);
+        strings::hands(own, hand_count.all(round))
     };
     html! {
         <p class="result">
             <strong>{ strings::run_says(answer) }</strong>{ " " }{ hands(0) }
-            if tally.again { { strings::then(&hands(1)) } }
+            if hand_count.again { { strings::then(&hands(1)) } }
         </p>
     }
 }
 
 /// Shows the question in large type, with count fields for two voting rounds.
 fn vote(state: &Shared<State>, to: &Dispatcher, index: usize, question: &Predict) -> Html {
-    let Some(tally) = state.tallies.get(index) else { return html! {} };
-    let rounds = if tally.again { 0..2 } else { 0..1 };
+    let Some(hand_count) = state.hand_counts.get(index) else { return html! {} };
+    let rounds = if hand_count.again { 0..2 } else { 0..1 };
     let rows = question.answers.iter().enumerate().map(|(i, answer)| {
         let fields = rounds.clone().map(|round| {
-            let hands = tally.hands.get(i).and_then(|h| h.get(round)).copied().unwrap_or(0);
-            let open = round == usize::from(tally.again);
+            let hands = hand_count.hands.get(i).and_then(|h| h.get(round)).copied().unwrap_or(0);
+            let open = round == usize::from(hand_count.again);
             field(to, i, hands, open, strings::hands_for(&answer.text, round))
         });
         html! { <li key={i}><span>{ &answer.text }</span><>{ for fields }</></li> }
@@ -149,14 +149,14 @@ fn vote(state: &Shared<State>, to: &Dispatcher, index: usize, question: &Predict
         let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Count(count)));
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
     };
-    let counted = tally.all(0) > 0;
+    let counted = hand_count.all(0) > 0;
     html! {
         <section class="vote" aria-labelledby="vote-title">
             <h1 id="vote-title" tabindex="-1">{ &question.question }</h1>
             <ol class="answers">{ for rows }</ol>
-            <p class="help">{ if tally.again { strings::VOTE_AGAIN } else { strings::VOTE } }</p>
+            <p class="help">{ if hand_count.again { strings::VOTE_AGAIN } else { strings::VOTE } }</p>
             <div class="acts">
-                if !tally.again { { act(strings::DISCUSSED, HandCountChange::Again) } }
+                if !hand_count.again { { act(strings::DISCUSSED, HandCountChange::Again) } }
                 { act(if counted { strings::RUN_DECIDES_NOW } else { strings::SKIP_VOTE }, HandCountChange::Over) }
             </div>
         </section>

@@ -6,7 +6,7 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, component, props, use_effect_with};
 
 use super::inspector::known;
-use super::selection::{eyes_button, sees};
+use super::selection::{perspective_button, sees};
 use super::widgets::{Choice, ChoiceProps};
 use crate::narrate;
 use crate::run::NodeKind;
@@ -32,14 +32,18 @@ pub fn Program(props: &StateProps) -> Html {
     let chosen = nodes.iter().find(|n| n.0 == state.program).or_else(|| nodes.first());
     let Some((client, label, kind)) = chosen.cloned() else { return html! {} };
     let clients: Vec<_> = nodes.iter().filter(|n| n.2 == NodeKind::Client).collect();
-    let foggy = state.look.eyes.is_some();
+    let in_perspective = state.selection.perspective.is_some();
     let last = state.head.event.map(EventId);
-    let own = state.look.eyes.as_ref().and_then(|e| narrate::own_world(&state.show.run, e, last));
+    let own = state
+        .selection
+        .perspective
+        .as_ref()
+        .and_then(|e| narrate::own_world(&state.show.run, e, last));
     let world = own.map_or_else(|| state.show.world(state.head), Rc::new);
     let lists = lines(props, client, &world);
     // Show the client's activity here, near its current line.
     let [own, _] = known(state, client);
-    let stuck = !foggy
+    let stuck = !in_perspective
         && kind == NodeKind::Client
         && narrate::waits(&state.show.run, &world, client).is_some();
     let otherwise = if world.is_down(client) { strings::DOWN } else { strings::NO_PROGRAM };
@@ -48,7 +52,7 @@ pub fn Program(props: &StateProps) -> Html {
         <section class="panel code" aria-labelledby="program-title">
             <div class="panel-head">
                 <h2 id="program-title">{ strings::PROGRAM }</h2>
-                if !foggy { { whose(&clients, client, &props.to) } }
+                if !in_perspective { { whose(&clients, client, &props.to) } }
             </div>
             <div class="acts small">
                 <p class="doing">
@@ -58,7 +62,7 @@ pub fn Program(props: &StateProps) -> Html {
                 if stuck {
                     <button type="button" class="plain" onclick={sees(&props.to, SelectAction::WhyNode(client))}>{ strings::WHY_NOT }</button>
                 }
-                { eyes_button(state, &props.to, client) }
+                { perspective_button(state, &props.to, client) }
             </div>
             <section class="programs scrolls" id="program" tabindex="0" aria-label={strings::program_of(&label)}>{ lists }</section>
         </section>
@@ -97,8 +101,9 @@ fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) 
 /// event.
 fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
     let state = &props.state;
-    let foggy = state.look.eyes.is_some();
-    let lit = state.look.chosen.filter(|_| !foggy).and_then(|event| state.line_of(event));
+    let in_perspective = state.selection.perspective.is_some();
+    let lit =
+        state.selection.chosen.filter(|_| !in_perspective).and_then(|event| state.line_of(event));
     let place = usize::from(client.0);
     let names = state.show.run.names();
     let programs = names.programs.get(place).map(Vec::as_slice).unwrap_or_default();
@@ -120,7 +125,7 @@ fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
             let onclick = sees(&props.to, SelectAction::Line(client, task, i));
             html! {
                 <li key={i} {class} aria-current={current.then_some("step")}>
-                    if foggy || line.trim().is_empty() {
+                    if in_perspective || line.trim().is_empty() {
                         <code>{ line }</code>
                     } else {
                         <button type="button" title={strings::LINE_EVENT} {onclick}><code>{ line }</code></button>

@@ -10,7 +10,7 @@ use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
 /// A linked variant's description, and the beat's sibling links.
-pub fn shown_there(variant: &Variant, beat: &Beat, state: &State, to: &Dispatcher) -> Html {
+pub fn linked_variant(variant: &Variant, beat: &Beat, state: &State, to: &Dispatcher) -> Html {
     let rows: Vec<Block> = beat.blocks.iter().filter(|b| b.is_row()).cloned().collect();
     html! {
         <>

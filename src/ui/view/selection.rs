@@ -75,9 +75,9 @@ const EYE: &str = "M2 10q8-8 16 0q-8 8-16 0M10 7.5a2.5 2.5 0 1 0 0 5a2.5 2.5 0 1
 /// The corner button above the time axis. The button switches the view or leaves a node's
 /// perspective.
 pub fn corner(state: &State, to: &Dispatcher) -> Html {
-    let plane = state.look.view == View::Topology;
-    let (name, path, see) = match (state.look.eyes.is_some(), plane) {
-        (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Eyes(None)),
+    let plane = state.selection.view == View::Topology;
+    let (name, path, see) = match (state.selection.perspective.is_some(), plane) {
+        (true, _) => (strings::LIFT_FOG, EYE, SelectAction::Perspective(None)),
         (false, true) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Diagram)),
         (false, false) => (strings::TOPOLOGY, PLANE, SelectAction::View(View::Topology)),
     };
@@ -89,11 +89,12 @@ pub fn corner(state: &State, to: &Dispatcher) -> Html {
 
 /// The selection bar below the diagram.
 pub fn chosen(state: &State, to: &Dispatcher) -> Html {
-    let Some(event) = state.look.chosen else { return html! {} };
+    let Some(event) = state.selection.chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
     let at = state.show.time(event);
-    let foggy = state.look.eyes.is_some();
-    let asked = matches!(&state.look.asked, Some(Explanation::Event(why)) if why.event.0 == event);
+    let in_perspective = state.selection.perspective.is_some();
+    let asked =
+        matches!(&state.selection.asked, Some(Explanation::Event(why)) if why.event.0 == event);
     let go = {
         let to = to.clone();
         Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(Some(event))))
@@ -101,12 +102,12 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
     html! {
         <section class="chosen" aria-label={strings::SELECTED_EVENT}>
             <p>
-                if !foggy { <span class="time">{ narrate::moment(at) }</span>{ " " } }
+                if !in_perspective { <span class="time">{ narrate::moment(at) }</span>{ " " } }
                 { words }
-                if !foggy { { " " }{ badges(&state.show.run, EventId(event)) } }
+                if !in_perspective { { " " }{ badges(&state.show.run, EventId(event)) } }
             </p>
             <div class="acts">
-                if !foggy {
+                if !in_perspective {
                     <button type="button" class="plain" aria-pressed={asked.to_string()} onclick={sees(to, SelectAction::Why(Some(event)))}>
                         { strings::ASK_WHY }
                     </button>
@@ -130,7 +131,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
                 let onclick = Callback::from(move |_: MouseEvent| {
                     to.dispatch(Action::See(SelectAction::Event(event)));
                 });
-                let current = (state.look.chosen == Some(event)).then_some("true");
+                let current = (state.selection.chosen == Some(event)).then_some("true");
                 html! {
                     <>
                         if index == 3 && why.left_out > 0 {
@@ -203,33 +204,33 @@ fn missing(missing: &Missing, to: &Dispatcher) -> Html {
 }
 
 /// The button that enters or leaves a node's perspective.
-pub fn eyes_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
-    if state.look.eyes.is_some() {
+pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
+    if state.selection.perspective.is_some() {
         return html! {
-            <button type="button" class="plain" onclick={sees(to, SelectAction::Eyes(None))}>{ strings::LIFT_FOG }</button>
+            <button type="button" class="plain" onclick={sees(to, SelectAction::Perspective(None))}>{ strings::LIFT_FOG }</button>
         };
     }
     let label = &state.show.run.names().node(node).label;
     html! {
-        <button type="button" class="plain" onclick={sees(to, SelectAction::Eyes(Some(node)))}>{ strings::see_as(label) }</button>
+        <button type="button" class="plain" onclick={sees(to, SelectAction::Perspective(Some(node)))}>{ strings::see_as(label) }</button>
     }
 }
 
 /// The card that replaces the story in a node's perspective.
-pub fn eyes_card(state: &State, to: &Dispatcher) -> Html {
-    let Some(eyes) = &state.look.eyes else { return html! {} };
-    let label = &state.show.run.names().node(eyes.node).label;
+pub fn perspective_card(state: &State, to: &Dispatcher) -> Html {
+    let Some(perspective) = &state.selection.perspective else { return html! {} };
+    let label = &state.show.run.names().node(perspective.node).label;
     html! {
         <section class="story" aria-labelledby="eyes-title">
-            <h1 id="eyes-title">{ strings::eyes_title(label) }</h1>
-            <div class="prose"><p>{ strings::EYES_NOTE }</p></div>
-            { eyes_button(state, to, eyes.node) }
+            <h1 id="eyes-title">{ strings::perspective_title(label) }</h1>
+            <div class="prose"><p>{ strings::PERSPECTIVE_NOTE }</p></div>
+            { perspective_button(state, to, perspective.node) }
         </section>
     }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub struct OtherPictureProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
     pub on_break: Callback<ProcId>,
@@ -237,11 +238,11 @@ pub struct Props {
 
 /// Shows a node's perspective or the topology in place of the main diagram.
 #[component]
-pub fn OtherStage(props: &Props) -> Html {
+pub fn OtherPicture(props: &OtherPictureProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let scroll = use_node_ref();
     let width = use_width(&scroll);
-    let foggy = state.look.eyes.is_some();
+    let in_perspective = state.selection.perspective.is_some();
     // Draw only the visible range of a long run. Initially that range holds the latest
     // observations.
     let sight = use_state_eq(|| None::<(i32, i32)>);
@@ -254,8 +255,8 @@ pub fn OtherStage(props: &Props) -> Html {
     let count = state.seen_so_far().map_or(0, <[_]>::len);
     let follows = scroll.clone();
     // A perspective scrolls to its latest observation. The topology starts at its top.
-    use_effect_with((count, width, foggy), move |(.., foggy)| {
-        if *foggy {
+    use_effect_with((count, width, in_perspective), move |(.., in_perspective)| {
+        if *in_perspective {
             to_the_end(&follows);
         }
     });
@@ -263,9 +264,9 @@ pub fn OtherStage(props: &Props) -> Html {
     html! {
         <div class="stage" data-step={step.to_string()}>
             <section class="stage-scroll" id="stage" ref={scroll} tabindex="0" {onscroll}
-                aria-label={if foggy { strings::DIAGRAM } else { strings::TOPOLOGY }}>
+                aria-label={if in_perspective { strings::DIAGRAM } else { strings::TOPOLOGY }}>
                 if width > 0 {
-                    if foggy { { eyes(state, to, width, *sight) } } else { { plane(props, width) } }
+                    if in_perspective { { perspective_view(state, to, width, *sight) } } else { { plane(props, width) } }
                 }
             </section>
             { corner(state, to) }
@@ -280,12 +281,18 @@ fn to_the_end(scroll: &NodeRef) {
     }
 }
 
-fn eyes(state: &Shared<State>, to: &Dispatcher, width: i32, sight: Option<(i32, i32)>) -> Html {
+fn perspective_view(
+    state: &Shared<State>,
+    to: &Dispatcher,
+    width: i32,
+    sight: Option<(i32, i32)>,
+) -> Html {
     let run = &state.show.run;
-    let Some((eyes, seen)) = state.look.eyes.as_ref().zip(state.seen_so_far()) else {
+    let Some((perspective, seen)) = state.selection.perspective.as_ref().zip(state.seen_so_far())
+    else {
         return html! {};
     };
-    let picture = diagram::through_eyes(run, eyes.node, seen, width - 2);
+    let picture = diagram::through_eyes(run, perspective.node, seen, width - 2);
     let lit = state.lit();
     // These marks use observation indices, but the page uses event ids.
     let named = |id: EventId| seen.get(id.0 as usize).map(|s| s.event.0);
@@ -298,7 +305,7 @@ fn eyes(state: &Shared<State>, to: &Dispatcher, width: i32, sight: Option<(i32, 
         let event = EventId(own);
         drawn(&Mark { event, ..mark.clone() }, index, lit.contains(&own))
     });
-    let label = &run.names().node(eyes.node).label;
+    let label = &run.names().node(perspective.node).label;
     let onclick = {
         let (state, to, marks, top) =
             (state.clone(), to.clone(), picture.marks.clone(), picture.header_height);
@@ -313,8 +320,8 @@ fn eyes(state: &Shared<State>, to: &Dispatcher, width: i32, sight: Option<(i32, 
     let (wide, high, top) = (picture.width, picture.height, picture.header_height);
     html! {
         <>
-            <div class="stage-head fog" style={format!("width:{wide}px")}>{ fog_header(&picture, eyes.node) }</div>
-            <svg class="picture eyes" role="img" aria-label={strings::eyes_picture(label)}
+            <div class="stage-head fog" style={format!("width:{wide}px")}>{ perspective_header(&picture, perspective.node) }</div>
+            <svg class="picture eyes" role="img" aria-label={strings::perspective_picture(label)}
                 viewBox={format!("0 {top} {wide} {}", high - top)} width={wide.to_string()}
                 height={(high - top).to_string()} {onclick}>
                 { node(&defs()) }
@@ -325,7 +332,7 @@ fn eyes(state: &Shared<State>, to: &Dispatcher, width: i32, sight: Option<(i32, 
 }
 
 /// The lane headers, with the observing node emphasised.
-fn fog_header(picture: &Picture, own: ProcId) -> Html {
+fn perspective_header(picture: &Picture, own: ProcId) -> Html {
     let (width, height) = (picture.width, picture.header_height);
     let alone = |mine: bool| {
         let lanes = picture.lanes.iter().filter(|l| (l.node == own) == mine).cloned().collect();
@@ -340,7 +347,7 @@ fn fog_header(picture: &Picture, own: ProcId) -> Html {
     }
 }
 
-fn plane(props: &Props, width: i32) -> Html {
+fn plane(props: &OtherPictureProps, width: i32) -> Html {
     let (state, to) = (&props.state, &props.to);
     let (run, world) = (&state.show.run, state.show.world(state.head));
     let lanes = &state.show.picture.lanes;
@@ -394,6 +401,6 @@ fn style(area: Area) -> String {
 }
 
 /// Mounts the perspective or topology view.
-pub fn other(props: Props) -> Html {
-    part::<OtherStage>("other-stage", props)
+pub fn other(props: OtherPictureProps) -> Html {
+    part::<OtherPicture>("other-stage", props)
 }

@@ -15,7 +15,7 @@ use crate::ui::browser::html::html;
 use crate::ui::state::State;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub struct SidePanelsProps {
     /// The state to render while paused. During playback, the player supplies the state.
     pub at_rest: Option<Shared<State>>,
     pub player: Shared<Player>,
@@ -23,13 +23,13 @@ pub struct Props {
 }
 
 #[component]
-pub fn Side(props: &Props) -> Html {
+pub fn SidePanels(props: &SidePanelsProps) -> Html {
     let (again, player) = (use_force_update(), props.player.clone());
     use_effect_with((), move |()| {
         player.side.again.replace(Some(again));
     });
     let state = props.at_rest.clone().unwrap_or_else(|| props.player.side.latest.borrow().clone());
-    let class = if state.look.asked.is_some() { "side asking" } else { "side" };
+    let class = if state.selection.asked.is_some() { "side asking" } else { "side" };
     let beside = StateProps { state, to: props.to.clone() };
     html! {
         <div {class}>

@@ -10,9 +10,9 @@ use super::debate::debate;
 use super::debate_label::label;
 use super::edits::{edits, runs};
 use super::evidence::rule;
-use super::exhaustive::{self, Prover};
+use super::exhaustive::{self, SearchDriver};
 use super::prediction::prediction;
-use super::prose::{blocks, evidence, kicker, shown_there};
+use super::prose::{blocks, evidence, kicker, linked_variant};
 use super::tasks::{by_hand, levels, task, yours};
 use crate::documents::{reported, to_type};
 use crate::lesson::{Beat, Lesson, RealServer, Variant};
@@ -28,12 +28,12 @@ use crate::ui::{browser, strings};
 
 /// Renders the whole column. Stateless parts are plain functions, because each component adds to
 /// the download.
-pub fn words(props: &StateProps, prover: &Shared<Prover>) -> Html {
+pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
     let state = &props.state;
     // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.level.is_none() && state.cards.sorting.is_some();
     let story_told = state.level.is_none() && !sorting;
-    let grounds = GroundsProps {
+    let grounds = EvidenceProps {
         lesson: Shared(state.lesson.clone()),
         run: Shared(state.show.run.clone()),
         to: props.to.clone(),
@@ -58,15 +58,15 @@ pub fn words(props: &StateProps, prover: &Shared<Prover>) -> Html {
                     { runs(props) }
                     { part::<Branches>("branches", props.clone()) }
                 </details>
-                { exhaustive::section(&props.state, &props.to, prover) }
-                { part::<Grounds>("grounds", grounds) }
+                { exhaustive::section(&props.state, &props.to, driver) }
+                { part::<Evidence>("grounds", grounds) }
             </div>
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct GroundsProps {
+struct EvidenceProps {
     lesson: Shared<Lesson>,
     run: Shared<Run>,
     to: Dispatcher,
@@ -75,7 +75,7 @@ struct GroundsProps {
 /// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
 /// change this component.
 #[component]
-fn Grounds(props: &GroundsProps) -> Html {
+fn Evidence(props: &EvidenceProps) -> Html {
     html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
 }
 
@@ -192,7 +192,7 @@ fn followed(state: &State, to: &Dispatcher, variant: &Variant, beat: &Beat) -> H
             { turns(state, to) }
             <h1>{ &variant.title }</h1>
             <div class="prose">
-                { shown_there(variant, beat, state, to) }
+                { linked_variant(variant, beat, state, to) }
                 <p><button type="button" class="link" {onclick}>{ strings::back_to(&beat.title) }</button></p>
             </div>
         </section>

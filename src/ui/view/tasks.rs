@@ -57,11 +57,11 @@ pub fn task(props: &StateProps) -> Html {
     let state = &props.state;
     let Some((index, task)) = state.task() else { return html! {} };
     let steps = task.steps.iter().enumerate().map(|(i, step)| {
-        let standing = state.standing(i);
-        let word = standing.label();
+        let status = state.status(i);
+        let word = status.label();
         html! {
             <li key={i}>
-                { sign(standing != StepStatus::Open, word) }
+                { sign(status != StepStatus::Open, word) }
                 <span>{ &step.text }</span>
                 { hint(step.hint.as_ref()) }
             </li>

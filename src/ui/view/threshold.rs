@@ -29,9 +29,9 @@ struct Props {
 }
 
 /// Renders the dialog while a search result is open.
-pub fn found(state: &Shared<State>, to: &Dispatcher) -> Html {
+pub fn threshold_dialog(state: &Shared<State>, to: &Dispatcher) -> Html {
     let Some(found) = state.found.clone() else { return html! {} };
-    part::<FoundDialog>(
+    part::<ThresholdDialog>(
         "found",
         Props { state: state.clone(), to: to.clone(), found: Shared(found) },
     )
@@ -39,7 +39,7 @@ pub fn found(state: &Shared<State>, to: &Dispatcher) -> Html {
 
 /// Shows both durations with their verdicts and diagrams, and buttons to open or share each run.
 #[component]
-fn FoundDialog(props: &Props) -> Html {
+fn ThresholdDialog(props: &Props) -> Html {
     let found = &props.found;
     let told = use_state_eq(|| "");
     let pictures = use_memo(found.clone(), |found| found.pictures(WIDTH));

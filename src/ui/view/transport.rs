@@ -30,7 +30,7 @@ const SIZES: [(StepSize, &str); 3] =
     [(StepSize::Beat, "Beat"), (StepSize::Event, "Event"), (StepSize::Decision, "Decision")];
 
 /// The transport bar's inputs.
-pub struct Props {
+pub struct TransportProps {
     pub state: Shared<State>,
     pub to: Dispatcher,
     pub nodes: Nodes,
@@ -38,7 +38,7 @@ pub struct Props {
     pub on_break: Callback<MouseEvent>,
 }
 
-pub fn transport(props: &Props) -> Html {
+pub fn transport(props: &TransportProps) -> Html {
     let (state, to) = (&props.state, &props.to);
     let size = state.size;
     let play = if state.playing { (strings::PAUSE, PAUSE) } else { (strings::PLAY, PLAY) };
@@ -85,7 +85,7 @@ fn longest_reading(state: &State) -> String {
 
 /// The position readout: step and time. A node's perspective shows its observation count and its
 /// own clock.
-fn reading(props: &Props) -> Html {
+fn reading(props: &TransportProps) -> Html {
     let state = &props.state;
     if let Some(seen) = state.seen_so_far() {
         return html! {
@@ -150,7 +150,7 @@ fn speeds(state: &State, to: &Dispatcher, unseen: bool) -> Html {
 /// Shows the verdict so far, or a summary before the deciding event. Phones show the lines that
 /// fit, and expand the text on touch.
 pub fn verdict(state: &State) -> Html {
-    if state.look.eyes.is_some() {
+    if state.selection.perspective.is_some() {
         return html! { <p class="verdict" id="verdict">{ tone(None) }<span>{ state.perspective_summary() }</span></p> };
     }
     let why = state.stopped.map(|why| html! { <span class="quiet">{ why }{ " " }</span> });
@@ -223,12 +223,12 @@ fn Scrubber(props: &ScrubberProps) -> Html {
         })
     };
     let (step, all) = (state.show.step(state.head), state.show.stops.len());
-    let foggy = state.look.eyes.is_some();
+    let in_perspective = state.selection.perspective.is_some();
     let words = strings::position(&state.shown_moment(state.head.at), step, all);
     html! {
         <div class="scrubber">
             <div class="strip" ref={strip}>
-                if !foggy { { part::<Strip>("strip", StripProps { run: Shared(state.show.run.clone()), width, seen: state.seen }) } }
+                if !in_perspective { { part::<Strip>("strip", StripProps { run: Shared(state.show.run.clone()), width, seen: state.seen }) } }
             </div>
             <input type="range" min="0" max={state.show.run.end.0.to_string()} step="1" ref={props.nodes.range.clone()}
                 aria-label={strings::POSITION} aria-valuetext={words} {oninput} {onkeydown} />

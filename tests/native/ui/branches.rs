@@ -94,7 +94,8 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
     let start = Number { edit: 0, span: EditNumber::Moment };
     let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
     assert_eq!(other.kept.branches.list().len(), 3);
-    let grip = state.grips().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
+    let grip =
+        state.drag_handles().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
     let drag = (1..9).map(|n| Action::Drag(grip.point.y - 5 * n, false));
     let dragged = after(state, [Action::Grab(LENGTH)].into_iter().chain(drag));
     assert!(dragged.kept.branches.list().is_empty(), "as long as the hand holds it");
@@ -155,14 +156,14 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
 #[test]
 fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
     for state in [open(), open().after(Action::Defend(0))] {
-        let versus = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
-        let [on, off] = versus.runs().expect("both run");
-        let parting = versus.parting.expect("they part");
+        let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
+        let [on, off] = comparison.runs().expect("both run");
+        let parting = comparison.parting.expect("they part");
         let kinds = [(on, parting.here), (off, parting.there)]
             .map(|(run, event)| event::kind(run.record.event(event.expect("both go on"))));
         assert_eq!(kinds, ["reject", "accept"]);
         assert_eq!(parting.at, Micros::from_millis(13_250));
-        let words = versus.words();
+        let words = comparison.words();
         assert!(
             words.starts_with(
                 "Until 13.25 s both runs are the same. Then with it: Resource rejects"
@@ -170,11 +171,11 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
             "{words}"
         );
         assert!(words.contains(" Without it: Resource accepts"), "{words}");
-        let tones = versus.verdicts().expect("both run").map(|v| v.tone);
+        let tones = comparison.verdicts().expect("both run").map(|v| v.tone);
         assert_eq!(tones, [Tone::Fenced, Tone::Harm]);
-        let figures: Vec<&str> = versus.figures().iter().map(|f| f.0.key).collect();
+        let figures: Vec<&str> = comparison.figures().iter().map(|f| f.0.key).collect();
         assert!(figures.contains(&"stale_accepted") && !figures.contains(&"grants"), "{figures:?}");
-        let [one, other] = versus.pictures(460).expect("both are drawn");
+        let [one, other] = comparison.pictures(460).expect("both are drawn");
         let text = |e: &lockscope::diagram::Element| {
             e.attributes.iter().find(|a| a.0 == "height").map(|a| a.1.clone())
         };
@@ -182,7 +183,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         // Opening one side puts the playhead at the divergence.
         let opened = state.after(Action::Compare(Some(Against::Defence(0)))).after(Action::Side(1));
         assert_eq!(opened.head.at, parting.at);
-        assert!(opened.versus.is_none());
+        assert!(opened.comparison.is_none());
     }
 }
 
@@ -190,15 +191,15 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
 fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let state = after(open(), [Action::Add("at 5s crash client-b".into())]);
     let first = state.kept.branches.list()[0].id;
-    let versus = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
-    let parting = versus.parting.expect("they part");
+    let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
+    let parting = comparison.parting.expect("they part");
     assert_eq!(parting.at, Micros::from_secs(5));
     assert!(
-        versus.words().contains("Then here, at 5.00 s: Client B crashes"),
+        comparison.words().contains("Then here, at 5.00 s: Client B crashes"),
         "{}",
-        versus.words()
+        comparison.words()
     );
-    let [one, other] = versus.runs().expect("both run");
+    let [one, other] = comparison.runs().expect("both run");
     let count = parting.here.expect("something happens").0 as usize;
     assert_eq!(one.record.events[..count], other.record.events[..count]);
     let itself = Comparison::of(&state, &Against::Branch(state.branch)).expect("it is there");
@@ -214,8 +215,9 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
 fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
     let lesson = released("06-fencing-tokens");
     let state = State::open(lesson, &Destination::default()).expect("it runs");
-    let versus = Comparison::of(&state, &Against::Defence(1)).expect("there is a second defence");
-    let words = versus.words();
+    let comparison =
+        Comparison::of(&state, &Against::Defence(1)).expect("there is a second defence");
+    let words = comparison.words();
     assert!(
         words.contains("Then with it: Client A sends a read of seats with token 41."),
         "{words}"

@@ -29,7 +29,11 @@ fn after(state: &State, actions: impl IntoIterator<Item = Action>) -> State {
 }
 
 fn grip(state: &State, number: Number) -> DragHandle {
-    state.grips().into_iter().find(|g| g.number == number).expect("the edge is in the picture")
+    state
+        .drag_handles()
+        .into_iter()
+        .find(|g| g.number == number)
+        .expect("the edge is in the picture")
 }
 
 fn length(state: &State) -> Micros {
@@ -96,7 +100,7 @@ fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
 
     let done = held.after(Action::LetGo);
     assert_eq!(done.past.len(), 1);
-    assert!(done.hold.is_none());
+    assert!(done.drag.is_none());
     let Announcement::Done(words) = &done.spoken.1 else { panic!("what was done is said") };
     assert!(words.starts_with("Length of the pause of Client A: "), "{words}");
     let undone = done.after(Action::Undo);
@@ -134,7 +138,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     assert!(end.at_end());
     assert_eq!(end.seen, end.show.run.end);
     // A pause that the playhead has not reached has no drag handles.
-    assert!(open.grips().is_empty());
+    assert!(open.drag_handles().is_empty());
 }
 
 #[test]

@@ -11,7 +11,7 @@ use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::HandCountChange;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::CommittedAnswer;
-use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, deed};
+use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::{Action, Destination, Fault, State};
 
@@ -37,7 +37,7 @@ fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
         meta: held.contains("meta"),
         apple: held.contains("apple"),
     };
-    deed(press, state, letters)
+    command_for(press, state, letters)
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
         state = state.after(Action::Count(count));
     }
     let question = state.vote.expect("it is open");
-    assert_eq!((state.tallies[question].all(0), state.tallies[question].all(1)), (17, 17));
+    assert_eq!((state.hand_counts[question].all(0), state.hand_counts[question].all(1)), (17, 17));
     state = state.after(Action::Count(HandCountChange::Over)).after(Action::Play);
     assert!(state.playing && state.vote.is_none());
     let last = state.after(Action::End);

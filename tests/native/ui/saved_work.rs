@@ -32,9 +32,9 @@ fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
 
 /// The saved work that a freshly opened page finds for a lesson.
 fn found(browser: &Browser, lesson: &str) -> SavedWork {
-    let mut memory = SavedStore::default();
-    let kept = memory.recall(browser, lesson);
-    assert!(!matches!(memory.keeping, StorageStatus::Foreign(_)), "{:?}", memory.keeping);
+    let mut store = SavedStore::default();
+    let kept = store.recall(browser, lesson);
+    assert!(!matches!(store.keeping, StorageStatus::Foreign(_)), "{:?}", store.keeping);
     kept
 }
 
@@ -181,11 +181,11 @@ fn two_tabs_on_one_storage_lose_nothing() {
 
 /// A page and a fresh browser storage that hold the work of these states.
 fn page(works: &[&State]) -> (SavedStore, Browser) {
-    let (mut memory, browser) = (SavedStore::default(), Browser::default());
+    let (mut store, browser) = (SavedStore::default(), Browser::default());
     for state in works {
-        memory.keep(&browser, &state.lesson.id, &state.to_keep(1));
+        store.keep(&browser, &state.lesson.id, &state.to_keep(1));
     }
-    (memory, browser)
+    (store, browser)
 }
 
 fn came(state: &State, new: usize) -> Imported {
@@ -196,17 +196,17 @@ fn came(state: &State, new: usize) -> Imported {
 fn branches_go_into_a_file_and_come_back_elsewhere() {
     let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
     let state = state.after(Action::Rename(state.branch, "mine".into()));
-    let (mut memory, browser) = page(&[&state]);
-    let file = memory.file(&browser);
+    let (mut store, browser) = page(&[&state]);
+    let file = store.file(&browser);
     assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
     let other = open().after(Action::Add("at 9s crash client-a".into()));
-    let (mut memory, browser) = page(&[&other]);
-    let load = |memory: &mut SavedStore, file: &str| memory.load(&browser, file.as_bytes());
-    let loaded = load(&mut memory, &file);
+    let (mut store, browser) = page(&[&other]);
+    let load = |store: &mut SavedStore, file: &str| store.load(&browser, file.as_bytes());
+    let loaded = load(&mut store, &file);
     assert_eq!(loaded, Ok(vec![came(&state, 2)]), "the run that both began with is one");
     let all = reload(&other, &browser, 1);
     assert_eq!(all.kept.branches.list().len(), 4);
-    assert_eq!(load(&mut memory, &format!("\u{feff}{file}")), Ok(vec![]), "nothing is new");
+    assert_eq!(load(&mut store, &format!("\u{feff}{file}")), Ok(vec![]), "nothing is new");
     assert_eq!(found(&browser, &state.lesson.id), *all.kept);
     assert_eq!(all.past.len(), other.past.len(), "a file says nothing of what a tab can undo");
 }
@@ -216,28 +216,28 @@ fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
     let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
     let gone = state.kept.branches.list()[1].id;
     let state = state.after(Action::Rename(gone, "mine".into()));
-    let (mut memory, browser) = page(&[&state]);
-    let file = memory.file(&browser);
+    let (mut store, browser) = page(&[&state]);
+    let file = store.file(&browser);
     let deleted = state.after(Action::Delete(gone));
     assert!(deleted.kept.branches.get(gone).is_none());
-    memory.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
-    let later = memory.file(&browser);
-    assert_eq!(memory.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
+    store.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
+    let later = store.file(&browser);
+    assert_eq!(store.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
     // The import restores the deleted branch, even in a tab that knows of the deletion.
-    let all = memory.recall(&browser, &state.lesson.id);
+    let all = store.recall(&browser, &state.lesson.id);
     let taken = deleted.after(Action::TakeOver(Rc::new(all.clone())));
     assert_eq!(taken.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(), Some("mine"));
     keep(&taken, &browser, 1);
     assert_eq!(reload(&taken, &browser, 1).kept.branches.list().len(), 3);
     // Importing a file exported after the deletion deletes nothing.
-    assert_eq!(memory.load(&browser, later.as_bytes()), Ok(vec![]));
-    assert_eq!(memory.recall(&browser, &state.lesson.id).branches, all.branches);
+    assert_eq!(store.load(&browser, later.as_bytes()), Ok(vec![]));
+    assert_eq!(store.recall(&browser, &state.lesson.id).branches, all.branches);
 }
 
 #[test]
 fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let state = after(open(), [Action::Defend(0)]);
-    let (mut memory, browser) = page(&[&state]);
+    let (mut store, browser) = page(&[&state]);
     let name = format!("{KEY}{}", state.lesson.id);
     let text = browser.get(&name).expect("it was written");
     for (from, to, why) in [
@@ -261,7 +261,7 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     ] {
         let spoilt = text.replacen(from, to, 1);
         assert_ne!(spoilt, text, "{from}");
-        let refused = memory.load(&browser, spoilt.as_bytes()).expect_err(why);
+        let refused = store.load(&browser, spoilt.as_bytes()).expect_err(why);
         assert!(refused.contains(why), "{refused}");
         // The page leaves unreadable stored text alone until the learner discards it. Work
         // continues without that text.
@@ -283,11 +283,11 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         );
     }
     for cut in (0..text.len()).step_by(7) {
-        assert!(memory.load(&browser, text.get(..cut).unwrap_or_default().as_bytes()).is_err());
+        assert!(store.load(&browser, text.get(..cut).unwrap_or_default().as_bytes()).is_err());
     }
     // Notepad's "ANSI" encoding has one byte per character.
     let ansi: Vec<u8> = text.replace("base", "bäse").chars().map(|c| c as u8).collect();
-    assert!(memory.load(&browser, &ansi).expect_err("no text").contains("UTF-8"));
+    assert!(store.load(&browser, &ansi).expect_err("no text").contains("UTF-8"));
     assert_eq!(browser.get(&name), Some(text));
 }
 
@@ -325,14 +325,14 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
     assert_eq!(found(&browser, "herd"), kept);
     // A tab with the older page drops its oldest run and adds another. A run deleted in the current
     // page stays deleted.
-    let mut memory = SavedStore::default();
-    let mut here = memory.recall(&browser, "herd");
+    let mut store = SavedStore::default();
+    let mut here = store.recall(&browser, "herd");
     let (first, second) = (here.branches.list()[0].id, here.branches.list()[1].id);
     here.branches.delete(second);
-    memory.keep(&browser, "herd", &here);
+    store.keep(&browser, "herd", &here);
     let newer = vec!["at 9s crash client-a".to_string()];
     browser.set(OLD_KEY, &old_text("herd", &[runs[1].clone(), newer.clone()], Some(first)));
-    let all = memory.recall(&browser, "herd");
+    let all = store.recall(&browser, "herd");
     assert_eq!(all.branches.list().len(), runs.len());
     assert!(all.branches.get(first).is_some() && all.branches.get(second).is_none());
     assert!(edits(&all).contains(&newer) && browser.get(OLD_KEY).is_none());
@@ -341,7 +341,7 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
 /// A browser tab and its open lesson.
 struct Tab {
     number: u64,
-    memory: SavedStore,
+    store: SavedStore,
     lesson: &'static str,
     kept: SavedWork,
     edits: Vec<String>,
@@ -354,9 +354,9 @@ const LESSONS: [&str; 3] = ["herd", "clocks", "renewal"];
 
 impl Tab {
     fn open(number: u64, browser: &Browser, lesson: &'static str) -> Tab {
-        let memory = SavedStore::default();
+        let store = SavedStore::default();
         let (kept, edits, past, seen) = Default::default();
-        let mut tab = Tab { number, memory, lesson, kept, edits, past, seen };
+        let mut tab = Tab { number, store, lesson, kept, edits, past, seen };
         tab.turn(browser, lesson);
         tab
     }
@@ -364,7 +364,7 @@ impl Tab {
     /// Opens a lesson.
     fn turn(&mut self, browser: &Browser, lesson: &'static str) {
         self.lesson = lesson;
-        self.kept = self.memory.recall(browser, lesson);
+        self.kept = self.store.recall(browser, lesson);
         self.past.clear();
         self.note();
     }
@@ -401,7 +401,7 @@ impl Tab {
     fn write(&mut self, browser: &Browser) {
         let (past, now, changed) = (self.past.clone(), self.course().id(), self.kept.tick());
         self.kept.keep_undo(Undo { tab: self.number, now, past, future: Vec::new(), changed });
-        self.kept = self.memory.keep(browser, self.lesson, &self.kept);
+        self.kept = self.store.keep(browser, self.lesson, &self.kept);
         self.note();
     }
 
@@ -453,12 +453,12 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
                 (6, _) => {
                     // Close the page. Unsaved work may be lost only if the page has warned about
                     // it.
-                    let whole = tab.memory.keeping == StorageStatus::All;
+                    let whole = tab.store.keeping == StorageStatus::All;
                     found(&browser, tab.lesson);
                     let new = Tab::open(tab.number + 2, &browser, tab.lesson);
                     let old = std::mem::replace(tab, new);
                     for lesson in LESSONS.iter().filter(|_| whole) {
-                        let kept = tab.memory.recall(&browser, lesson);
+                        let kept = tab.store.recall(&browser, lesson);
                         assert!(old.lost(&kept, lesson, &past).is_empty(), "{lesson}");
                     }
                 }
@@ -476,11 +476,11 @@ fn whatever_tabs_do_and_however_full_the_browser_is_nothing_is_lost_but_what_the
                 past.made.entry(lesson).or_default().extend(seen);
             }
             // An open page never loses a branch that it has listed.
-            let (lesson, kept) = (tab.lesson, tab.memory.recall(&browser, tab.lesson));
+            let (lesson, kept) = (tab.lesson, tab.store.recall(&browser, tab.lesson));
             assert!(tab.lost(&kept, lesson, &past).is_empty(), "{lesson}");
         }
         for tab in &mut tabs {
-            let (file, elsewhere) = (tab.memory.file(&browser), Browser::default());
+            let (file, elsewhere) = (tab.store.file(&browser), Browser::default());
             assert!(SavedStore::default().load(&elsewhere, file.as_bytes()).is_ok());
             for lesson in LESSONS {
                 assert!(tab.lost(&found(&elsewhere, lesson), lesson, &past).is_empty(), "{lesson}");
@@ -516,10 +516,10 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
         }
         kept
     };
-    let (mut memory, browser) = (SavedStore::default(), Browser::default());
-    memory.keep(&browser, "herd", &fill(0));
+    let (mut store, browser) = (SavedStore::default(), Browser::default());
+    store.keep(&browser, "herd", &fill(0));
     let file = saved_format::write([("herd", &fill(1_000))].into_iter()).to_string();
-    let came = memory.load(&browser, file.as_bytes()).expect("it can be read");
+    let came = store.load(&browser, file.as_bytes()).expect("it can be read");
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
     let words = import_summary(&came, "herd", true);

@@ -9,7 +9,7 @@ use lockscope::ui::state::address::Route;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::faults::Fault;
-use lockscope::ui::state::keyboard::{KeyCommand, Press, deed};
+use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
@@ -80,22 +80,22 @@ fn playing_alone_finishes_no_lesson() {
 
 #[test]
 fn steps_are_given_open_or_done_as_far_as_the_run_was_seen() {
-    let standings = |state: &State| {
+    let step_statuses = |state: &State| {
         let steps = state.task().map_or(0, |(_, t)| t.steps.len());
-        (0..steps).map(|i| state.standing(i)).collect::<Vec<_>>()
+        (0..steps).map(|i| state.status(i)).collect::<Vec<_>>()
     };
     let state = open(BREAK_IT).after(Action::Level(Some(Level::Help)));
     use StepStatus::{Done, Given, Open};
-    assert_eq!(standings(&state), [Given, Open, Open, Open]);
+    assert_eq!(step_statuses(&state), [Given, Open, Open, Open]);
     let state = state.after(Action::Solve);
-    assert_eq!(standings(&state), [Given, Open, Open, Open]);
+    assert_eq!(step_statuses(&state), [Given, Open, Open, Open]);
     // At 7.2 s A has resumed, and its write is in flight.
     let state = state.after(Action::Seek(Micros::from_millis(7_220)));
-    assert_eq!(standings(&state), [Given, Done, Done, Open]);
+    assert_eq!(step_statuses(&state), [Given, Done, Done, Open]);
     let state = state.after(Action::End);
-    assert_eq!(standings(&state), [Given, Done, Done, Done]);
+    assert_eq!(step_statuses(&state), [Given, Done, Done, Done]);
     // Steps stay done after a rewind.
-    assert_eq!(standings(&state.after(Action::Start)), [Given, Done, Done, Done]);
+    assert_eq!(step_statuses(&state.after(Action::Start)), [Given, Done, Done, Done]);
 }
 
 #[test]
@@ -115,8 +115,8 @@ fn a_level_survives_the_address_and_the_undo_list() {
     let Route::Lesson { place, .. } = Route::parse(&address) else { panic!("{address}") };
     let again = State::open(released(FENCING), &place).expect("it runs");
     assert_eq!((again.level, &again.edits, again.head), (state.level, &state.edits, state.head));
-    assert_eq!(again.standing(0), StepStatus::Given);
-    assert_eq!(again.standing(1), StepStatus::Done);
+    assert_eq!(again.status(0), StepStatus::Given);
+    assert_eq!(again.status(1), StepStatus::Done);
     let story = after(state, [Action::Undo, Action::Undo]);
     assert_eq!((story.level, variant(&story)), (None, "base"));
     assert_eq!(story.after(Action::Redo).level, Some(Level::Help));
@@ -211,17 +211,19 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
 }
 
 #[test]
-fn eyes_survive_the_address() {
-    let state = open(FENCING).after(Action::See(SelectAction::Eyes(Some(ProcId(1)))));
+fn a_perspective_survives_the_address() {
+    let state = open(FENCING).after(Action::See(SelectAction::Perspective(Some(ProcId(1)))));
     let placed = |address: &str| match Route::parse(address) {
         Route::Lesson { place, .. } => State::open(released(FENCING), &place).expect("it runs"),
         other => panic!("{other:?}"),
     };
     let again = placed(&Route::of(&state));
-    assert_eq!(again.look.eyes.as_ref().map(|e| e.node), Some(ProcId(1)));
+    assert_eq!(again.selection.perspective.as_ref().map(|e| e.node), Some(ProcId(1)));
     assert!(again.notes.is_empty(), "{:?}", again.notes);
     let strange = placed("#/lesson/fencing-tokens?view=as-nobody");
-    assert!(strange.look.eyes.is_none() && strange.notes[0].contains("no node “nobody”"));
+    assert!(
+        strange.selection.perspective.is_none() && strange.notes[0].contains("no node “nobody”")
+    );
 }
 
 #[test]
@@ -403,7 +405,7 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
 fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
     let press = |state: &State, key: &str| {
         let press = Press { key, ctrl: true, ..Press::default() };
-        match deed(press, state, true) {
+        match command_for(press, state, true) {
             Some(KeyCommand::Do(action)) => state.after(action),
             other => panic!("{other:?}"),
         }
@@ -426,9 +428,10 @@ fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
 fn why_at_the_very_end_asks_about_the_last_event() {
     let ended = open(RACE).after(Action::End);
     let asked = ended.after(Action::See(SelectAction::Why(None)));
-    assert_eq!(asked.look.chosen, ended.show.last());
+    assert_eq!(asked.selection.chosen, ended.show.last());
     assert!(
-        asked.look.asked.is_some() && format!("{:?}", asked.spoken.1).contains("How it came about"),
+        asked.selection.asked.is_some()
+            && format!("{:?}", asked.spoken.1).contains("How it came about"),
         "{:?}",
         asked.spoken
     );
