@@ -66,6 +66,7 @@ mod ui {
     mod drag;
     mod page;
     mod saved_work;
+    mod support;
     mod tasks;
 }
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use super::support::{after, race};
 use crate::support::released;
-use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
@@ -17,25 +17,13 @@ use lockscope::ui::strings;
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 
-fn race() -> Lesson {
-    released("05-lease-expiration")
-}
-
-fn open() -> State {
-    State::open(race(), &Destination::default()).expect("it runs")
-}
-
-fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
-    actions.into_iter().fold(state, |state, action| state.after(action))
-}
-
 fn names(state: &State) -> Vec<String> {
     state.kept.branches.list().iter().map(|b| state.name_of(b)).collect()
 }
 
 #[test]
 fn an_edit_keeps_the_old_future_as_a_branch() {
-    let state = open().after(Action::Seek(Micros::from_secs(5)));
+    let state = race().after(Action::Seek(Micros::from_secs(5)));
     let pause = Fault::Pause(ProcId(1), Micros::from_secs(4));
     let broken = state.after(Action::Break(pause));
     assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
@@ -54,10 +42,10 @@ fn an_edit_keeps_the_old_future_as_a_branch() {
 #[test]
 fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
     let many = (0..MOST_EDITS - 1).map(|n| format!("at {}ms send resource 1", 100 + n));
-    let own = open().edits.clone();
+    let own = race().edits.clone();
     let edits = own.into_iter().chain(many).collect();
     let full = State::open(
-        (*open().lesson).clone(),
+        (*race().lesson).clone(),
         &Destination { edits: Some(edits), ..Destination::default() },
     );
     let full = full.expect("it runs");
@@ -72,11 +60,11 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
 
 #[test]
 fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends() {
-    let all = open().lesson.beats.len() + 12;
-    let read = after(open(), (0..all).map(|_| Action::Next(true)));
+    let all = race().lesson.beats.len() + 12;
+    let read = after(race(), (0..all).map(|_| Action::Next(true)));
     assert!(read.variant > 0, "the story turned to other runs");
     assert_eq!((read.kept.branches.list().len(), read.made()), (0, 0));
-    let made = after(open(), [Action::Add("at 5s crash client-b".into())]);
+    let made = after(race(), [Action::Add("at 5s crash client-b".into())]);
     assert_eq!((names(&made).len(), made.made()), (2, 1));
     let other = made.kept.branches.list()[0].id;
     assert_eq!(made.verdict_of(made.kept.branches.list()[0]), None);
@@ -87,7 +75,7 @@ fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends
 
 #[test]
 fn steps_of_one_number_and_one_drag_are_one_branch() {
-    let state = open().after(Action::End);
+    let state = race().after(Action::End);
     let nudged = after(state.clone(), (0..5).map(|_| Action::Nudge(LENGTH, 100_000)));
     assert_eq!(nudged.kept.branches.list().len(), 2);
     // Nudging another number starts a new branch. So does a nudge after any other action.
@@ -104,7 +92,7 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
 
 #[test]
 fn branches_are_renamed_deleted_and_brought_back() {
-    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
     let ids: Vec<u64> = state.kept.branches.list().iter().map(|b| b.id).collect();
     let named = state.after(Action::Rename(ids[0], " the  worked example ".into()));
     assert_eq!(names(&named)[0], "the worked example");
@@ -119,10 +107,10 @@ fn branches_are_renamed_deleted_and_brought_back() {
 
 #[test]
 fn a_verdict_is_told_only_of_what_was_seen() {
-    let state = open().after(Action::Defend(0));
+    let state = race().after(Action::Defend(0));
     let first = |s: &State| s.verdict_of(s.kept.branches.list()[0]).map(|v| v.0);
     assert_eq!(first(&state), None);
-    let seen = after(open(), [Action::End, Action::Defend(0)]);
+    let seen = after(race(), [Action::End, Action::Defend(0)]);
     assert_eq!(first(&seen), Some(Tone::Harm));
     let second = seen.verdict_of(seen.kept.branches.list()[1]).map(|v| v.0);
     assert_eq!(second, Some(Tone::Fenced), "whoever has seen a verdict sees the next one's");
@@ -140,7 +128,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
     for course in [&gone, &bad] {
         kept.branches.visit(course, None, Micros::ZERO);
     }
-    let state = open().recall(kept, &[]);
+    let state = race().recall(kept, &[]);
     for (course, why) in [(gone, "no such run"), (bad, "character 7")] {
         let tried = state.after(Action::Branch(course.id()));
         let (id, told) = tried.unopened.clone().expect("it is said");
@@ -155,7 +143,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
 
 #[test]
 fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
-    for state in [open(), open().after(Action::Defend(0))] {
+    for state in [race(), race().after(Action::Defend(0))] {
         let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = comparison.runs().expect("both run");
         let parting = comparison.parting.expect("they part");
@@ -189,7 +177,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
 
 #[test]
 fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
-    let state = after(open(), [Action::Add("at 5s crash client-b".into())]);
+    let state = after(race(), [Action::Add("at 5s crash client-b".into())]);
     let first = state.kept.branches.list()[0].id;
     let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
     let parting = comparison.parting.expect("they part");
@@ -206,8 +194,8 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     assert_eq!((itself.parting, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
     // Runs with the same nodes but different programs also diverge.
-    let other = after(open(), [Action::Variant(2)]);
-    let mine = open();
+    let other = after(race(), [Action::Variant(2)]);
+    let mine = race();
     assert!(Divergence::of(&mine.show.run, &other.show.run).is_some());
 }
 
@@ -227,7 +215,7 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
 
 #[test]
 fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
-    let fixed = open().after(Action::Variant(1));
+    let fixed = race().after(Action::Variant(1));
     let pause = "pause client-a before write#1 for 12s";
     assert_eq!(fixed.edits, [pause, "set resource.check token"]);
     let own = fixed.edits.clone();

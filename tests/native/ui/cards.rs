@@ -1,14 +1,11 @@
 //! Tests of sorting cards: their validation in lesson files, and sorting them on the page.
 
-use crate::support::{released, released_text};
+use super::support::{open, spoilt};
+use crate::support::released_text;
 use lockscope::lesson::{self, Class};
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope::ui::state::Action;
 
 const FILE: &str = "03-efficiency-or-correctness";
-
-fn open() -> State {
-    State::open(released(FILE), &Destination::default()).expect("it runs")
-}
 
 #[test]
 fn a_card_belongs_where_its_run_says_and_each_tray_has_one() {
@@ -41,7 +38,7 @@ fn a_card_belongs_where_its_run_says_and_each_tray_has_one() {
 
 #[test]
 fn what_was_said_of_a_card_is_answered_by_its_run_and_the_story_goes_on_where_it_stood() {
-    let told = open().after(Action::Next(true)).after(Action::Next(true));
+    let told = open(FILE).after(Action::Next(true)).after(Action::Next(true));
     let (beat, head) = (told.beat(), told.head);
     assert!(beat.is_some());
     // The account is the second card; a learner calls it wasteful.
@@ -64,7 +61,7 @@ fn what_was_said_of_a_card_is_answered_by_its_run_and_the_story_goes_on_where_it
 
 #[test]
 fn a_lesson_with_cards_is_done_when_all_are_sorted() {
-    let mut state = open();
+    let mut state = open(FILE);
     let trays: Vec<Class> = state.lesson.cards.iter().map(|c| c.tray).collect();
     for (index, tray) in trays.into_iter().enumerate() {
         assert!(!state.cards.done());

@@ -1,10 +1,11 @@
 //! Tests of debates and design labels, in lesson files and on the page. Runs back each claim of a
 //! debate. A design earns its label by surviving attacks.
 
-use crate::support::{released, released_text};
+use super::support::{open, spoilt};
+use crate::support::released;
 use lockscope::documents::{self, RunLinks, Shell};
 use lockscope::judge::IntervalKind;
-use lockscope::lesson::{self, Lesson, Located, RunOutcome};
+use lockscope::lesson::{self, Lesson, RunOutcome};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
 use lockscope::ui::state::{Action, Destination, State};
@@ -15,24 +16,8 @@ fn lesson() -> Lesson {
     released(FILE)
 }
 
-fn open() -> State {
-    State::open(lesson(), &Destination::default()).expect("it runs")
-}
-
 fn outcome(variant: &str) -> RunOutcome {
     lesson().outcome_of(variant).expect("it runs")
-}
-
-/// Replaces `from` with `to` in the lesson. Returns the new text and its errors.
-fn spoilt(from: &str, to: &str) -> (String, Vec<Located>) {
-    let text = released_text(FILE);
-    assert!(text.contains(from), "{from}");
-    let text = text.replacen(from, to, 1);
-    let wrong = match lesson::parse(&text) {
-        Ok(lesson) => lesson::check(&lesson).failed,
-        Err(errors) => errors,
-    };
-    (text, wrong)
 }
 
 #[test]
@@ -82,7 +67,7 @@ fn what_is_wrong_with_a_debate_or_a_label_is_said_at_its_place() {
             "needs",
         ),
     ] {
-        let (text, wrong) = spoilt(from, to);
+        let (text, wrong) = spoilt(FILE, from, to);
         let error = wrong.iter().find(|e| e.message.contains(said));
         let line = error.unwrap_or_else(|| panic!("{to}: {wrong:#?}")).place.line;
         let found = text.lines().nth(line - 1).unwrap_or("");
@@ -147,7 +132,7 @@ fn no_run_of_the_lesson_has_two_majorities_at_one_time() {
 
 #[test]
 fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood() {
-    let told = open().after(Action::Next(true)).after(Action::Next(true));
+    let told = open(FILE).after(Action::Next(true)).after(Action::Next(true));
     let (beat, head) = (told.beat(), told.head);
     let (k6, point) = told.lesson.point("K6").expect("it is there");
     let asleep = point.runs.iter().position(|r| r.variant.text == "asleep").expect("it is there");
@@ -173,7 +158,7 @@ fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood(
 
 #[test]
 fn before_a_class_the_points_come_after_the_last_part_of_the_story() {
-    let mut state = open().after(Action::Present);
+    let mut state = open(FILE).after(Action::Present);
     let mut heard = Vec::new();
     for _ in 0..80 {
         state = state.after(Action::Turn(true));
@@ -193,7 +178,7 @@ fn tried(mut state: State) -> State {
 
 #[test]
 fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() {
-    let pinned = tried(open());
+    let pinned = tried(open(FILE));
     let trial = pinned.trial.clone().expect("it was pinned");
     assert!(!trial.stays());
     assert_eq!(trial.outcomes.len(), 6);
@@ -222,7 +207,7 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
 
 #[test]
 fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
-    let pinned = tried(open().after(Action::Defend(4)));
+    let pinned = tried(open(FILE).after(Action::Defend(4)));
     assert!(pinned.trial.clone().expect("it was pinned").stays());
     let words = format!("{:?}", pinned.spoken.1);
     assert!(words.contains("stays: none of the 6 attacks did harm"), "{words}");

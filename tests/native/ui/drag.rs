@@ -1,8 +1,6 @@
 //! Tests of dragging, nudging and typing the times in edits. Each change updates the run at once,
 //! is one undo step, and keeps the playhead.
 
-use crate::support::released;
-use lockscope::lesson::Lesson;
 use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
@@ -13,20 +11,10 @@ use lockscope::ui::state::faults::Fault;
 use lockscope::ui::state::model::{Number, ThresholdResult};
 use lockscope::ui::state::{Action, Destination, State};
 
+use super::support::{after, race, race_lesson};
+
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 const START: Number = Number { edit: 0, span: EditNumber::Moment };
-
-fn race_lesson() -> Lesson {
-    released("05-lease-expiration")
-}
-
-fn race() -> State {
-    State::open(race_lesson(), &Destination::default()).expect("it runs")
-}
-
-fn after(state: &State, actions: impl IntoIterator<Item = Action>) -> State {
-    actions.into_iter().fold(state.clone(), |state, action| state.after(action))
-}
 
 fn grip(state: &State, number: Number) -> DragHandle {
     state
@@ -78,7 +66,7 @@ fn what_lies_above_the_hand_does_not_move() {
     let open = race().after(Action::End);
     let from = grip(&open, LENGTH).point.y;
     let drag = [Action::Grab(LENGTH), Action::Drag(from - 120, false)];
-    let dragged = after(&open, drag);
+    let dragged = after(open.clone(), drag);
     let (old, new) = (&open.show.picture, &dragged.show.picture);
     let edge = dragged.show.pause_end();
     let above: Vec<_> = new.knots.iter().filter(|k| k.at < edge).collect();
@@ -94,7 +82,7 @@ fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     let hash = open.show.run.hash();
     let from = grip(&open, LENGTH).point.y;
     let moves: Vec<Action> = (1..40).map(|n| Action::Drag(from - 4 * n, false)).collect();
-    let held = after(&open, [Action::Grab(LENGTH)].into_iter().chain(moves));
+    let held = after(open.clone(), [Action::Grab(LENGTH)].into_iter().chain(moves));
     assert_ne!(held.show.run.hash(), hash);
     assert!(held.past.is_empty());
 
@@ -114,7 +102,7 @@ fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     assert!(cancelled.past.is_empty());
 
     // A drag that returns to its start changes nothing.
-    let back = after(&held, [Action::Drag(from, true), Action::LetGo]);
+    let back = after(held.clone(), [Action::Drag(from, true), Action::LetGo]);
     assert_eq!((back.edits, back.past.len()), (open.edits.clone(), 0));
     // Any other action ends the drag first.
     assert_eq!(held.after(Action::Start).past.len(), 1);
@@ -129,12 +117,14 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     }));
     let at = open.after(Action::GoTo(told.event));
     let y = grip(&at, LENGTH).point.y;
-    let shorter = after(&at, [Action::Grab(LENGTH), Action::Drag(y - 60, false), Action::LetGo]);
+    let shorter =
+        after(at.clone(), [Action::Grab(LENGTH), Action::Drag(y - 60, false), Action::LetGo]);
     assert_eq!(shorter.head.at, at.head.at.min(shorter.show.run.end));
-    let longer = after(&at, [Action::Grab(LENGTH), Action::Drag(y + 60, false), Action::LetGo]);
+    let longer =
+        after(at.clone(), [Action::Grab(LENGTH), Action::Drag(y + 60, false), Action::LetGo]);
     assert_eq!(longer.head.at, longer.show.pause_end());
     // If the learner has seen the end of the run, the page shows the new end.
-    let end = after(&open, [Action::End, Action::Grab(LENGTH), Action::Drag(y - 90, false)]);
+    let end = after(open.clone(), [Action::End, Action::Grab(LENGTH), Action::Drag(y - 90, false)]);
     assert!(end.at_end());
     assert_eq!(end.seen, end.show.run.end);
     // A pause that the playhead has not reached has no drag handles.
@@ -145,14 +135,15 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
 fn dragging_the_start_moves_the_whole_pause() {
     let open = race().after(Action::End);
     let y = grip(&open, START).point.y;
-    let moved = after(&open, [Action::Grab(START), Action::Drag(y - 20, false), Action::LetGo]);
+    let moved =
+        after(open.clone(), [Action::Grab(START), Action::Drag(y - 20, false), Action::LetGo]);
     let at = moved.show.number(START).expect("it has a start");
     assert!(at < Micros::from_millis(1_200), "{at}");
     assert_eq!(moved.edits[0], format!("at {at} pause client-a for 12s"));
     assert_eq!(length(&moved), Micros::from_secs(12));
     // Dragged past the client's lifetime, the pause has no effect. Its handle still follows the
     // pointer.
-    let far = after(&open, [Action::Grab(START), Action::Drag(y + 9_000, false)]);
+    let far = after(open.clone(), [Action::Grab(START), Action::Drag(y + 9_000, false)]);
     assert!(far.show.run.unused_edits.contains(&0));
     assert!((grip(&far, START).point.y - y - 9_000).abs() <= 1);
     assert_eq!(far.after(Action::Cancel).edits, open.edits);
@@ -162,22 +153,24 @@ fn dragging_the_start_moves_the_whole_pause() {
 fn steps_of_one_number_are_one_thing_to_undo() {
     let open = race().after(Action::End);
     let steps = (0..60).map(|_| Action::Nudge(LENGTH, 100_000));
-    let state = after(&open, steps);
+    let state = after(open.clone(), steps);
     assert_eq!(length(&state), Micros::from_secs(18));
     assert_eq!(state.past.len(), 1);
-    let other = after(&state, [Action::Nudge(START, -100_000), Action::Nudge(LENGTH, 1_000)]);
+    let other =
+        after(state.clone(), [Action::Nudge(START, -100_000), Action::Nudge(LENGTH, 1_000)]);
     assert_eq!(other.past.len(), 3);
     assert_eq!(state.after(Action::Undo).edits, open.edits);
     // A nudge stops at the smallest allowed value.
-    let least = after(&open, [Action::Nudge(LENGTH, -900_000_000)]);
+    let least = after(open.clone(), [Action::Nudge(LENGTH, -900_000_000)]);
     assert_eq!(length(&least), Micros::from_millis(1));
 }
 
 #[test]
 fn a_number_is_typed_and_what_cannot_be_read_stays() {
     let open = race();
-    let typed =
-        |text: &str| after(&open, [Action::Type(LENGTH, text.into()), Action::Enter(LENGTH)]);
+    let typed = |text: &str| {
+        after(open.clone(), [Action::Type(LENGTH, text.into()), Action::Enter(LENGTH)])
+    };
     for (text, time) in [("20", 20_000), ("11,284", 11_284), (" 0.5 s", 500), ("250ms", 250)] {
         let state = typed(text);
         assert_eq!(length(&state), Micros::from_millis(time), "{text}");

@@ -4,27 +4,19 @@
 use std::fs;
 use std::path::Path;
 
+use super::support::{opened, race};
 use crate::support::{lessons, released};
 use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
-use lockscope::lesson::Lesson;
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::HandCountChange;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::CommittedAnswer;
 use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::{Action, Destination, Fault, State};
+use lockscope::ui::state::{Action, Fault, State};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
-}
-
-fn open(lesson: Lesson) -> State {
-    State::open(lesson, &Destination::default()).expect("the lesson runs")
-}
-
-fn race() -> State {
-    open(released("05-lease-expiration"))
 }
 
 fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
@@ -117,7 +109,7 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
     for lesson in lessons() {
         let (title, count) = (lesson.title.clone(), lesson.predictions.len());
         assert!(count > 0, "{title}");
-        let mut state = open(lesson).after(Action::Present);
+        let mut state = opened(lesson).after(Action::Present);
         let mut asked = Vec::new();
         // Each beat, each question and the end take one press. Needing more would mean that the
         // presenter is stuck.
@@ -280,7 +272,7 @@ fn going_on_tells_every_beat_and_asks_and_decides_every_question() {
     for lesson in lessons() {
         let id = lesson.id.clone();
         let (beats, questions) = (lesson.beats.len(), lesson.predictions.len());
-        let mut state = open(lesson);
+        let mut state = opened(lesson);
         let (mut told, mut decided) = (Vec::new(), vec![false; questions]);
         for _ in 0..3 * (beats + questions) {
             if let Some(question) = state.question() {
@@ -311,7 +303,7 @@ fn before_a_class_every_part_of_the_story_is_told_once_and_every_question_is_ask
     for lesson in lessons() {
         let id = lesson.id.clone();
         let (beats, questions) = (lesson.beats.len(), lesson.predictions.len());
-        let mut state = open(lesson).after(Action::Present);
+        let mut state = opened(lesson).after(Action::Present);
         let (mut told, mut asked) = (Vec::new(), Vec::new());
         for _ in 0..3 * (beats + questions) {
             state = state.after(Action::Turn(true));
@@ -344,7 +336,7 @@ fn a_run_of_few_lanes_takes_the_room_of_the_page_again_after_one_of_many() {
     let place =
         |name: &str| herd.variants.iter().position(|v| v.name == name).expect("it is there");
     let (few, many) = (0, place("fifty"));
-    let mut state = open(herd).after(Action::Width(640));
+    let mut state = opened(herd).after(Action::Width(640));
     let alone = state.show.picture.clone();
     for act in [Action::Variant(many), Action::Variant(few)] {
         state = state.after(act);

@@ -4,9 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use super::support::{after, open, race, race_lesson};
 use crate::support::storage::Browser;
 use crate::support::{Draws, released, seeds};
-use lockscope::lesson::{Class, Lesson, Level};
+use lockscope::lesson::{Class, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
@@ -17,18 +18,6 @@ use lockscope::ui::state::saved_store::{
 use lockscope::ui::state::saved_work::{SavedWork, Undo};
 use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
 use lockscope::ui::strings;
-
-fn race() -> Lesson {
-    released("05-lease-expiration")
-}
-
-fn open() -> State {
-    State::open(race(), &Destination::default()).expect("it runs")
-}
-
-fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
-    actions.into_iter().fold(state, |state, action| state.after(action))
-}
 
 /// The saved work that a freshly opened page finds for a lesson.
 fn found(browser: &Browser, lesson: &str) -> SavedWork {
@@ -48,7 +37,7 @@ fn reload(state: &State, browser: &Browser, tab: u64) -> State {
         ..Destination::default()
     };
     let kept = found(browser, &state.lesson.id);
-    State::open(race(), &place).expect("it runs").recall(kept, &[tab])
+    State::open(race_lesson(), &place).expect("it runs").recall(kept, &[tab])
 }
 
 /// Saves the page's work. Returns it merged with the work already stored.
@@ -61,7 +50,7 @@ fn everything_survives_a_reload() {
     let said = CommittedAnswer { answer: 1, sure: 90, why: "“because”\n".into() };
     let acts = (0..MOST_UNDO + 8).map(|n| Action::Add(format!("at {}ms send resource 1", 100 + n)));
     let mut state = after(
-        open(),
+        race(),
         [Action::Commit(0, said.clone()), Action::Look(0, ResourceOutcome::Rejected)],
     );
     state = after(state, acts.chain([Action::Undo, Action::Undo]));
@@ -89,7 +78,7 @@ fn everything_survives_a_reload() {
 #[test]
 fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
     let said = CommittedAnswer { answer: 1, sure: 50, why: String::new() };
-    let state = open().after(Action::Commit(0, said));
+    let state = race().after(Action::Commit(0, said));
     let browser = Browser::default();
     keep(&state, &browser, 1);
     let forgot = state.after(Action::Forget);
@@ -119,7 +108,7 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
 
 #[test]
 fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
-    let made = after(open(), [Action::Add("at 5s crash client-b".into()), Action::Defend(0)]);
+    let made = after(race(), [Action::Add("at 5s crash client-b".into()), Action::Defend(0)]);
     let browser = Browser::default();
     keep(&made, &browser, 1);
     let mut state = made;
@@ -143,9 +132,9 @@ fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
 #[test]
 fn two_tabs_on_one_storage_lose_nothing() {
     let said = |answer| CommittedAnswer { answer, sure: 70, why: String::new() };
-    let one = after(open(), [Action::Defend(0), Action::Commit(0, said(0))]);
+    let one = after(race(), [Action::Defend(0), Action::Commit(0, said(0))]);
     let two = after(
-        open(),
+        race(),
         [
             Action::Add("at 5s crash client-b".into()),
             Action::Level(Some(Level::Help)),
@@ -175,7 +164,7 @@ fn two_tabs_on_one_storage_lose_nothing() {
     assert_eq!((again_one.past.len(), again_two.past.len()), (one.past.len(), two.past.len()));
     // A tab whose work was overwritten saves again.
     let over = Browser::default();
-    keep(&open().after(Action::Defend(1)), &over, 3);
+    keep(&race().after(Action::Defend(1)), &over, 3);
     assert_eq!(hear(&one, &over).keeps, keeps + 1);
 }
 
@@ -194,12 +183,12 @@ fn came(state: &State, new: usize) -> Imported {
 
 #[test]
 fn branches_go_into_a_file_and_come_back_elsewhere() {
-    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
     let state = state.after(Action::Rename(state.branch, "mine".into()));
     let (mut store, browser) = page(&[&state]);
     let file = store.file(&browser);
     assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
-    let other = open().after(Action::Add("at 9s crash client-a".into()));
+    let other = race().after(Action::Add("at 9s crash client-a".into()));
     let (mut store, browser) = page(&[&other]);
     let load = |store: &mut SavedStore, file: &str| store.load(&browser, file.as_bytes());
     let loaded = load(&mut store, &file);
@@ -213,7 +202,7 @@ fn branches_go_into_a_file_and_come_back_elsewhere() {
 
 #[test]
 fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
-    let state = after(open(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
+    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
     let gone = state.kept.branches.list()[1].id;
     let state = state.after(Action::Rename(gone, "mine".into()));
     let (mut store, browser) = page(&[&state]);
@@ -236,7 +225,7 @@ fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
 
 #[test]
 fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
-    let state = after(open(), [Action::Defend(0)]);
+    let state = after(race(), [Action::Defend(0)]);
     let (mut store, browser) = page(&[&state]);
     let name = format!("{KEY}{}", state.lesson.id);
     let text = browser.get(&name).expect("it was written");

@@ -1,8 +1,9 @@
 //! Tests of learner activities: tasks, predictions, observing the resource, and sending tokens by
 //! hand.
 
-use crate::support::{lessons, released, released_text};
-use lockscope::lesson::{self, Lesson, Level, Located};
+use super::support::{after, open, opened, spoilt};
+use crate::support::{lessons, released};
+use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::SelectAction;
 use lockscope::ui::state::address::Route;
@@ -14,18 +15,6 @@ use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
-
-fn open(file: &str) -> State {
-    opened(released(file))
-}
-
-fn opened(lesson: Lesson) -> State {
-    State::open(lesson, &Destination::default()).expect("the lesson runs")
-}
-
-fn after(state: State, actions: impl IntoIterator<Item = Action>) -> State {
-    actions.into_iter().fold(state, |state, action| state.after(action))
-}
 
 fn variant(state: &State) -> &str {
     state.lesson.variants[state.variant].name.as_str()
@@ -320,18 +309,6 @@ fn a_link_runs_a_variant_and_its_words_stay() {
     assert_eq!((starved.beat(), starved.strayed()), (Some(beat), None));
 }
 
-/// Replaces `from` with `to` in the lesson. Returns the new text and its errors.
-fn wrong(from: &str, to: &str) -> (String, Vec<Located>) {
-    let text = released_text(RACE);
-    assert!(text.contains(from), "{from}");
-    let spoilt = text.replacen(from, to, 1);
-    let errors = match lesson::parse(&spoilt) {
-        Ok(lesson) => lesson::check(&lesson).failed,
-        Err(errors) => errors,
-    };
-    (spoilt, errors)
-}
-
 #[test]
 fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
     for (from, to, said, at) in [
@@ -393,7 +370,7 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
             "done = [\"corruption >= 1\", \"check",
         ),
     ] {
-        let (text, errors) = wrong(from, to);
+        let (text, errors) = spoilt(RACE, from, to);
         let error = errors.iter().find(|e| e.message.contains(said));
         let line = error.unwrap_or_else(|| panic!("{to}: {errors:#?}")).place.line;
         let found = text.lines().nth(line - 1).unwrap_or("");
