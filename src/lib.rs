@@ -19,7 +19,7 @@
 //!
 //! Start reading at [`run::Run::of`], which is the whole flow in a page.
 
-// Markup is read token by token (`ui::tag`).
+// Markup is read token by token (`ui::browser::html`).
 #![recursion_limit = "512"]
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -39,7 +39,7 @@ impl ThrottledWrite {
         ThrottledWrite { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
     }
 
-    /// Calls `write` now or after a delay. `write` must [`take`](Soon::take) the text.
+    /// Calls `write` now or after a delay. `write` must [`take`](Self::take) the text.
     fn put(&self, new: String, write: fn()) {
         let now = Date::now();
         // The system clock may have been set back meanwhile.

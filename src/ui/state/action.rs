@@ -10,7 +10,7 @@ use super::saved_work::SavedWork;
 use crate::lesson::{Class, Level};
 use crate::sim::{Micros, ProcId};
 
-/// Everything that can happen to a [`State`].
+/// Everything that can happen to a [`State`](super::State).
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Action {

@@ -1,4 +1,4 @@
-//! Shared widgets and rendering helpers: icons, a dropdown, and conversion to virtual DOM nodes.
+//! Shared widgets: icons and a dropdown.
 
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Html, Properties, component, use_effect, use_node_ref};

@@ -146,7 +146,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
     for state in [race(), race().after(Action::Defend(0))] {
         let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = comparison.runs().expect("both run");
-        let parting = comparison.parting.expect("they part");
+        let parting = comparison.divergence.expect("they part");
         let kinds = [(on, parting.here), (off, parting.there)]
             .map(|(run, event)| event::kind(run.record.event(event.expect("both go on"))));
         assert_eq!(kinds, ["reject", "accept"]);
@@ -180,7 +180,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let state = after(race(), [Action::Add("at 5s crash client-b".into())]);
     let first = state.kept.branches.list()[0].id;
     let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
-    let parting = comparison.parting.expect("they part");
+    let parting = comparison.divergence.expect("they part");
     assert_eq!(parting.at, Micros::from_secs(5));
     assert!(
         comparison.words().contains("Then here, at 5.00 s: Client B crashes"),
@@ -191,7 +191,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let count = parting.here.expect("something happens").0 as usize;
     assert_eq!(one.record.events[..count], other.record.events[..count]);
     let itself = Comparison::of(&state, &Against::Branch(state.branch)).expect("it is there");
-    assert_eq!((itself.parting, itself.figures().len()), (None, 0));
+    assert_eq!((itself.divergence, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
     // Runs with the same nodes but different programs also diverge.
     let other = after(race(), [Action::Variant(2)]);

@@ -1,6 +1,6 @@
 //! Tests of sorting cards: their validation in lesson files, and sorting them on the page.
 
-use super::support::{open, spoilt};
+use super::support::open;
 use crate::support::released_text;
 use lockscope::lesson::{self, Class};
 use lockscope::ui::state::Action;

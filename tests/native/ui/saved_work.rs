@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::support::{after, open, race, race_lesson};
+use super::support::{after, race, race_lesson};
 use crate::support::storage::Browser;
 use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Level};
@@ -17,7 +17,6 @@ use lockscope::ui::state::saved_store::{
 };
 use lockscope::ui::state::saved_work::{SavedWork, Undo};
 use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
-use lockscope::ui::strings;
 
 /// The saved work that a freshly opened page finds for a lesson.
 fn found(browser: &Browser, lesson: &str) -> SavedWork {
