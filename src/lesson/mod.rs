@@ -10,7 +10,7 @@ mod debate;
 mod figures;
 #[cfg(not(target_arch = "wasm32"))]
 mod file;
-mod miniature;
+mod thumbnail;
 mod misconception;
 mod model;
 mod packed;
@@ -20,7 +20,7 @@ pub use debate::{Design, Pin, Point, PointRun, Ruling, RunOutcome};
 pub use figures::{FIGURES, Figure, figures};
 #[cfg(not(target_arch = "wasm32"))]
 pub use file::{Checked, Draft, Located, ReadError, check, draft, pack, parse, read, schema};
-pub use miniature::{MarkKind, Miniature, MiniatureLane, TinyMark};
+pub use thumbnail::{MarkKind, Miniature, MiniatureLane, TinyMark};
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
     Answer, BASE, Beat, Block, Card, CaseReport, Class, Cue, Defence, Evidence, FAULTS, Inline,
