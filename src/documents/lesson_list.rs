@@ -4,12 +4,12 @@ use super::html::html;
 use super::prose::{plain, said, tag};
 use super::strings;
 use crate::diagram::Element;
-use crate::lesson::{BASE, Lesson, MarkKind, Miniature};
+use crate::lesson::{BASE, Lesson, MarkKind, Thumbnail};
 use crate::run::Run;
 
-/// The width of a miniature.
+/// The width of a thumbnail.
 const WIDTH: u32 = 320;
-/// The height of a client's row in a miniature.
+/// The height of a client's row in a thumbnail.
 const ROW: u32 = 18;
 
 /// The gallery of cases, each with its reported symptom and source thread.
@@ -33,7 +33,7 @@ pub fn cases(lessons: &[Lesson]) -> String {
 /// The lesson list. Each card opens the simulation, and the links below it open the printable
 /// pages.
 ///
-/// A lesson whose base variant does not run has no miniature. `check` reports the reason.
+/// A lesson whose base variant does not run has no thumbnail. `check` reports the reason.
 pub fn home(lessons: &[Lesson]) -> String {
     let lessons: Vec<&Lesson> = lessons.iter().filter(|l| l.report.is_none()).collect();
     let paths: Vec<Element> = strings::PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
@@ -68,7 +68,7 @@ fn card((index, lesson): (usize, &Lesson)) -> Element {
     tag("li", if first { "first" } else { "" }, [link, tag("p", "card-more quiet", ways)])
 }
 
-/// The link that opens the simulation: title, incident, detail line and the run's miniature.
+/// The link that opens the simulation: title, incident, detail line and the run's thumbnail.
 fn link(lesson: &Lesson, go: Option<&str>, quiet: &str) -> Element {
     let words = tag(
         "span",
@@ -82,7 +82,7 @@ fn link(lesson: &Lesson, go: Option<&str>, quiet: &str) -> Element {
     let words = words.holding(go.map(|go| said("span", "go", go)));
     let run = lesson.compile(BASE, &[]).ok().map(Run::of);
     let link = tag("a", "card-link", [words]).with("href", format!("#/lesson/{}", lesson.id));
-    link.holding(run.map(|run| miniature(&Miniature::of(&run))))
+    link.holding(run.map(|run| thumbnail(&Thumbnail::of(&run))))
 }
 
 /// A link to one of a lesson's static pages.
@@ -91,13 +91,13 @@ fn read(lesson: &Lesson, ending: &str, what: &str) -> Element {
     said("a", "", what).with("href", href).with("aria-label", format!("{what}: {}", lesson.title))
 }
 
-/// Draws a run's miniature: one row per client, and marks for decisive events. Truth is solid.
+/// Draws a run's thumbnail: one row per client, and marks for decisive events. Truth is solid.
 /// Belief without truth is hatched in another colour.
-fn miniature(tiny: &Miniature) -> Element {
+fn thumbnail(data: &Thumbnail) -> Element {
     let x = |unit: u32| unit * WIDTH / 1000;
     let line = |y: u32| path("tiny-line", format!("M0 {y}H{WIDTH}"));
     let mut drawn = Vec::new();
-    for (index, lane) in tiny.lanes.iter().enumerate() {
+    for (index, lane) in data.lanes.iter().enumerate() {
         let y = 8 + ROW * index as u32;
         drawn.push(line(y + 5));
         for (spans, class, dy, height) in [
@@ -114,9 +114,9 @@ fn miniature(tiny: &Miniature) -> Element {
         // A short vertical stroke marks each wake-up of the client.
         drawn.extend(lane.woken.iter().map(|at| path("tiny-woken", format!("M{} {y}v10", x(*at)))));
     }
-    let base = 14 + ROW * tiny.lanes.len() as u32;
+    let base = 14 + ROW * data.lanes.len() as u32;
     drawn.push(line(base + 3));
-    drawn.extend(tiny.marks.iter().filter_map(|mark| {
+    drawn.extend(data.marks.iter().filter_map(|mark| {
         let x = x(mark.at);
         let left = x.saturating_sub(3);
         Some(match mark.kind {

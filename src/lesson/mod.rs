@@ -6,25 +6,32 @@
 //! and run thumbnails.
 
 mod assertion;
+mod attack;
 mod debate;
+mod exercise;
 mod figures;
 #[cfg(not(target_arch = "wasm32"))]
 mod file;
-mod thumbnail;
 mod misconception;
 mod model;
 mod packed;
+mod position;
+mod text;
+mod thumbnail;
 
 pub use assertion::{Assertion, EventRef, anchor};
-pub use debate::{Design, Pin, Point, PointRun, Ruling, RunOutcome};
+pub use attack::{Design, RunOutcome};
+pub use debate::{Pin, Point, PointRun, Ruling};
+pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 #[cfg(not(target_arch = "wasm32"))]
 pub use file::{Checked, Draft, Located, ReadError, check, draft, pack, parse, read, schema};
-pub use thumbnail::{MarkKind, Miniature, MiniatureLane, TinyMark};
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
-    Answer, BASE, Beat, Block, Card, CaseReport, Class, Cue, Defence, Evidence, FAULTS, Inline,
-    Lesson, LessonTask, Level, LinkTarget, Predict, RealServer, Recall, SourcePosition, SourceText,
-    TaskStep, Teach, Typed, Variant,
+    BASE, Beat, Card, CaseReport, Class, Cue, Defence, Evidence, FAULTS, Lesson, RealServer, Teach,
+    Typed, Variant,
 };
 pub use packed::unpack;
+pub use position::{SourcePosition, SourceText};
+pub use text::{Block, Inline, LinkTarget};
+pub use thumbnail::{MarkKind, Thumbnail, ThumbnailLane, ThumbnailMark};

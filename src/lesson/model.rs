@@ -1,10 +1,11 @@
 //! The data model of a lesson, shared by lesson files and packed lessons.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 
 use super::debate::{Pin, Point, Ruling};
+use super::exercise::{LessonTask, Level, Predict, Recall};
+use super::position::SourceText;
+use super::text::Block;
 use crate::judge::Verdict;
 use crate::run::{self, ClientSpec, Compiled, Scenario, ScenarioError};
 use crate::sim::Table;
@@ -16,21 +17,6 @@ pub const BASE: &str = "base";
 /// The fault kinds that a lesson can offer, named by their edit keywords.
 pub const FAULTS: [&str; 10] =
     ["pause", "suspend", "freeze", "cut", "crash", "clock", "delay", "drop", "duplicate", "send"];
-
-/// A position in a lesson file. Line and column count from 1, the column in Unicode scalar values.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
-pub struct SourcePosition {
-    /// The line, from 1; 0 in a packed lesson, which has no file.
-    pub line: usize,
-    /// The column, from 1.
-    pub column: usize,
-}
-
-impl fmt::Display for SourcePosition {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}", self.line, self.column)
-    }
-}
 
 /// A lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -138,17 +124,6 @@ impl Class {
     }
 }
 
-/// A line of source text that is parsed later, such as an edit or an assertion.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct SourceText {
-    /// The text as written.
-    pub text: String,
-    /// The start position in the file.
-    #[serde(skip)]
-    pub place: SourcePosition,
-}
-
 /// An exercise with real servers on the learner's machine.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct RealServer {
@@ -242,109 +217,6 @@ pub struct Beat {
     pub blocks: Vec<Block>,
 }
 
-/// A question asked before the deciding event. The run determines the right answer, not the lesson
-/// text.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Predict {
-    /// The prediction's id.
-    pub id: String,
-    /// The question.
-    pub question: String,
-    /// The question is asked just after this event.
-    pub at: SourceText,
-    /// The variant in which the question is asked.
-    pub variant: String,
-    /// Two to four answers.
-    pub answers: Vec<Answer>,
-    /// The event that shows the answer.
-    pub shown: SourceText,
-    /// Whether the learner is asked what happened at the resource before it is explained.
-    #[serde(default)]
-    pub look: bool,
-    /// The explanation, in a sentence or two.
-    pub why: String,
-}
-
-/// One answer to a prediction.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Answer {
-    /// The answer's text.
-    pub text: String,
-    /// The answer is right if this assertion holds in the run.
-    pub when: SourceText,
-    /// The misconception behind a wrong answer: `M3`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub misconception: Option<String>,
-}
-
-/// A closing question, with a model answer.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Recall {
-    /// The question.
-    pub question: String,
-    /// The answer.
-    pub answer: String,
-    /// The lesson that the question reviews, if it is another one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub from: Option<String>,
-}
-
-/// How much of a task is left to the learner.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Level {
-    /// A goal with steps, some of them done.
-    Help,
-    /// A goal and nothing else.
-    Challenge,
-}
-
-impl Level {
-    /// Both, in the order of the documentation.
-    pub const ALL: [Level; 2] = [Level::Help, Level::Challenge];
-
-    /// The keyword in lesson files.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Level::Help => "help",
-            Level::Challenge => "challenge",
-        }
-    }
-}
-
-/// A goal for the learner. The run on screen decides whether it is reached.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct LessonTask {
-    /// The level of guidance.
-    pub level: Level,
-    /// The description of the goal.
-    pub goal: String,
-    /// The starting variant.
-    pub variant: String,
-    /// The steps towards the goal. A challenge has none.
-    #[serde(default)]
-    pub steps: Vec<TaskStep>,
-    /// The assertions that must all hold to complete the task.
-    pub done: Vec<SourceText>,
-    /// A hint shown on request.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub hint: Option<String>,
-    /// The full edit list of a run that completes the task.
-    pub solution: Vec<SourceText>,
-}
-
-/// A step of a task.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct TaskStep {
-    /// The description of the step.
-    pub text: String,
-    /// The assertion that must hold to complete the step.
-    pub done: SourceText,
-    /// A hint shown on request.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub hint: Option<String>,
-}
-
 /// A case to sort by the consequence of doing its work twice. Its run determines the answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Card {
@@ -425,95 +297,6 @@ pub struct Cue {
     pub show: Option<SourceText>,
 }
 
-/// A block of text. The page renders only these kinds.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Block {
-    /// A paragraph.
-    Paragraph(Vec<Inline>),
-    /// A list without numbers.
-    List(Vec<Vec<Block>>),
-    /// A list with numbers from 1.
-    Steps(Vec<Vec<Block>>),
-    /// A verbatim code block.
-    Code(String),
-    /// A block quotation.
-    Quote(Vec<Block>),
-}
-
-/// An inline piece of text.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Inline {
-    /// Plain text.
-    Text(String),
-    /// Emphasised text.
-    Emphasis(Vec<Inline>),
-    /// Strongly emphasised text.
-    Strong(Vec<Inline>),
-    /// Code.
-    Code(String),
-    /// A link whose target is known to exist.
-    Link(LinkTarget, Vec<Inline>),
-    /// A citation after a claim, with the id of its evidence.
-    Evidence(String),
-}
-
-/// The target of a link in a lesson.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum LinkTarget {
-    /// A beat of the same lesson, by its id.
-    Beat(String),
-    /// Another lesson, by its id.
-    Lesson(String),
-    /// A variant of the same lesson, by its name. Following the link runs it.
-    Run(String),
-    /// A task of the same lesson.
-    Level(Level),
-}
-
-impl Block {
-    /// Whether the block contains a link that runs this variant.
-    pub fn links_to(&self, variant: &str) -> bool {
-        self.any(&|i| matches!(i, Inline::Link(LinkTarget::Run(name), _) if name == variant))
-    }
-
-    /// Whether the block cites this evidence.
-    pub fn refers_to(&self, evidence: &str) -> bool {
-        self.any(&|i| matches!(i, Inline::Evidence(id) if id == evidence))
-    }
-
-    /// Whether the block is a paragraph with only links to runs. Such links render as a row.
-    pub fn is_row(&self) -> bool {
-        let Block::Paragraph(line) = self else { return false };
-        line.iter().all(|inline| match inline {
-            Inline::Link(LinkTarget::Run(_), _) => true,
-            Inline::Text(text) => text.trim().is_empty(),
-            _ => false,
-        })
-    }
-
-    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
-        match self {
-            Block::Paragraph(line) => line.iter().any(|i| i.any(is)),
-            Block::List(items) | Block::Steps(items) => items.iter().flatten().any(|b| b.any(is)),
-            Block::Quote(inner) => inner.iter().any(|b| b.any(is)),
-            Block::Code(_) => false,
-        }
-    }
-}
-
-impl Inline {
-    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
-        let within = match self {
-            Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link(_, inner) => inner,
-            _ => return is(self),
-        };
-        is(self) || within.iter().any(|i| i.any(is))
-    }
-}
-
 impl Variant {
     /// A variant that leaves the scenario unchanged.
     pub fn plain(name: &str, title: String) -> Variant {
@@ -550,6 +333,22 @@ impl Variant {
 }
 
 impl Lesson {
+    /// The point with this name, and its index.
+    pub fn point(&self, id: &str) -> Option<(usize, &Point)> {
+        self.debate.iter().enumerate().find(|(_, point)| point.id == id)
+    }
+
+    /// The speaker of the first point. Points by another speaker are the opponent's.
+    pub fn opens(&self) -> &str {
+        self.debate.first().map_or("", |point| point.by.as_str())
+    }
+
+    /// The points that answer this one, with their indices.
+    pub fn replies(&self, id: &str) -> Vec<(usize, &Point)> {
+        let points = self.debate.iter().enumerate();
+        points.filter(|(_, point)| point.answers.iter().any(|a| a == id)).collect()
+    }
+
     /// The task of this level.
     pub fn task(&self, level: Level) -> Option<(usize, &LessonTask)> {
         self.tasks.iter().enumerate().find(|(_, t)| t.level == level)

@@ -2,11 +2,12 @@
 //! serde attributes of the lesson types define the format. A test compares both parsers.
 
 use super::debate::{Pin, Point, PointRun, Ruling};
+use super::exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 use super::model::{
-    Answer, Beat, Block, Card, CaseReport, Class, Defence, Evidence, Inline, Lesson, LessonTask,
-    Level, LinkTarget, Predict, RealServer, Recall, SourcePosition, SourceText, TaskStep, Teach,
-    Typed, Variant,
+    Beat, Card, CaseReport, Class, Defence, Evidence, Lesson, RealServer, Teach, Typed, Variant,
 };
+use super::position::{SourcePosition, SourceText};
+use super::text::{Block, Inline, LinkTarget};
 use crate::json::Json;
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::Table;

@@ -9,18 +9,18 @@ const LENGTH: u64 = 1000;
 
 /// The thumbnail of a run. Times are scaled from 0 at the start to 1000 at the end.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Miniature {
+pub struct Thumbnail {
     /// The end time in microseconds.
     pub end_us: u64,
     /// Clients in lane order.
-    pub lanes: Vec<MiniatureLane>,
+    pub lanes: Vec<ThumbnailLane>,
     /// The notable events, in time order.
-    pub marks: Vec<TinyMark>,
+    pub marks: Vec<ThumbnailMark>,
 }
 
 /// A client's lane.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct MiniatureLane {
+pub struct ThumbnailLane {
     /// The client's display name.
     pub label: String,
     /// Intervals in which the client held a lock according to the service.
@@ -37,7 +37,7 @@ pub struct MiniatureLane {
 
 /// A notable event in a thumbnail.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct TinyMark {
+pub struct ThumbnailMark {
     /// The scaled time.
     pub at: u32,
     /// The index of the client's lane, or `None` if the mark concerns the whole run.
@@ -69,17 +69,17 @@ pub enum MarkKind {
     Cut,
 }
 
-impl Miniature {
-    /// The miniature of a run.
-    pub fn of(run: &Run) -> Miniature {
+impl Thumbnail {
+    /// The thumbnail of a run.
+    pub fn of(run: &Run) -> Thumbnail {
         let clients: Vec<ProcId> = run.names().of_kind(NodeKind::Client).collect();
         let lanes = clients.iter().map(|c| lane(run, *c)).collect();
         let marks = run.record.events.iter().enumerate().filter_map(|(i, event)| {
             let (kind, about) = mark(run, EventId(i as u32))?;
             let lane = clients.iter().position(|c| *c == about).map(|i| i as u32);
-            Some(TinyMark { at: unit(event.at, run.end), lane, kind })
+            Some(ThumbnailMark { at: unit(event.at, run.end), lane, kind })
         });
-        Miniature { end_us: run.end.0, lanes, marks: marks.collect() }
+        Thumbnail { end_us: run.end.0, lanes, marks: marks.collect() }
     }
 }
 
@@ -88,7 +88,7 @@ fn unit(at: Micros, end: Micros) -> u32 {
     wide as u32
 }
 
-fn lane(run: &Run, client: ProcId) -> MiniatureLane {
+fn lane(run: &Run, client: ProcId) -> ThumbnailLane {
     let spans = |kind: IntervalKind| {
         let own = run.judgement.intervals.iter().filter(|i| i.kind == kind && i.client == client);
         own.map(|i| (unit(i.from, run.end), unit(i.to, run.end))).collect()
@@ -115,7 +115,7 @@ fn lane(run: &Run, client: ProcId) -> MiniatureLane {
             |e| matches!(e.note(), Some(Testimony::Wake(_, watcher)) if *watcher == client),
         );
     let woken = wakes.map(|e| unit(e.at, run.end)).collect();
-    MiniatureLane {
+    ThumbnailLane {
         label: run.names().node(client).label.clone(),
         truth: spans(IntervalKind::Truth),
         belief,

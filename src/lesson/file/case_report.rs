@@ -1,6 +1,6 @@
 //! Parses the front matter's `[report]` table, which names the public report behind a case study.
 
-use super::front_matter::{FrontMatterReader, TomlValue};
+use super::toml_reader::{FrontMatterReader, TomlValue};
 use crate::lesson::model::{CaseReport, is_address};
 
 impl FrontMatterReader<'_, '_> {

@@ -4,10 +4,11 @@ use super::debate::MOST_PINNED;
 use super::source::Located;
 use crate::judge::Finding;
 use crate::lesson::assertion::{Assertion, EventRef, anchor};
-use crate::lesson::debate::{Design, Pin, RunOutcome};
-use crate::lesson::model::{
-    Beat, Card, Class, Lesson, LessonTask, Level, Predict, SourceText, Variant,
-};
+use crate::lesson::attack::{Design, RunOutcome};
+use crate::lesson::debate::Pin;
+use crate::lesson::exercise::{LessonTask, Level, Predict};
+use crate::lesson::model::{Beat, Card, Class, Lesson, Variant};
+use crate::lesson::position::SourceText;
 use crate::narrate;
 use crate::run::{Run, ScenarioError};
 use crate::sim::{EventId, list};
@@ -44,7 +45,7 @@ pub fn check(lesson: &Lesson) -> Checked {
 }
 
 impl Checked {
-    fn claim(&mut self, at: &SourceText, result: Result<(), String>) {
+    fn count(&mut self, at: &SourceText, result: Result<(), String>) {
         match result {
             Ok(()) => self.passed += 1,
             Err(message) => self.failed.push(Located { place: at.place, message }),
@@ -60,7 +61,7 @@ impl Checked {
 
     fn variant(&mut self, lesson: &Lesson, variant: &Variant, run: &Run) {
         let before = self.failed.len();
-        self.claims(lesson, variant, run);
+        self.assertions(lesson, variant, run);
         let Some(end) = early_end(run) else { return };
         // An assertion may have failed only because the run ended early.
         if let Some(first) = self.failed.get_mut(before) {
@@ -74,31 +75,31 @@ impl Checked {
         }
     }
 
-    fn claims(&mut self, lesson: &Lesson, variant: &Variant, run: &Run) {
+    fn assertions(&mut self, lesson: &Lesson, variant: &Variant, run: &Run) {
         for line in &variant.expect {
             let result = Assertion::parse(&line.text, run.names())
                 .map_err(|e| e.to_string())
-                .and_then(|claim| claim.test(run));
+                .and_then(|assertion| assertion.test(run));
             let words = |given: String| {
                 let text = line.text.split_whitespace().collect::<Vec<_>>().join(" ");
                 format!("in the run of `{}`: {given}; expected `{text}`", variant.name)
             };
-            self.claim(line, result.map_err(words));
+            self.count(line, result.map_err(words));
         }
         if let Some(at) = &variant.at {
             let expected = |why: String| format!("{why}; expected the event where links arrive");
-            self.claim(at, anchor(run, &at.text).map(|_| ()).map_err(expected));
+            self.count(at, anchor(run, &at.text).map(|_| ()).map_err(expected));
         }
         let beats: Vec<&Beat> = lesson.beats.iter().filter(|b| b.variant == variant.name).collect();
         for (index, beat) in beats.iter().enumerate() {
             let before = index.checked_sub(1).and_then(|i| beats.get(i)).copied();
-            self.claim(&beat.at, beat_stands(beat, before, run));
+            self.count(&beat.at, beat_stands(beat, before, run));
         }
         for prediction in lesson.predictions.iter().filter(|p| p.variant == variant.name) {
             self.prediction(prediction, run);
         }
         for card in lesson.cards.iter().filter(|c| c.variant.text == variant.name) {
-            self.claim(&card.variant, card_stands(card, run));
+            self.count(&card.variant, card_stands(card, run));
         }
         for index in &run.unused_edits {
             if let Some(edit) = variant.edits.get(*index) {
@@ -116,8 +117,8 @@ impl Checked {
         let solved = lesson.compile_edited(&task.variant, &task.solution).map(Run::of);
         let (Ok(start), Ok(solved)) = (start, solved) else { return };
         let holds = |line: &SourceText, run: &Run| {
-            let claim = Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?;
-            claim.test(run)
+            let assertion = Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?;
+            assertion.test(run)
         };
         let word = task.level.word();
         let steps = || task.steps.iter().map(|s| &s.done);
@@ -125,14 +126,14 @@ impl Checked {
             let words = |given: String| {
                 format!("in the solution of `{word}`: {given}; expected `{}`", line.text)
             };
-            self.claim(line, holds(line, &solved).map_err(words));
+            self.count(line, holds(line, &solved).map_err(words));
         }
         let Some(first) = task.done.first() else { return };
         let open = task.done.iter().any(|line| holds(line, &start).is_err());
         let message = format!(
             "the run that `{word}` begins with fulfils it already; expected something to do"
         );
-        self.claim(first, if open { Ok(()) } else { Err(message) });
+        self.count(first, if open { Ok(()) } else { Err(message) });
         if task.level == Level::Help {
             let done = steps().filter(|line| holds(line, &start).is_ok()).count();
             let message = format!(
@@ -141,7 +142,7 @@ impl Checked {
                 task.steps.len()
             );
             let some = 0 < done && done < task.steps.len();
-            self.claim(first, if some { Ok(()) } else { Err(message) });
+            self.count(first, if some { Ok(()) } else { Err(message) });
         }
         for index in &solved.unused_edits {
             if let Some(edit) = task.solution.get(*index) {
@@ -172,7 +173,7 @@ impl Checked {
                     }
                     _ => "",
                 };
-                self.claim(line, if message.is_empty() { Ok(()) } else { Err(message.into()) });
+                self.count(line, if message.is_empty() { Ok(()) } else { Err(message.into()) });
             }
         }
     }
@@ -185,7 +186,7 @@ impl Checked {
         for attack in &pin.attacks {
             let harmed = lesson.outcome_of_attack(&attack.text, &bare).is_some_and(|o| o.harmed());
             let message = "this attack does no harm to a design without any defence; expected some";
-            self.claim(attack, if harmed { Ok(()) } else { Err(message.into()) });
+            self.count(attack, if harmed { Ok(()) } else { Err(message.into()) });
         }
         for number in 0..1_u32 << defences.len().min(MOST_PINNED) {
             let design: Design = (0..defences.len()).map(|i| number >> i & 1 == 1).collect();
@@ -206,7 +207,7 @@ impl Checked {
                 )),
                 _ => Ok(()),
             };
-            self.claim(&pin.needs, result);
+            self.count(&pin.needs, result);
         }
     }
 
@@ -220,19 +221,19 @@ impl Checked {
             (Ok(_), Ok(_)) => Err("the answer is shown before the question is asked".into()),
             (Err(why), _) | (_, Err(why)) => Err(format!("{why}; expected it to happen")),
         };
-        self.claim(&prediction.at, order);
+        self.count(&prediction.at, order);
         let late = |f: &&Finding| {
             matches!(f, Finding::StaleAccepted { .. } | Finding::StaleRejected { .. })
         };
         if prediction.look && !run.judgement.findings.iter().any(|f| late(&f)) {
             let message =
                 "no late write comes to the resource in this run; expected one to look at";
-            self.claim(&prediction.at, Err(message.into()));
+            self.count(&prediction.at, Err(message.into()));
         }
         let mut right = 0;
         for answer in &prediction.answers {
-            let claim = Assertion::parse(&answer.when.text, run.names());
-            if claim.is_ok_and(|c| c.test(run).is_ok()) {
+            let assertion = Assertion::parse(&answer.when.text, run.names());
+            if assertion.is_ok_and(|c| c.test(run).is_ok()) {
                 right += 1;
             } else if answer.misconception.is_none() {
                 let message = format!(
@@ -244,7 +245,7 @@ impl Checked {
             }
         }
         let message = format!("{right} answers come true in the run; expected exactly one");
-        self.claim(&prediction.shown, if right == 1 { Ok(()) } else { Err(message) });
+        self.count(&prediction.shown, if right == 1 { Ok(()) } else { Err(message) });
     }
 }
 

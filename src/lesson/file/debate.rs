@@ -1,9 +1,10 @@
 //! Parses and validates the debate, its verdict and the design challenge in the front matter.
 
-use super::front_matter::{FrontMatterReader, TomlValue, is_short_name, short};
+use super::toml_reader::{FrontMatterReader, TomlValue, short};
 use super::validate::{Checker, unknown_variant};
 use crate::lesson::debate::{Pin, Point, PointRun, Ruling};
-use crate::lesson::model::{Lesson, SourceText};
+use crate::lesson::model::Lesson;
+use crate::lesson::position::SourceText;
 use crate::sim::list;
 
 /// How many points a debate may have.
@@ -187,4 +188,9 @@ impl Checker<'_, '_, '_> {
             self.wrong(path, 0, message);
         }
     }
+}
+
+/// Whether the text is a point id such as `K4`.
+fn is_short_name(text: &str) -> bool {
+    (1..=4).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_alphanumeric())
 }

@@ -1,5 +1,4 @@
-//! Reference tables for the syntax of programs, edits, assertions and front matter. The examples
-//! are tested.
+//! Reference tables for the syntax of programs, edits and assertions. The examples are tested.
 
 /// One syntax form, with an example and its meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,13 +39,15 @@ pub const WORDS: &[Form] = &[
         "enter [LOCK] [shared]",
         "enter",
         &["ok", "refused", "closed"],
-        "In a system with a queue that clients keep: takes a place at its end, which is the first of the          four steps of `acquire`.",
+        "In a system with a queue that clients keep: takes a place at its end, which is the first of the \
+         four steps of `acquire`.",
     ),
     call(
         "list [LOCK]",
         "list",
         &["ok", "refused", "lost", "closed"],
-        "Reads the queue. Ok: nobody is before it, and a belief begins. Refused: somebody is. Lost: its          own place is gone.",
+        "Reads the queue. Ok: nobody is before it, and a belief begins. Refused: somebody is. Lost: its \
+         own place is gone.",
     ),
     call(
         "watch [LOCK]",
@@ -302,219 +303,4 @@ pub const ASSERTIONS: &[Form] = &[
         "at most 2 faults",
         "No more edits than that break something: settings, restarts, repairs and tokens by hand do not.",
     ),
-];
-
-/// A key of the front matter.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Key {
-    /// The dotted path. `[]` stands for each list item, and `NAME` for any name.
-    pub path: &'static str,
-    /// The type of the value.
-    pub takes: &'static str,
-    /// The default value, or `None` if the key is required.
-    pub default: Option<&'static str>,
-    /// A one-sentence description.
-    pub about: &'static str,
-}
-
-const fn key(
-    path: &'static str,
-    takes: &'static str,
-    default: Option<&'static str>,
-    about: &'static str,
-) -> Key {
-    Key { path, takes, default, about }
-}
-
-/// Keys of the front matter.
-pub const KEYS: &[Key] = &[
-    key("id", "id", None, "The lesson's name; a file `NN-ID.md` has to bear it."),
-    key("title", "text", None, "The title."),
-    key("minutes", "number 1 to 60", None, "How long it takes."),
-    key("class", "correctness or efficiency", None, "What two holders would do: harm, or waste."),
-    key("covers", "list of atoms such as A4", Some("[]"), "Parts of the curriculum."),
-    key(
-        "faults",
-        "list of at most four out of pause, suspend, freeze, cut, crash, clock, delay, drop, duplicate, send",
-        Some("[]"),
-        "The kinds of fault that the page offers.",
-    ),
-    key("hook", "text", None, "One sentence that opens the lesson: a concrete incident."),
-    key("say", "text", None, "One sentence to say aloud at the end."),
-    key("scenario.system", "text", None, "The lock service, one of `systems`."),
-    key("scenario.until", "duration", Some("60s"), "The latest end of the run."),
-    key("scenario.seed", "number", Some("1"), "The key of all randomness."),
-    key("scenario.settings", "table of texts or numbers", Some("{}"), "Settings by dotted key."),
-    key("scenario.locks", "list of names", Some("[\"lock\"]"), "The locks."),
-    key("scenario.cells", "table of numbers", Some("{}"), "Cells of the node `resource`."),
-    key(
-        "scenario.gateway",
-        "true or false",
-        Some("false"),
-        "A node `gateway` before the resources.",
-    ),
-    key("scenario.invariant", "expression", Some("none"), "Over the cells and `done`: must hold."),
-    key(
-        "scenario.resources.ID.cells",
-        "table of numbers",
-        Some("{}"),
-        "Cells of another resource.",
-    ),
-    key("scenario.resources.ID.lock", "name", Some("the first"), "The lock that guards them."),
-    key("scenario.resources.ID.label", "text", Some("from the id"), "What it is called."),
-    key("scenario.clients.ID.program", "list of lines", None, "The main program."),
-    key("scenario.clients.ID.start", "duration", Some("0s"), "When the process starts."),
-    key("scenario.clients.ID.label", "text", Some("from the id"), "What it is called."),
-    key("scenario.clients.ID.tasks.NAME", "list of lines", Some("none"), "A task beside it."),
-    key(
-        "scenario.clients.ID.on.lost",
-        "list of lines",
-        Some("none"),
-        "What it does when it learns that it lost a lock.",
-    ),
-    key(
-        "scenario.clients.ID.on.undo",
-        "list of lines",
-        Some("none"),
-        "How it takes back what it did, under `renew.failure = \"stop-and-undo\"`.",
-    ),
-    key("scenario.clients.ID.copies", "1 to 60", Some("none"), "So many of it: `ID-01`, `ID-02`."),
-    key("scenario.clients.ID.every", "duration", Some("0s"), "By how much each copy starts later."),
-    key("variants.NAME.title", "text", Some("from the name"), "What its tab is called."),
-    key("variants.NAME.edits", "list of edits", Some("[]"), "What happens to the scenario."),
-    key("variants.NAME.expect", "list of assertions", None, "What must come out."),
-    key("variants.NAME.shows", "text", None, "What its run shows, where words link to it."),
-    key("variants.NAME.at", "event", None, "Where a link to it arrives."),
-    key("variants.NAME.gateway", "true or false", Some("false"), "A gateway for this variant."),
-    key(
-        "variants.NAME.settings",
-        "table of texts or numbers",
-        Some("{}"),
-        "Settings in place of those above, for what no edit can change.",
-    ),
-    key("variants.NAME.cells", "table of numbers", Some("none"), "Cells in place of all above."),
-    key(
-        "variants.NAME.invariant",
-        "expression",
-        Some("none"),
-        "An invariant in place of that above.",
-    ),
-    key("variants.NAME.clients", "clients by id", Some("{}"), "Clients that replace those above."),
-    key("defence[].title", "text", None, "What a switch beside the stage is called."),
-    key("defence[].edit", "edit", None, "The edit that it adds."),
-    key("predict[].id", "id", None, "The prediction's name."),
-    key("predict[].question", "text", None, "The question."),
-    key("predict[].at", "event", None, "The event just after which it is asked."),
-    key("predict[].variant", "name", Some("base"), "The variant in which it is asked."),
-    key("predict[].answers[].text", "text", None, "One of two to four answers."),
-    key("predict[].answers[].when", "assertion", None, "What makes it come true in a run."),
-    key(
-        "predict[].answers[].misconception",
-        "M1 to M20",
-        Some("none"),
-        "Where a wrong answer comes from; every one that does not come true names it.",
-    ),
-    key("predict[].shown", "event", None, "The event that shows the answer."),
-    key(
-        "predict[].look",
-        "true or false",
-        Some("false"),
-        "Asks what happened at the resource before it is explained; there has to be a late write.",
-    ),
-    key("predict[].why", "text", None, "Why, in a sentence or two."),
-    key("recall[].question", "text", None, "A question at the end."),
-    key("recall[].answer", "text", None, "The answer to compare with."),
-    key("recall[].from", "id", Some("this lesson"), "The lesson that it goes back to."),
-    key("task[].level", "help or challenge", None, "How much is left to the learner."),
-    key("task[].goal", "text", None, "What to bring about, in words."),
-    key("task[].variant", "name", Some("base"), "The variant that it begins with."),
-    key("task[].steps[].text", "text", None, "A step towards it; a challenge has none."),
-    key("task[].steps[].done", "assertion", None, "What has to hold of the run."),
-    key("task[].steps[].hint", "text", Some("none"), "A hint for whoever asks for one."),
-    key("task[].done", "list of assertions", None, "What has to hold of the run: all of it."),
-    key("task[].hint", "text", Some("none"), "A hint for whoever asks for one."),
-    key("task[].solution", "list of edits", None, "All edits of a run in which it holds."),
-    key("card[].text", "text", None, "A case to sort into one of two trays."),
-    key(
-        "card[].tray",
-        "correctness or efficiency",
-        None,
-        "Where it belongs: its run turns the invariant false, or does a job twice without harm.",
-    ),
-    key(
-        "card[].variant",
-        "name",
-        None,
-        "Whose run shows it; its title is what the card is called.",
-    ),
-    key("card[].misconception", "M1 to M20", None, "Where the other tray comes from."),
-    key("card[].why", "text", None, "Why, in a sentence or two."),
-    key("debate[].id", "four letters or digits", None, "The name of a point, such as K4."),
-    key("debate[].by", "text", None, "Who makes it; two people speak."),
-    key("debate[].title", "text", None, "What it is about, in a few words."),
-    key("debate[].claim", "text", None, "What is claimed, in our words."),
-    key("debate[].runs[].variant", "name", None, "One of up to eight runs that show it."),
-    key("debate[].runs[].shows", "text", None, "What that run shows."),
-    key("debate[].answers", "list of points", Some("[]"), "The other’s points that it answers."),
-    key("debate[].gave_up", "text", Some("none"), "What its speaker gave up in the exchange."),
-    key("debate[].evidence", "id", None, "The evidence for who said so."),
-    key("verdict[].when", "text", None, "What may fail: a row of the end of a debate."),
-    key(
-        "verdict[].correctness",
-        "name",
-        None,
-        "The variant that shows what comes of it where two at once would be wrong.",
-    ),
-    key(
-        "verdict[].efficiency",
-        "name",
-        None,
-        "The variant that shows it where two at once would be wasteful.",
-    ),
-    key("verdict[].says", "text", None, "What follows."),
-    key("pin.label", "text", Some("none"), "A label that a design has to earn."),
-    key(
-        "pin.attacks",
-        "list of names",
-        Some("none"),
-        "Variants that are tried on the design; each does harm to one without defences.",
-    ),
-    key(
-        "pin.needs",
-        "edit",
-        Some("none"),
-        "The defence with which the label stays, and without which it falls off.",
-    ),
-    key("evidence[].id", "id", None, "Its name in the words: `[^ID]`."),
-    key(
-        "evidence[].kind",
-        "recorded, source, document, inference or disputed",
-        None,
-        "What kind of evidence it is.",
-    ),
-    key("evidence[].says", "text", None, "What exactly it says."),
-    key("evidence[].where", "text", None, "Who says it, and where: a title, a chapter."),
-    key("machine[].title", "text", None, "What it shows."),
-    key("machine[].needs", "text", None, "What has to be there."),
-    key("machine[].lines[].type", "text", None, "A line to type, at most twelve of them."),
-    key("machine[].lines[].prints", "text", Some("nothing"), "What it prints."),
-    key("machine[].lines[].note", "text", Some("none"), "A remark behind it."),
-    key(
-        "report.thread",
-        "OWNER/PROJECT#NUMBER, a key such as KAFKA-123, or an address",
-        Some("none"),
-        "The public thread that a case tells of; a case needs no `[teach]`.",
-    ),
-    key(
-        "report.symptom",
-        "text",
-        Some("none"),
-        "What was reported; of a fault that nobody met, what an operator would see.",
-    ),
-    key("teach.script[].minute", "number 0 to 9", None, "From which minute on."),
-    key("teach.script[].say", "text", None, "What the teacher says, in a few sentences."),
-    key("teach.script[].show", "id of a beat", Some("nothing"), "What is on the wall meanwhile."),
-    key("teach.board", "text", None, "A sketch to draw, in lines of at most 72 characters."),
-    key("teach.discuss[].question", "text", None, "A question to talk about."),
-    key("teach.discuss[].answer", "text", None, "What a good answer says."),
 ];

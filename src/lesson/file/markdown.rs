@@ -4,11 +4,12 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-use super::front_matter::{is_id, one_of, short};
 use super::source::Source;
-use crate::lesson::model::{
-    BASE, Beat, Block, Inline, Level, LinkTarget, SourcePosition, SourceText,
-};
+use super::toml_reader::{is_id, one_of, short};
+use crate::lesson::exercise::Level;
+use crate::lesson::model::{BASE, Beat};
+use crate::lesson::position::{SourcePosition, SourceText};
+use crate::lesson::text::{Block, Inline, LinkTarget};
 
 pub const MOST_BEATS: usize = 40;
 /// The maximum nesting depth of lists and quotes. Deeper text would be hard to read and render.

@@ -5,6 +5,7 @@ mod check;
 mod debate;
 mod front_matter;
 mod grammar;
+mod keys;
 mod markdown;
 mod punctuation;
 mod questions;
@@ -16,7 +17,9 @@ mod source;
 mod tasks;
 mod teacher;
 mod toml_errors;
+mod toml_reader;
 mod validate;
+mod variants;
 
 pub use check::{Checked, check, pack};
 pub use read::{Draft, ReadError, draft, parse, read};

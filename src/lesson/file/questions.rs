@@ -1,8 +1,9 @@
 //! Parses the defences, predictions, recall questions and cards in the front matter.
 
-use super::front_matter::{FrontMatterReader, TomlValue};
+use super::toml_reader::{FrontMatterReader, TomlValue};
+use crate::lesson::exercise::{Answer, Predict, Recall};
 use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
-use crate::lesson::model::{Answer, BASE, Card, Class, Defence, Predict, Recall};
+use crate::lesson::model::{BASE, Card, Class, Defence};
 
 /// The maximum number of cards in a lesson. Learners would not sort more.
 pub const MOST_CARDS: usize = 16;

@@ -5,15 +5,17 @@ use std::path::Path;
 
 use toml::de::DeTable;
 
-use super::front_matter::{FrontMatter, front, short};
-use super::markdown::{LessonBody, body, id_of_stem};
+use super::front_matter::front;
+use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
 use super::teacher;
 use super::toml_errors::syntax_errors;
+use super::toml_reader::short;
 use super::validate::Checker;
 use crate::input;
-use crate::lesson::model::{Lesson, SourcePosition};
+use crate::lesson::model::Lesson;
+use crate::lesson::position::SourcePosition;
 
 /// The reason why a lesson file failed to load.
 #[derive(Debug)]
@@ -169,8 +171,11 @@ fn lesson(
         }
         return None;
     }
-    let front = front(source, &tree, from)?;
-    let lesson = joined(front, &words);
+    let lesson = Lesson {
+        intro: words.intro.clone(),
+        beats: words.beats.iter().map(|draft| draft.beat.clone()).collect(),
+        ..front(source, &tree, from)?
+    };
     if !words.misread {
         teacher::check(source, &lesson.teach, &words);
     }
@@ -226,34 +231,4 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
             .wrong(text.len(), "the file ends here, expected a line `+++` after the front matter"),
     }
     None
-}
-
-fn joined(front: FrontMatter, words: &LessonBody) -> Lesson {
-    Lesson {
-        id: front.id,
-        number: None,
-        title: front.title,
-        minutes: front.minutes,
-        class: front.class,
-        covers: front.covers,
-        faults: front.faults,
-        hook: front.hook,
-        say: front.say,
-        scenario: front.scenario,
-        variants: front.variants,
-        defences: front.defences,
-        predictions: front.predictions,
-        recall: front.recall,
-        tasks: front.tasks,
-        cards: front.cards,
-        debate: front.debate,
-        rulings: front.rulings,
-        pin: front.pin,
-        evidence: front.evidence,
-        machines: front.machines,
-        report: front.report,
-        teach: front.teach,
-        intro: words.intro.clone(),
-        beats: words.beats.iter().map(|d| d.beat.clone()).collect(),
-    }
 }

@@ -2,25 +2,10 @@
 
 use toml::de::DeValue;
 
-use super::front_matter::{FrontMatterReader, TomlValue, short};
+use super::toml_reader::{FrontMatterReader, SCENARIO_NAME, TomlValue, short};
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::{Micros, Table};
 
-/// The keys of a scenario.
-pub const SCENARIO: [&str; 10] = [
-    "system",
-    "until",
-    "seed",
-    "settings",
-    "locks",
-    "cells",
-    "resources",
-    "gateway",
-    "invariant",
-    "clients",
-];
-/// The name of the scenario table in error messages.
-pub const SCENARIO_NAME: &str = "the scenario";
 /// The maximum number of copies of a client. More would exceed a scenario's node limit.
 pub const MOST_COPIES: u32 = 60;
 

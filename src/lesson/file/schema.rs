@@ -3,11 +3,14 @@
 use serde_json::{Value, json};
 
 use super::debate::{MOST_PINNED, MOST_POINTS};
-use super::front_matter::{MOST_CHARS, MOST_FAULTS, MOST_ITEMS, MOST_MINUTES, MOST_VARIANTS};
-use super::grammar::{ASSERTIONS, EDITS, Form, KEYS, WORDS};
+use super::front_matter::{MOST_FAULTS, MOST_MINUTES};
+use super::grammar::{ASSERTIONS, EDITS, Form, WORDS};
+use super::keys::{KEYS, Key};
 use super::markdown::{DEEPEST, MOST_BEATS};
 use super::questions::MOST_CARDS;
 use super::scenario::MOST_COPIES;
+use super::toml_reader::{MOST_CHARS, MOST_ITEMS};
+use super::variants::MOST_VARIANTS;
 use crate::input::MOST_BYTES;
 use crate::lesson::figures::FIGURES;
 use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
@@ -127,7 +130,7 @@ fn forms(forms: &[Form]) -> Value {
 }
 
 fn keys() -> Value {
-    let key = |k: &super::grammar::Key| {
+    let key = |k: &Key| {
         json!({
             "key": k.path,
             "takes": k.takes,

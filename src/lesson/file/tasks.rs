@@ -1,7 +1,8 @@
 //! Parses the tasks and evidence entries in the front matter.
 
-use super::front_matter::{FrontMatterReader, TomlValue, one_of};
-use crate::lesson::model::{BASE, Evidence, LessonTask, Level, TaskStep};
+use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
+use crate::lesson::exercise::{LessonTask, Level, TaskStep};
+use crate::lesson::model::{BASE, Evidence};
 use crate::systems::Basis;
 
 impl FrontMatterReader<'_, '_> {

@@ -2,10 +2,11 @@
 
 use toml::de::DeValue;
 
-use super::front_matter::{FrontMatterReader, TomlValue, short};
 use super::markdown::LessonBody;
 use super::source::Source;
-use crate::lesson::model::{Cue, SourceText, Teach};
+use super::toml_reader::{FrontMatterReader, TomlValue, short};
+use crate::lesson::model::{Cue, Teach};
+use crate::lesson::position::SourceText;
 use crate::sim::list;
 
 /// The last minute of a teacher's script, which must stay shorter than a lecture.

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::front_matter::{is_id, short};
 use super::punctuation::begins_with_key;
 use super::source::Source;
+use super::toml_reader::{is_id, short};
 
 /// Reports the first syntax error of each line. One mistake can confuse the parser for the rest of
 /// the line.

@@ -5,12 +5,13 @@ use std::rc::Rc;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::front_matter::short;
 use super::markdown::LessonBody;
 use super::scenario::copied;
 use super::source::Source;
+use super::toml_reader::short;
 use crate::lesson::assertion::{Assertion, EventRef};
-use crate::lesson::model::{Lesson, LessonTask, Variant};
+use crate::lesson::exercise::{LessonTask, Predict};
+use crate::lesson::model::{BASE, Lesson, Variant};
 use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
 use crate::sim::{LineError, instead, list};
 use crate::systems::Registry;
@@ -66,7 +67,7 @@ impl Checker<'_, '_, '_> {
             if let Some(message) = unknown_variant(lesson, &prediction.variant) {
                 self.wrong(&["predict", &index.to_string(), "variant"], 0, message);
             }
-            let same = |p: &&crate::lesson::model::Predict| p.id == prediction.id;
+            let same = |p: &&Predict| p.id == prediction.id;
             if lesson.predictions.iter().take(index).any(|p| same(&p)) {
                 let message = format!("found the prediction `{}` twice", prediction.id);
                 self.wrong(&["predict", &index.to_string(), "id"], 0, message);
@@ -133,7 +134,7 @@ impl Checker<'_, '_, '_> {
     }
 
     fn compile(&mut self, lesson: &Lesson, variant: &Variant) -> Option<Compiled> {
-        let extra: Vec<String> = if variant.name == crate::lesson::model::BASE {
+        let extra: Vec<String> = if variant.name == BASE {
             lesson.defences.iter().map(|d| d.edit.text.clone()).collect()
         } else {
             Vec::new()

@@ -1,0 +1,75 @@
+//! Parses the front matter's variants.
+
+use super::toml_reader::{FrontMatterReader, TomlValue, is_id, short};
+use crate::lesson::model::{BASE, Variant};
+
+pub const MOST_VARIANTS: usize = 40;
+
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn variants(&mut self, value: &TomlValue<'_>) -> Option<Vec<Variant>> {
+        let entries = self.entries(value)?;
+        let mut variants = Vec::new();
+        if !entries.iter().any(|e| e.0 == BASE) {
+            let message = format!("there is no variant `{BASE}`, expected `[variants.{BASE}]`");
+            self.source.lack(self.base + value.span().start, message);
+            variants.push(default_base());
+        }
+        if entries.len() > MOST_VARIANTS {
+            let message = format!("found {} variants", entries.len());
+            self.wrong(value.span().start, format!("{message}, expected at most {MOST_VARIANTS}"));
+            return None;
+        }
+        for (name, at, value) in entries {
+            if !is_id(&name) {
+                let found = short(&name);
+                let message = format!("found the variant `{found}`");
+                self.wrong(at, format!("{message}, expected lower-case letters, digits and `-`"));
+            }
+            variants.extend(self.variant(name, value));
+        }
+        // The default variant comes first, regardless of file order.
+        variants.sort_by_key(|v| v.name != BASE);
+        Some(variants)
+    }
+
+    fn variant(&mut self, name: String, value: &TomlValue<'_>) -> Option<Variant> {
+        let mut f = self.table(value, format!("the variant `{name}`"))?;
+        let title = self.want(&mut f, "title", Self::words);
+        let clients = self.want(&mut f, "clients", Self::clients).unwrap_or_default();
+        let settings = self.want(&mut f, "settings", Self::settings).unwrap_or_default();
+        let cells = self.want(&mut f, "cells", Self::cells).unwrap_or_default();
+        let invariant = self.want(&mut f, "invariant", Self::words);
+        let gateway = self.want(&mut f, "gateway", Self::truth).unwrap_or_default();
+        let edits = self.want(&mut f, "edits", Self::lines).unwrap_or_default();
+        let expect = self.owe(&mut f, "expect", Self::lines).unwrap_or_default();
+        let shows = self.want(&mut f, "shows", Self::words);
+        let at = self.want(&mut f, "at", Self::line);
+        self.rest(f);
+        let title = title.unwrap_or_else(|| default_title(&name));
+        Some(Variant {
+            name,
+            title,
+            settings,
+            clients,
+            cells,
+            invariant,
+            gateway,
+            edits,
+            expect,
+            shows,
+            at,
+        })
+    }
+}
+
+/// The base variant of a file that declares none.
+pub fn default_base() -> Variant {
+    Variant::plain(BASE, default_title(BASE))
+}
+
+/// `Own check` for `own-check`.
+fn default_title(name: &str) -> String {
+    let spaced = name.replace('-', " ");
+    let mut chars = spaced.chars();
+    chars.next().map(|c| c.to_uppercase().chain(chars).collect()).unwrap_or_default()
+}

@@ -1,0 +1,94 @@
+//! A lesson's text, as a closed tree of blocks and inline elements.
+
+use serde::{Deserialize, Serialize};
+
+use super::exercise::Level;
+
+/// A block of text. The page renders only these kinds.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Block {
+    /// A paragraph.
+    Paragraph(Vec<Inline>),
+    /// A list without numbers.
+    List(Vec<Vec<Block>>),
+    /// A list with numbers from 1.
+    Steps(Vec<Vec<Block>>),
+    /// A verbatim code block.
+    Code(String),
+    /// A block quotation.
+    Quote(Vec<Block>),
+}
+
+/// An inline piece of text.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Inline {
+    /// Plain text.
+    Text(String),
+    /// Emphasised text.
+    Emphasis(Vec<Inline>),
+    /// Strongly emphasised text.
+    Strong(Vec<Inline>),
+    /// Code.
+    Code(String),
+    /// A link whose target is known to exist.
+    Link(LinkTarget, Vec<Inline>),
+    /// A citation after a claim, with the id of its evidence.
+    Evidence(String),
+}
+
+/// The target of a link in a lesson.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum LinkTarget {
+    /// A beat of the same lesson, by its id.
+    Beat(String),
+    /// Another lesson, by its id.
+    Lesson(String),
+    /// A variant of the same lesson, by its name. Following the link runs it.
+    Run(String),
+    /// A task of the same lesson.
+    Level(Level),
+}
+
+impl Block {
+    /// Whether the block contains a link that runs this variant.
+    pub fn links_to(&self, variant: &str) -> bool {
+        self.any(&|i| matches!(i, Inline::Link(LinkTarget::Run(name), _) if name == variant))
+    }
+
+    /// Whether the block cites this evidence.
+    pub fn refers_to(&self, evidence: &str) -> bool {
+        self.any(&|i| matches!(i, Inline::Evidence(id) if id == evidence))
+    }
+
+    /// Whether the block is a paragraph with only links to runs. Such links render as a row.
+    pub fn is_row(&self) -> bool {
+        let Block::Paragraph(line) = self else { return false };
+        line.iter().all(|inline| match inline {
+            Inline::Link(LinkTarget::Run(_), _) => true,
+            Inline::Text(text) => text.trim().is_empty(),
+            _ => false,
+        })
+    }
+
+    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
+        match self {
+            Block::Paragraph(line) => line.iter().any(|i| i.any(is)),
+            Block::List(items) | Block::Steps(items) => items.iter().flatten().any(|b| b.any(is)),
+            Block::Quote(inner) => inner.iter().any(|b| b.any(is)),
+            Block::Code(_) => false,
+        }
+    }
+}
+
+impl Inline {
+    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
+        let within = match self {
+            Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link(_, inner) => inner,
+            _ => return is(self),
+        };
+        is(self) || within.iter().any(|i| i.any(is))
+    }
+}
