@@ -13,7 +13,7 @@ impl<'a> Args<'a> {
     ///
     /// # Errors
     /// Returns a message if an option is unknown or has no value.
-    pub fn sort(arguments: &[&'a str], known: &[&str]) -> Result<Args<'a>, String> {
+    pub fn parse(arguments: &[&'a str], known: &[&str]) -> Result<Args<'a>, String> {
         let mut args = Args::default();
         let mut rest = arguments.iter().copied();
         while let Some(argument) = rest.next() {

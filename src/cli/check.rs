@@ -4,27 +4,38 @@ use std::fs;
 use std::path::Path;
 
 use super::args::Args;
-use super::{Report, clean, draft, located};
+use super::lesson_file::{draft, located};
+use super::report::{Report, clean};
 use crate::conformance;
 use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
+
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope check PATH...
+
+Reads lesson files, and those in folders, README.md excepted; runs every variant and every
+assertion. Errors are printed as file:line:column, and so is what a published lesson needs: `run` and
+`search` take a scenario alone. The last line is
+N lessons, N assertions passed, N failed
+";
 
 /// The maximum depth of the folder search.
 const DEEPEST: usize = 8;
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
-    let paths = match Args::sort(arguments, &[]) {
+    let paths = match Args::parse(arguments, &[]) {
         Ok(args) if args.plain.is_empty() => {
             return Report::usage("`lockscope check` takes the PATH of a lesson or a folder.");
         }
         Ok(args) => args.plain,
         Err(message) => return Report::usage(message),
     };
-    let mut tally = CheckTotals::default();
+    let mut totals = CheckTotals::default();
     for path in paths {
-        tally.path(path);
+        totals.path(path);
     }
-    tally.report()
+    totals.report()
 }
 
 #[derive(Default)]
@@ -103,7 +114,7 @@ impl CheckTotals {
         }
         self.ids.push((lesson.id.clone(), file.into()));
         let mut checked = lesson::check(lesson);
-        typed(lesson, &mut checked);
+        check_real_servers(lesson, &mut checked);
         self.passed += checked.passed;
         self.failed += checked.failed.len();
         for note in &checked.notes {
@@ -132,14 +143,11 @@ impl CheckTotals {
     }
 }
 
-/// The server version that a lesson's real-server commands are checked against.
-const RELEASE: &str = "redis 7.0.15";
-
 /// Runs a lesson's real-server commands on simulated servers, and compares the output.
-fn typed(lesson: &Lesson, checked: &mut Checked) {
-    for machine in &lesson.machines {
-        let lines: Vec<&str> = machine.lines.iter().map(|line| line.text.text.as_str()).collect();
-        for (line, printed) in machine.lines.iter().zip(conformance::typed(RELEASE, &lines)) {
+fn check_real_servers(lesson: &Lesson, checked: &mut Checked) {
+    for server in &lesson.machines {
+        let lines: Vec<&str> = server.lines.iter().map(|line| line.text.text.as_str()).collect();
+        for (line, printed) in server.lines.iter().zip(conformance::run_shell(&lines)) {
             let expected = line.prints.as_ref().map_or("", |prints| prints.text.as_str());
             let place = line.prints.as_ref().map_or(line.text.place, |prints| prints.place);
             let mut wrong = |place: SourcePosition, message: String| {

@@ -1,7 +1,8 @@
 //! The arguments shared by `run`, `link` and `search`: lesson file, variant, edits and seed.
 
 use super::args::Args;
-use super::{Report, beginning, runnable};
+use super::lesson_file::runnable;
+use super::report::{Report, beginning};
 use crate::lesson::{BASE, Lesson};
 use crate::run::ScenarioError;
 

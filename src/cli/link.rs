@@ -2,33 +2,50 @@
 
 use super::args::Args;
 use super::lesson_args::LessonArgs;
-use super::{Report, published};
+use super::lesson_file::published;
+use super::report::Report;
 use crate::lesson::{BASE, Lesson, Level, anchor};
 use crate::run::{Link, Run, node_ids};
 use crate::sim::list;
 use crate::systems::Registry;
 
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope link FILE [OPTION]...
+
+Prints the part of the page's address, from `#` on, that shows a run of a lesson. The page there has to
+have the lesson: `lockscope pack FILE > lessons/ID.json` in its folder puts it there.
+
+  --variant NAME    The variant to run. [base]
+  --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
+  --seed N          Another seed of randomness.
+  --level LEVEL     A task of the lesson: help or challenge.
+  --at EVENT        The event to stand at, as beats name it: --at \"grant client-b#1\",
+                    or by its number in `lockscope run --format json`.
+  --base URL        The address of the page, printed in front.
+";
+
 const OPTIONS: [&str; 6] = ["--variant", "--edit", "--seed", "--level", "--at", "--base"];
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
-    match wanted(arguments) {
-        Ok(wanted) => carry_out(&wanted),
+    match parse(arguments) {
+        Ok(options) => carry_out(&options),
         Err(message) => Report::usage(message),
     }
 }
 
 /// The parsed arguments.
 struct LinkOptions<'a> {
-    asked: LessonArgs<'a>,
+    lesson_args: LessonArgs<'a>,
     level: Option<Level>,
     at: Option<&'a str>,
     base: &'a str,
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<LinkOptions<'a>, String> {
-    let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = LessonArgs::of(&args, "link")?;
+fn parse<'a>(arguments: &[&'a str]) -> Result<LinkOptions<'a>, String> {
+    let args = Args::parse(arguments, &OPTIONS)?;
+    let lesson_args = LessonArgs::of(&args, "link")?;
     let level = args.one("--level")?.map(|text| {
         let level = Level::ALL.into_iter().find(|l| l.word() == text);
         let known = list(Level::ALL.map(Level::word));
@@ -41,7 +58,7 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<LinkOptions<'a>, String> {
              `https://example.org/`."
         ));
     }
-    Ok(LinkOptions { asked, level: level.transpose()?, at: args.one("--at")?, base })
+    Ok(LinkOptions { lesson_args, level: level.transpose()?, at: args.one("--at")?, base })
 }
 
 /// Whether `base` can be a page's URL. Rejects schemes that a browser might execute, and characters
@@ -53,24 +70,24 @@ fn leads_to_a_page(base: &str) -> bool {
     !base.contains(odd) && scheme.is_none_or(known)
 }
 
-fn carry_out(wanted: &LinkOptions<'_>) -> Report {
-    let asked = &wanted.asked;
+fn carry_out(options: &LinkOptions<'_>) -> Report {
+    let lesson_args = &options.lesson_args;
     // Load the file with its own seed, because a link omits that seed.
-    let mut lesson = match published(asked.file) {
+    let mut lesson = match published(lesson_args.file) {
         Ok(lesson) => lesson,
         Err(errors) => return Report::refused(errors),
     };
     let own_seed = lesson.scenario.seed;
-    lesson.scenario.seed = asked.seed.unwrap_or(own_seed);
-    let run = match lesson.compile(asked.variant, &asked.edits) {
+    lesson.scenario.seed = lesson_args.seed.unwrap_or(own_seed);
+    let run = match lesson.compile(lesson_args.variant, &lesson_args.edits) {
         Ok(compiled) => Run::of(compiled),
-        Err(errors) => return asked.refused(&lesson, &errors),
+        Err(errors) => return lesson_args.refused(&lesson, &errors),
     };
-    if let Some(level) = wanted.level.filter(|level| lesson.task(*level).is_none()) {
-        return Report::usage(format!("{} has no task `{}`.", asked.file, level.word()));
+    if let Some(level) = options.level.filter(|level| lesson.task(*level).is_none()) {
+        return Report::usage(format!("{} has no task `{}`.", lesson_args.file, level.word()));
     }
-    match event(&run, wanted.at) {
-        Ok(event) => Report::done(link(wanted, &lesson, own_seed, &run, event) + "\n"),
+    match event(&run, options.at) {
+        Ok(event) => Report::done(link(options, &lesson, own_seed, &run, event) + "\n"),
         Err(why) => Report::usage(format!("--at: {why}")),
     }
 }
@@ -90,29 +107,29 @@ fn event(run: &Run, at: Option<&str>) -> Result<Option<u32>, String> {
 }
 
 fn link(
-    wanted: &LinkOptions<'_>,
+    options: &LinkOptions<'_>,
     lesson: &Lesson,
     own_seed: u64,
     run: &Run,
     event: Option<u32>,
 ) -> String {
-    let asked = &wanted.asked;
-    let Some(variant) = lesson.variant(asked.variant) else { return String::new() };
-    let first = asked.variant == BASE && wanted.level.is_none();
+    let lesson_args = &options.lesson_args;
+    let Some(variant) = lesson.variant(lesson_args.variant) else { return String::new() };
+    let first = lesson_args.variant == BASE && options.level.is_none();
     let mut edits: Vec<String> = variant.edits.iter().map(|e| e.text.clone()).collect();
-    edits.extend_from_slice(&asked.edits);
+    edits.extend_from_slice(&lesson_args.edits);
     let seed = lesson.scenario.seed;
     let link = Link {
         lesson: lesson.id.clone(),
-        variant: (!first).then(|| asked.variant.into()),
-        level: wanted.level.map(|l| l.word().into()),
+        variant: (!first).then(|| lesson_args.variant.into()),
+        level: options.level.map(|l| l.word().into()),
         seed: (seed != own_seed).then_some(seed),
         event,
-        edits: (!asked.edits.is_empty()).then_some(edits),
+        edits: (!lesson_args.edits.is_empty()).then_some(edits),
         present: false,
         view: None,
     };
     let nodes = node_ids(&lesson.scenario_of(variant), &Registry::standard());
-    let base = wanted.base.split('#').next().unwrap_or_default();
+    let base = options.base.split('#').next().unwrap_or_default();
     format!("{base}{}", link.write(&nodes, run.hash()))
 }

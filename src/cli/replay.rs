@@ -2,13 +2,30 @@
 //! servers.
 
 use super::args::Args;
-use super::{Report, clean};
+use super::report::{Report, clean};
 use crate::conformance::{Replayed, read, replay};
 use crate::input;
 
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope replay FILE...
+
+Plays transcripts of real servers (JSON Lines) with the simulated servers, and compares every answer,
+every message that came unasked, and every relation between values. What differs is printed as
+file:line, with what was recorded and what was done. What is not modelled is printed by name, and
+counts as failed. The last line is
+
+N passed, N failed, N not modelled
+
+over all files; what is counted is steps, and relations of a transcript's last line. A step passes if
+its answer and all that came unasked after it are as recorded. Errors are compared by their first word.
+
+Exit code: 0 all passed; 1 not all did; 2 bad usage, or a file that is no transcript.
+";
+
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
-    let files = match Args::sort(arguments, &[]) {
+    let files = match Args::parse(arguments, &[]) {
         Ok(args) if args.plain.is_empty() => {
             return Report::usage("`lockscope replay` takes the FILE of a transcript.");
         }

@@ -1,12 +1,30 @@
 //! `lockscope run`: runs one variant of a lesson with the user's edits, and prints the result.
 
-use super::Report;
 use super::args::Args;
 use super::lesson_args::LessonArgs;
+use super::report::Report;
 use crate::lesson::anchor;
 use crate::run::Run;
 use crate::sim::{Micros, list};
 use crate::{diagram, narrate};
+
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope run FILE [OPTION]...
+
+Runs a variant of a lesson, judges it and prints it.
+
+  --variant NAME    The variant to run. [base]
+  --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
+                    Example: --edit \"at 3s pause client-a for 12s\"
+  --own-edits WORD  keep the variant's own edits, or drop them. [keep]
+  --seed N          Another seed of randomness.
+  --until T         Another latest end of the run, such as 20s.
+  --format FORMAT   log, json, mermaid, svg or markdown. [the log; where it is long, one line stands for
+                    many that repeat others, such as a heartbeat]
+  --why EVENT       Print how that event came about, and no more of the run.
+                    Example: --why \"reject resource#1\"
+";
 
 const OPTIONS: [&str; 7] =
     ["--variant", "--edit", "--own-edits", "--seed", "--until", "--format", "--why"];
@@ -14,15 +32,15 @@ const FORMATS: [&str; 5] = ["log", "json", "mermaid", "svg", "markdown"];
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
-    match wanted(arguments) {
-        Ok(wanted) => carry_out(&wanted),
+    match parse(arguments) {
+        Ok(options) => carry_out(&options),
         Err(message) => Report::usage(message),
     }
 }
 
 /// The parsed arguments.
 struct RunOptions<'a> {
-    asked: LessonArgs<'a>,
+    lesson_args: LessonArgs<'a>,
     own_edits: bool,
     until: Option<&'a str>,
     /// The output format. `None` selects the log with repetitions folded.
@@ -31,9 +49,9 @@ struct RunOptions<'a> {
     why: Option<&'a str>,
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<RunOptions<'a>, String> {
-    let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = LessonArgs::of(&args, "run")?;
+fn parse<'a>(arguments: &[&'a str]) -> Result<RunOptions<'a>, String> {
+    let args = Args::parse(arguments, &OPTIONS)?;
+    let lesson_args = LessonArgs::of(&args, "run")?;
     let format = args.one("--format")?;
     if let Some(format) = format.filter(|format| !FORMATS.contains(format)) {
         let known = list(FORMATS);
@@ -52,33 +70,33 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<RunOptions<'a>, String> {
     {
         return Err(format!("Found `{text}` for --until, expected {}.", Micros::wanted(text)));
     }
-    Ok(RunOptions { asked, own_edits, until, format, why: args.one("--why")? })
+    Ok(RunOptions { lesson_args, own_edits, until, format, why: args.one("--why")? })
 }
 
-fn carry_out(wanted: &RunOptions<'_>) -> Report {
-    let asked = &wanted.asked;
-    let mut lesson = match asked.lesson() {
+fn carry_out(options: &RunOptions<'_>) -> Report {
+    let lesson_args = &options.lesson_args;
+    let mut lesson = match lesson_args.lesson() {
         Ok(lesson) => lesson,
         Err(report) => return report,
     };
-    if let Some(until) = wanted.until {
+    if let Some(until) = options.until {
         lesson.scenario.until = until.into();
     }
-    if !wanted.own_edits {
+    if !options.own_edits {
         lesson.variants.iter_mut().for_each(|v| v.edits.clear());
     }
-    match lesson.compile(asked.variant, &asked.edits) {
+    match lesson.compile(lesson_args.variant, &lesson_args.edits) {
         Ok(compiled) => {
             let run = Run::of(compiled);
-            match wanted.why {
-                None => Report::done(printed(&run, wanted.format)),
+            match options.why {
+                None => Report::done(printed(&run, options.format)),
                 Some(event) => match anchor(&run, event) {
                     Ok(id) => Report::done(narrate::why_text(&run, id)),
                     Err(message) => Report::refused(vec![format!("--why \"{event}\": {message}")]),
                 },
             }
         }
-        Err(errors) => asked.refused(&lesson, &errors),
+        Err(errors) => lesson_args.refused(&lesson, &errors),
     }
 }
 

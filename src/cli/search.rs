@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use super::args::Args;
 use super::lesson_args::LessonArgs;
-use super::{Report, clean};
+use super::report::{Report, clean};
 use crate::json::Json;
 use crate::judge::Verdict;
 use crate::lesson::{BASE, Lesson};
@@ -14,6 +14,29 @@ use crate::run::{self, ScenarioError};
 use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
 use crate::sim::list;
 use crate::systems::Registry;
+
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope search FILE [OPTION]...
+
+Tries every placement of one pause in a variant of a lesson: before every instruction that a client
+executes, with one length for every order that a length can bring about. All of them run under each
+check of the resource, and the harm is counted. Edits of the variant that stop a process are left out.
+A search has bounds, and prints them: at most 400 instructions, and 100,000,000 events in its runs to
+find the schedules, and as many to try them. How far it has come is said on standard error; Ctrl+C ends
+it.
+
+  --variant NAME    The variant. [base]
+  --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
+  --seed N          Another seed of randomness.
+  --goal GOAL       What to look for: harm, corruption, overlap or stall. [harm]
+  --faults LIST     What may go wrong. Only `pause` is built. [pause]
+  --max-faults K    How often. Only `1` is built. [1]
+  --format FORMAT   text or json. [text]
+
+Exit code: 0 no schedule reaches the goal under the variant's own check; 1 one does, and the command
+that replays it is printed; 2 bad usage or input.
+";
 
 const OPTIONS: [&str; 7] =
     ["--variant", "--edit", "--seed", "--goal", "--faults", "--max-faults", "--format"];
@@ -26,23 +49,23 @@ const MOST_HERE: u32 = 5 * MOST_WORK;
 
 /// The parsed arguments.
 struct SearchOptions<'a> {
-    asked: LessonArgs<'a>,
-    goal: &'a str,
-    aim: SearchGoal,
+    lesson_args: LessonArgs<'a>,
+    goal_word: &'a str,
+    goal: SearchGoal,
     json: bool,
 }
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
-    match wanted(arguments) {
-        Ok(wanted) => carry_out(&wanted),
+    match parse(arguments) {
+        Ok(options) => carry_out(&options),
         Err(message) => Report::usage(message),
     }
 }
 
-fn wanted<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
-    let args = Args::sort(arguments, &OPTIONS)?;
-    let asked = LessonArgs::of(&args, "search")?;
+fn parse<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
+    let args = Args::parse(arguments, &OPTIONS)?;
+    let lesson_args = LessonArgs::of(&args, "search")?;
     let format = args.one("--format")?.unwrap_or("text");
     if !FORMATS.contains(&format) {
         return Err(format!("There is no format `{format}`; the formats are {}.", list(FORMATS)));
@@ -63,58 +86,62 @@ fn wanted<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
         }
         text => return Err(format!("Found `{text}` for --max-faults, expected 1.")),
     }
-    let goal = args.one("--goal")?.unwrap_or("harm");
+    let goal_word = args.one("--goal")?.unwrap_or("harm");
     let known = || list(SearchGoal::ALL.iter().map(|(word, _)| *word));
-    let found = SearchGoal::ALL.into_iter().find(|(word, _)| *word == goal);
-    let (goal, aim) =
-        found.ok_or_else(|| format!("There is no goal `{goal}`; the goals are {}.", known()))?;
-    Ok(SearchOptions { asked, goal, aim, json: format == "json" })
+    let found = SearchGoal::ALL.into_iter().find(|(word, _)| *word == goal_word);
+    let (goal_word, goal) = found
+        .ok_or_else(|| format!("There is no goal `{goal_word}`; the goals are {}.", known()))?;
+    Ok(SearchOptions { lesson_args, goal_word, goal, json: format == "json" })
 }
 
-fn carry_out(wanted: &SearchOptions<'_>) -> Report {
-    let lesson = match wanted.asked.lesson() {
+fn carry_out(options: &SearchOptions<'_>) -> Report {
+    let lesson = match options.lesson_args.lesson() {
         Ok(lesson) => lesson,
         Err(report) => return report,
     };
-    match searched(&lesson, wanted) {
+    match searched(&lesson, options) {
         // The search tried nothing, so there is no result.
-        Ok(proof) if proof.exhausted && proof.places.is_empty() => {
-            let mut said = narrate::bounds(&proof);
+        Ok(search) if search.exhausted && search.places.is_empty() => {
+            let mut said = narrate::bounds(&search);
             said.truncate(1);
             let shorter = "Let its programs repeat less, its clocks run alike, or the run end earlier with `until`.";
-            Report::refused(vec![format!("{}: {} {shorter}", wanted.asked.file, said.concat())])
+            Report::refused(vec![format!(
+                "{}: {} {shorter}",
+                options.lesson_args.file,
+                said.concat()
+            )])
         }
-        Ok(proof) => {
-            let own = proof.rows.get(proof.own);
+        Ok(search) => {
+            let own = search.rows.get(search.own);
             let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
-            let out = if wanted.json {
-                format!("{:#}\n", json(wanted, &proof))
+            let out = if options.json {
+                format!("{:#}\n", json(options, &search))
             } else {
-                text(wanted, &proof)
+                text(options, &search)
             };
             Report { out, errors: Vec::new(), code: u8::from(found) }
         }
-        Err(errors) => wanted.asked.refused(&lesson, &errors),
+        Err(errors) => options.lesson_args.refused(&lesson, &errors),
     }
 }
 
 fn searched(
     lesson: &Lesson,
-    wanted: &SearchOptions<'_>,
+    options: &SearchOptions<'_>,
 ) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
     // Compiling first reports a bad variant name or a bad edit.
-    let given = lesson.compile(wanted.asked.variant, &wanted.asked.edits)?;
+    let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
     let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
     let registry = Registry::standard();
     let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
-    let mut proof = ExhaustiveSearch::new(&compile, &edits, wanted.aim)?;
-    proof.most = MOST_HERE;
+    let mut search = ExhaustiveSearch::new(&compile, &edits, options.goal)?;
+    search.most = MOST_HERE;
     let mut meter = Meter::new();
-    while proof.step() {
-        meter.show(&proof);
+    while search.step() {
+        meter.show(&search);
     }
     meter.clear();
-    Ok(proof)
+    Ok(search)
 }
 
 /// Reports search progress on standard error. A terminal gets updates in place. Other outputs get
@@ -130,15 +157,15 @@ impl Meter {
         Meter { terminal: std::io::stderr().is_terminal(), said: Instant::now(), lines: 0 }
     }
 
-    fn show(&mut self, proof: &ExhaustiveSearch) {
+    fn show(&mut self, search: &ExhaustiveSearch) {
         let every = if self.terminal { 200 } else { 10_000 };
         if self.said.elapsed() < Duration::from_millis(every) {
             return;
         }
-        let words = if proof.counted() {
-            format!("{} of {} schedules tried", proof.tried, proof.schedules.len())
+        let words = if search.counted() {
+            format!("{} of {} schedules tried", search.tried, search.schedules.len())
         } else {
-            format!("{} of {} instructions looked at", proof.counted_places(), proof.places.len())
+            format!("{} of {} instructions looked at", search.counted_places(), search.places.len())
         };
         let line = if self.terminal { format!("\r\x1b[K{words}") } else { format!("{words}\n") };
         // A failed progress write must not stop the search.
@@ -154,12 +181,13 @@ impl Meter {
 }
 
 /// The command that shows a schedule's run.
-fn replay(wanted: &SearchOptions<'_>, edits: &[String]) -> String {
-    let mut command = format!("lockscope run {} --own-edits drop", quoted(wanted.asked.file));
-    if wanted.asked.variant != BASE {
-        command += &format!(" --variant {}", quoted(wanted.asked.variant));
+fn replay(options: &SearchOptions<'_>, edits: &[String]) -> String {
+    let mut command =
+        format!("lockscope run {} --own-edits drop", quoted(options.lesson_args.file));
+    if options.lesson_args.variant != BASE {
+        command += &format!(" --variant {}", quoted(options.lesson_args.variant));
     }
-    if let Some(seed) = wanted.asked.seed {
+    if let Some(seed) = options.lesson_args.seed {
         command += &format!(" --seed {seed}");
     }
     for edit in edits {
@@ -177,18 +205,16 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-fn text(wanted: &SearchOptions<'_>, proof: &ExhaustiveSearch) -> String {
+fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
     let mut out = String::new();
-    for sentence in narrate::without_pause(proof).into_iter().chain(narrate::bounds(proof)) {
-        out += &(clean(&sentence)
-            + "
-");
+    for sentence in narrate::without_pause(search).into_iter().chain(narrate::bounds(search)) {
+        out += &(clean(&sentence) + "\n");
     }
-    let total = proof.schedules.len();
-    out += &format!("\n{:<16}{:<16}", "resource.check", wanted.goal);
+    let total = search.schedules.len();
+    out += &format!("\n{:<16}{:<16}", "resource.check", options.goal_word);
     out += &Verdict::HARMS.map(|key| format!("{key:<18}")).concat();
-    for (index, row) in proof.rows.iter().enumerate() {
-        let own = if index == proof.own { " *" } else { "" };
+    for (index, row) in search.rows.iter().enumerate() {
+        let own = if index == search.own { " *" } else { "" };
         let count = format!("{} of {total}", row.met);
         out.truncate(out.trim_end().len());
         out += &format!("\n{:<16}{count:<16}", format!("{}{own}", row.check));
@@ -196,66 +222,66 @@ fn text(wanted: &SearchOptions<'_>, proof: &ExhaustiveSearch) -> String {
     }
     out.truncate(out.trim_end().len());
     out += "\n* as the variant has it\n";
-    for (index, row) in proof.rows.iter().enumerate() {
+    for (index, row) in search.rows.iter().enumerate() {
         let (which, edits) = match row.first_met {
             _ if row.plain.is_some_and(|plain| plain.met) => {
-                ("without a pause".into(), proof.plain_edits(index))
+                ("without a pause".into(), search.plain_edits(index))
             }
-            Some(first) => (format!("the first of {}", row.met), proof.edits(first, index)),
+            Some(first) => (format!("the first of {}", row.met), search.edits(first, index)),
             None => continue,
         };
-        out += &format!("\n{}, {which}:\n  {}\n", row.check, replay(wanted, &edits));
+        out += &format!("\n{}, {which}:\n  {}\n", row.check, replay(options, &edits));
     }
     out
 }
 
-fn json(wanted: &SearchOptions<'_>, proof: &ExhaustiveSearch) -> Json {
-    let rows = proof.rows.iter().enumerate();
-    let rows = rows.map(|(index, row)| check(wanted, proof, index, row)).collect();
+fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> Json {
+    let rows = search.rows.iter().enumerate();
+    let rows = rows.map(|(index, row)| check(options, search, index, row)).collect();
     let some = |value: Json| Some(value);
     Json::object([
         ("schema", some(1_u64.into())),
-        ("goal", some(wanted.goal.into())),
-        ("variant", some(wanted.asked.variant.into())),
-        ("seed", some(proof.seed.into())),
-        ("until_us", some(proof.until.0.into())),
-        ("bounds", some(narrate::bounds(proof).into_iter().map(Json::Text).collect())),
-        ("instructions", some((proof.places.len() as u64).into())),
-        ("schedules", some((proof.schedules.len() as u64).into())),
-        ("untried_instructions", some((proof.untried_places as u64).into())),
-        ("untried_schedules", some((proof.untried_schedules as u64).into())),
-        ("runs", some(proof.runs.into())),
+        ("goal", some(options.goal_word.into())),
+        ("variant", some(options.lesson_args.variant.into())),
+        ("seed", some(search.seed.into())),
+        ("until_us", some(search.until.0.into())),
+        ("bounds", some(narrate::bounds(search).into_iter().map(Json::Text).collect())),
+        ("instructions", some((search.places.len() as u64).into())),
+        ("schedules", some((search.schedules.len() as u64).into())),
+        ("untried_instructions", some((search.untried_places as u64).into())),
+        ("untried_schedules", some((search.untried_schedules as u64).into())),
+        ("runs", some(search.runs.into())),
         ("checks", some(rows)),
     ])
 }
 
 fn check(
-    wanted: &SearchOptions<'_>,
-    proof: &ExhaustiveSearch,
+    options: &SearchOptions<'_>,
+    search: &ExhaustiveSearch,
     index: usize,
     row: &CheckResult,
 ) -> Json {
     let number = |n: usize| Json::Number(n as u64);
     let kinds = Verdict::HARMS.into_iter().zip(row.kinds).map(|(key, n)| (key, Some(number(n))));
     let replays = |edits: Vec<String>| {
-        let replay = replay(wanted, &edits);
+        let replay = replay(options, &edits);
         [
             ("edits", Some(edits.into_iter().map(Json::Text).collect())),
             ("replay", Some(replay.as_str().into())),
         ]
     };
-    let first = row.first_met.map(|first| Json::object(replays(proof.edits(first, index))));
+    let first = row.first_met.map(|first| Json::object(replays(search.edits(first, index))));
     let plain = row.plain.map(|plain| {
         let harm = Verdict::HARMS.into_iter().zip(plain.harm).filter(|(_, done)| *done);
         let said = [
             ("found", Some(Json::Bool(plain.met))),
             ("harm", Some(harm.map(|(key, _)| key.into()).collect())),
         ];
-        Json::object(said.into_iter().chain(replays(proof.plain_edits(index))))
+        Json::object(said.into_iter().chain(replays(search.plain_edits(index))))
     });
     Json::object([
         ("check", Some(row.check.as_str().into())),
-        ("own", Some(Json::Bool(index == proof.own))),
+        ("own", Some(Json::Bool(index == search.own))),
         ("found", Some(number(row.met))),
         ("harmful", Some(number(row.harmful))),
         ("kinds", Some(Json::object(kinds))),

@@ -2,8 +2,7 @@
 
 use serde_json::Value;
 
-use super::environment::all_known;
-use super::protocol::Protocol;
+use super::fields::all_known;
 use crate::sim::Table;
 
 /// The simulated outcome of a step.
@@ -94,21 +93,22 @@ pub fn any_order_after(text: &str) -> Option<u64> {
     if rest.is_empty() || rest.starts_with(" (") { step.parse().ok() } else { None }
 }
 
-/// Compares a simulated outcome with the recording.
+/// Compares a simulated outcome with the recording. `own_forms` lists the system's reply types.
 ///
 /// # Errors
 /// The values differ, or the recording has an unknown form.
-pub fn compare<P: Protocol>(
+pub fn compare<S>(
     recorded: &Value,
-    did: &StepOutcome<P::Said>,
-    symbols: &mut Symbols,
+    outcome: &StepOutcome<S>,
+    own_forms: &[&str],
+    compare_answer: impl FnOnce(&S) -> Result<(), Difference>,
 ) -> Result<(), Difference> {
     let kind = recorded.get("type").and_then(Value::as_str).unwrap_or_default();
     if FORMS.contains(&kind) {
         let place = format!("an answer of type `{kind}`");
         all_known(recorded, &["type", "ms"], &place).map_err(Difference::NotModelled)?;
     }
-    let same = match (kind, did) {
+    let same = match (kind, outcome) {
         ("blocked", StepOutcome::Blocked)
         | ("connection_refused", StepOutcome::ConnectionRefused)
         | ("connection_closed", StepOutcome::ConnectionClosed)
@@ -116,9 +116,8 @@ pub fn compare<P: Protocol>(
         ("client_timeout", StepOutcome::TimedOut(ms)) => {
             recorded.get("ms").and_then(Value::as_u64) == Some(*ms)
         }
-        (_, StepOutcome::Answered(said)) => return P::compare(recorded, said, symbols),
-        _ if FORMS.contains(&kind) || P::knows(kind) => false,
-        _ => return Err(unknown_form(kind)),
+        (_, StepOutcome::Answered(said)) => return compare_answer(said),
+        _ => return another_type(kind, own_forms),
     };
     if same { Ok(()) } else { Err(Difference::Other) }
 }
@@ -131,8 +130,8 @@ const FORMS: [&str; 5] =
 ///
 /// # Errors
 /// Always fails: a difference if the type is known, otherwise not modelled.
-pub fn another_type<P: Protocol>(kind: &str) -> Result<(), Difference> {
-    let known = FORMS.contains(&kind) || P::knows(kind);
+pub fn another_type(kind: &str, own_forms: &[&str]) -> Result<(), Difference> {
+    let known = FORMS.contains(&kind) || own_forms.contains(&kind);
     Err(if known { Difference::Other } else { unknown_form(kind) })
 }
 
@@ -178,9 +177,9 @@ pub fn is_within(bounds: &Value, thousand_fold: i64) -> Result<bool, Difference>
 }
 
 /// Formats an outcome as readable text.
-pub fn told<P: Protocol>(did: &StepOutcome<P::Said>) -> String {
-    match did {
-        StepOutcome::Answered(said) => P::told(said),
+pub fn describe<S>(outcome: &StepOutcome<S>, describe_answer: fn(&S) -> String) -> String {
+    match outcome {
+        StepOutcome::Answered(said) => describe_answer(said),
         StepOutcome::Blocked => "no answer".into(),
         StepOutcome::TimedOut(ms) => format!("no answer within {ms} ms"),
         StepOutcome::ConnectionRefused => "connection refused".into(),

@@ -2,13 +2,12 @@
 //!
 //! A step is fully parsed before it runs, so a partly unmodelled step changes nothing.
 
-use serde_json::Value;
-
 use super::compare::StepOutcome;
 use super::fields::StepFields;
-use super::protocol::{NotModelled, Protocol};
+use super::protocol::Protocol;
 use super::runner::Runner;
 use super::testbed::span;
+use super::transcript::NotModelled;
 use crate::sim::{CrashKind, Fault, Micros, ProcId};
 
 /// A change or a check of the environment.
@@ -45,11 +44,11 @@ pub enum WorldChange {
 /// # Errors
 /// Names the part that is not modelled.
 pub fn read<P: Protocol>(
-    drive: &Runner<'_, P>,
+    runner: &Runner<'_, P>,
     args: &StepFields<'_>,
 ) -> Result<WorldChange, NotModelled> {
-    let reader = StepReader { drive, args };
-    let deed = match args.of() {
+    let reader = StepReader { runner, args };
+    let change = match args.of() {
         "note" => args.word("text").map(|_| WorldChange::Note)?,
         "advance" => WorldChange::Pass(span(args.number("ms")?)?),
         "no_event_within" => WorldChange::Silence(reader.client()?, span(args.number("ms")?)?),
@@ -70,19 +69,19 @@ pub fn read<P: Protocol>(
         other => return Err(format!("the change of the world `{other}`")),
     };
     args.done()?;
-    Ok(deed)
+    Ok(change)
 }
 
 /// The parser for one environment step.
 struct StepReader<'r, 't, 'a, P: Protocol> {
-    drive: &'r Runner<'t, P>,
+    runner: &'r Runner<'t, P>,
     args: &'r StepFields<'a>,
 }
 
 impl<P: Protocol> StepReader<'_, '_, '_, P> {
     /// The server that the step names.
     fn server(&self) -> Result<ProcId, NotModelled> {
-        self.drive.node(P::server_named(self.args)?)
+        self.runner.node(P::server_named(self.args)?)
     }
 
     fn running(&self) -> Result<ProcId, NotModelled> {
@@ -94,17 +93,17 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
     }
 
     fn is_down(&self, wanted: bool, otherwise: &str) -> Result<ProcId, NotModelled> {
-        let (server, stage) = (self.server()?, &self.drive.stage);
-        if stage.is_down(server) == wanted {
+        let (server, testbed) = (self.server()?, &self.runner.testbed);
+        if testbed.is_down(server) == wanted {
             return Ok(server);
         }
-        Err(format!("a {} of {}, which {otherwise}", self.args.of(), stage.name(server)))
+        Err(format!("a {} of {}, which {otherwise}", self.args.of(), testbed.name(server)))
     }
 
     /// The client that the step names.
     fn client(&self) -> Result<ProcId, NotModelled> {
         let name = self.args.word("client")?;
-        self.drive.stage.client(name).ok_or_else(|| self.args.wrong("client"))
+        self.runner.testbed.client(name).ok_or_else(|| self.args.wrong("client"))
     }
 
     fn signal(&self) -> Result<CrashKind, NotModelled> {
@@ -120,17 +119,17 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
         if self.args.text("signal")?.is_some_and(|sent| sent != signal) {
             return Err(self.args.wrong("signal"));
         }
-        let (drive, what) = (self.drive, self.args.of());
+        let (runner, what) = (self.runner, self.args.of());
         let who = match self.args.text("client")? {
             None => self.running()?,
             Some(_) => self.client()?,
         };
-        let name = drive.stage.name(who);
+        let name = runner.testbed.name(who);
         // A raw connection belongs to the recorder itself. Stopping it would stop the recording.
-        if !drive.is_server(who) && !drive.protocol.has_a_mind(who) {
+        if !runner.is_server(who) && !runner.protocol.runs_library(who) {
             return Err(format!("a {what} of {name}, which is a connection and no process"));
         }
-        match (drive.stage.is_stopped(who), now) {
+        match (runner.testbed.is_stopped(who), now) {
             (true, false) => Err(format!("a {what} of {name}, which is stopped")),
             (false, true) => Err(format!("a {what} of {name}, which is not stopped")),
             _ => Ok(who),
@@ -140,22 +139,23 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
     /// The links to cut or heal. The step is invalid if all are already in that state.
     fn turned(&self, cut: bool) -> Result<Vec<(ProcId, ProcId)>, NotModelled> {
         let ways = self.ways()?;
-        let wrong = ways.iter().all(|way| self.drive.stage.is_cut(*way) == cut);
+        let wrong = ways.iter().all(|way| self.runner.testbed.is_cut(*way) == cut);
         let how = if cut { "which is cut" } else { "which is not cut" };
         if wrong { Err(format!("a {} of a way {how}", self.args.of())) } else { Ok(ways) }
     }
 
     /// Both directions between all pairs that are named, or between one server and all others.
     fn ways(&self) -> Result<Vec<(ProcId, ProcId)>, NotModelled> {
-        let (drive, stage) = (self.drive, &self.drive.stage);
+        let (runner, testbed) = (self.runner, &self.runner.testbed);
         let Some(names) = self.args.texts("between")? else {
             let named = P::server_named(self.args)?;
-            let node = drive.node(Some(named.ok_or_else(|| self.args.wrong("between"))?))?;
-            let others = stage.everybody().filter(|other| *other != node);
+            let node = runner.node(Some(named.ok_or_else(|| self.args.wrong("between"))?))?;
+            let others = testbed.everybody().filter(|other| *other != node);
             return Ok(others.flat_map(|other| [(node, other), (other, node)]).collect());
         };
         let find = |name: &str| {
-            let found = P::server(drive, Some(name)).or_else(|| stage.client(name));
+            let found =
+                runner.protocol.server(testbed, Some(name)).or_else(|| testbed.client(name));
             found.ok_or_else(|| format!("a node `{name}`"))
         };
         let named = names.into_iter().map(find).collect::<Result<Vec<_>, _>>()?;
@@ -164,16 +164,16 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
     }
 
     fn hang_up(&self) -> Result<WorldChange, NotModelled> {
-        let (drive, client) = (self.drive, self.client()?);
-        if drive.protocol.has_a_mind(client) {
+        let (runner, client) = (self.runner, self.client()?);
+        if runner.protocol.runs_library(client) {
             return Err(self.args.wrong("client"));
         }
         let servers: Vec<ProcId> = match P::server_named(self.args)? {
-            Some(name) => vec![drive.node(Some(name))?],
-            None => (0..drive.stage.servers() as u16).map(ProcId).collect(),
+            Some(name) => vec![runner.node(Some(name))?],
+            None => (0..runner.testbed.servers() as u16).map(ProcId).collect(),
         };
-        if !servers.iter().any(|server| drive.protocol.is_connected(client, *server)) {
-            let name = drive.stage.name(client);
+        if !servers.iter().any(|server| runner.protocol.is_connected(client, *server)) {
+            let name = runner.testbed.name(client);
             return Err(format!("a drop_connection of {name}, which has none"));
         }
         Ok(WorldChange::HangUp(client, servers))
@@ -186,54 +186,47 @@ fn pairs(named: &[ProcId]) -> Vec<(ProcId, ProcId)> {
 }
 
 /// Runs an environment step.
-pub fn does<P: Protocol>(drive: &mut Runner<'_, P>, deed: &WorldChange) -> StepOutcome<P::Said> {
-    match deed {
+pub fn apply<P: Protocol>(
+    runner: &mut Runner<'_, P>,
+    change: &WorldChange,
+) -> StepOutcome<P::Answer> {
+    match change {
         WorldChange::Note => {}
-        WorldChange::Pass(span) => drive.stage.pass(*span),
+        WorldChange::Pass(span) => runner.testbed.pass(*span),
         WorldChange::Silence(client, span) => {
-            return if drive.is_silent(*client, *span) {
+            return if runner.is_silent(*client, *span) {
                 StepOutcome::Done
             } else {
                 StepOutcome::Failed("something came meanwhile".into())
             };
         }
         WorldChange::Crash(node, how) => {
-            drive.stage.strike(&Fault::Crash(*node, *how));
+            runner.testbed.strike(&Fault::Crash(*node, *how));
         }
         WorldChange::Restart(node) => {
-            drive.stage.strike(&Fault::Restart(*node));
+            runner.testbed.strike(&Fault::Restart(*node));
         }
         WorldChange::Exited(node) => {
-            if !drive.wait_until(|drive| drive.stage.is_down(*node)) {
+            if !runner.wait_until(|runner| runner.testbed.is_down(*node)) {
                 return StepOutcome::Failed("the server still runs".into());
             }
         }
-        WorldChange::Stop(who) => drive.stage.stop(*who),
-        WorldChange::GoOn(who) => drive.stage.let_go(*who),
+        WorldChange::Stop(who) => runner.testbed.stop(*who),
+        WorldChange::GoOn(who) => runner.testbed.let_go(*who),
         WorldChange::ClockStep(node, ms) => {
-            drive.stage.strike(&Fault::ClockStep(*node, ms * 1_000));
+            runner.testbed.strike(&Fault::ClockStep(*node, ms * 1_000));
         }
         WorldChange::Cut(ways) => {
-            drive.stage.strike(&Fault::Cut(ways.clone(), None));
+            runner.testbed.strike(&Fault::Cut(ways.clone(), None));
         }
         WorldChange::Heal(ways) => {
-            drive.stage.strike(&Fault::Heal(ways.clone()));
+            runner.testbed.strike(&Fault::Heal(ways.clone()));
         }
         WorldChange::HangUp(client, servers) => {
             for server in servers {
-                drive.hang_up(*client, *server);
+                runner.hang_up(*client, *server);
             }
         }
     }
     StepOutcome::Done
-}
-
-/// Checks a recorded object for unknown fields. `place` describes the object in the error.
-///
-/// # Errors
-/// Names the first unknown field.
-pub fn all_known(fields: &Value, known: &[&str], place: &str) -> Result<(), NotModelled> {
-    let mut names = fields.as_object().into_iter().flatten();
-    let strange = names.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");
-    strange.map_or(Ok(()), |(name, value)| Err(format!("{place} with `{name}` {value}")))
 }

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 
 use serde_json::{Map, Value};
 
-use super::protocol::NotModelled;
+use super::transcript::NotModelled;
 
 /// The arguments of a step, or the fields of a part of it.
 #[derive(Debug)]
@@ -129,4 +129,14 @@ impl<'a> StepFields<'a> {
     pub fn done(&self) -> Result<(), NotModelled> {
         self.rest().first().map_or(Ok(()), |(name, _)| Err(self.wrong(name)))
     }
+}
+
+/// Checks a recorded object for unknown fields. `place` describes the object in the error.
+///
+/// # Errors
+/// Names the first unknown field.
+pub fn all_known(fields: &Value, known: &[&str], place: &str) -> Result<(), NotModelled> {
+    let mut names = fields.as_object().into_iter().flatten();
+    let strange = names.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");
+    strange.map_or(Ok(()), |(name, value)| Err(format!("{place} with `{name}` {value}")))
 }

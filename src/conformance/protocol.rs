@@ -1,20 +1,15 @@
-//! The trait that adapts the conformance runner to one system's protocol.
+//! What the runner must know about one system's messages and connections.
 
 use std::fmt::Debug;
 
 use serde_json::Value;
 
-use super::compare::{Difference, StepOutcome, Symbols};
-use super::environment::WorldChange;
+use super::compare::{Difference, Symbols};
 use super::fields::StepFields;
-use super::runner::Runner;
 use super::testbed::Testbed;
-use super::transcript::{RecordedEvent, Step, Transcript};
+use super::transcript::{NotModelled, RecordedEvent, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
-
-/// The name of a transcript feature that is not modelled.
-pub type NotModelled = String;
 
 /// A decoded message to a client.
 #[derive(Clone, Debug)]
@@ -27,7 +22,7 @@ pub enum Decoded<R, P> {
     Close,
 }
 
-/// One system's adapter: starts its servers, sends requests and compares replies with the
+/// One system's protocol: decodes messages, tracks connections and compares replies with the
 /// recording.
 pub trait Protocol: Sized {
     /// A server's reply.
@@ -36,65 +31,29 @@ pub trait Protocol: Sized {
     type Push: Clone + Debug;
     /// The value compared with the recording: a reply with its context, or a client's conclusion
     /// from replies.
-    type Said: Clone + Debug;
+    type Answer: Clone + Debug;
 
     /// How long an answer may take before a step counts as blocked.
     const SETTLE: Micros;
-
-    /// Builds the protocol state and the testbed for a transcript. `turn` selects a variant if the
-    /// transcript leaves choices open.
-    ///
-    /// # Errors
-    /// Names the part that is not modelled.
-    fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Testbed), NotModelled>;
-
-    /// The number of variants found so far.
-    fn turns(&self) -> usize {
-        1
-    }
+    /// The reply types that only this system's transcripts contain.
+    const REPLY_TYPES: &[&str];
+    /// The types of push messages in this system's transcripts.
+    const EVENT_TYPES: &[&str];
 
     /// Decodes a message. `None` if the message does not concern a client.
-    fn word(body: &Body) -> Option<Decoded<Self::Reply, Self::Push>>;
+    fn decode(body: &Body) -> Option<Decoded<Self::Reply, Self::Push>>;
 
     /// The last message on a connection that a client closes.
-    fn farewell() -> Body;
+    fn close_message() -> Body;
 
     /// Handles a reply. `before` counts the push messages received since the last step.
-    fn said(&mut self, request: u64, reply: Self::Reply, before: usize) -> Self::Said;
+    fn on_reply(&mut self, request: u64, reply: Self::Reply, before: usize) -> Self::Answer;
 
     /// A connection of a client is gone, and its client did not end it.
     fn lost(&mut self, client: ProcId, server: ProcId);
 
     /// A client has dropped its connection.
     fn dropped(&mut self, client: ProcId, server: ProcId);
-
-    /// Runs a client's step.
-    ///
-    /// # Errors
-    /// Names the part that is not modelled.
-    fn ask(
-        drive: &mut Runner<'_, Self>,
-        step: &Step,
-    ) -> Result<StepOutcome<Self::Said>, NotModelled>;
-
-    /// Runs an environment step specific to this system. Returns `None` for other steps.
-    ///
-    /// # Errors
-    /// Names the part that is not modelled.
-    fn change(
-        drive: &mut Runner<'_, Self>,
-        step: &Step,
-        args: &StepFields<'_>,
-    ) -> Result<Option<StepOutcome<Self::Said>>, NotModelled>;
-
-    /// Waits for this system to react to a shared environment step. Returns `None` on success.
-    fn changed(
-        _drive: &mut Runner<'_, Self>,
-        _step: &Step,
-        _deed: &WorldChange,
-    ) -> Option<StepOutcome<Self::Said>> {
-        None
-    }
 
     /// The server name in a step's arguments.
     ///
@@ -103,7 +62,7 @@ pub trait Protocol: Sized {
     fn server_named<'a>(args: &StepFields<'a>) -> Result<Option<&'a str>, NotModelled>;
 
     /// Whether a client is a process that runs a library. Other clients are raw connections.
-    fn has_a_mind(&self, _client: ProcId) -> bool {
+    fn runs_library(&self, _client: ProcId) -> bool {
         false
     }
 
@@ -111,8 +70,8 @@ pub trait Protocol: Sized {
     fn is_connected(&self, client: ProcId, server: ProcId) -> bool;
 
     /// The server of that name, or the only one.
-    fn server(drive: &Runner<'_, Self>, name: Option<&str>) -> Option<ProcId> {
-        drive.stage.server(name)
+    fn server(&self, testbed: &Testbed, name: Option<&str>) -> Option<ProcId> {
+        testbed.server(name)
     }
 
     /// Records the state that later steps need, after a step has run.
@@ -138,12 +97,9 @@ pub trait Protocol: Sized {
     /// The values differ, or the recording has an unknown form.
     fn compare(
         recorded: &Value,
-        said: &Self::Said,
+        said: &Self::Answer,
         symbols: &mut Symbols,
     ) -> Result<(), Difference>;
-
-    /// Whether this system's transcripts can contain this reply type.
-    fn knows(kind: &str) -> bool;
 
     /// Compares a push message with a recorded event.
     ///
@@ -155,17 +111,14 @@ pub trait Protocol: Sized {
         symbols: &mut Symbols,
     ) -> Result<(), Difference>;
 
-    /// Whether this system's transcripts can contain this event type.
-    fn knows_event(kind: &str) -> bool;
-
     /// Evaluates a function in a relation of the last line, such as `epoch(zxid4)`.
     fn function(_name: &str, _value: i128) -> Option<i128> {
         None
     }
 
     /// Formats a reply as readable text.
-    fn told(said: &Self::Said) -> String;
+    fn describe(said: &Self::Answer) -> String;
 
     /// Formats a push message as readable text.
-    fn told_push(push: &Self::Push) -> String;
+    fn describe_push(push: &Self::Push) -> String;
 }

@@ -3,7 +3,7 @@
 //! No shell runs here. A line is one command, or `for NAME in WORDS; do COMMAND; done`. The parser
 //! reports all other syntax and never guesses.
 
-use super::protocol::NotModelled;
+use super::transcript::NotModelled;
 use crate::sim::Micros;
 
 /// The words of one command.

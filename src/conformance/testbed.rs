@@ -6,8 +6,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::protocol::NotModelled;
-use super::transcript::Transcript;
+use super::transcript::{NotModelled, Transcript};
 use crate::sim::{
     Actor, Clock, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, Local, MessageInfo, Micros,
     Plan, ProcId, ProcPlan, Ratio, Set, Sink, What, World,
@@ -28,16 +27,16 @@ pub type Named = (String, Box<dyn Actor<Locks>>);
 
 /// A stateless raw client that sends messages for the runner.
 #[derive(Clone, Debug)]
-struct Caller;
+struct RawClient;
 
 #[derive(Clone, Debug)]
-enum Errand {
+enum RawCommand {
     Say(ProcId, Body),
     /// Closes any open connection with this last message. `None` if the peer has already closed it.
     HangUp(ProcId, Option<Body>),
 }
 
-impl Actor<Locks> for Caller {
+impl Actor<Locks> for RawClient {
     fn boxed(&self) -> Box<dyn Actor<Locks>> {
         Box::new(self.clone())
     }
@@ -45,11 +44,11 @@ impl Actor<Locks> for Caller {
     fn on_message(&mut self, _: &mut Cx<'_, Locks>, _: ProcId, _: ConnId, _: &Body) {}
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        match body.get::<Errand>() {
-            Some(Errand::Say(to, body)) => {
+        match body.get::<RawCommand>() {
+            Some(RawCommand::Say(to, body)) => {
                 cx.ask(*to, body.clone(), None);
             }
-            Some(Errand::HangUp(to, words)) if cx.connection(*to).is_some() => {
+            Some(RawCommand::HangUp(to, words)) if cx.connection(*to).is_some() => {
                 if let Some(words) = words {
                     cx.ask(*to, words.clone(), None);
                 }
@@ -88,7 +87,7 @@ struct ClientSink {
     messages: Vec<(ProcId, Body)>,
     /// For each process, whether it is a raw client. The sink ignores the others.
     clients: Vec<bool>,
-    heard: VecDeque<(ProcId, Received)>,
+    received: VecDeque<(ProcId, Received)>,
 }
 
 impl Sink<Locks> for ClientSink {
@@ -96,7 +95,7 @@ impl Sink<Locks> for ClientSink {
         if !self.clients.get(usize::from(event.node.0)).is_some_and(|listened| *listened) {
             return;
         }
-        let heard = match event.what {
+        let received = match event.what {
             What::Deliver(message) => {
                 let Some((from, body)) = self.messages.get(message.0 as usize) else { return };
                 Received::Message(*from, body.clone())
@@ -104,7 +103,7 @@ impl Sink<Locks> for ClientSink {
             What::Reset(server) => Received::Closed(server),
             _ => return,
         };
-        self.heard.push_back((event.node, heard));
+        self.received.push_back((event.node, received));
     }
 
     fn message(&mut self, message: MessageInfo<Body>) {
@@ -115,7 +114,7 @@ impl Sink<Locks> for ClientSink {
 /// The testbed for one transcript.
 pub struct Testbed {
     world: World<Locks>,
-    ears: ClientSink,
+    sink: ClientSink,
     /// The servers, then the clients, then an observer, by name.
     names: Vec<String>,
     servers: usize,
@@ -125,17 +124,18 @@ pub struct Testbed {
 }
 
 impl Testbed {
-    /// Builds a testbed from servers, raw clients, and clients that run a library (`minds`).
-    pub fn new(servers: Vec<Named>, clients: Vec<String>, minds: Vec<Named>) -> Testbed {
+    /// Builds a testbed from servers, raw clients, and clients that run a library (`library_clients`).
+    pub fn new(servers: Vec<Named>, clients: Vec<String>, library_clients: Vec<Named>) -> Testbed {
         let observer = "observer of the replay".to_string();
-        let callers = clients.into_iter().chain([observer]);
+        let raw_clients = clients.into_iter().chain([observer]);
         let count = servers.len();
-        let callers: Vec<Named> = callers.map(|name| (name, Box::new(Caller) as _)).collect();
-        let told = count..count + callers.len();
-        let all = servers.into_iter().chain(callers).chain(minds);
+        let raw_clients: Vec<Named> =
+            raw_clients.map(|name| (name, Box::new(RawClient) as _)).collect();
+        let raw = count..count + raw_clients.len();
+        let all = servers.into_iter().chain(raw_clients).chain(library_clients);
         let (names, procs): (Vec<String>, Vec<_>) =
             all.map(|(name, actor)| (name, proc(actor))).unzip();
-        let clients = (0..procs.len()).map(|place| told.contains(&place)).collect();
+        let clients = (0..procs.len()).map(|place| raw.contains(&place)).collect();
         let plan = Plan {
             latency: vec![LATENCY; procs.len() * procs.len()],
             procs,
@@ -149,12 +149,12 @@ impl Testbed {
             edits: 1,
             until: FOREVER,
         };
-        let ears = ClientSink { clients, ..ClientSink::default() };
+        let sink = ClientSink { clients, ..ClientSink::default() };
         let world = World::new(Rc::new(plan));
-        let mut stage =
-            Testbed { world, ears, names, servers: count, requests: 0, stopped: Set::new() };
-        stage.settle();
-        stage
+        let mut testbed =
+            Testbed { world, sink, names, servers: count, requests: 0, stopped: Set::new() };
+        testbed.settle();
+        testbed
     }
 
     /// The present moment.
@@ -199,7 +199,7 @@ impl Testbed {
 
     /// The last raw client, which the runner uses to inspect servers.
     pub fn observer(&self) -> ProcId {
-        let last = self.ears.clients.iter().rposition(|told| *told);
+        let last = self.sink.clients.iter().rposition(|raw| *raw);
         ProcId(last.unwrap_or_default() as u16)
     }
 
@@ -220,16 +220,16 @@ impl Testbed {
     }
 
     /// Sends a message from a client to a server.
-    pub fn say(&mut self, client: ProcId, server: ProcId, body: Body) {
-        let errand = Errand::Say(server, body);
-        self.strike(&Fault::Outside(client, Body::new("errand", 0, errand)));
+    pub fn send(&mut self, client: ProcId, server: ProcId, body: Body) {
+        let command = RawCommand::Say(server, body);
+        self.strike(&Fault::Outside(client, Body::new("errand", 0, command)));
     }
 
     /// Closes a client's connection with a last message. The server may still execute earlier
     /// requests. A connection that the server closed needs no last message.
     pub fn hang_up(&mut self, client: ProcId, server: ProcId, words: Option<Body>) {
-        let errand = Errand::HangUp(server, words);
-        self.strike(&Fault::Outside(client, Body::new("errand", 0, errand)));
+        let command = RawCommand::HangUp(server, words);
+        self.strike(&Fault::Outside(client, Body::new("errand", 0, command)));
     }
 
     /// Injects a fault now.
@@ -237,7 +237,7 @@ impl Testbed {
         if let Fault::Crash(who, _) = fault {
             self.stopped.remove(who);
         }
-        self.world.strike(fault, &mut self.ears)
+        self.world.strike(fault, &mut self.sink)
     }
 
     /// Whether a process is currently stopped.
@@ -254,23 +254,23 @@ impl Testbed {
     /// Resumes a stopped process.
     pub fn let_go(&mut self, p: ProcId) {
         self.stopped.remove(&p);
-        self.world.let_go(p, &mut self.ears);
+        self.world.let_go(p, &mut self.sink);
     }
 
     /// Takes the next event that reached a client.
-    pub fn hear(&mut self) -> Option<(ProcId, Received)> {
-        self.ears.heard.pop_front()
+    pub fn receive(&mut self) -> Option<(ProcId, Received)> {
+        self.sink.received.pop_front()
     }
 
     /// Runs the next event due by `at`. If there is none, advances to `at` and returns false.
     pub fn step_until(&mut self, at: Micros) -> bool {
         match self.world.next_due() {
             Some(due) if due.at <= at && !self.world.is_over() => {
-                self.world.step(&mut self.ears);
+                self.world.step(&mut self.sink);
                 true
             }
             _ => {
-                self.world.run_until(at, &mut self.ears);
+                self.world.run_until(at, &mut self.sink);
                 false
             }
         }

@@ -2,6 +2,9 @@
 
 use serde_json::{Map, Value};
 
+/// The name of a transcript feature that is not modelled.
+pub type NotModelled = String;
+
 /// A transcript.
 #[derive(Clone, Debug)]
 pub struct Transcript {

@@ -5,7 +5,9 @@ use super::evidence_links::{anchor, whereabouts};
 use super::pages::{Shell, page};
 use super::prose::{plain, said, tag};
 use super::strings;
-use crate::conformance::{DEVIATIONS, Replayed, Step, Transcript, answered, asked, came, replay};
+use crate::conformance::{
+    Replayed, Step, Transcript, deviations, event_text, replay, reply_text, request_text,
+};
 use crate::diagram::Element;
 use crate::run::RuleRef;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
@@ -64,9 +66,10 @@ pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
 
 fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
     let node = step.node.as_ref().map(|node| said("span", "quiet", format!(" {node}")));
-    let mut answer = vec![said("pre", "", answered(&step.reply))];
+    let mut answer = vec![said("pre", "", reply_text(&transcript.system, &step.reply))];
     for event in &step.events {
-        let said_later = strings::later(&event.client, &came(&event.what));
+        let said_later =
+            strings::later(&event.client, &event_text(&transcript.system, &event.what));
         answer.push(said("pre", "quiet", said_later));
     }
     let differs = played.differences.iter().filter(|d| d.0 == step.line);
@@ -78,7 +81,7 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
         [
             said("th", "", step.number.to_string()).with("scope", "row"),
             tag("td", "", [plain(&step.client)]).holding(node),
-            tag("td", "", [said("pre", "", asked(transcript, step))]),
+            tag("td", "", [said("pre", "", request_text(&transcript.system, step))]),
             tag("td", "", answer),
             tag("td", "", verdict),
         ],
@@ -103,7 +106,7 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
             rules.push(group);
         }
     }
-    let deviations = DEVIATIONS.iter().map(|deviation| said("li", "", *deviation));
+    let deviations = deviations().map(|deviation| said("li", "", deviation));
     let main = tag(
         "main",
         "handout site",
@@ -136,16 +139,20 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
             let told = strings::told(&recording.transcript.establishes, &recording.played);
             tag("li", "", [link, plain(told)])
         });
-        let folded =
-            tag("details", "", [said("summary", "", strings::folder(name, &capital(versions)))]);
+        let system = of_folder().next().map_or("", |first| &first.transcript.system);
+        let folded = tag(
+            "details",
+            "",
+            [said("summary", "", strings::folder(name, system, &capital(versions)))],
+        );
         folded.holding([tag("ul", "", items)])
     };
     names.iter().map(section).collect()
 }
 
 fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
-    let item = |ground: RuleRef| {
-        let rule = ground.rule;
+    let item = |rule_ref: RuleRef| {
+        let rule = rule_ref.rule;
         let badge = said("strong", "badge", rule.basis.word());
         let place = said("span", "quiet", rule.place);
         let mut item = vec![badge, plain(format!(" {} ", rule.says)), place];
@@ -156,7 +163,7 @@ fn rules_of(rules: &'static Rules, recordings: &[Recording]) -> Element {
             item.push(plain(", "));
             item.push(if known { said("a", "", name).with("href", to) } else { plain(name) });
         }
-        tag("li", "", item).with("id", anchor(&ground))
+        tag("li", "", item).with("id", anchor(&rule_ref))
     };
     let list = tag("ul", "rules-list", RuleRef::each(rules).map(item));
     tag("section", "", [said("h3", "", rules.title), list])

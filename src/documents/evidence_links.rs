@@ -4,8 +4,8 @@ use crate::run::RuleRef;
 use crate::systems::TranscriptSteps;
 
 /// A rule's anchor on the evidence index: the rule set's name and the rule's number.
-pub fn anchor(ground: &RuleRef) -> String {
-    format!("{}-{}", ground.rules.name, ground.place + 1)
+pub fn anchor(rule_ref: &RuleRef) -> String {
+    format!("{}-{}", rule_ref.rules.name, rule_ref.place + 1)
 }
 
 /// Formats a transcript's name and step range.
@@ -18,9 +18,9 @@ pub fn whereabouts(steps: &TranscriptSteps) -> String {
 }
 
 /// The URL of a rule's evidence: its first recorded step, or else its entry in the evidence index.
-pub fn evidence_of(ground: &RuleRef) -> String {
-    match ground.rule.steps.first() {
+pub fn evidence_of(rule_ref: &RuleRef) -> String {
+    match rule_ref.rule.steps.first() {
         Some(steps) => format!("evidence/{}.html#step-{}", steps.transcript, steps.first),
-        None => format!("evidence/index.html#{}", anchor(ground)),
+        None => format!("evidence/index.html#{}", anchor(rule_ref)),
     }
 }

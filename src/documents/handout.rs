@@ -30,16 +30,20 @@ pub struct PrintedRun<'l> {
 }
 
 /// Builds a lesson's hand-out. `written` holds the already computed runs, by variant index.
-pub fn handout(lesson: &Lesson, scenes: &[PrintedRun<'_>], written: &[Option<Rc<Run>>]) -> Element {
+pub fn handout(
+    lesson: &Lesson,
+    printed_runs: &[PrintedRun<'_>],
+    written: &[Option<Rc<Run>>],
+) -> Element {
     let prose = Prose { lesson, links: false };
     let asked = PrintedQuestion::of(lesson, written);
     tag("article", "handout", [patterns()])
         .holding(opening(prose))
-        .holding(scenes.iter().map(|scene| shown(prose, scene)))
-        .holding(scenes.first().map(|scene| logged(scene)))
+        .holding(printed_runs.iter().map(|printed| shown(prose, printed)))
+        .holding(printed_runs.first().map(|printed| logged(printed)))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
-        .holding(scenes.first().map(|scene| to_draw(scene.picture)))
+        .holding(printed_runs.first().map(|printed| to_draw(printed.picture)))
         .holding(cards::to_cut(lesson))
         .holding(to_answer(&asked))
         .holding(cards::sorted(lesson))
@@ -86,23 +90,23 @@ pub fn reported(report: &CaseReport) -> Element {
 }
 
 /// The section for one run: its edits, film strip and verdict.
-pub fn shown(prose: Prose<'_>, scene: &PrintedRun<'_>) -> Element {
-    let more = (scene.left > 0).then(|| said("p", "quiet", strings::more_in_log(scene.left)));
+pub fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
+    let more = (printed.left > 0).then(|| said("p", "quiet", strings::more_in_log(printed.left)));
     tag(
         "section",
         "scene",
         [
-            said("h2", "", &scene.title),
-            tag("div", "done-to", [plain(strings::DONE_TO), film_strip::edits(scene.run)]),
-            film_strip::strip(prose, scene.run, scene.picture, &scene.frames),
+            said("h2", "", &printed.title),
+            tag("div", "done-to", [plain(strings::DONE_TO), film_strip::edits(printed.run)]),
+            film_strip::strip(prose, printed.run, printed.picture, &printed.frames),
         ],
     )
     .holding(more)
-    .holding([film_strip::verdict(scene.run)])
+    .holding([film_strip::verdict(printed.run)])
 }
 
-fn logged(scene: &PrintedRun<'_>) -> Element {
-    tag("section", "", [said("h2", "", strings::LOG), film_strip::log(scene.run)])
+fn logged(printed: &PrintedRun<'_>) -> Element {
+    tag("section", "", [said("h2", "", strings::LOG), film_strip::log(printed.run)])
 }
 
 /// The sources for claims that no run can show.

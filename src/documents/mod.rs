@@ -37,7 +37,7 @@ pub use html::html;
 pub use lesson_list::{cases, home};
 #[cfg(not(target_arch = "wasm32"))]
 pub use pages::{Shell, lesson_page, teacher_page};
-pub use real_server::lines as to_type;
-pub use strings::{figures, the_run as heading, withstood};
+pub use real_server::to_type;
+pub use strings::{figures, heading, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::teacher;

@@ -52,20 +52,20 @@ fn pictures(runs: &[Option<Rc<Run>>]) -> Vec<Picture> {
 pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let (prose, runs) = (Prose { lesson, links: true }, runs(lesson));
     let pictures = pictures(&runs);
-    let scenes = scenes(lesson, &runs, &pictures);
+    let printed_runs = printed_runs(lesson, &runs, &pictures);
     let asked = PrintedQuestion::of(lesson, &runs);
-    let base = scenes.first();
+    let base = printed_runs.first();
     let main = tag("main", "handout site", opening(prose))
         .holding([ways(lesson)])
         .holding(asked.each().next().is_some().then(|| decide(&asked)))
         .holding(cards::to_unfold(lesson))
-        .holding(scenes.iter().map(|scene| shown(prose, scene)))
+        .holding(printed_runs.iter().map(|printed| shown(prose, printed)))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding([recall(lesson)])
-        .holding(base.map(|scene| folded(strings::LOG, [film_strip::log(scene.run)])))
+        .holding(base.map(|printed| folded(strings::LOG, [film_strip::log(printed.run)])))
         .holding(pictures.first().map(to_draw))
         .holding(cards::to_cut(lesson))
         .holding(to_answer(&asked))
@@ -83,7 +83,7 @@ pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
 }
 
 /// One scene for each variant that has beats, in order of first appearance.
-fn scenes<'l>(
+fn printed_runs<'l>(
     lesson: &'l Lesson,
     runs: &'l [Option<Rc<Run>>],
     pictures: &'l [Picture],
@@ -94,17 +94,17 @@ fn scenes<'l>(
             names.push(&beat.variant);
         }
     }
-    let scene = |name: &&str| {
+    let printed = |name: &&str| {
         let place = lesson.variants.iter().position(|v| v.name == **name)?;
         let run = runs.get(place)?.as_deref()?;
         let beats = lesson.beats.iter().enumerate().filter(|(_, b)| b.variant == **name);
         let told: Vec<(usize, EventId)> =
             beats.filter_map(|(i, b)| Some((i, anchor(run, &b.at.text).ok()?))).collect();
         let (frames, left) = story(lesson, run, &told, None);
-        let title = strings::the_run(&lesson.variants.get(place)?.title);
+        let title = strings::heading(&lesson.variants.get(place)?.title);
         Some(PrintedRun { title, run, picture: pictures.get(place)?, frames, left })
     };
-    names.iter().filter_map(scene).collect()
+    names.iter().filter_map(printed).collect()
 }
 
 fn ways(lesson: &Lesson) -> Element {

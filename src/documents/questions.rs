@@ -102,7 +102,8 @@ impl<'l> PrintedQuestion<'l> {
 /// The answer that comes true in a run, by its index.
 pub fn decided(question: &Predict, run: &Run) -> Option<usize> {
     question.answers.iter().position(|answer| {
-        Assertion::parse(&answer.when.text, run.names()).is_ok_and(|claim| claim.test(run).is_ok())
+        Assertion::parse(&answer.when.text, run.names())
+            .is_ok_and(|assertion| assertion.test(run).is_ok())
     })
 }
 

@@ -6,23 +6,23 @@ use crate::diagram::Element;
 use crate::lesson::{Lesson, RealServer};
 
 /// The commands to type, each followed by its output and a remark.
-pub fn lines(machine: &RealServer) -> Element {
+pub fn to_type(server: &RealServer) -> Element {
     let line = |typed: &crate::lesson::Typed| {
         let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
         let note = typed.note.as_ref().map(|note| said("span", "remark", format!("   # {note}")));
         let end = said("span", "", "\n");
         [Some(said("code", "", &typed.text.text)), prints, note, Some(end)].into_iter().flatten()
     };
-    tag("pre", "machine", machine.lines.iter().flat_map(line))
+    tag("pre", "machine", server.lines.iter().flat_map(line))
 }
 
 /// The section with all real-server exercises of a lesson.
 pub fn section(lesson: &Lesson) -> Option<Element> {
-    let each = |machine: &RealServer| {
+    let each = |server: &RealServer| {
         [
-            said("h3", "", &machine.title),
-            said("p", "quiet", format!("{}{}", strings::NEEDS, machine.needs)),
-            lines(machine),
+            said("h3", "", &server.title),
+            said("p", "quiet", format!("{}{}", strings::NEEDS, server.needs)),
+            to_type(server),
         ]
     };
     let all = lesson.machines.iter().flat_map(each);

@@ -3,7 +3,7 @@
 #![cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "the page prints hand-outs only"))]
 
 #[cfg(not(target_arch = "wasm32"))]
-use crate::conformance::Replayed;
+use crate::conformance::{self, Replayed};
 use crate::lesson::{Class, RunOutcome};
 
 pub const DONE_TO: &str = "What is done to this run: ";
@@ -122,7 +122,7 @@ pub fn path_minutes(minutes: u32) -> String {
 }
 
 /// The heading above a run's pictures.
-pub fn the_run(title: &str) -> String {
+pub fn heading(title: &str) -> String {
     format!("The run “{title}”")
 }
 
@@ -253,17 +253,14 @@ pub fn told(establishes: &str, played: &Replayed) -> String {
     format!(": {establishes} ({figures})")
 }
 
-pub fn folder(name: &str, version: &str) -> String {
+#[cfg(not(target_arch = "wasm32"))]
+pub fn folder(name: &str, system: &str, version: &str) -> String {
     match name {
         BY_HAND => {
             "Written by hand from the documentation, because it could not be recorded".into()
         }
         name if name.starts_with(MORE) => format!("{version}: what the others leave open"),
-        "redlock" => format!("Five masters of {version}"),
-        name if name.starts_with("zookeeper") => {
-            format!("{version}: names, errors, transactions, watches, sessions, ensembles")
-        }
-        _ => format!("{version}: commands, expiry, scripts, transactions, replication, restarts"),
+        _ => conformance::heading(system, version),
     }
 }
 

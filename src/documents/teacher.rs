@@ -110,7 +110,7 @@ impl TeacherSheet<'_> {
             tag("li", "", [plain(format!("{} ", answer.text)), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        let ask = self.moment(&strings::the_run(title), &question.variant, &question.at.text);
+        let ask = self.moment(&strings::heading(title), &question.variant, &question.at.text);
         tag(
             "li",
             "asked",

@@ -2,9 +2,8 @@
 
 use serde_json::Value;
 
-use super::RedisProtocol;
 use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
-use crate::conformance::environment::all_known;
+use crate::conformance::fields::all_known;
 use crate::systems::redis::Reply;
 
 /// The value compared with the recording.
@@ -49,7 +48,7 @@ pub fn compare(
     match said {
         ServerAnswer::Reply(reply) => answered(recorded, reply, symbols),
         ServerAnswer::Decided(decision) if kind == "decision" => decided(recorded, decision),
-        ServerAnswer::Decided(_) => another_type::<RedisProtocol>(kind),
+        ServerAnswer::Decided(_) => another_type(kind, &FORMS),
     }
 }
 
@@ -89,7 +88,7 @@ pub fn answered(recorded: &Value, reply: &Reply, symbols: &mut Symbols) -> Resul
             (None, Some(_)) => is_role(recorded, replies)?,
             _ => return Err(Difference::NotModelled("an array without `value`".into())),
         },
-        _ => return another_type::<RedisProtocol>(kind),
+        _ => return another_type(kind, &FORMS),
     };
     if same { Ok(()) } else { Err(Difference::Other) }
 }
@@ -155,7 +154,7 @@ fn decided(recorded: &Value, decision: &RedlockDecision) -> Result<(), Differenc
 }
 
 /// Formats a reply or a conclusion as readable text.
-pub fn told(said: &ServerAnswer) -> String {
+pub fn describe(said: &ServerAnswer) -> String {
     match said {
         ServerAnswer::Reply(reply) => reply_told(reply),
         ServerAnswer::Decided(RedlockDecision::Release(count)) => {
@@ -180,8 +179,8 @@ fn reply_told(reply: &Reply) -> String {
         Reply::Nil => "nil".into(),
         Reply::NilArray => "nil array".into(),
         Reply::Array(replies) => {
-            let told: Vec<String> = replies.iter().map(reply_told).collect();
-            format!("[{}]", told.join(", "))
+            let describe: Vec<String> = replies.iter().map(reply_told).collect();
+            format!("[{}]", describe.join(", "))
         }
         Reply::Error(refusal) => format!("error {}", refusal.text()),
     }

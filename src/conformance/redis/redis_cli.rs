@@ -4,14 +4,17 @@
 //! terminal.
 
 use super::command_parser::parse;
-use super::servers::{persistence, stage, version};
-use super::{RedisProtocol, say};
-use crate::conformance::protocol::{Decoded, NotModelled, Protocol};
+use super::protocol::{RedisProtocol, send};
+use super::servers::{persistence, testbed, version};
+use crate::conformance::protocol::{Decoded, Protocol};
 use crate::conformance::shell::{Argv, commands, head, seconds};
 use crate::conformance::testbed::{Received, Testbed};
+use crate::conformance::transcript::NotModelled;
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{Persistence, Reply, Version};
 
+/// The server version that lessons are checked against.
+const RELEASE: &str = "redis 7.0.15";
 /// The default server port.
 const PORT: u16 = 6379;
 /// The timeout for a `redis-cli` command.
@@ -19,14 +22,13 @@ const PATIENCE: Micros = Micros::from_secs(60);
 /// The maximum number of servers in a lesson.
 const MOST_SERVERS: usize = 16;
 
-/// Runs lines in order against servers of `release`, such as `redis 7.0.15`. Returns each line's
-/// output without the final line break.
+/// Runs lines in order and returns each line's output without the final line break.
 ///
 /// The servers are those that the lines start, in that order. If the lines start none, one server
 /// runs on port 6379.
-pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, NotModelled>> {
+pub fn run_shell(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
     let commands: Vec<_> = lines.iter().map(|line| commands(line)).collect();
-    match Terminal::new(release, &commands) {
+    match Terminal::new(&commands) {
         Ok(mut terminal) => commands.into_iter().map(|line| terminal.line(&line?)).collect(),
         Err(what) => commands.iter().map(|_| Err(what.clone())).collect(),
     }
@@ -35,7 +37,7 @@ pub fn typed(release: &str, lines: &[&str]) -> Vec<Result<String, NotModelled>> 
 /// The servers and the client that run the lines.
 struct Terminal {
     version: Version,
-    stage: Testbed,
+    testbed: Testbed,
     ports: Vec<u16>,
     /// Whether each server has been started.
     up: Vec<bool>,
@@ -43,10 +45,7 @@ struct Terminal {
 }
 
 impl Terminal {
-    fn new(
-        release: &str,
-        lines: &[Result<Vec<Argv>, NotModelled>],
-    ) -> Result<Terminal, NotModelled> {
+    fn new(lines: &[Result<Vec<Argv>, NotModelled>]) -> Result<Terminal, NotModelled> {
         let mut ports = Vec::new();
         let mut files = None;
         for argv in lines.iter().flatten().flatten() {
@@ -68,10 +67,10 @@ impl Terminal {
         }
         let servers = ports.iter().map(u16::to_string).collect();
         let files = files.unwrap_or_else(Persistence::none);
-        let version = version(release)?;
-        let stage = stage(version, &files, servers, &[], vec!["typist".into()]);
+        let version = version(RELEASE)?;
+        let testbed = testbed(version, &files, servers, &[], vec!["typist".into()]);
         let typist = ProcId(ports.len() as u16);
-        Ok(Terminal { version, stage, up: vec![!own; ports.len()], ports, typist })
+        Ok(Terminal { version, testbed, up: vec![!own; ports.len()], ports, typist })
     }
 
     fn line(&mut self, commands: &[Argv]) -> Result<String, NotModelled> {
@@ -80,7 +79,7 @@ impl Terminal {
             match head(argv) {
                 Some(("redis-server", options)) => self.start(started(options)?.0),
                 Some(("redis-cli", words)) => printed.extend(self.ask(words)?),
-                Some(("sleep", [span])) => self.stage.pass(seconds(span)?),
+                Some(("sleep", [span])) => self.testbed.pass(seconds(span)?),
                 _ => return Err(format!("the command `{}`", argv.join(" "))),
             }
         }
@@ -90,11 +89,11 @@ impl Terminal {
     fn start(&mut self, port: u16) {
         let Some(place) = self.ports.iter().position(|p| *p == port) else { return };
         let server = ProcId(place as u16);
-        if self.stage.is_down(server) {
-            self.stage.strike(&crate::sim::Fault::Restart(server));
+        if self.testbed.is_down(server) {
+            self.testbed.strike(&crate::sim::Fault::Restart(server));
         }
         self.up[place] = true;
-        self.stage.settle();
+        self.testbed.settle();
     }
 
     /// Runs `redis-cli` and returns its output, if any.
@@ -109,7 +108,7 @@ impl Terminal {
         };
         let Some(place) = self.ports.iter().position(|p| *p == port) else { return refused() };
         let server = ProcId(place as u16);
-        if !self.up[place] || self.stage.is_down(server) {
+        if !self.up[place] || self.testbed.is_down(server) {
             return refused();
         }
         let ports = &self.ports;
@@ -118,18 +117,18 @@ impl Terminal {
             ports.iter().position(|p| *p == port).map(|place| ProcId(place as u16))
         };
         let command = parse(words, self.version, &node)?;
-        let request = say(&mut self.stage, self.typist, server, command);
-        let until = self.stage.now().plus(PATIENCE);
+        let request = send(&mut self.testbed, self.typist, server, command);
+        let until = self.testbed.now().plus(PATIENCE);
         loop {
-            let more = self.stage.step_until(until);
-            while let Some((_, heard)) = self.stage.hear() {
+            let more = self.testbed.step_until(until);
+            while let Some((_, received)) = self.testbed.receive() {
                 // A server that shuts down sends no reply.
-                let Received::Message(_, body) = heard else { return Ok(None) };
-                if let Some(Decoded::Answer(answered, reply)) = RedisProtocol::word(&body)
+                let Received::Message(_, body) = received else { return Ok(None) };
+                if let Some(Decoded::Answer(answered, reply)) = RedisProtocol::decode(&body)
                     && answered == request
                 {
-                    self.stage.hang_up(self.typist, server, Some(RedisProtocol::farewell()));
-                    self.stage.settle();
+                    self.testbed.hang_up(self.typist, server, Some(RedisProtocol::close_message()));
+                    self.testbed.settle();
                     return printed(&reply, "").map(Some);
                 }
             }

@@ -50,8 +50,8 @@ impl Tries {
     }
 
     /// Records a master's reply.
-    pub fn hears(&mut self, step: &Step, command: &Command, did: &StepOutcome<ServerAnswer>) {
-        let StepOutcome::Answered(ServerAnswer::Reply(reply)) = did else { return };
+    pub fn hears(&mut self, step: &Step, command: &Command, outcome: &StepOutcome<ServerAnswer>) {
+        let StepOutcome::Answered(ServerAnswer::Reply(reply)) = outcome else { return };
         let node = step.node.clone().unwrap_or_default();
         match (command, reply) {
             (Command::Set(set), Reply::Word("OK")) if set.only == SetCondition::Absent => {

@@ -1,14 +1,13 @@
 //! Builds the simulated Redis servers from a transcript's server description.
 
-use super::command_parser::{save_points, setting};
-use crate::conformance::protocol::NotModelled;
+use super::config_parser::{save_points, setting};
 use crate::conformance::testbed::{Named, Testbed};
-use crate::conformance::transcript::Transcript;
+use crate::conformance::transcript::{NotModelled, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::redis::{ConfigParameter, Persistence, Server, Start, Version, default_save};
 
 /// Builds the testbed. The servers at the indexes in `replicas` replicate the first server.
-pub fn stage(
+pub fn testbed(
     version: Version,
     persistence: &Persistence,
     servers: Vec<String>,
@@ -25,10 +24,10 @@ pub fn stage(
 }
 
 /// The server that listens on a port. Ports count up from the first server's.
-pub fn on_port(stage: &Testbed, port: &str) -> Option<ProcId> {
+pub fn on_port(testbed: &Testbed, port: &str) -> Option<ProcId> {
     let number: usize = port.parse().ok()?;
     let place = (number % 100).checked_sub(1)?;
-    (place < stage.servers()).then_some(ProcId(place as u16))
+    (place < testbed.servers()).then_some(ProcId(place as u16))
 }
 
 /// Releases that were compared with real servers or have known differences. The servers' own

@@ -3,7 +3,6 @@
 
 use serde_json::{Map, Value, json};
 
-use super::ZooKeeperProtocol;
 use crate::conformance::compare::{Difference, Symbols, another_type, is_within};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
 
@@ -141,7 +140,7 @@ pub fn compare(
     let kind = |value: &Value| value.get("type").and_then(Value::as_str).map(String::from);
     let wanted = kind(recorded).unwrap_or_default();
     if Some(&wanted) != kind(&said.0).as_ref() {
-        return another_type::<ZooKeeperProtocol>(&wanted);
+        return another_type(&wanted, &FORMS);
     }
     if wanted == "error" && recorded.get("code").is_none() {
         return Err(Difference::NotModelled("an error without `code`".into()));
@@ -256,7 +255,7 @@ pub fn event(change: Change, path: &Path) -> Value {
 }
 
 /// Formats a reply as readable text.
-pub fn told(said: &ServerAnswer) -> String {
+pub fn describe(said: &ServerAnswer) -> String {
     let Some(fields) = said.0.as_object() else { return said.0.to_string() };
     let one = |(name, value): (&String, &Value)| match (name.as_str(), value) {
         ("type", Value::String(kind)) => kind.clone(),

@@ -3,11 +3,17 @@
 
 use serde_json::{Map, Value};
 
-use crate::conformance::display::{pairs, plain, quoted};
+use super::roles::role;
 use crate::conformance::transcript::Step;
+use crate::conformance::value_text::{pairs, plain, quoted};
+
+/// The heading for a folder of recordings.
+pub fn heading(_system: &str, version: &str) -> String {
+    format!("{version}: names, errors, transactions, watches, sessions, ensembles")
+}
 
 /// Formats a client's request. `None` if the step is not a ZooKeeper request.
-pub fn asked(step: &Step) -> Option<String> {
+pub fn request_text(step: &Step) -> Option<String> {
     if step.client == "harness" {
         return None;
     }
@@ -69,10 +75,6 @@ fn connect(args: &Map<String, Value>) -> String {
     format!("connect{server}, time-out {timeout} ms{session}{password}{seen}")
 }
 
-fn role(server: &str) -> &str {
-    server.strip_prefix("role:").unwrap_or(server)
-}
-
 /// A command with a path, as it is typed.
 fn command(name: &str, args: &Map<String, Value>) -> String {
     let mut words: Vec<String> = Vec::new();
@@ -112,7 +114,7 @@ fn command(name: &str, args: &Map<String, Value>) -> String {
 }
 
 /// Formats a reply or a state check. `None` if the type is not specific to ZooKeeper.
-pub fn answered(reply: &Value) -> Option<String> {
+pub fn reply_text(reply: &Value) -> Option<String> {
     let field = |name: &str| reply.get(name);
     let kind = field("type").and_then(Value::as_str).unwrap_or_default();
     let mut lines: Vec<String> = Vec::new();
@@ -143,7 +145,7 @@ pub fn answered(reply: &Value) -> Option<String> {
             let results = field("results").and_then(Value::as_array);
             for result in results.into_iter().flatten() {
                 let op = result.get("op").map(|op| format!("{}: ", plain(op)));
-                let said = answered(result).unwrap_or_default().replace('\n', ", ");
+                let said = reply_text(result).unwrap_or_default().replace('\n', ", ");
                 lines.push(format!("{}{said}", op.unwrap_or_default()));
             }
             if lines.is_empty() && field("stat").is_none() {
@@ -182,7 +184,7 @@ fn stat(stat: &Map<String, Value>) -> String {
 }
 
 /// Formats a watch event, or a library's notifications to its application.
-pub fn came(event: &Value) -> Option<String> {
+pub fn event_text(event: &Value) -> Option<String> {
     match event.get("type").and_then(Value::as_str)? {
         "watch" => {
             let what = event.get("event").map(plain).unwrap_or_default();

@@ -4,12 +4,12 @@
 use serde_json::{Value, json};
 
 use super::answers::ServerAnswer;
-use super::{Push, ZooKeeperProtocol, say};
+use super::protocol::{Push, ZooKeeperProtocol};
+use super::raw_client::send;
 use crate::conformance::compare::StepOutcome;
 use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::NotModelled;
 use crate::conformance::runner::{PATIENCE, Runner};
-use crate::conformance::transcript::{Step, Transcript};
+use crate::conformance::transcript::{NotModelled, Step, Transcript};
 use crate::sim::{Micros, ProcId};
 use crate::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 
@@ -49,7 +49,7 @@ struct HerdClient {
 
 /// Runs an experiment.
 pub fn experiment(
-    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut Runner<'_, ZooKeeperProtocol>,
     step: &Step,
 ) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
     if step.name != "herd_run" {
@@ -70,41 +70,41 @@ pub fn experiment(
         other => return Err(format!("a herd that watches {other:?}")),
     };
     let parent = Path::new(&format!("/herd-{}", step.number));
-    let waiters = match gather(drive, &parent, count) {
+    let waiters = match gather(runner, &parent, count) {
         Ok(waiters) => waiters,
-        Err(did) => return Ok(did),
+        Err(outcome) => return Ok(outcome),
     };
     for place in 1..waiters.len() {
-        if let Err(did) = watch(drive, &parent, &waiters, place, watched) {
-            return Ok(did);
+        if let Err(outcome) = watch(runner, &parent, &waiters, place, watched) {
+            return Ok(outcome);
         }
     }
     let mut counts: Vec<Vec<usize>> = Vec::new();
     for leaving in 0..waiters.len() {
         let node = waiters[leaving].node.clone();
         let delete = Request::Delete { path: node, version: None };
-        if let Err(did) = call(drive, &waiters[leaving], delete) {
-            return Ok(did);
+        if let Err(outcome) = call(runner, &waiters[leaving], delete) {
+            return Ok(outcome);
         }
-        drive.stage.settle();
-        drive.listen();
-        let told = |waiter: &HerdClient| {
-            let heard = drive.take_unasked(waiter.client).into_iter();
-            heard.filter(|push| matches!(push, Push::Watch(c, _) if *c == change)).count()
+        runner.testbed.settle();
+        runner.listen();
+        let woken = |waiter: &HerdClient| {
+            let received = runner.take_pushes(waiter.client).into_iter();
+            received.filter(|push| matches!(push, Push::Watch(c, _) if *c == change)).count()
         };
-        counts.push(waiters.iter().map(told).collect());
+        counts.push(waiters.iter().map(woken).collect());
         // The next waiter now holds the lock and needs no watch. The others renew their watches.
         for place in leaving + 2..waiters.len() {
             if watched == Watched::Parent
-                && let Err(did) = watch(drive, &parent, &waiters, place, watched)
+                && let Err(outcome) = watch(runner, &parent, &waiters, place, watched)
             {
-                return Ok(did);
+                return Ok(outcome);
             }
         }
     }
     for waiter in &waiters {
         // The server closes the connection after the reply.
-        let _ = call(drive, waiter, Request::CloseSession);
+        let _ = call(runner, waiter, Request::CloseSession);
     }
     let per_release: Vec<usize> = counts.iter().map(|all| all.iter().sum()).collect();
     Ok(StepOutcome::Answered(ServerAnswer(json!({
@@ -117,24 +117,24 @@ pub fn experiment(
 
 /// Each client gets a session and a place in the queue.
 fn gather(
-    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut Runner<'_, ZooKeeperProtocol>,
     parent: &Path,
     count: u64,
 ) -> Result<Vec<HerdClient>, StepOutcome<ServerAnswer>> {
     // In an ensemble the experiment runs on the leader, which commits every change.
-    let server = drive.node(Some("leader")).map_err(StepOutcome::Failed)?;
+    let server = runner.node(Some("leader")).map_err(StepOutcome::Failed)?;
     let mut waiters = Vec::new();
     for number in 1..=count {
-        let client = drive.stage.find(&name(number));
+        let client = runner.testbed.find(&name(number));
         let client = client.ok_or_else(|| StepOutcome::Failed("nobody to join the herd".into()))?;
         let mut waiter = HerdClient { client, server, node: parent.clone() };
         let connect = Request::Connect { session: None, timeout: TIMEOUT, seen: Zxid(0) };
-        call(drive, &waiter, connect)?;
+        call(runner, &waiter, connect)?;
         if number == 1 {
-            call(drive, &waiter, create(parent.clone(), CreateMode::Persistent))?;
+            call(runner, &waiter, create(parent.clone(), CreateMode::Persistent))?;
         }
         let place = create(parent.child("lock-"), CreateMode::EphemeralSequential);
-        let ServerAnswer(created) = call(drive, &waiter, place)?;
+        let ServerAnswer(created) = call(runner, &waiter, place)?;
         waiter.node = Path::new(created["path"].as_str().unwrap_or_default());
         waiters.push(waiter);
     }
@@ -147,7 +147,7 @@ fn create(path: Path, mode: CreateMode) -> Request {
 
 /// Sets a waiter's watch.
 fn watch(
-    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut Runner<'_, ZooKeeperProtocol>,
     parent: &Path,
     waiters: &[HerdClient],
     place: usize,
@@ -159,16 +159,16 @@ fn watch(
             Request::Exists { path: waiters[place - 1].node.clone(), watch: true }
         }
     };
-    call(drive, &waiters[place], request)
+    call(runner, &waiters[place], request)
 }
 
 fn call(
-    drive: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut Runner<'_, ZooKeeperProtocol>,
     waiter: &HerdClient,
     request: Request,
 ) -> Result<ServerAnswer, StepOutcome<ServerAnswer>> {
-    let number = say(drive, waiter.client, waiter.server, request);
-    match drive.wait(waiter.client, waiter.server, number, PATIENCE, false) {
+    let number = send(runner, waiter.client, waiter.server, request);
+    match runner.wait(waiter.client, waiter.server, number, PATIENCE, false) {
         StepOutcome::Answered(said) => Ok(said),
         other => Err(other),
     }

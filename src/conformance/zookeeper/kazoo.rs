@@ -10,19 +10,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use serde_json::{Value, json};
-
-use super::answers::ServerAnswer;
-use super::{Push, ZooKeeperProtocol, requests};
-use crate::conformance::compare::StepOutcome;
-use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::NotModelled;
-use crate::conformance::runner::Runner;
-use crate::conformance::testbed::{Named, span};
-use crate::conformance::transcript::{Step, Transcript};
-use crate::sim::{
-    Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Fault, Local, Micros, ProcId, TimerId,
-};
+use crate::conformance::testbed::Named;
+use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::zookeeper::{Code, Packet, Password, Path, Reply, Request, SessionId, Zxid};
 use crate::systems::{Body, Fact, Locks, Settings};
 
@@ -38,23 +27,23 @@ const AGAIN: u64 = 3;
 
 /// The application's log since it last resumed.
 #[derive(Clone, Default, Debug)]
-struct AppEntries {
-    states: Vec<&'static str>,
+pub struct AppEntries {
+    pub states: Vec<&'static str>,
     /// The result of the create.
-    created: Option<Result<Path, Code>>,
-    work: u64,
+    pub created: Option<Result<Path, Code>>,
+    pub work: u64,
     /// The application has resumed and has not checked its lock znode yet.
-    woken: bool,
-    ops: Vec<(&'static str, String)>,
+    pub woken: bool,
+    pub ops: Vec<(&'static str, String)>,
 }
 
 /// The application's log, shared with the runner.
 #[derive(Clone, Default, Debug)]
-pub struct AppLog(Rc<RefCell<AppEntries>>);
+pub struct AppLog(pub Rc<RefCell<AppEntries>>);
 
 /// A command to the application.
 #[derive(Clone, Debug)]
-enum AppCommand {
+pub enum AppCommand {
     Create(Micros, Request),
     /// Check the lock znode after resuming.
     Look,
@@ -73,25 +62,14 @@ struct Kazoo {
     pinged: bool,
     timer: Option<TimerId>,
     works: bool,
-    wish: Option<Request>,
+    pending_create: Option<Request>,
     own: Option<Path>,
-    diary: AppLog,
-}
-
-/// The names of a transcript's kazoo clients.
-pub fn minds(transcript: &Transcript) -> Vec<String> {
-    let mut names: Vec<String> = Vec::new();
-    for step in transcript.steps.iter().filter(|step| step.name.starts_with("kazoo.")) {
-        if !names.contains(&step.client) {
-            names.push(step.client.clone());
-        }
-    }
-    names
+    app_log: AppLog,
 }
 
 /// Creates a kazoo client and its log.
-pub fn mind(name: &str, servers: usize) -> (Named, AppLog) {
-    let diary = AppLog::default();
+pub fn client(name: &str, servers: usize) -> (Named, AppLog) {
+    let app_log = AppLog::default();
     let kazoo = Kazoo {
         servers,
         at: 0,
@@ -102,77 +80,11 @@ pub fn mind(name: &str, servers: usize) -> (Named, AppLog) {
         pinged: false,
         timer: None,
         works: false,
-        wish: None,
+        pending_create: None,
         own: None,
-        diary: diary.clone(),
+        app_log: app_log.clone(),
     };
-    ((name.into(), Box::new(kazoo)), diary)
-}
-
-/// Runs an application's call to the library.
-pub fn asked(
-    drive: &mut Runner<'_, ZooKeeperProtocol>,
-    client: ProcId,
-    step: &Step,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
-    if step.name != "kazoo.create" {
-        return Err(step.name.clone());
-    }
-    let mut fields = step.args.clone();
-    // By default the lock znode holds the client's name.
-    fields.entry("data").or_insert_with(|| step.client.clone().into());
-    let args = StepFields::new("create", &fields);
-    let timeout = span(args.number("timeout_ms")?)?;
-    let request = requests::request(&args, &|_| Ok(Zxid(0)))?;
-    let wish = Body::new("wish", 0, AppCommand::Create(timeout, request));
-    drive.stage.strike(&Fault::Outside(client, wish));
-    let Some(diary) = drive.protocol.diaries.get(&client).cloned() else {
-        return Err(step.name.clone());
-    };
-    drive.wait_until(|_| diary.0.borrow().created.is_some());
-    drive.stage.settle();
-    let pages = diary.0.borrow();
-    Ok(match &pages.created {
-        Some(Ok(path)) => StepOutcome::Answered(ServerAnswer(json!({
-            "type": "ok", "path": path.as_str(), "states_so_far": pages.states,
-        }))),
-        Some(Err(code)) => StepOutcome::Answered(ServerAnswer(json!({
-            "type": "error", "code": code.number(), "error": code.name(),
-        }))),
-        None => StepOutcome::Blocked,
-    })
-}
-
-/// Resets a stopped client's log, so that it covers only the time after the resume.
-pub fn suspended(drive: &Runner<'_, ZooKeeperProtocol>, client: ProcId) {
-    if let Some(diary) = drive.protocol.diaries.get(&client) {
-        *diary.0.borrow_mut() = AppEntries { woken: true, ..AppEntries::default() };
-    }
-}
-
-/// Reports a resumed client's log as an event of the step, if the recording has such an event.
-pub fn resumed(drive: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step: &Step) {
-    let name = drive.stage.name(client).to_string();
-    let Some(diary) = drive.protocol.diaries.get(&client).cloned() else { return };
-    if !step.events.iter().any(|e| e.client == name && text_of(&e.what) == "client_log") {
-        return;
-    }
-    let look = Body::new("wish", 0, AppCommand::Look);
-    drive.stage.strike(&Fault::Outside(client, look));
-    drive.wait_until(|_| !diary.0.borrow().woken);
-    let pages = diary.0.borrow();
-    let ops: Vec<_> = pages.ops.iter().map(|(what, outcome)| json!([what, outcome])).collect();
-    let log = json!({
-        "type": "client_log",
-        "work_done_while_believing_it_holds_the_lock_after_resume": pages.work,
-        "states": pages.states,
-        "ops": ops,
-    });
-    drive.hears_unasked(client, Push::Log(log));
-}
-
-fn text_of(what: &Value) -> &str {
-    what.get("type").and_then(Value::as_str).unwrap_or_default()
+    ((name.into(), Box::new(kazoo)), app_log)
 }
 
 impl Kazoo {
@@ -180,19 +92,19 @@ impl Kazoo {
         ProcId(self.at as u16)
     }
 
-    fn say(&mut self, cx: &mut Cx<'_, Locks>, request: Request) {
+    fn send(&mut self, cx: &mut Cx<'_, Locks>, request: Request) {
         let body = Body::new(request.name(), 0, Packet::Ask(request.into()));
         cx.ask(self.server(), body, None);
     }
 
     fn state(&mut self, state: &'static str) {
-        self.diary.0.borrow_mut().states.push(state);
+        self.app_log.0.borrow_mut().states.push(state);
     }
 
     fn connect(&mut self, cx: &mut Cx<'_, Locks>) {
         let connect =
             Request::Connect { session: self.session, timeout: self.timeout, seen: self.seen };
-        self.say(cx, connect);
+        self.send(cx, connect);
         self.alarm(cx, RETRY, AGAIN);
     }
 
@@ -229,17 +141,17 @@ impl Kazoo {
         self.connected = true;
         self.state("CONNECTED");
         self.listen(cx);
-        if let Some(wish) = self.wish.clone() {
-            self.say(cx, wish);
+        if let Some(pending_create) = self.pending_create.clone() {
+            self.send(cx, pending_create);
         }
         self.look(cx);
     }
 
     /// Checks the lock znode with a write, once per resume.
     fn look(&mut self, cx: &mut Cx<'_, Locks>) {
-        let own = self.own.clone().filter(|_| self.connected && self.diary.0.borrow().woken);
+        let own = self.own.clone().filter(|_| self.connected && self.app_log.0.borrow().woken);
         if let Some(path) = own {
-            self.say(cx, Request::SetData { path, data: "mine".into(), version: None });
+            self.send(cx, Request::SetData { path, data: "mine".into(), version: None });
         }
     }
 
@@ -257,12 +169,12 @@ impl Kazoo {
                 self.connect(cx);
             }
             Reply::Created(path, _) => {
-                (self.wish, self.own, self.works) = (None, Some(path.clone()), true);
-                self.diary.0.borrow_mut().created = Some(Ok(path.clone()));
+                (self.pending_create, self.own, self.works) = (None, Some(path.clone()), true);
+                self.app_log.0.borrow_mut().created = Some(Ok(path.clone()));
                 self.work(cx);
             }
-            Reply::Error(code) if self.wish.take().is_some() => {
-                self.diary.0.borrow_mut().created = Some(Err(*code));
+            Reply::Error(code) if self.pending_create.take().is_some() => {
+                self.app_log.0.borrow_mut().created = Some(Err(*code));
             }
             Reply::Stat(_) => self.looked("ok".into()),
             Reply::Error(code) => self.looked(format!("{}Error", code.name())),
@@ -271,9 +183,9 @@ impl Kazoo {
     }
 
     fn looked(&mut self, outcome: String) {
-        let mut pages = self.diary.0.borrow_mut();
-        if std::mem::take(&mut pages.woken) {
-            pages.ops.push(("setData own lock node", outcome));
+        let mut entries = self.app_log.0.borrow_mut();
+        if std::mem::take(&mut entries.woken) {
+            entries.ops.push(("setData own lock node", outcome));
         }
     }
 }
@@ -305,9 +217,9 @@ impl Actor<Locks> for Kazoo {
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
         match body.get::<AppCommand>() {
             Some(AppCommand::Create(timeout, request)) => {
-                self.wish = Some(request.clone());
+                self.pending_create = Some(request.clone());
                 if self.connected {
-                    self.say(cx, request.clone());
+                    self.send(cx, request.clone());
                 } else {
                     self.timeout = *timeout;
                     self.connect(cx);
@@ -321,13 +233,13 @@ impl Actor<Locks> for Kazoo {
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         match key {
             TICK if self.works => {
-                self.diary.0.borrow_mut().work += 1;
+                self.app_log.0.borrow_mut().work += 1;
                 self.work(cx);
             }
             PING if self.connected && self.pinged => self.is_suspended(cx),
             PING if self.connected => {
                 self.pinged = true;
-                self.say(cx, Request::Ping);
+                self.send(cx, Request::Ping);
                 self.listen(cx);
             }
             AGAIN if !self.connected => self.connect(cx),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use serde_json::Value;
 
 use crate::conformance::fields::StepFields;
-use crate::conformance::protocol::NotModelled;
+use crate::conformance::transcript::NotModelled;
 use crate::systems::zookeeper::{AddWatch, CreateMode, Path, Request, WatchKind, Zxid};
 
 /// Operations that are not modelled, and that change neither a server nor a session.

@@ -36,14 +36,14 @@ impl Roles {
     }
 
     /// Waits for the ensemble to form, then assigns the role names.
-    pub fn begin(&mut self, stage: &mut Testbed) {
-        let until = stage.now().plus(PATIENCE);
+    pub fn begin(&mut self, testbed: &mut Testbed) {
+        let until = testbed.now().plus(PATIENCE);
         while (0..self.modes.len()).any(|place| self.mode(ProcId(place as u16)).is_none())
-            && stage.now() < until
+            && testbed.now() < until
         {
-            stage.pass(Micros::from_millis(1));
+            testbed.pass(Micros::from_millis(1));
         }
-        self.name(stage);
+        self.name(testbed);
     }
 
     /// The number of variants for the transcript's open choices.
@@ -55,18 +55,18 @@ impl Roles {
         self.modes.get(usize::from(server.0)).and_then(|sign| sign.get())
     }
 
-    fn alive(&self, stage: &Testbed) -> Vec<ProcId> {
+    fn alive(&self, testbed: &Testbed) -> Vec<ProcId> {
         let all = (0..self.modes.len() as u16).map(ProcId);
-        all.filter(|server| !stage.is_down(*server)).collect()
+        all.filter(|server| !testbed.is_down(*server)).collect()
     }
 
     /// Whether a majority is alive.
-    pub fn most_live(&self, stage: &Testbed) -> bool {
-        self.alive(stage).len() * 2 > self.modes.len()
+    pub fn most_live(&self, testbed: &Testbed) -> bool {
+        self.alive(testbed).len() * 2 > self.modes.len()
     }
 
-    fn name(&mut self, stage: &Testbed) {
-        let alive = self.alive(stage);
+    fn name(&mut self, testbed: &Testbed) {
+        let alive = self.alive(testbed);
         let leads = |server: &&ProcId| matches!(self.mode(**server), Some("leader" | "standalone"));
         self.leader = alive.iter().find(|s| leads(s) && Some(**s) != self.old_leader).copied();
         self.followers = alive
@@ -76,8 +76,8 @@ impl Roles {
     }
 
     /// Whether a new leader has been elected. If so, reassigns the role names.
-    pub fn elected(&mut self, stage: &Testbed) -> bool {
-        let alive = self.alive(stage);
+    pub fn elected(&mut self, testbed: &Testbed) -> bool {
+        let alive = self.alive(testbed);
         let before = self.leader;
         let leads = |s: &&ProcId| Some(**s) != before && self.mode(**s) == Some("leader");
         if !alive.iter().any(|server| leads(&server)) {
@@ -88,7 +88,7 @@ impl Roles {
             return false;
         }
         self.old_leader = before;
-        self.name(stage);
+        self.name(testbed);
         true
     }
 
@@ -103,17 +103,17 @@ impl Roles {
     }
 
     /// Waits until a server has a role.
-    pub fn await_mode(&self, stage: &mut Testbed, server: ProcId) -> ReportedRole {
-        let until = stage.now().plus(PATIENCE);
-        while self.mode(server).is_none() && stage.now() < until {
-            stage.pass(Micros::from_millis(1));
+    pub fn await_mode(&self, testbed: &mut Testbed, server: ProcId) -> ReportedRole {
+        let until = testbed.now().plus(PATIENCE);
+        while self.mode(server).is_none() && testbed.now() < until {
+            testbed.pass(Micros::from_millis(1));
         }
         self.mode(server)
     }
 
     /// The server that a step means.
-    pub fn find(&self, stage: &Testbed, name: Option<&str>) -> Option<ProcId> {
-        let Some(name) = name else { return stage.server(None) };
+    pub fn find(&self, testbed: &Testbed, name: Option<&str>) -> Option<ProcId> {
+        let Some(name) = name else { return testbed.server(None) };
         if let Some(number) = name.strip_prefix("follower") {
             let place = if number.is_empty() { Ok(1) } else { number.parse::<usize>() };
             return self.followers.get(place.ok()?.checked_sub(1)?).copied();
@@ -121,18 +121,18 @@ impl Roles {
         match name {
             "leader" | "standalone" => self.leader,
             "old leader" => self.old_leader.or(self.leader),
-            name => stage.server(Some(name)),
+            name => testbed.server(Some(name)),
         }
     }
 
     /// The server that a client reaches under this name. If the named leader is dead, returns the
     /// current leader.
-    pub fn goes_to(&self, stage: &Testbed, name: Option<&str>) -> Option<ProcId> {
-        let found = self.find(stage, name);
-        if name != Some("leader") || !found.is_some_and(|leader| stage.is_down(leader)) {
+    pub fn goes_to(&self, testbed: &Testbed, name: Option<&str>) -> Option<ProcId> {
+        let found = self.find(testbed, name);
+        if name != Some("leader") || !found.is_some_and(|leader| testbed.is_down(leader)) {
             return found;
         }
-        let alive = self.alive(stage);
+        let alive = self.alive(testbed);
         alive.into_iter().find(|server| self.mode(*server) == Some("leader")).or(found)
     }
 
@@ -140,14 +140,14 @@ impl Roles {
     /// that server is dead, each variant picks a different one.
     pub fn survivor(
         &mut self,
-        stage: &Testbed,
+        testbed: &Testbed,
         named: Option<&str>,
         last: Option<ProcId>,
     ) -> Option<ProcId> {
         if named != Some("survivor") {
             return None;
         }
-        let alive = self.alive(stage);
+        let alive = self.alive(testbed);
         if let Some(last) = last.filter(|last| alive.contains(last)) {
             return Some(last);
         }
@@ -157,4 +157,9 @@ impl Roles {
         self.ways = self.ways.saturating_mul(count);
         alive.get(place).copied()
     }
+}
+
+/// Strips the role prefix from a server name: `role:leader` becomes `leader`.
+pub fn role(named: &str) -> &str {
+    named.strip_prefix("role:").unwrap_or(named)
 }

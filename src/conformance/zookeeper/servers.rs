@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use super::roles::RoleCell;
-use crate::conformance::protocol::NotModelled;
 use crate::conformance::testbed::Named;
+use crate::conformance::transcript::NotModelled;
 use crate::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
 use crate::systems::consensus::{MemberRole, Timing};
 use crate::systems::zookeeper::{Server, Start};

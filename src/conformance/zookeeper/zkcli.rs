@@ -9,9 +9,9 @@
 use std::rc::Rc;
 
 use super::servers;
-use crate::conformance::protocol::NotModelled;
 use crate::conformance::shell::{Argv, commands, head, seconds};
 use crate::conformance::testbed::{Received, Testbed};
+use crate::conformance::transcript::NotModelled;
 use crate::sim::{Micros, ProcId};
 use crate::systems::Body;
 use crate::systems::zookeeper::{
@@ -29,15 +29,10 @@ const PATIENCE: Micros = Micros::from_secs(60);
 /// The maximum number of terminals in a lesson.
 const MOST_TERMINALS: usize = 4;
 
-/// Whether these lines are about ZooKeeper.
-pub fn is_for(lines: &[&str]) -> bool {
-    lines.iter().any(|line| line.split_whitespace().next() == Some("zkCli.sh"))
-}
-
 /// Runs lines in order. Returns each line's output without the final line break.
-pub fn typed(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
+pub fn run_shell(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
     match LocalSetup::new() {
-        Ok(mut home) => lines.iter().map(|line| home.line(line)).collect(),
+        Ok(mut setup) => lines.iter().map(|line| setup.line(line)).collect(),
         Err(what) => lines.iter().map(|_| Err(what.clone())).collect(),
     }
 }
@@ -51,7 +46,7 @@ struct Terminal {
 
 /// A local server and its terminals.
 struct LocalSetup {
-    stage: Testbed,
+    testbed: Testbed,
     terminals: Vec<Terminal>,
     /// The index of the active terminal.
     front: usize,
@@ -65,8 +60,8 @@ impl LocalSetup {
     fn new() -> Result<LocalSetup, NotModelled> {
         let (servers, _) = servers::servers(&servers::described(SERVER)?);
         let clients = (0..MOST_TERMINALS).map(called).collect();
-        let stage = Testbed::new(servers, clients, Vec::new());
-        Ok(LocalSetup { stage, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })
+        let testbed = Testbed::new(servers, clients, Vec::new());
+        Ok(LocalSetup { testbed, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })
     }
 
     fn line(&mut self, line: &str) -> Result<String, NotModelled> {
@@ -113,7 +108,7 @@ impl LocalSetup {
         let mut left = span;
         while left > Micros::ZERO {
             let part = left.min(PING);
-            self.stage.pass(part);
+            self.testbed.pass(part);
             left = Micros(left.0 - part.0);
             for place in 0..MOST_TERMINALS {
                 if self.terminals[place].open {
@@ -125,20 +120,20 @@ impl LocalSetup {
     }
 
     fn client(&self, place: usize) -> Result<ProcId, NotModelled> {
-        self.stage.find(&called(place)).ok_or_else(|| called(place))
+        self.testbed.find(&called(place)).ok_or_else(|| called(place))
     }
 
     /// Sends a request, and waits for its answer.
     fn ask(&mut self, place: usize, request: Request) -> Result<Rc<Reply>, NotModelled> {
         let (client, server) = (self.client(place)?, ProcId(0));
-        let number = self.stage.next_request();
+        let number = self.testbed.next_request();
         let body = Body::new(request.name(), number, Packet::Ask(request.into()));
-        self.stage.say(client, server, body);
-        let until = self.stage.now().plus(PATIENCE);
+        self.testbed.send(client, server, body);
+        let until = self.testbed.now().plus(PATIENCE);
         loop {
-            let more = self.stage.step_until(until);
+            let more = self.testbed.step_until(until);
             if let Some(reply) = self.listen(place, number) {
-                self.stage.settle();
+                self.testbed.settle();
                 self.listen(place, u64::MAX);
                 return Ok(reply);
             }
@@ -152,9 +147,9 @@ impl LocalSetup {
     /// if it arrived.
     fn listen(&mut self, place: usize, number: u64) -> Option<Rc<Reply>> {
         let mut answer = None;
-        while let Some((client, heard)) = self.stage.hear() {
-            let at = (0..MOST_TERMINALS).find(|p| self.stage.name(client) == called(*p));
-            let (Some(at), Received::Message(_, body)) = (at, heard) else { continue };
+        while let Some((client, received)) = self.testbed.receive() {
+            let at = (0..MOST_TERMINALS).find(|p| self.testbed.name(client) == called(*p));
+            let (Some(at), Received::Message(_, body)) = (at, received) else { continue };
             match body.get::<Packet>() {
                 Some(Packet::Answer(reply, _)) if at == place && body.request == number => {
                     answer = Some(reply.clone());
@@ -165,7 +160,7 @@ impl LocalSetup {
                         "WATCHER::\n\nWatchedEvent state:SyncConnected type:{change} path:{path}"
                     ));
                 }
-                Some(Packet::Close) => self.stage.hang_up(client, ProcId(0), None),
+                Some(Packet::Close) => self.testbed.hang_up(client, ProcId(0), None),
                 _ => {}
             }
         }

@@ -2,10 +2,8 @@
 //! output that the lesson shows.
 
 use crate::support::{cases, lessons, released_text};
-use lockscope::conformance::typed;
+use lockscope::conformance::run_shell;
 use lockscope::lesson::{self, Lesson};
-
-const RELEASE: &str = "redis 7.0.15";
 
 #[test]
 fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
@@ -13,7 +11,7 @@ fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
     for lesson in lessons().into_iter().chain(cases()) {
         for machine in &lesson.machines {
             let lines: Vec<&str> = machine.lines.iter().map(|l| l.text.text.as_str()).collect();
-            for (line, printed) in machine.lines.iter().zip(typed(RELEASE, &lines)) {
+            for (line, printed) in machine.lines.iter().zip(run_shell(&lines)) {
                 let says = line.prints.as_ref().map_or("", |p| p.text.as_str());
                 assert_eq!(printed.as_deref(), Ok(says), "{}: {}", lesson.id, line.text.text);
             }
@@ -32,7 +30,7 @@ fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
 }
 
 fn one(lines: &[&str]) -> Vec<String> {
-    let said = typed(RELEASE, lines).into_iter();
+    let said = run_shell(lines).into_iter();
     said.map(|said| said.unwrap_or_else(|what| format!("not modelled: {what}"))).collect()
 }
 
@@ -88,7 +86,7 @@ fn what_is_no_line_for_these_servers_is_named() {
         ("sleep soon", "`sleep soon`"),
         ("redis-server --port here", "the port `here`"),
     ] {
-        let said = typed(RELEASE, &[line]).pop().expect("one line");
+        let said = run_shell(&[line]).pop().expect("one line");
         let what = said.expect_err(line);
         assert!(what.contains(name), "{line}: {what}");
     }
@@ -208,11 +206,11 @@ fn what_zk_cli_is_not_modelled_to_do_is_named() {
         ("# elsewhere", "`# elsewhere`"),
         ("get /a > file", "`>`"),
     ] {
-        let said = typed(RELEASE, &["zkCli.sh", line]).pop().expect("two lines");
+        let said = run_shell(&["zkCli.sh", line]).pop().expect("two lines");
         let what = said.expect_err(line);
         assert!(what.contains(name), "{line}: {what}");
     }
-    let said = typed(RELEASE, &["zkCli.sh -server example.org:2181"]).pop().expect("one line");
+    let said = run_shell(&["zkCli.sh -server example.org:2181"]).pop().expect("one line");
     assert!(said.expect_err("elsewhere").contains("example.org"));
 }
 

@@ -1,7 +1,7 @@
 //! Tests of the ZooKeeper conformance runner. It must report unmodelled steps and detect
 //! mismatches.
 
-use lockscope::conformance::{Replayed, answered, asked, came, read, replay};
+use lockscope::conformance::{Replayed, event_text, read, replay, reply_text, request_text};
 use serde_json::{Value, json};
 
 const ALONE: &str = "standalone, tickTime=500 minSessionTimeout=1000 maxSessionTimeout=10000";
@@ -383,7 +383,7 @@ fn steps_are_told_in_the_words_of_zk_cli() {
     let text: Vec<String> = transcript(ALONE, &lines, &[]).iter().map(Value::to_string).collect();
     let made = read(&text.join("\n")).expect("it has the form of a transcript");
     for (step, (.., words)) in made.steps.iter().zip(&steps) {
-        assert_eq!(asked(&made, step), *words);
+        assert_eq!(request_text("zookeeper", step), *words);
     }
     let stat = json!({ "czxid": "zxid2", "mzxid": "zxid2", "version": 0, "cversion": 0,
         "aversion": 0, "ephemeralOwner": "session1", "dataLength": 1, "numChildren": 0,
@@ -391,14 +391,14 @@ fn steps_are_told_in_the_words_of_zk_cli() {
     let said = json!({ "type": "ok", "data": "A", "stat": stat, "header_zxid": "zxid4",
         "events_before_reply": 1 });
     assert_eq!(
-        answered(&said),
+        reply_text("zookeeper", &said),
         "\"A\"\ncZxid zxid2, mZxid zxid2, pZxid zxid2, cversion 0, dataVersion 0, \
          ephemeralOwner session1, dataLength 1\nzxid zxid4\nbefore it, events: 1"
     );
     let error = json!({ "type": "error", "code": -103, "error": "BadVersion" });
-    assert_eq!(answered(&error), "BadVersion (-103)");
+    assert_eq!(reply_text("zookeeper", &error), "BadVersion (-103)");
     let event = json!({ "type": "watch", "path": "/a", "event": "NodeDeleted" });
-    assert_eq!(came(&event), "NodeDeleted /a");
+    assert_eq!(event_text("zookeeper", &event), "NodeDeleted /a");
 }
 
 /// Asserts that a state-changing step is reported as not modelled, and that later steps are not

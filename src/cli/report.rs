@@ -1,0 +1,79 @@
+//! A command's output and exit code, and how they reach the terminal.
+
+use std::io::{self, Write};
+use std::process::ExitCode;
+
+/// A command's output and exit code.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Report {
+    /// For standard output.
+    pub out: String,
+    /// For standard error, a line each.
+    pub errors: Vec<String>,
+    /// The exit code.
+    pub code: u8,
+}
+
+impl Report {
+    pub fn done(out: String) -> Report {
+        Report { out, ..Report::default() }
+    }
+
+    /// The report of a command that cannot run.
+    pub fn refused(errors: Vec<String>) -> Report {
+        Report { errors, code: 2, ..Report::default() }
+    }
+
+    pub fn usage(message: impl Into<String>) -> Report {
+        Report::refused(vec![message.into(), "Try `lockscope help`.".into()])
+    }
+
+    /// Prints the report and returns its exit code.
+    pub fn print(&self) -> ExitCode {
+        // Print errors first, so that the summary stays last when both streams are merged.
+        for error in &self.errors {
+            let words = clean(error);
+            let words = words.split(' ').map(|word| beginning(word, LONGEST_WORD));
+            complain(&words.collect::<Vec<_>>().join(" "));
+        }
+        match print(&self.out) {
+            Ok(()) => ExitCode::from(self.code),
+            Err(error) => {
+                complain(&format!("The output cannot be written: {error}."));
+                ExitCode::from(2)
+            }
+        }
+    }
+}
+
+/// Prints to standard output. A broken pipe is not an error.
+fn print(out: &str) -> io::Result<()> {
+    let mut stdout = io::stdout().lock();
+    match stdout.write_all(out.as_bytes()).and_then(|()| stdout.flush()) {
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        result => result,
+    }
+}
+
+/// Prints to standard error. Write failures are ignored, because no channel is left to report them.
+fn complain(line: &str) {
+    let _ = writeln!(io::stderr(), "{line}");
+}
+
+/// The maximum word length in an error message. Arguments and files may contain longer words.
+const LONGEST_WORD: usize = 200;
+
+/// Replaces control characters, so that user-supplied names cannot move the cursor or start a new
+/// line.
+pub fn clean(line: &str) -> String {
+    line.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
+}
+
+/// Truncates a text to `most` characters, and marks the cut with an ellipsis.
+pub fn beginning(text: &str, most: usize) -> String {
+    let mut words: String = text.chars().take(most).collect();
+    if text.chars().nth(most).is_some() {
+        words.push('…');
+    }
+    words
+}

@@ -1,0 +1,93 @@
+//! Carries out the transcript steps of clients that run the kazoo library.
+
+use serde_json::{Value, json};
+
+use super::answers::ServerAnswer;
+use super::kazoo::{AppCommand, AppEntries};
+use super::protocol::{Push, ZooKeeperProtocol};
+use super::requests;
+use crate::conformance::compare::StepOutcome;
+use crate::conformance::fields::StepFields;
+use crate::conformance::runner::Runner;
+use crate::conformance::testbed::span;
+use crate::conformance::transcript::{NotModelled, Step, Transcript};
+use crate::sim::{Fault, ProcId};
+use crate::systems::Body;
+use crate::systems::zookeeper::Zxid;
+
+/// The names of a transcript's kazoo clients.
+pub fn client_names(transcript: &Transcript) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    for step in transcript.steps.iter().filter(|step| step.name.starts_with("kazoo.")) {
+        if !names.contains(&step.client) {
+            names.push(step.client.clone());
+        }
+    }
+    names
+}
+
+/// Runs an application's call to the library.
+pub fn call(
+    runner: &mut Runner<'_, ZooKeeperProtocol>,
+    client: ProcId,
+    step: &Step,
+) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+    if step.name != "kazoo.create" {
+        return Err(step.name.clone());
+    }
+    let mut fields = step.args.clone();
+    // By default the lock znode holds the client's name.
+    fields.entry("data").or_insert_with(|| step.client.clone().into());
+    let args = StepFields::new("create", &fields);
+    let timeout = span(args.number("timeout_ms")?)?;
+    let request = requests::request(&args, &|_| Ok(Zxid(0)))?;
+    let command = Body::new("wish", 0, AppCommand::Create(timeout, request));
+    runner.testbed.strike(&Fault::Outside(client, command));
+    let Some(app_log) = runner.protocol.app_logs.get(&client).cloned() else {
+        return Err(step.name.clone());
+    };
+    runner.wait_until(|_| app_log.0.borrow().created.is_some());
+    runner.testbed.settle();
+    let entries = app_log.0.borrow();
+    Ok(match &entries.created {
+        Some(Ok(path)) => StepOutcome::Answered(ServerAnswer(json!({
+            "type": "ok", "path": path.as_str(), "states_so_far": entries.states,
+        }))),
+        Some(Err(code)) => StepOutcome::Answered(ServerAnswer(json!({
+            "type": "error", "code": code.number(), "error": code.name(),
+        }))),
+        None => StepOutcome::Blocked,
+    })
+}
+
+/// Resets a stopped client's log, so that it covers only the time after the resume.
+pub fn suspended(runner: &Runner<'_, ZooKeeperProtocol>, client: ProcId) {
+    if let Some(app_log) = runner.protocol.app_logs.get(&client) {
+        *app_log.0.borrow_mut() = AppEntries { woken: true, ..AppEntries::default() };
+    }
+}
+
+/// Reports a resumed client's log as an event of the step, if the recording has such an event.
+pub fn resumed(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step: &Step) {
+    let name = runner.testbed.name(client).to_string();
+    let Some(app_log) = runner.protocol.app_logs.get(&client).cloned() else { return };
+    if !step.events.iter().any(|e| e.client == name && text_of(&e.what) == "client_log") {
+        return;
+    }
+    let look = Body::new("wish", 0, AppCommand::Look);
+    runner.testbed.strike(&Fault::Outside(client, look));
+    runner.wait_until(|_| !app_log.0.borrow().woken);
+    let entries = app_log.0.borrow();
+    let ops: Vec<_> = entries.ops.iter().map(|(what, outcome)| json!([what, outcome])).collect();
+    let log = json!({
+        "type": "client_log",
+        "work_done_while_believing_it_holds_the_lock_after_resume": entries.work,
+        "states": entries.states,
+        "ops": ops,
+    });
+    runner.record_push(client, Push::Log(log));
+}
+
+fn text_of(what: &Value) -> &str {
+    what.get("type").and_then(Value::as_str).unwrap_or_default()
+}
