@@ -15,13 +15,7 @@ pub fn hit<'m>(marks: impl Iterator<Item = &'m Mark>, at: Point, reach: i32) -> 
 /// The distance from a point to a mark, or `None` for a background mark.
 fn distance(mark: &Mark, at: Point) -> Option<i32> {
     match &mark.shape {
-        Shape::Lifeline { .. }
-        | Shape::Tick { .. }
-        | Shape::Fold { .. }
-        | Shape::Band { .. }
-        | Shape::Fog { .. }
-        | Shape::Box { .. }
-        | Shape::Link { .. } => None,
+        shape if !shape.behaviour().selectable => None,
         Shape::Message { track, .. } => {
             track.windows(2).map(|leg| from_line(leg[0], leg[1], at)).min()
         }

@@ -3,6 +3,17 @@
 //! [`layout`] returns a [`Picture`] of lanes and [`Mark`]s. [`paths`] converts a mark to
 //! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
 //! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
+//!
+//! A mark passes through three folders. Files with the same name handle the same marks.
+//!
+//! | To change | open |
+//! |---|---|
+//! | whether something gets a mark | `scene/` |
+//! | the icon or label of one event | `scene/signs/` |
+//! | the label of a message | `scene/labels.rs` |
+//! | where a mark stands, and the label of any other mark | the mark's file in `layout/` |
+//! | how a mark looks | `paint/shapes.rs`, `paint/arrows.rs`, `paint/icons.rs` |
+//! | how a mark is explained | `paint/legend.rs` |
 
 mod hit_test;
 mod layout;
@@ -18,8 +29,10 @@ pub use hit_test::hit;
 pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
 pub use paint::crop::{Still, blank, still};
+pub use paint::header::header;
+pub use paint::legend::legend_in_words;
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
-pub use paint::shapes::{header, paths};
+pub use paint::shapes::paths;
 pub use paint::svg::{alone, escape, svg};
 pub use paint::thumbnail::{miniature, miniature_x};
 pub use palette::Role;

@@ -1,7 +1,7 @@
 //! The diagram from one node's perspective, timed by its own clock. The other lanes are shaded, and
 //! sent messages have no visible arrival.
 
-use super::layout::lanes::{BARS, name_face};
+use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
 use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Words};
 use super::text_width::{SIZE, fit, width as width_of};
@@ -11,8 +11,6 @@ use crate::run::Run;
 use crate::run::perspective::{Observation, ObservationKind};
 use crate::sim::{EventId, Local, Micros, MsgId, ProcId};
 
-/// The height of the header with its margins.
-const HEADER: i32 = 60;
 /// The width of the axis.
 const AXIS: i32 = 62;
 /// The vertical distance between two observations of the same instant.
@@ -77,12 +75,12 @@ fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
         let half = (spacing - 8).clamp(60, 128) / 2;
         let left = (x - half).max(2);
         let header = Area { left, top: 8, right: (x + half).min(width - 2), bottom: HEADER - 8 };
-        let (size, strong) = name_face(&header);
+        let (size, strong) = name_font(&header);
         let label = fit(&node.label, header.right - header.left - 6, size, strong);
         let (proc, kind) = (ProcId(index as u16), node.kind);
-        let sayings = Vec::new();
-        let stands = Vec::new();
-        Lane { node: proc, kind, x, header, label, grouped: false, sayings, stands }
+        let statuses = Vec::new();
+        let roles = Vec::new();
+        Lane { node: proc, kind, x, header, label, grouped: false, statuses, roles }
     });
     (lanes.collect(), width)
 }
@@ -217,7 +215,7 @@ impl PerspectiveBuilder<'_> {
             header_height: HEADER,
             scale: Scale::Page,
             lanes: self.lanes,
-            heads: Vec::new(),
+            groups: Vec::new(),
             marks: self.marks,
             shared: Vec::new(),
             knots: Vec::new(),

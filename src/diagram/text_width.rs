@@ -3,12 +3,12 @@
 //! The table describes DejaVu Sans, the widest font that system font stacks resolve to. Text that
 //! fits in this font also fits in the others.
 
-use super::picture::{Anchor, Area, Words};
-
 /// The height of a line of text of 12 px.
 pub(super) const LINE: i32 = 15;
 /// The default font size.
 pub(super) const SIZE: i32 = 12;
+/// The font size of a token's digits.
+pub(super) const FIGURES: i32 = 13;
 
 /// Advances of U+0020 to U+007E in thousandths of the size.
 const REGULAR: [i32; 95] = [
@@ -64,16 +64,4 @@ pub(super) fn fit(text: &str, most: i32, size: i32, strong: bool) -> String {
         }
     }
     String::new()
-}
-
-/// The box of a line of text.
-pub(super) fn area(words: &Words) -> Area {
-    let wide = width(&words.text, words.size, words.strong, words.mono);
-    let left = match words.anchor {
-        Anchor::Start => words.at.x,
-        Anchor::Middle => words.at.x - wide / 2,
-        Anchor::End => words.at.x - wide,
-    };
-    let top = words.at.y - words.size + 1;
-    Area { left, top, right: left + wide, bottom: words.at.y + words.size / 4 }
 }

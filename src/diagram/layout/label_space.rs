@@ -11,7 +11,7 @@ const DOTTED: i32 = 12;
 
 /// A candidate slot for a label.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct LabelSlot {
+pub(super) struct LabelSlot {
     pub area: Area,
     pub anchor: Anchor,
     /// The index of the label form that fits this slot.
@@ -27,7 +27,7 @@ impl LabelSlot {
 }
 
 /// The occupied areas and lines of a picture.
-pub(crate) struct LabelSpace {
+pub(super) struct LabelSpace {
     limits: Area,
     boxes: Vec<Area>,
     /// Lines with their crossing penalty.
@@ -37,7 +37,7 @@ pub(crate) struct LabelSpace {
 }
 
 impl LabelSpace {
-    /// An empty board within these limits.
+    /// An empty index within these limits.
     pub fn new(limits: Area) -> LabelSpace {
         let rows = usize::try_from(limits.bottom / ROW + 2).unwrap_or(1);
         LabelSpace {
@@ -111,20 +111,20 @@ impl LabelSpace {
     }
 
     /// Picks the best free slot by rank and crossing penalty, and returns whether a line crosses
-    /// it. `places` is in order of preference. The search stops once no later slot can be better.
-    pub fn choose(&self, places: impl Iterator<Item = LabelSlot>) -> Option<(LabelSlot, bool)> {
+    /// it. `slots` is in order of preference. The search stops once no later slot can be better.
+    pub fn choose(&self, slots: impl Iterator<Item = LabelSlot>) -> Option<(LabelSlot, bool)> {
         let mut best: Option<(i32, LabelSlot, bool)> = None;
-        for (rank, place) in places.enumerate() {
+        for (rank, slot) in slots.enumerate() {
             let rank = rank as i32;
             if best.is_some_and(|b| b.0 <= rank) {
                 break;
             }
-            let area = place.claim();
+            let area = slot.claim();
             if self.is_free(&area) {
                 let crossings = self.crossings(&area);
                 let cost = rank + crossings;
                 if best.is_none_or(|b| cost < b.0) {
-                    best = Some((cost, place, crossings > 0));
+                    best = Some((cost, slot, crossings > 0));
                 }
             }
         }
@@ -144,7 +144,7 @@ fn crosses((from, to): (Point, Point), area: &Area) -> bool {
 }
 
 /// The y coordinate of a line at `x`.
-pub(crate) fn height(from: Point, to: Point, x: i32) -> i32 {
+pub(super) fn height(from: Point, to: Point, x: i32) -> i32 {
     let run = i64::from(to.x - from.x);
     if run == 0 {
         return from.y;

@@ -3,25 +3,23 @@
 use super::label_space::{LabelSlot, LabelSpace, height};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
-use crate::diagram::text_width::{LINE, SIZE, width};
+use crate::diagram::text_width::{FIGURES, LINE, SIZE, width};
 use crate::judge::Ballot;
 use crate::sim::{EventId, Micros, sort_by_key};
 
 /// The height of a token's plate.
-pub(crate) const PLATE: i32 = 20;
-/// The font size of a token's digits.
-pub(crate) const FIGURES: i32 = 13;
+const PLATE: i32 = 20;
 
 /// A line of a label.
 #[derive(Clone, Debug)]
-pub(crate) struct TextLine {
+pub(super) struct TextLine {
     pub text: String,
     pub strong: bool,
 }
 
 /// The content of a label.
 #[derive(Clone, Debug)]
-pub(crate) enum LabelText {
+pub(super) enum LabelText {
     /// Alternative forms of the same text, with different line breaks. A slot selects one.
     Blocks(Vec<Vec<TextLine>>),
     /// A token.
@@ -34,7 +32,7 @@ pub(crate) enum LabelText {
 
 /// The candidate slots of a label.
 #[derive(Clone, Debug)]
-pub(crate) enum LabelSlots {
+pub(super) enum LabelSlots {
     /// Explicit slots, in order of preference.
     Given(Vec<LabelSlot>),
     /// Right or left of a point, at these distances. A span's label may also move down as far as
@@ -50,7 +48,7 @@ impl LabelSlots {
     /// The explicit slots. Empty for the other variants.
     pub fn given(self) -> Vec<LabelSlot> {
         match self {
-            LabelSlots::Given(places) => places,
+            LabelSlots::Given(slots) => slots,
             _ => Vec::new(),
         }
     }
@@ -58,15 +56,21 @@ impl LabelSlots {
 
 /// A request to place a label.
 #[derive(Clone, Debug)]
-pub(crate) struct LabelRequest {
+pub(super) struct LabelRequest {
     pub event: EventId,
     pub role: Role,
     pub from: Micros,
-    pub face: LabelText,
+    pub text: LabelText,
     /// The candidate slots.
-    pub spots: LabelSlots,
-    /// The priority. Lower values are placed first.
-    pub turn: u8,
+    pub slots: LabelSlots,
+    pub placement: Placement,
+}
+
+/// When a label takes its turn, and what happens if it does not fit.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Placement {
+    /// Lower values are placed first.
+    pub priority: u8,
     /// The y coordinate at which to add room if no slot is free.
     pub y: i32,
     /// The label is required, so the layout makes room for it. Other labels are dropped if they do
@@ -75,13 +79,13 @@ pub(crate) struct LabelRequest {
 }
 
 /// Builds a label from alternative forms, each a list of lines.
-pub(crate) fn blocks(words: &[Vec<String>], strong: bool) -> LabelText {
+pub(super) fn blocks(words: &[Vec<String>], strong: bool) -> LabelText {
     let line = |text: &String| TextLine { text: text.clone(), strong };
     LabelText::Blocks(words.iter().map(|w| w.iter().map(line).collect()).collect())
 }
 
 /// A single line.
-pub(crate) fn single(text: &str) -> LabelText {
+pub(super) fn single(text: &str) -> LabelText {
     LabelText::Blocks(vec![vec![TextLine { text: text.into(), strong: false }]])
 }
 
@@ -123,7 +127,10 @@ impl LabelText {
 
     /// The number of alternative forms.
     pub fn forms(&self) -> usize {
-        self.count()
+        match self {
+            LabelText::Plate(_) | LabelText::Seats(..) => 1,
+            LabelText::Blocks(blocks) | LabelText::Ballot(_, blocks) => blocks.len(),
+        }
     }
 
     /// The width and height of one form.
@@ -144,13 +151,6 @@ impl LabelText {
             }
         }
     }
-
-    fn count(&self) -> usize {
-        match self {
-            LabelText::Plate(_) | LabelText::Seats(..) => 1,
-            LabelText::Blocks(blocks) | LabelText::Ballot(_, blocks) => blocks.len(),
-        }
-    }
 }
 
 /// The maximum number of forms of a label.
@@ -166,7 +166,7 @@ type Sizes = [Option<(i32, i32)>; FORMS];
 fn at_side(size: (i32, i32), block: usize, x: i32, y: i32, anchor: Anchor) -> LabelSlot {
     let (wide, high) = size;
     let (left, top) = (if anchor == Anchor::Start { x } else { x - wide }, y - high / 2);
-    LabelSlot { area: Area { left, top, right: left + wide, bottom: top + high }, anchor, block }
+    LabelSlot { area: Area::sized(left, top, wide, high), anchor, block }
 }
 
 /// Slots right of a point, then left, nearest to its height first. Slots further down on the right
@@ -213,16 +213,16 @@ fn along<'a>(
     stretches: &'a [(i32, i32)],
 ) -> impl Iterator<Item = LabelSlot> + 'a {
     let sides = [false, true].into_iter();
-    let places = sides.flat_map(move |below| {
+    let slots = sides.flat_map(move |below| {
         let fitting = stretches.iter().filter(move |s| s.1 - s.0 >= wide);
         fitting.flat_map(move |s| {
             [2, 3, 1, 4, 0].map(|part| (below, s.0 + (s.1 - s.0 - wide) * part / 4))
         })
     });
-    places.filter_map(move |(below, left)| {
+    slots.filter_map(move |(below, left)| {
         let (a, b) = ends(track, left, left + wide)?;
         let top = if below { a.max(b) + 3 } else { a.min(b) - 3 - high };
-        let area = Area { left, top, right: left + wide, bottom: top + high };
+        let area = Area::sized(left, top, wide, high);
         Some(LabelSlot { area, anchor: Anchor::Middle, block })
     })
 }
@@ -233,13 +233,13 @@ fn upon<'a>(
     track: &'a [Point],
     stretches: &'a [(i32, i32)],
 ) -> impl Iterator<Item = LabelSlot> + 'a {
-    let places = stretches.iter().flat_map(move |s| {
+    let slots = stretches.iter().flat_map(move |s| {
         [4, 2, 6, 1, 7, 3, 5, 0, 8].map(|part| s.0 + (s.1 - s.0 - wide).max(0) * part / 8)
     });
-    places.filter_map(move |left| {
+    slots.filter_map(move |left| {
         let (a, b) = ends(track, left, left + wide)?;
         let top = (a + b) / 2 - high / 2;
-        let area = Area { left, top, right: left + wide, bottom: top + high };
+        let area = Area::sized(left, top, wide, high);
         Some(LabelSlot { area, anchor: Anchor::Middle, block: 0 })
     })
 }
@@ -255,60 +255,59 @@ fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
 
 /// Gives each label the best free slot. Returns the y coordinates of required labels that did not
 /// fit.
-pub(crate) fn place(
-    mut wants: Vec<LabelRequest>,
-    board: &mut LabelSpace,
+pub(super) fn place_labels(
+    mut labels: Vec<LabelRequest>,
+    space: &mut LabelSpace,
     bands: &[Area],
     marks: &mut Vec<Mark>,
     time_of: &dyn Fn(i32) -> Micros,
 ) -> Vec<i32> {
-    sort_by_key(&mut wants, |w| (w.turn, w.y, w.event));
+    sort_by_key(&mut labels, |w| (w.placement.priority, w.placement.y, w.event));
     let mut missing = Vec::new();
-    for want in wants {
-        let Some((place, crossed)) = choose(&want, board) else {
-            if want.needed {
-                missing.push(want.y);
+    for request in labels {
+        let Some((slot, crossed)) = choose(&request, space) else {
+            if request.placement.needed {
+                missing.push(request.placement.y);
             }
             continue;
         };
-        board.block(place.claim());
+        space.block(slot.claim());
         // Only the ink colour has enough contrast on a tinted band.
-        let inside = bands.iter().any(|b| b.meets(&place.area));
-        let role = if inside { Role::Ink } else { want.role };
+        let inside = bands.iter().any(|b| b.meets(&slot.area));
+        let role = if inside { Role::Ink } else { request.role };
         // An arrow's label appears when the playhead reaches the label, not when the arrow starts.
-        let rides = matches!(want.spots, LabelSlots::Along { .. } | LabelSlots::Upon { .. });
-        let middle = (place.area.top + place.area.bottom) / 2;
-        let from = if rides { want.from.max(time_of(middle)) } else { want.from };
-        draw(&LabelRequest { from, ..want }, &place, role, crossed && !inside, marks);
+        let rides = matches!(request.slots, LabelSlots::Along { .. } | LabelSlots::Upon { .. });
+        let middle = (slot.area.top + slot.area.bottom) / 2;
+        let from = if rides { request.from.max(time_of(middle)) } else { request.from };
+        draw(&LabelRequest { from, ..request }, &slot, role, crossed && !inside, marks);
     }
     missing
 }
 
-fn choose(want: &LabelRequest, board: &LabelSpace) -> Option<(LabelSlot, bool)> {
-    let size = |block| (block < want.face.count()).then(|| want.face.size(block));
-    let first = want.face.size(0);
-    match &want.spots {
-        LabelSlots::Given(places) => board.choose(places.iter().copied()),
+fn choose(request: &LabelRequest, space: &LabelSpace) -> Option<(LabelSlot, bool)> {
+    let size = |block| (block < request.text.forms()).then(|| request.text.size(block));
+    let first = request.text.size(0);
+    match &request.slots {
+        LabelSlots::Given(slots) => space.choose(slots.iter().copied()),
         LabelSlots::Beside { at, right, left, down } => {
-            board.choose(beside([size(0), size(1), size(2)], *at, *right, *left, *down))
+            space.choose(beside([size(0), size(1), size(2)], *at, *right, *left, *down))
         }
         LabelSlots::Along { track, stretches } => {
             let forms = [0, 1, 2].into_iter().filter_map(|block| Some((block, size(block)?)));
-            board.choose(forms.flat_map(|form| along(form, track, stretches)))
+            space.choose(forms.flat_map(|form| along(form, track, stretches)))
         }
-        LabelSlots::Upon { track, stretches } => board.choose(upon(first, track, stretches)),
+        LabelSlots::Upon { track, stretches } => space.choose(upon(first, track, stretches)),
     }
 }
 
-fn draw(want: &LabelRequest, place: &LabelSlot, role: Role, halo: bool, marks: &mut Vec<Mark>) {
-    let area = &place.area;
+fn draw(request: &LabelRequest, slot: &LabelSlot, role: Role, halo: bool, marks: &mut Vec<Mark>) {
+    let area = &slot.area;
     let middle = (area.left + area.right) / 2;
     let mut push = |shape: Shape| {
-        let bounds = shape.bounds();
-        let (event, from) = (want.event, want.from);
-        marks.push(Mark { event, role, shape, from, until: None, bounds });
+        let (event, from) = (request.event, request.from);
+        marks.push(Mark::new(event, role, from, None, shape));
     };
-    match &want.face {
+    match &request.text {
         LabelText::Plate(text) => {
             let at = Point { x: middle, y: (area.top + area.bottom) / 2 };
             push(Shape::Plate { at, text: text.clone(), width: area.right - area.left });
@@ -318,18 +317,18 @@ fn draw(want: &LabelRequest, place: &LabelSlot, role: Role, halo: bool, marks: &
             push(Shape::Seats { at, seats: seats.clone(), more: *more });
         }
         LabelText::Ballot(ballot, blocks) => {
-            let lines = blocks.get(place.block).map_or(&[][..], Vec::as_slice);
+            let lines = blocks.get(slot.block).map_or(&[][..], Vec::as_slice);
             let at = Point { x: area.left, y: area.top };
-            let (boxes, under) = boxed(*ballot, place.block);
+            let (boxes, under) = boxed(*ballot, slot.block);
             if boxes > 0 {
                 push(Shape::Ballot { at, ballot: *ballot });
             }
-            let place = LabelSlot { area: Area { top: area.top + under, ..*area }, ..*place };
-            written(lines, &place, halo, push);
+            let slot = LabelSlot { area: Area { top: area.top + under, ..*area }, ..*slot };
+            written(lines, &slot, halo, push);
         }
         LabelText::Blocks(blocks) => {
-            let lines = blocks.get(place.block).map_or(&[][..], Vec::as_slice);
-            written(lines, place, halo, push);
+            let lines = blocks.get(slot.block).map_or(&[][..], Vec::as_slice);
+            written(lines, slot, halo, push);
         }
     }
 }
@@ -341,22 +340,22 @@ fn boxed(ballot: Ballot, block: usize) -> (i32, i32) {
 }
 
 /// Emits lines of text in a slot.
-fn written(lines: &[TextLine], place: &LabelSlot, halo: bool, mut push: impl FnMut(Shape)) {
-    let area = &place.area;
-    let x = match place.anchor {
+fn written(lines: &[TextLine], slot: &LabelSlot, halo: bool, mut push: impl FnMut(Shape)) {
+    let area = &slot.area;
+    let x = match slot.anchor {
         Anchor::Start => area.left,
         Anchor::Middle => (area.left + area.right) / 2,
         Anchor::End => area.right,
     };
     for (row, line) in lines.iter().enumerate() {
         push(Shape::Words(Words {
-            text: line.text.clone(),
-            at: Point { x, y: area.top + 11 + LINE * row as i32 },
-            anchor: place.anchor,
-            size: SIZE,
             strong: line.strong,
-            mono: false,
             halo,
+            ..Words::new(
+                line.text.clone(),
+                Point { x, y: area.top + 11 + LINE * row as i32 },
+                slot.anchor,
+            )
         }));
     }
 }

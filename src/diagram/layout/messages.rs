@@ -1,138 +1,26 @@
-//! Lays out message arrows and network cuts.
+//! Places message arrows, message bundles and their labels.
 
-use super::Composer;
-use super::labels::{LabelRequest, LabelSlots, LabelText, blocks, single};
+use super::composer::Composer;
+use super::labels::{LabelSlots, LabelText, Placement, blocks, single};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Fate, Point, Shape};
-use crate::diagram::scene::labels::short;
-use crate::diagram::scene::{CutSpan, End, Flight};
+use crate::diagram::scene::crowd::MessageBundle;
+use crate::diagram::scene::model::{End, Flight};
 use crate::narrate;
-use crate::sim::{EventId, Micros, MsgId, ProcId, sort_by_key};
-
-/// The distance of a cut from a grouped lane, and the length of its line.
-const NEAR: i32 = 22;
-const STUB: i32 = 30;
+use crate::sim::{EventId, Micros, MsgId, sort_by_key};
 
 /// The minimum distance from any lane for an arrow that ends between lanes.
 const CLEAR: i32 = 18;
 
 impl Composer<'_> {
-    /// Where a cut between two lanes is drawn.
-    fn between(&self, a: ProcId, b: ProcId) -> i32 {
-        let names = self.run.names();
-        let both = [a, b].iter().all(|node| names.member(*node).is_some());
-        if let Some(member) = self.member_of(a, b).filter(|_| !both) {
-            // Draw next to this lane, because its close neighbours are not cut.
-            return self.x(member) - NEAR;
-        }
-        let (low, high) = (a.min(b), a.max(b));
-        let left = ProcId(low.0 + (high.0 - low.0).saturating_sub(1) / 2);
-        let right = ProcId(left.0 + 1);
-        (self.x(left) + self.x(right) - self.reach(right)) / 2 + 4
-    }
-
-    /// The first of the two nodes that belongs to a server group.
-    fn member_of(&self, a: ProcId, b: ProcId) -> Option<ProcId> {
-        [a, b].into_iter().find(|node| self.run.names().member(*node).is_some())
-    }
-
-    pub(crate) fn cut(&mut self, cut: &CutSpan) {
-        let member = self.member_of(cut.from, cut.to);
-        let both = [cut.from, cut.to].iter().all(|n| self.run.names().member(*n).is_some());
-        let x = self.between(cut.from, cut.to);
-        let (top, end) = (self.y(cut.at), self.y(cut.until));
-        // In a group, a full-length line would seem to cut off all lanes behind it.
-        let bottom = if member.is_some() { end.min(top + STUB) } else { end };
-        let shape = Shape::Cut { x, top, bottom };
-        let taken = self.board.is_free(&shape.bounds());
-        self.board.block(shape.bounds());
-        self.push(cut.event, Role::Ink, cut.at, Some(cut.until), shape);
-        if let Some(event) = cut.healed {
-            let at = Point { x, y: end };
-            self.push(event, Role::Ink, cut.until, None, Shape::Heal { at });
-        }
-        let (face, needed) = match member {
-            Some(_) if both => match self.cut_apart(cut) {
-                Some(face) => (face, true),
-                None => return,
-            },
-            Some(member) => match self.cut_off(cut, member) {
-                Some(face) => (face, true),
-                None => return,
-            },
-            None if !taken => return,
-            None => {
-                let arrow = if cut.both { "–" } else { "→" };
-                let (from, to) = (short(self.run, cut.from), short(self.run, cut.to));
-                let way = format!("{from}{arrow}{to}");
-                let forms =
-                    [vec![format!("{way} cut")], vec![way, "cut".into()], vec!["cut".into()]];
-                (blocks(&forms, false), true)
-            }
-        };
-        let spots =
-            LabelSlots::Beside { at: Point { x, y: top + 6 }, right: 10, left: 10, down: bottom };
-        let spots = if member.is_some() { self.outside(&face, top + 6) } else { spots };
-        let (event, role, from) = (cut.event, Role::Ink, cut.at);
-        self.wants.push(LabelRequest { event, role, from, face, spots, turn: 5, y: top, needed });
-    }
-
-    /// One label for all simultaneous cuts between servers: `A cut from B, C`.
-    fn cut_apart(&self, cut: &CutSpan) -> Option<LabelText> {
-        let names = self.run.names();
-        let pairs = self.story.cuts.iter().filter_map(|c| {
-            let pair = names.member(c.from).zip(names.member(c.to))?;
-            (c.at == cut.at).then_some((c.event, pair))
-        });
-        let (mut these, mut those, mut first) = (Vec::new(), Vec::new(), None);
-        for (event, (one, other)) in pairs {
-            first.get_or_insert(event);
-            for (side, name) in [(&mut these, one), (&mut those, other)] {
-                if !side.contains(&name) {
-                    side.push(name);
-                }
-            }
-        }
-        if first != Some(cut.event) {
-            return None;
-        }
-        let (these, those) = (these.join(", "), those.join(", "));
-        let far = format!("cut from {those}");
-        Some(blocks(&[vec![format!("{these} {far}")], vec![these, far]], false))
-    }
-
-    /// One label for all servers cut off from a client at once: `D, E cut from A`.
-    fn cut_off(&self, cut: &CutSpan, member: ProcId) -> Option<LabelText> {
-        let client = if member == cut.from { cut.to } else { cut.from };
-        let one_way = |c: &CutSpan| if c.both { 0 } else { 1 + u8::from(c.from == client) };
-        let same = self.story.cuts.iter().filter(|c| {
-            let of = self.member_of(c.from, c.to);
-            let other = if of == Some(c.from) { c.to } else { c.from };
-            of.is_some() && other == client && c.at == cut.at && one_way(c) == one_way(cut)
-        });
-        let all: Vec<ProcId> = same.filter_map(|c| self.member_of(c.from, c.to)).collect();
-        if all.first() != Some(&member) {
-            return None;
-        }
-        let names: Vec<&str> =
-            all.iter().filter_map(|node| self.run.names().member(*node)).collect();
-        let (names, client) = (names.join(", "), short(self.run, client));
-        let way = match one_way(cut) {
-            0 => format!("cut from {client}"),
-            1 => format!("cannot reach {client}"),
-            _ => format!("out of {client}’s reach"),
-        };
-        Some(blocks(&[vec![format!("{names} {way}")], vec![names, way]], false))
-    }
-
-    pub(crate) fn flight(&mut self, flight: &Flight, signs: &[(MsgId, Point, i32)]) {
+    pub(super) fn flight(&mut self, flight: &Flight, signs: &[(MsgId, Point, i32)]) {
         let tail = Point { x: self.x(flight.from), y: self.y(flight.sent) };
         let far = self.x(flight.to);
         let half = self.off_lanes((tail.x + far) / 2);
         let mut track = vec![tail];
         if let Some((at, until, event)) = flight.held {
             // On the sender's side of the jagged line.
-            let x = self.between(flight.from, flight.to);
+            let x = self.cut_x(flight.from, flight.to);
             let clear = if self.member_of(flight.from, flight.to).is_some() { 0 } else { 11 };
             let x = x - clear * (far - tail.x).signum();
             let at_point = Point { x, y: self.y(at).max(tail.y + 1) };
@@ -142,7 +30,7 @@ impl Composer<'_> {
                 track.push(Point { x, y: self.y(until).max(at_point.y + 1) });
             }
             self.push(event, Role::Ink, at, Some(until), Shape::Held { at: at_point });
-            self.board.block(Shape::Held { at: at_point }.bounds());
+            self.space.block(Shape::Held { at: at_point }.bounds());
             if !flight.hushed {
                 self.remark(event, at, at_point, "held", 6);
             }
@@ -168,7 +56,7 @@ impl Composer<'_> {
             }
         };
         for leg in track.windows(2) {
-            self.board.draw(leg[0], leg[1]);
+            self.space.draw(leg[0], leg[1]);
         }
         self.flight_words(flight, &track, fate);
         let role = if flight.soft || fate == Fate::Lost { Role::Muted } else { Role::Ink };
@@ -196,15 +84,16 @@ impl Composer<'_> {
     }
 
     /// Requests a label beside a point between lanes.
-    fn remark(&mut self, event: EventId, from: Micros, at: Point, words: &str, turn: u8) {
-        let face = single(words);
-        let spots = LabelSlots::Beside { at, right: 12, left: 12, down: 0 };
+    fn remark(&mut self, event: EventId, from: Micros, at: Point, words: &str, priority: u8) {
+        let text = single(words);
+        let slots = LabelSlots::Beside { at, right: 12, left: 12, down: 0 };
         let (role, y) = (Role::Muted, at.y);
-        self.wants.push(LabelRequest { event, role, from, face, spots, turn, y, needed: true });
+        let placement = Placement { priority, y, needed: true };
+        self.label(event, role, from, text, slots, placement);
     }
 
     /// The gaps between lanes that a track crosses, ordered from sender to receiver.
-    pub(crate) fn stretches(&self, track: &[Point]) -> Vec<(i32, i32)> {
+    fn stretches(&self, track: &[Point]) -> Vec<(i32, i32)> {
         let (Some(first), Some(last)) = (track.first(), track.last()) else { return Vec::new() };
         let (left, right) = (first.x.min(last.x), first.x.max(last.x));
         let lanes = self.picture.lanes.windows(2).zip(self.reaches.iter().skip(1));
@@ -218,7 +107,7 @@ impl Composer<'_> {
         if first.x > last.x {
             stretches.reverse();
         }
-        if self.across() {
+        if self.labels_cross_lanes() {
             // A label across a lifeline is better than no label.
             stretches.insert(0, (left + 9, right - 12));
         }
@@ -231,36 +120,29 @@ impl Composer<'_> {
         let mut stretches = self.stretches(track);
         let (event, from, y) = (flight.event, flight.sent, track.first().map_or(0, |p| p.y));
         if let Some(token) = flight.plate {
-            let face = LabelText::Plate(narrate::figure(self.run.names(), token));
+            let text = LabelText::Plate(narrate::figure(self.run.names(), token));
             let middle = (stretches.len().saturating_sub(1)) / 2;
             let mut order = stretches.clone();
             let place = |s: &(i32, i32)| stretches.iter().position(|o| o == s);
             sort_by_key(&mut order, |s| place(s).map(|i| i.abs_diff(middle)));
-            let spots = LabelSlots::Upon { track: track.to_vec(), stretches: order };
-            self.wants.push(LabelRequest {
-                event,
-                role: Role::Ink,
-                from,
-                face,
-                spots,
-                turn: 4,
-                y,
-                needed: true,
-            });
+            let slots = LabelSlots::Upon { track: track.to_vec(), stretches: order };
+            let placement = Placement { priority: 4, y, needed: true };
+            self.label(event, Role::Ink, from, text, slots, placement);
         }
         stretches.reverse();
         let role = if flight.soft { Role::Muted } else { Role::Ink };
         if !flight.words.is_empty() {
-            let face = single(&flight.words);
-            let spots = LabelSlots::Along { track: track.to_vec(), stretches };
+            let text = single(&flight.words);
+            let slots = LabelSlots::Along { track: track.to_vec(), stretches };
             let needed = !flight.soft && !flight.spare;
-            let turn = match flight.many {
+            let priority = match flight.many {
                 // A shared label has only one possible position, so place it early.
                 true => 1,
                 false if flight.soft => 6,
                 false => 5,
             };
-            self.wants.push(LabelRequest { event, role, from, face, spots, turn, y, needed });
+            let placement = Placement { priority, y, needed };
+            self.label(event, role, from, text, slots, placement);
         }
         if let (End::Arrives(at), None) = (flight.end, flight.held)
             && at.since(flight.sent) > self.slow
@@ -273,20 +155,12 @@ impl Composer<'_> {
                 words => words,
             };
             let forms = [vec![format!("{what} {takes}")], vec![what.into(), takes]];
-            let face = blocks(&forms, false);
+            let text = blocks(&forms, false);
             let stretches = self.stretches(track);
-            let spots = LabelSlots::Along { track: track.to_vec(), stretches };
-            let (role, turn) = (Role::Muted, 6);
-            self.wants.push(LabelRequest {
-                event,
-                role,
-                from,
-                face,
-                spots,
-                turn,
-                y,
-                needed: false,
-            });
+            let slots = LabelSlots::Along { track: track.to_vec(), stretches };
+            let (role, priority) = (Role::Muted, 6);
+            let placement = Placement { priority, y, needed: false };
+            self.label(event, role, from, text, slots, placement);
         }
         if fate != Fate::Arrives
             && !flight.hushed
@@ -295,5 +169,26 @@ impl Composer<'_> {
             let words = if fate == Fate::Lost { "lost" } else { "on its way" };
             self.remark(event, self.picture.time_of(last.y), *last, words, 4);
         }
+    }
+
+    /// Lays out a message bundle: thin lines and one label with the count.
+    pub(super) fn bundle(&mut self, bundle: &MessageBundle) {
+        let legs = self.leg_lines(&bundle.legs);
+        let wide = |leg: &&[Point; 2]| (leg[0].x - leg[1].x).abs();
+        let (Some(near), Some(far)) = (legs.iter().min_by_key(wide), legs.iter().max_by_key(wide))
+        else {
+            return;
+        };
+        self.space.draw(far[0], far[1]);
+        self.space.draw(near[0], near[1]);
+        let track = near.to_vec();
+        let text = single(&format!("{} ×{}", bundle.words, bundle.legs.len()));
+        let slots = LabelSlots::Along { stretches: self.stretches(&track), track };
+        let role = if bundle.wakes { Role::Ink } else { Role::Muted };
+        let (event, from, y) = (bundle.event, bundle.from, near[0].y);
+        let placement = Placement { priority: 3, y, needed: false };
+        self.label(event, role, from, text, slots, placement);
+        let until = bundle.legs.iter().map(|leg| leg.arrived).max();
+        self.push(event, role, from, until, Shape::Fan { legs });
     }
 }

@@ -1,11 +1,10 @@
 //! The time axis: maps time to y coordinates. Busy moments get extra room, and idle stretches are
 //! folded.
 
-use super::lanes::tick;
 use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words};
+use crate::diagram::picture::{Anchor, Knot, Mark, Picture, Point, Shape, Words, time_of, y_of};
 use crate::diagram::scene::Scene;
-use crate::diagram::text_width::SIZE;
+use crate::diagram::text_width::{SIZE, width};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, Set};
 
@@ -13,6 +12,10 @@ use crate::sim::{EventId, Micros, Set};
 const SECOND: u64 = 40;
 /// The height of a fold.
 const FOLD: i32 = 64;
+/// The minimum height between drawn moments: by default, in a crowd, and after a message bundle.
+const HOP: i32 = 20;
+const CLOSE_HOP: i32 = 9;
+const WIDE_HOP: i32 = 36;
 
 /// A time-to-height map that stays fixed while the learner drags an edge of a fault.
 ///
@@ -27,8 +30,8 @@ impl Frozen {
     /// the edge never occurs.
     pub fn of(picture: &Picture, edge: Micros, beyond: &Run) -> Frozen {
         let mut kept: Vec<Knot> = picture.knots.iter().copied().filter(|k| k.at <= edge).collect();
-        let story = Scene::of(beyond);
-        let own = knots(&story, 0, &[], None);
+        let scene = Scene::of(beyond);
+        let own = knots(&scene, 0, &[], None);
         // Ignore the end of that run. After its last event the axis is linear.
         let all = own.len().saturating_sub(1);
         let rest = own.partition_point(|k| k.at <= edge);
@@ -39,7 +42,7 @@ impl Frozen {
             // Measure the first knot from the edge, not from its predecessor in `beyond`.
             let first = index == rest && knot.at.since(last.at) < knot.at.since(before.at);
             y += if first {
-                linear(last.at, knot.at).max(story.least(last.at))
+                linear(last.at, knot.at).max(least_height(&scene, last.at))
             } else {
                 knot.y - before.y
             };
@@ -89,49 +92,36 @@ fn linear(from: Micros, to: Micros) -> i32 {
     (to.since(from).0 * SECOND / 1_000_000) as i32
 }
 
-/// The height at which a moment lies.
-pub(crate) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
-    let next = knots.partition_point(|k| k.at <= at);
-    let before = next.checked_sub(1).and_then(|i| knots.get(i));
-    let (before, after) = match (before, knots.get(next)) {
-        (Some(before), Some(after)) => (before, after),
-        (one, other) => return one.or(other).map(|k| k.y),
-    };
-    let span = i128::from(after.at.0 - before.at.0);
-    let passed = i128::from(at.0 - before.at.0);
-    Some(before.y + (i128::from(after.y - before.y) * passed / span.max(1)) as i32)
-}
-
-/// The first moment that lies at a height.
-pub(crate) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
-    let next = knots.partition_point(|k| k.y < y);
-    let before = next.checked_sub(1).and_then(|i| knots.get(i));
-    let (before, after) = match (before, knots.get(next)) {
-        (Some(before), Some(after)) => (before, after),
-        (one, other) => return one.or(other).map(|k| k.at),
-    };
-    let (rise, run) = (i128::from(after.y - before.y), i128::from(after.at.0 - before.at.0));
-    let passed = (run * i128::from(y - before.y) + rise - 1) / rise.max(1);
-    Some(Micros(before.at.0 + passed as u64))
+/// The minimum height below a moment.
+fn least_height(scene: &Scene, at: Micros) -> i32 {
+    match (scene.busy.contains(&at), scene.crowd) {
+        (true, _) => WIDE_HOP,
+        (false, true) => CLOSE_HOP,
+        (false, false) => HOP,
+    }
 }
 
 /// Computes the knots of a run. `extra` is the room that labels need after each moment. A frozen
 /// map takes precedence up to the moment paired with it.
-pub(crate) fn knots(
-    story: &Scene,
+pub(super) fn knots(
+    scene: &Scene,
     top: i32,
     extra: &[i32],
     frozen: Option<(&Frozen, Micros)>,
 ) -> Vec<Knot> {
-    let mut knots: Vec<Knot> = Vec::with_capacity(story.moments.len());
-    let mut folds = story.folds.iter().peekable();
+    let mut knots: Vec<Knot> = Vec::with_capacity(scene.moments.len());
+    let mut folds = scene.folds.iter().peekable();
     let mut y = top;
-    for (index, at) in story.moments.iter().enumerate() {
+    for (index, at) in scene.moments.iter().enumerate() {
         if let Some(before) = knots.last() {
             let folded = folds.next_if(|f| f.from == before.at).is_some();
             let room = index.checked_sub(1).and_then(|i| extra.get(i)).copied().unwrap_or(0);
             y += room
-                + if folded { FOLD } else { linear(before.at, *at).max(story.least(before.at)) };
+                + if folded {
+                    FOLD
+                } else {
+                    linear(before.at, *at).max(least_height(scene, before.at))
+                };
         }
         if let Some((map, _)) = frozen.filter(|f| *at <= f.1) {
             y = map.y_of(*at);
@@ -142,9 +132,15 @@ pub(crate) fn knots(
 }
 
 /// The axis: whole seconds first, finer moments where there is room, nothing inside of folds.
-pub(crate) fn axis(run: &Run, story: &Scene, picture: &Picture, right: i32, marks: &mut Vec<Mark>) {
+pub(super) fn ticks(
+    run: &Run,
+    scene: &Scene,
+    picture: &Picture,
+    right: i32,
+    marks: &mut Vec<Mark>,
+) {
     let mut taken: Set<i32> = Set::new();
-    let folded: Set<Micros> = story.folds.iter().map(|f| f.from).collect();
+    let folded: Set<Micros> = scene.folds.iter().map(|f| f.from).collect();
     for (step, distance) in [(10_000_000, 18), (1_000_000, 18), (500_000, 30), (100_000, 34)] {
         for pair in picture.knots.windows(2) {
             if folded.contains(&pair[0].at) {
@@ -167,17 +163,25 @@ fn push(run: &Run, at: Micros, point: Point, marks: &mut Vec<Mark>) {
     let events = &run.record.events;
     let event = EventId(events.partition_point(|e| e.at <= at).saturating_sub(1) as u32);
     let words = Words {
-        text: tick(at),
-        at: Point { x: point.x - 8, y: point.y + 4 },
-        anchor: Anchor::End,
-        size: SIZE,
-        strong: false,
         mono: true,
-        halo: false,
+        ..Words::new(tick_text(at), Point { x: point.x - 8, y: point.y + 4 }, Anchor::End)
     };
     let tick = Shape::Tick { left: point.x - 4, right: point.x, y: point.y };
     for shape in [Shape::Words(words), tick] {
-        let bounds = shape.bounds();
-        marks.push(Mark { event, role: Role::Muted, shape, from: at, until: None, bounds });
+        marks.push(Mark::new(event, Role::Muted, at, None, shape));
+    }
+}
+
+/// The width of the axis, set by its longest time label.
+pub(super) fn axis_width(run: &Run) -> i32 {
+    width(&tick_text(Micros(run.end.0 / 100_000 * 100_000 + 100_000)), SIZE, false, true).max(40)
+        + 14
+}
+
+/// A moment on the axis: `3 s`, `3.5 s`.
+fn tick_text(at: Micros) -> String {
+    match at.0 / 100_000 % 10 {
+        0 => format!("{} s", at.0 / 1_000_000),
+        tenth => format!("{}.{tenth} s", at.0 / 1_000_000),
     }
 }

@@ -1,7 +1,8 @@
 //! Renders a cropped, static SVG of the diagram at one moment.
 
-use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive};
-use super::shapes::{filled, header, level, paths, pen};
+use super::header::header;
+use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled, level, pen, upright};
+use super::shapes::paths;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
 use crate::diagram::text_width::{SIZE, width};
@@ -74,10 +75,10 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let passes = |m: &&&Mark| m.bounds.bottom >= top && m.bounds.top <= bottom;
     let past = growing.iter().filter(passes).flat_map(|m| mark(m, lit(m), y));
     let signs = whole.iter().filter(passes).filter(inside).flat_map(|m| mark(m, lit(m), y));
-    let heads = || head.iter().chain(&rule);
-    let line = heads().map(|h| h.line(picture).element());
+    let cursors = || head.iter().chain(&rule);
+    let line = cursors().map(|h| h.line(picture).element());
     let dots = growing.iter().filter_map(|m| dot(m, at?, y, lit(m)));
-    let front = dots.chain(heads().flat_map(Cursor::plate)).map(|p| p.element());
+    let front = dots.chain(cursors().flat_map(Cursor::plate)).map(|p| p.element());
     let high = names + bottom - top;
     Element::new("svg")
         .with("class", "still")
@@ -93,13 +94,9 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
 /// Renders the header and empty lifelines of that height, for learners to draw on.
 pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
     let (wide, top) = (picture.width, picture.header_height - MARGIN);
-    let upright = |x: i32, ink: Pen| Primitive::Line {
-        from: Point { x, y: top },
-        to: Point { x, y: high },
-        pen: ink,
-    };
-    let lanes = picture.lanes.iter().map(|l| upright(l.x, pen(Role::Ink, 15, Dash::Solid)));
-    let axis = upright(20, pen(Role::Muted, 10, Dash::Dashed));
+    let lanes =
+        picture.lanes.iter().map(|l| upright(l.x, top, high, pen(Role::Ink, 15, Dash::Solid)));
+    let axis = upright(20, top, high, pen(Role::Muted, 10, Dash::Dashed));
     Element::new("svg")
         .with("class", "still")
         .with("role", "img")
@@ -175,12 +172,7 @@ fn mark(mark: &Mark, lit: bool, head: i32) -> Vec<Element> {
         shape => paths(shape, mark.role),
     };
     match &mark.shape {
-        Shape::Words(_)
-        | Shape::Plate { .. }
-        | Shape::Lifeline { .. }
-        | Shape::Tick { .. }
-        | Shape::Cap { .. }
-        | Shape::PromiseEnd { .. } => {}
+        shape if !shape.behaviour().outlined => {}
         Shape::Message { .. } if lit => drawn.splice(0..0, beneath(&drawn)).for_each(drop),
         _ if lit => {
             let b = &mark.bounds;

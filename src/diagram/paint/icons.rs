@@ -1,14 +1,13 @@
 //! The diagram's icons. Each is a set of paths around a point, in tenths of a pixel.
 
-use super::primitives::{Dash, Fill, Ink, Pen, Primitive, tenths};
-use super::shapes::{filled, pen, through};
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, tenths, through};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape, TICK};
 use crate::judge::Ballot;
 use crate::sim::Halt;
 
 /// The primitives that draw an icon.
-pub(crate) fn icon(shape: &Shape, at: Point, role: Role) -> Vec<Primitive> {
+pub(super) fn icon(shape: &Shape, at: Point, role: Role) -> Vec<Primitive> {
     let thin = pen(role, 15, Dash::Solid);
     match shape {
         Shape::PauseSign { how, .. } => stopped(*how, at, role),
@@ -193,7 +192,7 @@ fn stopped(how: Halt, at: Point, role: Role) -> Vec<Primitive> {
 }
 
 /// The eye icons of watches, open or shut.
-pub(crate) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive> {
+pub(super) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive> {
     let line = Some(pen(role, 14, Dash::Solid));
     let (mut lids, mut lashes, mut pupils) = (String::new(), String::new(), String::new());
     for [at, _] in ends {

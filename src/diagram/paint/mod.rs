@@ -1,7 +1,10 @@
 //! Draws a picture: shapes become primitives, and primitives become SVG.
 
+mod arrows;
 pub(super) mod crop;
-pub(super) mod icons;
+pub(super) mod header;
+mod icons;
+pub(super) mod legend;
 pub(super) mod primitives;
 pub(super) mod shapes;
 pub(super) mod svg;

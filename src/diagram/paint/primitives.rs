@@ -2,7 +2,7 @@
 //! code.
 
 use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Point};
+use crate::diagram::picture::{Anchor, Area, Point, Words};
 use crate::narrate;
 
 /// The fill of a primitive.
@@ -209,7 +209,7 @@ fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
 }
 
 /// Formats tenths of a pixel as an SVG number.
-pub(crate) fn tenths(n: i32) -> String {
+pub(super) fn tenths(n: i32) -> String {
     let mut text = String::new();
     push_tenths(&mut text, n);
     text
@@ -217,7 +217,7 @@ pub(crate) fn tenths(n: i32) -> String {
 
 /// Appends tenths of a pixel as an SVG number. A large picture has thousands of numbers, and
 /// `format!` would dominate the rendering time.
-pub(crate) fn push_tenths(text: &mut String, n: i32) {
+pub(super) fn push_tenths(text: &mut String, n: i32) {
     let (whole, rest) = (n.unsigned_abs() / 10, n.unsigned_abs() % 10);
     if n < 0 {
         text.push('-');
@@ -241,7 +241,7 @@ fn digit(n: u32) -> char {
 }
 
 /// The roles that have a hatch pattern.
-pub(crate) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
+pub(super) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
 
 /// The patterns that hatched areas refer to.
 pub fn defs() -> Element {
@@ -257,4 +257,59 @@ pub fn defs() -> Element {
         Element { children: vec![line.with("stroke-width", 2)], ..pattern }
     };
     Element { children: HATCHED.into_iter().map(pattern).collect(), ..Element::new("defs") }
+}
+
+pub(super) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
+    Pen { ink: Ink::Role(role), tenths, dash }
+}
+
+pub(super) fn upright(x: i32, top: i32, bottom: i32, pen: Pen) -> Primitive {
+    Primitive::Line { from: Point { x, y: top }, to: Point { x, y: bottom }, pen }
+}
+
+pub(super) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
+    Primitive::Line { from: Point { x: left, y }, to: Point { x: right, y }, pen }
+}
+
+pub(super) fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitive {
+    Primitive::Rect {
+        at: Point { x: area.left, y: area.top },
+        width: area.right - area.left,
+        height: (area.bottom - area.top).max(1),
+        round,
+        pen,
+        fill,
+    }
+}
+
+pub(super) fn text(words: &Words, ink: Ink) -> Primitive {
+    Primitive::Text {
+        at: words.at,
+        text: words.text.clone(),
+        anchor: words.anchor,
+        size: words.size,
+        strong: words.strong,
+        mono: words.mono,
+        ink,
+        halo: words.halo,
+    }
+}
+
+/// Path data through these points, in tenths of a pixel relative to a point.
+pub(super) fn through(at: Point, points: &[(i32, i32)], closed: bool) -> String {
+    let mut data = String::new();
+    trace(&mut data, at, points);
+    if closed {
+        data.push('Z');
+    }
+    data
+}
+
+pub(super) fn trace(data: &mut String, at: Point, points: &[(i32, i32)]) {
+    for (index, (x, y)) in points.iter().enumerate() {
+        data.push(if index == 0 { 'M' } else { 'L' });
+        push_tenths(data, at.x * 10 + x);
+        data.push(' ');
+        push_tenths(data, at.y * 10 + y);
+    }
 }

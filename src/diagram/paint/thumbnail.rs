@@ -1,12 +1,13 @@
 //! The thumbnail of a run, shown under the scrubber and on the home page.
 
-use super::primitives::{Dash, Fill, Ink, Pen, Primitive};
-use super::shapes::{filled, level, pen, through};
-use crate::diagram::layout::votes::HeldBy;
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, through};
+use super::shapes::client_bar;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point};
+use crate::diagram::scene::Scene;
+use crate::diagram::scene::model::Bar;
 use crate::diagram::scene::signs::{SignKind, signs};
-use crate::diagram::scene::{Bar, Scene};
+use crate::diagram::scene::votes::HeldBy;
 use crate::judge::{Finding, IntervalKind};
 use crate::run::{NodeKind, Run};
 use crate::sim::Micros;
@@ -30,14 +31,14 @@ pub fn miniature_x(run: &Run, width: i32, at: Micros) -> i32 {
 /// shows pauses, writes and harm. Each primitive comes with the time from which it may appear
 /// without revealing unseen events. Primitives that are clipped at the playhead have time zero.
 pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)> {
-    let story = Scene::of(run);
+    let scene = Scene::of(run);
     let x = |at: Micros| miniature_x(run, width, at);
     let across = |from: Micros, to: Micros, top: i32, bottom: i32| {
         let left = x(from);
         Area { left, top, right: x(to).max(left + 2), bottom }
     };
     let clients = (run.names().of_kind(NodeKind::Client).count() as i32).max(1);
-    let strips = strips(run, &story);
+    let strips = strips(run, &scene);
     let below = if strips.is_empty() { 0 } else { STRIP * strips.len() as i32 + 1 };
     let room = (height - MARKS - below).max(2 * clients);
     let row = (room / clients).min(16);
@@ -55,7 +56,7 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
             }));
         }
     }
-    for (bar, left, right) in joined(&story.bars, x) {
+    for (bar, left, right) in joined(&scene.bars, x) {
         let top = row * i32::from(bar.client.0);
         let across = |top, bottom| Area { left, top, right, bottom };
         match bar.kind {
@@ -72,7 +73,7 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
             IntervalKind::Promise => {}
         }
     }
-    for section in &story.sections {
+    for section in &scene.spans.sections {
         let top = row * i32::from(section.node.0);
         let area = across(section.from, section.to, top + 1, top + thick);
         drawn.push(filled(&area, Some(pen(Role::Ink, 10, Dash::Solid)), Fill::Ground, 0));
@@ -81,15 +82,15 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
     let y = height - MARKS / 2;
     drawn.push(level(0, width, y, Pen { ink: Ink::Hairline, tenths: 20, dash: Dash::Solid }));
     let mut drawn: Vec<_> = drawn.into_iter().map(|part| (Micros::ZERO, part)).collect();
-    drawn.extend(marks(run, &story, width, y));
+    drawn.extend(marks(run, &scene, width, y));
     drawn
 }
 
 /// The pauses and signs, each with the time at which it appears.
-fn marks(run: &Run, story: &Scene, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
+fn marks(run: &Run, scene: &Scene, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
     let x = |at: Micros| miniature_x(run, width, at);
     let mut drawn = Vec::new();
-    for pause in &story.pauses {
+    for pause in &scene.spans.pauses {
         let area = Area {
             left: x(pause.from),
             top: y - 1,
@@ -116,12 +117,12 @@ fn marks(run: &Run, story: &Scene, width: i32, y: i32) -> Vec<(Micros, Primitive
 }
 
 /// The records of a majority lock, one strip per server.
-fn strips<'s>(run: &Run, story: &'s Scene) -> Vec<Vec<&'s HeldBy>> {
-    if story.kept.is_empty() {
+fn strips<'s>(run: &Run, scene: &'s Scene) -> Vec<Vec<&'s HeldBy>> {
+    if scene.held_by.is_empty() {
         return Vec::new();
     }
     let servers = run.names().of_kind(NodeKind::Service);
-    servers.map(|node| story.kept.iter().filter(|kept| kept.node == node).collect()).collect()
+    servers.map(|node| scene.held_by.iter().filter(|kept| kept.node == node).collect()).collect()
 }
 
 /// Draws the strips, starting at `top`.
@@ -132,7 +133,7 @@ fn striped(strips: &[Vec<&HeldBy>], top: i32, x: impl Fn(Micros) -> i32) -> Vec<
         drawn.extend(kept.iter().map(|kept| {
             let (left, bottom) = (x(kept.from), top + STRIP - 1);
             let area = Area { left, top, right: x(kept.to).max(left + 2), bottom };
-            super::shapes::kept(&area, kept.client.0, Role::Hold, false)
+            client_bar(&area, kept.client.0, Role::Hold, false)
         }));
     }
     drawn

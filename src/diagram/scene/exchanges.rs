@@ -1,120 +1,30 @@
-//! Finds repeated request-reply exchanges and decides which ones to hide in folds of the time axis.
+//! Finds repeated request-reply exchanges, such as refused polls and renewals.
 
-use super::IDLE;
 use super::broadcasts::Broadcast;
-use crate::judge::{Ask, Testimony};
+use crate::judge::{Ask, LockId, Testimony};
 use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, sort, sort_by_key};
+use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What, sort_by_key};
 
 /// The kind of a repeated exchange.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Routine {
+pub(super) enum Routine {
     Refused,
     Renewed,
 }
 
+/// A request and its replies, which a fold may hide together.
 #[derive(Clone, Debug)]
-pub(crate) struct Exchange {
+pub(super) struct Exchange {
     pub messages: Vec<MsgId>,
     /// Other events of the exchange that would have their own marks.
     pub events: Vec<EventId>,
-    pub routine: Option<Routine>,
+    pub routine: Routine,
     pub from: Micros,
     pub to: Micros,
 }
 
-impl Exchange {
-    /// The send and arrival times of the exchange's messages.
-    fn moments<'r>(&'r self, run: &'r Run) -> impl Iterator<Item = Micros> + 'r {
-        self.messages.iter().flat_map(move |id| {
-            let info = run.record.message(*id);
-            let both = [Some(info.sent), info.delivered];
-            both.into_iter().flatten().map(move |event| run.record.event(event).at)
-        })
-    }
-
-    /// Whether the stretch between two drawn moments is idle and contains the whole exchange.
-    fn lies_within(&self, (from, to): (Micros, Micros)) -> bool {
-        from < self.from && self.to < to && to.since(from) >= IDLE
-    }
-}
-
-/// Keeps only the exchanges that lie entirely within an idle stretch. Adds the times of the others
-/// to `moments`, sorted.
-///
-/// Drawing an exchange shortens the neighbouring stretches, which may force the next exchange to be
-/// drawn too. A forward and a backward pass follow each such chain to its end.
-pub(crate) fn draw(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<Micros>) {
-    loop {
-        let before = exchanges.len();
-        for front in [true, false] {
-            sort(moments);
-            moments.dedup();
-            let known = std::mem::take(moments);
-            let mut drawn = Vec::new();
-            if front {
-                from_front(run, exchanges, &known, &mut drawn);
-            } else {
-                from_back(run, exchanges, &known, &mut drawn);
-            }
-            *moments = known;
-            moments.append(&mut drawn);
-        }
-        if exchanges.len() == before {
-            return;
-        }
-    }
-}
-
-/// The known moments on either side of `at`.
-fn around(known: &[Micros], at: Micros) -> (Micros, Micros) {
-    let next = known.partition_point(|m| *m < at);
-    let before = next.checked_sub(1).and_then(|i| known.get(i)).copied();
-    // Nothing lies strictly between a moment and itself.
-    (before.unwrap_or(at), known.get(next).copied().unwrap_or(at))
-}
-
-fn from_front(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: &mut Vec<Micros>) {
-    // Moments drawn in this pass: the last one before the current exchange, and those still ahead.
-    let (mut passed, mut ahead) = (Micros::ZERO, Vec::new());
-    exchanges.retain(|exchange| {
-        ahead.retain(|at: &Micros| {
-            let behind = *at < exchange.from;
-            if behind {
-                passed = passed.max(*at);
-            }
-            !behind
-        });
-        let (from, to) = around(known, exchange.from);
-        let to = ahead.iter().copied().fold(to, Micros::min);
-        let folded = exchange.lies_within((from.max(passed), to));
-        if !folded {
-            let start = drawn.len();
-            drawn.extend(exchange.moments(run));
-            ahead.extend_from_slice(&drawn[start..]);
-        }
-        folded
-    });
-}
-
-fn from_back(run: &Run, exchanges: &mut Vec<Exchange>, known: &[Micros], drawn: &mut Vec<Micros>) {
-    // Every moment drawn in this pass is later than the start of the remaining exchanges.
-    let mut least = Micros(u64::MAX);
-    exchanges.reverse();
-    exchanges.retain(|exchange| {
-        let (from, to) = around(known, exchange.from);
-        let folded = exchange.lies_within((from, to.min(least)));
-        if !folded {
-            drawn.extend(exchange.moments(run));
-            least = exchange.moments(run).fold(least, Micros::min);
-        }
-        folded
-    });
-    exchanges.reverse();
-}
-
 /// Refused polls and accepted renewals in time order, except the first of each kind.
-pub(crate) fn exchanges(run: &Run, fans: &[Broadcast]) -> Vec<Exchange> {
+pub(super) fn exchanges(run: &Run, broadcasts: &[Broadcast]) -> Vec<Exchange> {
     let record = &run.record;
     // Request numbers are per client. A reply carries the number of its request.
     let mut answers: Table<(ProcId, ProcId, u64), MsgId> = Table::new();
@@ -147,9 +57,59 @@ pub(crate) fn exchanges(run: &Run, fans: &[Broadcast]) -> Vec<Exchange> {
         let (Some(last), true) = (record.message(*answer).delivered, again) else { continue };
         let (from, to) = (record.event(info.sent).at, record.event(last).at);
         let messages = vec![asked, *answer];
-        found.push(Exchange { messages, events: Vec::new(), routine: Some(routine), from, to });
+        found.push(Exchange { messages, events: Vec::new(), routine, from, to });
     }
-    found.extend(super::broadcasts::refused(run, fans));
+    found.extend(refused_broadcasts(run, broadcasts));
     sort_by_key(&mut found, |e| (e.from, e.messages.first().copied()));
+    found
+}
+
+/// Finds refused acquire retries that changed nothing. Each includes the request, the client's
+/// cleanup and all replies.
+fn refused_broadcasts(run: &Run, broadcasts: &[Broadcast]) -> Vec<Exchange> {
+    let record = &run.record;
+    // For each message: the server's refusals, and whether its record of the lock changed.
+    let mut said: Table<MsgId, (Vec<EventId>, bool)> = Table::new();
+    let mut counts: Table<(ProcId, LockId, Micros), EventId> = Table::new();
+    for (index, event) in record.events.iter().enumerate() {
+        let id = EventId(index as u32);
+        let cause = event.causes.iter().next().map(|cause| &record.event(cause).what);
+        match (event.note(), cause) {
+            (Some(Testimony::Decline(..)), Some(What::Deliver(message))) => {
+                said.entry(*message).or_default().0.push(id);
+            }
+            (Some(Testimony::Keep { .. }), Some(What::Deliver(message))) => {
+                said.entry(*message).or_default().1 = true;
+            }
+            (Some(Testimony::Count(lock, Ask::Acquire, ballot, ..)), _) if !ballot.carried() => {
+                counts.insert((event.node, *lock, event.at), id);
+            }
+            _ => {}
+        }
+    }
+    let mut found = Vec::new();
+    for (index, broadcast) in broadcasts.iter().enumerate() {
+        let Some((Ask::Acquire, false, lock)) = broadcast.ask else { continue };
+        let later = broadcasts.get(index + 1..).unwrap_or_default();
+        let clean = later.iter().find(|f| f.client == broadcast.client);
+        let clean = clean.filter(|f| matches!(f.ask, Some((Ask::Release, ..))));
+        let Some(clean) = clean else { continue };
+        let Some(count) = counts.get(&(broadcast.client, lock, clean.sent)) else { continue };
+        let parts = [&broadcast.out, &broadcast.back, &clean.out, &clean.back];
+        let messages: Vec<MsgId> = parts.into_iter().flatten().copied().collect();
+        let arrivals = messages.iter().map(|id| record.message(*id).delivered);
+        let Some(arrivals) = arrivals.collect::<Option<Vec<EventId>>>() else { continue };
+        if messages.len() != 4 * broadcast.out.len()
+            || messages.iter().any(|id| said.get(id).is_some_and(|said| said.1))
+        {
+            continue;
+        }
+        let to = arrivals.iter().map(|id| record.event(*id).at).max().unwrap_or(clean.sent);
+        let mut events = vec![*count];
+        events
+            .extend(messages.iter().filter_map(|id| said.get(id)).flat_map(|said| said.0.clone()));
+        let (routine, from) = (Routine::Refused, broadcast.sent);
+        found.push(Exchange { messages, events, routine, from, to });
+    }
     found
 }

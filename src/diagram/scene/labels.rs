@@ -1,8 +1,5 @@
-//! Short label texts for messages, nodes, rejections and ended grants.
+//! Short label texts for messages, nodes, sessions, rejections and ended grants.
 
-use super::token_words;
-use crate::diagram::layout::consensus::lapsed;
-use crate::diagram::text_width::{fit, width};
 use crate::judge::{CellId, Grant, Rejection, Testimony, Token, TruthEnd, Unmet};
 use crate::narrate;
 use crate::run::{NodeKind, Run, event};
@@ -87,32 +84,8 @@ pub(crate) fn short(run: &Run, node: ProcId) -> String {
     short.unwrap_or(&node.label).to_string()
 }
 
-/// Shortens a name to a width. Names with a common prefix keep their distinguishing end: `Paym… 1`
-/// for `Payment worker 1`.
-pub(crate) fn cut_short(run: &Run, node: ProcId, most: i32, size: i32, strong: bool) -> String {
-    let (name, nodes) = (short(run, node), run.names().nodes.len() as u16);
-    let cut = fit(&name, most, size, strong);
-    if cut == name {
-        return cut;
-    }
-    let others = (0..nodes).map(|other| short(run, ProcId(other))).filter(|other| *other != name);
-    let alike = others.filter(|other| fit(other, most, size, strong) == cut);
-    // Find the first word in which the names differ.
-    let differ = |other: String| {
-        let same = name.char_indices().zip(other.chars()).find(|((_, a), b)| a != b);
-        let at = same.map_or(name.len().min(other.len()), |((at, _), _)| at);
-        name.get(..at).and_then(|same| same.rfind([' ', '-'])).unwrap_or(0)
-    };
-    let Some((begin, end)) = alike.map(differ).min().and_then(|at| name.split_at_checked(at))
-    else {
-        return cut;
-    };
-    let room = most - width(end, size, strong, false);
-    fit(&format!("{}{end}", fit(begin, room, size, strong)), most, size, strong).trim().into()
-}
-
 /// The two parts of a rejection's label, for one line or two.
-pub(crate) fn refusal(
+pub(super) fn refusal(
     run: &Run,
     token: Option<Token>,
     why: Rejection,
@@ -137,7 +110,7 @@ pub(crate) fn refusal(
 }
 
 /// The label for the end of a grant, on the service's lane.
-pub(crate) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
+pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     let token = token_words(run, grant);
     let lock = event::lock(&run.record, grant.0, run.record.event(grant.0));
     let several = lock.filter(|_| run.names().locks.len() > 1).map(|l| run.names().lock(l));
@@ -175,4 +148,31 @@ pub(crate) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> 
         TruthEnd::Removed(by) => format!("{} removes {token}", short(run, by)).trim_end().into(),
         TruthEnd::Forgotten => format!("{name} forgotten"),
     }
+}
+
+/// A grant's token, formatted for a label.
+fn token_words(run: &Run, grant: Grant) -> String {
+    event::token_of(&run.record, grant)
+        .map_or_else(String::new, |t| narrate::figure(run.names(), t))
+}
+
+/// Names a session: `A’s session`. Adds an ordinal if the client had several sessions before the
+/// event.
+pub(crate) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
+    let who = short(run, client);
+    let before = event.0.checked_sub(1).map(EventId);
+    if which > 1 || before.is_some_and(|last| run.has_had_two_sessions(client, last)) {
+        return format!("{who}’s {} session", narrate::ordinal(which));
+    }
+    format!("{who}’s session")
+}
+
+/// Names the client's last session that timed out before the event.
+fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
+    let mut before = run.record.events.iter().take(event.0 as usize).rev();
+    let which = before.find_map(|event| match event.note() {
+        Some(Testimony::Lapse { client: of, which, .. }) if *of == client => Some(*which),
+        _ => None,
+    });
+    session(run, client, which.unwrap_or(1), event)
 }

@@ -1,14 +1,32 @@
 //! Finds the intervals shown on lanes: pauses, downtime, waits, network cuts and work without a
 //! lock.
 
-use super::{Bar, CutSpan, Scene, Stretch};
+use super::model::{Bar, CutSpan, Stretch};
 use crate::judge::{Ask, IntervalKind, Section, Testimony};
 use crate::run::Run;
 use crate::sim::{Event, EventId, Micros, ProcId, Table, What, sort_by_key};
 
-impl Scene {
+/// The intervals on and between the lanes.
+#[derive(Debug, Default)]
+pub(crate) struct LaneSpans {
+    pub waits: Vec<Stretch>,
+    /// Sections that no lock covers.
+    pub sections: Vec<Stretch>,
+    pub pauses: Vec<Stretch>,
+    pub downs: Vec<Stretch>,
+    pub cuts: Vec<CutSpan>,
+}
+
+impl LaneSpans {
+    pub(super) fn of(run: &Run, bars: &[Bar]) -> LaneSpans {
+        let mut spans = LaneSpans::default();
+        spans.collect(run);
+        spans.collect_sections(run, bars);
+        spans
+    }
+
     /// Collects pauses, downtime, waits and cuts.
-    pub(crate) fn spans(&mut self, run: &Run) {
+    fn collect(&mut self, run: &Run) {
         let mut open: Table<(u8, ProcId), usize> = Table::new();
         let mut waiting: Table<ProcId, (Stretch, bool)> = Table::new();
         let end = run.end;
@@ -102,7 +120,7 @@ impl Scene {
     }
 
     /// Collects work without a lock: sections that begin while their client believes it holds none.
-    pub(crate) fn sections(&mut self, run: &Run) {
+    fn collect_sections(&mut self, run: &Run, bars: &[Bar]) {
         let mut open: Table<Section, usize> = Table::new();
         for (index, event) in run.record.events.iter().enumerate() {
             let (id, node) = (EventId(index as u32), event.node);
@@ -113,7 +131,7 @@ impl Scene {
                             && b.client == node
                             && (b.from..=b.to).contains(&event.at)
                     };
-                    if !self.bars.iter().any(covers) {
+                    if !bars.iter().any(covers) {
                         open.insert(*section, self.sections.len());
                         let (from, to) = (event.at, run.end);
                         self.sections.push(Stretch { node, event: id, from, to, ended: None });

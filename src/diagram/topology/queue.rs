@@ -1,11 +1,11 @@
 //! Topology view of consensus systems: the lock queue, watches, session countdowns and compact
 //! boxes for many clients.
 
-use super::{Plane, Spot};
-use crate::diagram::layout::queue::glances;
+use super::builder::{Spot, TopologyBuilder};
+use crate::diagram::layout::short_names::cut_short;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
-use crate::diagram::scene::labels::cut_short;
+use crate::diagram::scene::queue::watches;
 use crate::diagram::text_width::{SIZE, fit};
 use crate::judge::{IntervalKind, ServerRole, Testimony};
 use crate::run::NodeKind;
@@ -28,13 +28,13 @@ struct QueueBox {
     holds: bool,
 }
 
-impl Plane<'_> {
+impl TopologyBuilder<'_> {
     /// A server's current consensus role.
-    pub(crate) fn standing(&self, node: ProcId) -> Option<ServerRole> {
+    pub(super) fn server_role(&self, node: ProcId) -> Option<ServerRole> {
         let last = self.last.filter(|_| !self.world.is_down(node))?;
         let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
         past.filter(|event| event.node == node).find_map(|event| match event.note() {
-            Some(Testimony::Stand(standing)) => Some(*standing),
+            Some(Testimony::Stand(server_role)) => Some(*server_role),
             _ => None,
         })
     }
@@ -43,13 +43,13 @@ impl Plane<'_> {
     fn leader(&self) -> Option<ProcId> {
         let servers = || self.run.names().of_kind(NodeKind::Service);
         let up = |node: &ProcId| !self.world.is_down(*node);
-        let leads = |node: &ProcId| matches!(self.standing(*node), Some(ServerRole::Leads(_)));
+        let leads = |node: &ProcId| matches!(self.server_role(*node), Some(ServerRole::Leads(_)));
         servers().filter(up).find(leads).or_else(|| servers().find(up))
     }
 
     /// Reserves room below the servers if the run ever has a queue. Returns the y coordinate below
     /// that room.
-    pub(crate) fn line(&mut self, above: i32, left: i32, right: i32) -> i32 {
+    pub(super) fn line(&mut self, above: i32, left: i32, right: i32) -> i32 {
         let events = self.run.record.events.iter();
         let most = events.filter_map(|event| match event.note() {
             Some(Testimony::Line(_, seats)) => Some(seats.len() as i32),
@@ -77,7 +77,7 @@ impl Plane<'_> {
     }
 
     /// Draws the current queue and its watches.
-    pub(crate) fn seats(&mut self) {
+    pub(super) fn seats(&mut self) {
         let (Some(server), true) = (self.leader(), self.queue != Area::default()) else { return };
         if self.last.is_none() {
             return;
@@ -136,19 +136,19 @@ impl Plane<'_> {
         let Some(last) = self.last else { return };
         let now = self.world.now();
         let mut arcs = Vec::new();
-        for glance in glances(self.run) {
-            let fired = glance.fired.filter(|fired| fired.0 <= last);
-            if glance.event > last || fired.is_some_and(|fired| fired.2 < now) {
+        for watch in watches(self.run) {
+            let fired = watch.fired.filter(|fired| fired.0 <= last);
+            if watch.event > last || fired.is_some_and(|fired| fired.2 < now) {
                 continue;
             }
-            let Some(from) = top(glance.watcher) else { continue };
-            let to = match glance.of {
+            let Some(from) = top(watch.watcher) else { continue };
+            let to = match watch.of {
                 Some(of) => top(of),
                 None => Some(whole),
             };
             // The watched entry may already be gone.
             let to = to.unwrap_or(Point { x: whole.x + 24, y: from.y });
-            let event = fired.map_or(glance.event, |fired| fired.0);
+            let event = fired.map_or(watch.event, |fired| fired.0);
             arcs.push((event, from, to, fired.is_some()));
         }
         for (event, from, to, fired) in arcs {
@@ -160,7 +160,7 @@ impl Plane<'_> {
 
     /// Draws the remaining session time, as the leader counts it, in the corner of the client's
     /// box.
-    pub(crate) fn session(&mut self, node: ProcId, area: Area) {
+    pub(super) fn session(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Client || self.last.is_none() {
             return;
         }
@@ -188,7 +188,7 @@ impl Plane<'_> {
     }
 
     /// Gives each client of a crowd a small box. Returns the y coordinate below the boxes.
-    pub(crate) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
+    pub(super) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
         let [cell, high] = CELL;
         let each = (wide / cell).max(1);
         let mut reach = 0;
@@ -205,7 +205,7 @@ impl Plane<'_> {
 
     /// Draws the name, belief and truth of a client in a crowd. Returns a suffix for its status
     /// text.
-    pub(crate) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
+    pub(super) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
         let name = cut_short(self.run, node, CELL[0] - 18, SIZE, true);
         let at = Point { x: area.right - 5, y: area.top + 16 };
         let (anchor, size, strong, mono, halo) = (Anchor::End, SIZE, false, false, false);

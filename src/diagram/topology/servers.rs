@@ -1,7 +1,6 @@
-//! Topology view of a server group: server cards, expiry countdowns, vote counts and message
-//! labels.
+//! Topology view of a server group: server cards, expiry countdowns and vote counts.
 
-use super::{Plane, Spot};
+use super::builder::{Spot, TopologyBuilder};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, TICK, Words};
 use crate::diagram::scene::labels::short;
@@ -15,58 +14,9 @@ use crate::systems::{Fact, Piece};
 const CARD: i32 = 64;
 const NAME: i32 = 20;
 
-/// The label of one or more equal messages in flight.
-pub(crate) struct MessageLabel {
-    pub event: EventId,
-    pub name: String,
-    /// The formatted token that the messages carry.
-    pub token: Option<String>,
-    pub held: bool,
-    pub way: [Point; 3],
-    /// The client, where the other end is one of several servers in a row.
-    pub of: Option<ProcId>,
-    pub count: usize,
-    /// Both ends are servers.
-    pub among: bool,
-}
-
-impl MessageLabel {
-    /// Adds this label to the list, or increments the count of an equal label.
-    pub fn join(self, said: &mut Vec<MessageLabel>) {
-        let same = |s: &MessageLabel| (s.of, &s.name, s.held) == (self.of, &self.name, self.held);
-        match said.iter_mut().find(|s| s.of.is_some() && same(s)) {
-            Some(same) => {
-                same.count += 1;
-                same.token = same.token.take().or(self.token);
-            }
-            None => said.push(self),
-        }
-    }
-}
-
-impl Plane<'_> {
-    /// Draws the labels beside their messages.
-    pub(crate) fn say(&mut self, said: Vec<MessageLabel>) {
-        // Messages between servers get no label. They have a line, and a sentence in the log.
-        let told = said.into_iter().filter(|said| !said.among);
-        for (row, said) in told.enumerate() {
-            let mut words = said.name;
-            if let Some(token) = said.token {
-                words.push_str(&format!(" ({token})"));
-            }
-            if said.count > 1 {
-                words.push_str(&format!(" ×{}", said.count));
-            }
-            if said.held {
-                words.push_str(", held");
-            }
-            let Some(at) = self.beside_way(&words, said.way, row as i32 % 3) else { continue };
-            self.words(said.event, Role::Ink, &words, at, Anchor::Middle);
-        }
-    }
-
+impl TopologyBuilder<'_> {
     /// Places the server cards in a row at the top, right of the clients. Returns the height used.
-    pub(crate) fn row(&mut self, servers: &[ProcId], left: i32, right: i32) -> i32 {
+    pub(super) fn row(&mut self, servers: &[ProcId], left: i32, right: i32) -> i32 {
         let Some(group) = self.run.names().group.filter(|_| !servers.is_empty()) else { return 0 };
         let left = left + if right < 550 { 14 } else { 36 };
         let each = (right - left) / servers.len() as i32;
@@ -84,14 +34,14 @@ impl Plane<'_> {
     }
 
     /// Draws a server's card: its name, the holder it has recorded and the remaining time.
-    pub(crate) fn card(&mut self, node: ProcId, area: Area, name: &str, event: EventId) {
+    pub(super) fn card(&mut self, node: ProcId, area: Area, name: &str, event: EventId) {
         let middle = (area.left + area.right) / 2;
         let strong = |text: String, at: Point, anchor: Anchor| {
             let (size, strong, mono, halo) = (SIZE, true, false, false);
             Shape::Words(Words { text, at, anchor, size, strong, mono, halo })
         };
         let at = Point { x: middle, y: area.top + 17 };
-        match self.standing(node) {
+        match self.server_role(node) {
             Some(ServerRole::Leads(term)) => {
                 let words = format!("{name} leads");
                 let narrow = width_of(&words, SIZE, true, false) > area.right - area.left - 8;
@@ -117,7 +67,8 @@ impl Plane<'_> {
         });
         let foot = Point { x: middle, y: area.bottom - 14 };
         let still = self.world.halt(node).map(|_| "stopped");
-        let seeks = matches!(self.standing(node), Some(ServerRole::Seeks)).then_some("no leader");
+        let seeks =
+            matches!(self.server_role(node), Some(ServerRole::Seeks)).then_some("no leader");
         let state = if self.world.is_down(node) { Some("down") } else { still.or(seeks) };
         match (state, holder) {
             (None, Some(client)) => {
@@ -142,7 +93,7 @@ impl Plane<'_> {
     }
 
     /// Draws the time until a server's deadline as a countdown ring.
-    pub(crate) fn rings(&mut self, node: ProcId, area: Area) {
+    pub(super) fn rings(&mut self, node: ProcId, area: Area) {
         if self.kind(node) != NodeKind::Service || self.world.is_down(node) || self.last.is_none() {
             return;
         }
@@ -176,7 +127,7 @@ impl Plane<'_> {
     }
 
     /// Draws the votes that a client has received, above its box.
-    pub(crate) fn ticks(&mut self, node: ProcId, area: Area) {
+    pub(super) fn ticks(&mut self, node: ProcId, area: Area) {
         let answers = self.world.facts(node).into_iter().find_map(|fact| match fact {
             Fact::Ticks { answers, .. } => Some(answers),
             _ => None,

@@ -163,7 +163,7 @@ fn the_head_of_a_lane_says_who_leads_at_each_moment() {
         let mut lanes = picture.lanes.iter().filter(|lane| lane.grouped);
         lanes.find(|lane| lane.label == label).expect("it is there")
     };
-    let at = |label: &str, ms: u64| lane(label).stand(Micros::from_millis(ms));
+    let at = |label: &str, ms: u64| lane(label).role(Micros::from_millis(ms));
     assert_eq!(at("C", 0), Some(ServerRole::Leads(1)));
     assert_eq!(at("A", 0), Some(ServerRole::Follows(lane("C").node)));
     assert_eq!(at("B", 5_000), Some(ServerRole::Leads(2)));
@@ -226,7 +226,7 @@ fn fifty_clients_on_five_servers_have_names_that_can_be_read_and_few_elements() 
         let lanes: Vec<_> = picture.lanes.iter().take(50).collect();
         assert!(lanes.windows(2).all(|pair| pair[1].x - pair[0].x >= 16));
         assert_eq!(lanes[49].label, "50");
-        assert_eq!(picture.heads.len(), 2);
+        assert_eq!(picture.groups.len(), 2);
         // Count the elements rendered for a viewport of 800 pixels, plus a margin above and below.
         let drawn = |mark: &Mark| 1 + paths(&mark.shape, mark.role).len();
         let most = (0..picture.height)
@@ -246,7 +246,7 @@ fn the_head_of_a_crowd_counts_who_was_woken_where_the_servers_are_out_of_sight()
         events.filter(|e| matches!(e.note(), Some(Testimony::Wake(..)))).count()
     };
     let mut before = Micros::ZERO;
-    for saying in &picture.heads[0].sayings {
+    for saying in &picture.groups[0].statuses {
         assert!(before <= saying.from && picture.turned(saying.from) == saying.from);
         assert_eq!(saying.text, format!("{} woken so far", wakes(saying.from)));
         let shown = header(&picture, Some(saying.from)).iter().any(|part| match part {

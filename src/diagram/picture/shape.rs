@@ -1,143 +1,9 @@
-//! The data model of a diagram: lanes, marks, shapes and the time-to-height map.
+//! The shapes of marks, with their sizes and their behaviour.
 
-use super::layout::time_axis;
-use super::palette::Role;
-use super::text_width;
-use crate::judge::{Ballot, ServerRole};
-use crate::run::NodeKind;
-use crate::sim::{EventId, Halt, Micros, MsgId, ProcId};
-
-/// How large text and signs are.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Scale {
-    /// For a screen: the smallest text is 12 px.
-    #[default]
-    Page,
-    /// For a projector: the smallest text is 20 px.
-    Wall,
-}
-
-/// The layout options.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Layout {
-    /// The requested width in pixels. The picture grows if the lanes need more.
-    pub width: i32,
-    /// How large text and signs are.
-    pub scale: Scale,
-}
-
-impl Default for Layout {
-    fn default() -> Self {
-        Layout { width: 800, scale: Scale::Page }
-    }
-}
-
-/// A position in a picture, in pixels.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
-pub struct Point {
-    /// From the left.
-    pub x: i32,
-    /// From the top.
-    pub y: i32,
-}
-
-/// A box in a picture, in pixels.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
-pub struct Area {
-    /// The left edge.
-    pub left: i32,
-    /// The top edge.
-    pub top: i32,
-    /// The right edge.
-    pub right: i32,
-    /// The bottom edge.
-    pub bottom: i32,
-}
-
-impl Area {
-    /// Whether two boxes share more than an edge.
-    pub fn meets(&self, other: &Area) -> bool {
-        self.left < other.right
-            && other.left < self.right
-            && self.top < other.bottom
-            && other.top < self.bottom
-    }
-}
-
-/// The status line under a lane's name, from a given time on.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LaneStatus {
-    /// The time at which the status begins.
-    pub from: Micros,
-    /// The event that set the status.
-    pub event: EventId,
-    /// `holds 42`, `42 → B`, `highest seen 42`.
-    pub text: String,
-}
-
-/// The shared header of a group of lanes.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct GroupHeader {
-    /// The box around the names of its lanes.
-    pub area: Area,
-    /// The group's name.
-    pub label: String,
-    /// The status texts beside the name, in time order.
-    pub sayings: Vec<LaneStatus>,
-}
-
-impl GroupHeader {
-    /// The status at that time, with its start.
-    pub fn saying(&self, at: Micros) -> Option<&LaneStatus> {
-        let next = self.sayings.partition_point(|s| s.from <= at);
-        next.checked_sub(1).and_then(|i| self.sayings.get(i))
-    }
-}
-
-/// A lane: a node's header box and its lifeline.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Lane {
-    /// The node that the lane shows.
-    pub node: ProcId,
-    /// The kind of node.
-    pub kind: NodeKind,
-    /// The x coordinate of the lifeline.
-    pub x: i32,
-    /// The header box.
-    pub header: Area,
-    /// The node's name. In a group, only the distinguishing part.
-    pub label: String,
-    /// Whether the lane is under a group header.
-    pub grouped: bool,
-    /// The status lines, in time order.
-    pub sayings: Vec<LaneStatus>,
-    /// The server's consensus roles, each with its start time.
-    pub stands: Vec<(Micros, ServerRole)>,
-}
-
-impl Lane {
-    /// The status line at that time.
-    pub fn saying(&self, at: Micros) -> &str {
-        let next = self.sayings.partition_point(|s| s.from <= at);
-        let last = next.checked_sub(1).and_then(|i| self.sayings.get(i));
-        last.map_or("", |s| s.text.as_str())
-    }
-
-    /// The time of the last status or role change up to `at`, or zero if there was none.
-    fn turned(&self, at: Micros) -> Micros {
-        let said = self.sayings.partition_point(|s| s.from <= at);
-        let said = said.checked_sub(1).and_then(|i| self.sayings.get(i)).map(|s| s.from);
-        let stood = self.stands.partition_point(|s| s.0 <= at);
-        let stood = stood.checked_sub(1).and_then(|i| self.stands.get(i)).map(|s| s.0);
-        said.max(stood).unwrap_or_default()
-    }
-
-    /// The server's consensus role at that time.
-    pub fn stand(&self, at: Micros) -> Option<ServerRole> {
-        let next = self.stands.partition_point(|s| s.0 <= at);
-        next.checked_sub(1).and_then(|i| self.stands.get(i)).map(|s| s.1)
-    }
-}
+use super::geometry::{Area, Point};
+use crate::diagram::text_width::{SIZE, width};
+use crate::judge::Ballot;
+use crate::sim::{Halt, Micros, MsgId};
 
 /// The horizontal alignment of text relative to its anchor point.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -169,6 +35,25 @@ pub struct Words {
     pub halo: bool,
 }
 
+impl Words {
+    /// Plain text in the default size.
+    pub(crate) fn new(text: String, at: Point, anchor: Anchor) -> Words {
+        Words { text, at, anchor, size: SIZE, strong: false, mono: false, halo: false }
+    }
+
+    /// The bounding box.
+    pub(crate) fn bounds(&self) -> Area {
+        let wide = width(&self.text, self.size, self.strong, self.mono);
+        let left = match self.anchor {
+            Anchor::Start => self.at.x,
+            Anchor::Middle => self.at.x - wide / 2,
+            Anchor::End => self.at.x - wide,
+        };
+        let top = self.at.y - self.size + 1;
+        Area { left, top, right: left + wide, bottom: self.at.y + self.size / 4 }
+    }
+}
+
 /// The outcome of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fate {
@@ -180,7 +65,8 @@ pub enum Fate {
     Open,
 }
 
-/// The shape of a mark. The page and exported files draw every variant through [`super::paths`].
+/// The shape of a mark. The page and exported files draw every variant through
+/// [`crate::diagram::paths`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Shape {
@@ -286,7 +172,7 @@ pub enum Shape {
     Notice { at: Point },
     /// A replication round: thin lines for proposal, acknowledgements and commit. A dot marks each
     /// acknowledgement. A larger dot marks the one that completes the majority.
-    Round { legs: Vec<[Point; 2]>, words: Vec<Point>, decides: Option<Point> },
+    Round { legs: Vec<[Point; 2]>, acks: Vec<Point>, decides: Option<Point> },
     /// Watches that start together: an eye and a dashed curve each. When they fire, the eyes open
     /// and the curves are solid. A watch with identical ends has no curve.
     Watch { ends: Vec<[Point; 2]>, fired: bool },
@@ -299,50 +185,42 @@ pub enum Shape {
     Seats { at: Point, seats: Vec<(String, bool)>, more: usize },
 }
 
-/// One mark of a picture.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Mark {
-    /// The event that the mark shows. Every event has a sentence.
-    pub event: EventId,
-    /// The meaning, which selects the colour.
-    pub role: Role,
-    /// The shape to draw.
-    pub shape: Shape,
-    /// The time at which the mark appears.
-    pub from: Micros,
-    /// The end time, if the mark shows a span.
-    pub until: Option<Micros>,
-    /// The bounding box.
-    pub bounds: Area,
+/// How a shape is stacked, revealed, selected and highlighted.
+#[derive(Clone, Copy)]
+pub(crate) struct ShapeBehaviour {
+    /// Higher layers are drawn on top.
+    pub layer: u8,
+    /// The playhead reveals the shape from top to bottom.
+    pub grows: bool,
+    /// A click can select the shape.
+    pub selectable: bool,
+    /// A still picture outlines the shape when it highlights its event.
+    pub outlined: bool,
 }
 
 /// The side length of a vote box.
-pub(super) const TICK: i32 = 12;
+pub(crate) const TICK: i32 = 12;
 /// The height of a queue entry.
-pub(super) const SEAT: i32 = 17;
+pub(crate) const SEAT: i32 = 17;
 
 /// The width of a queue entry with this name.
-pub(super) fn seat_width(name: &str) -> i32 {
-    (text_width::width(name, text_width::SIZE, true, false) + 6).max(SEAT)
+pub(crate) fn seat_width(name: &str) -> i32 {
+    (width(name, SIZE, true, false) + 6).max(SEAT)
 }
 
 /// The label for the number of hidden entries.
-pub(super) fn more_words(more: usize) -> String {
+pub(crate) fn more_words(more: usize) -> String {
     if more == 0 { String::new() } else { format!("+{more}") }
 }
 
 /// How wide a queue is.
-pub(super) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
+pub(crate) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
     if seats.is_empty() {
-        return text_width::width(NOBODY, text_width::SIZE, false, false);
+        return width(NOBODY, SIZE, false, false);
     }
     let wide: i32 = seats.iter().map(|seat| seat_width(&seat.0)).sum();
     let more = more_words(more);
-    wide + if more.is_empty() {
-        0
-    } else {
-        4 + text_width::width(&more, text_width::SIZE, false, false)
-    }
+    wide + if more.is_empty() { 0 } else { 4 + width(&more, SIZE, false, false) }
 }
 
 /// The bounding box of these lines, padded by `room`.
@@ -357,11 +235,46 @@ fn around(lines: &[[Point; 2]], room: i32) -> Area {
 }
 
 /// The label of an empty queue.
-pub(super) const NOBODY: &str = "nobody queues";
+pub(crate) const NOBODY: &str = "nobody queues";
 
 impl Shape {
+    /// The behaviour of each shape, from the back of the picture to its front.
+    pub(crate) fn behaviour(&self) -> ShapeBehaviour {
+        let whole =
+            |layer| ShapeBehaviour { layer, grows: false, selectable: true, outlined: true };
+        let growing = |layer| ShapeBehaviour { grows: true, ..whole(layer) };
+        let background = |base| ShapeBehaviour { selectable: false, ..base };
+        let no_outline = |base| ShapeBehaviour { outlined: false, ..base };
+        match self {
+            Shape::Band { .. } => background(growing(0)),
+            Shape::Lifeline { .. } => no_outline(background(growing(1))),
+            Shape::Tick { .. } => no_outline(background(whole(1))),
+            Shape::Belief { .. }
+            | Shape::Truth { .. }
+            | Shape::Waiting { .. }
+            | Shape::Kept { .. }
+            | Shape::Silent { .. }
+            | Shape::Stopwatch { .. }
+            | Shape::Valid { .. }
+            | Shape::Section { .. } => growing(2),
+            Shape::Ladder { .. } => growing(3),
+            Shape::Rung { .. } => whole(3),
+            Shape::PromiseEnd { .. } | Shape::Cap { .. } => no_outline(whole(3)),
+            Shape::Fold { .. } => background(whole(4)),
+            Shape::Cut { .. } | Shape::Round { .. } | Shape::Fan { .. } => growing(5),
+            Shape::Heal { .. } => whole(5),
+            Shape::Message { .. } => growing(6),
+            Shape::Held { .. } | Shape::Hand { .. } => whole(6),
+            Shape::Fog { .. } | Shape::Box { .. } | Shape::Link { .. } => background(whole(7)),
+            Shape::Plate { .. } => no_outline(whole(8)),
+            Shape::Words(_) => no_outline(whole(9)),
+            // Icons and small boxes lie above the arrows and below the text.
+            _ => whole(7),
+        }
+    }
+
     /// The box of the eye of a watch.
-    pub(super) fn eye(at: Point) -> Area {
+    pub(crate) fn eye(at: Point) -> Area {
         Area { left: at.x - 9, top: at.y - 6, right: at.x + 9, bottom: at.y + 6 }
     }
 
@@ -416,15 +329,15 @@ impl Shape {
                 right: at.x - width / 2 + width,
                 bottom: at.y + 10,
             },
-            Shape::Words(words) => super::text_width::area(words),
+            Shape::Words(words) => words.bounds(),
             Shape::Hand { from, to } => {
                 let (top, bottom) = (from.y.min(to.y) - 4, from.y.max(to.y) + 4);
                 Area { left: from.x.min(to.x), top, right: from.x.max(to.x), bottom }
             }
-            sign => match (sign.area(), sign.sign()) {
+            _ => match (self.area(), self.icon()) {
                 (Some(area), _) => area,
-                (None, sign) => {
-                    let (at, reach) = sign.unwrap_or_default();
+                (None, icon) => {
+                    let (at, reach) = icon.unwrap_or_default();
                     upright(at.x, reach, at.y - reach, at.y + reach)
                 }
             },
@@ -458,7 +371,7 @@ impl Shape {
     }
 
     /// The centre and radius of an icon.
-    fn sign(&self) -> Option<(Point, i32)> {
+    pub(crate) fn icon(&self) -> Option<(Point, i32)> {
         let (at, reach) = match self {
             Shape::PauseSign { at, .. }
             | Shape::ClockFace { at }
@@ -487,93 +400,5 @@ impl Shape {
         let (from, to) = (pair[0], pair[1]);
         let (rise, run) = (i64::from((to.y - from.y).max(1)), i64::from(to.x - from.x));
         Some(Point { x: from.x + (run * i64::from(y - from.y) / rise) as i32, y })
-    }
-}
-
-impl Mark {
-    /// Whether the mark grows over time, so that the page clips it at the playhead. Other marks
-    /// appear whole at [`Mark::from`].
-    pub fn grows(&self) -> bool {
-        matches!(
-            self.shape,
-            Shape::Lifeline { .. }
-                | Shape::Band { .. }
-                | Shape::Belief { .. }
-                | Shape::Truth { .. }
-                | Shape::Waiting { .. }
-                | Shape::Section { .. }
-                | Shape::Kept { .. }
-                | Shape::Stopwatch { .. }
-                | Shape::Valid { .. }
-                | Shape::Ladder { .. }
-                | Shape::Round { .. }
-                | Shape::Fan { .. }
-                | Shape::Silent { .. }
-                | Shape::Message { .. }
-                | Shape::Cut { .. }
-        )
-    }
-}
-
-/// A point of the time-to-height map. The map is linear between two knots.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Knot {
-    /// The moment.
-    pub at: Micros,
-    /// The y coordinate.
-    pub y: i32,
-}
-
-/// A run, laid out.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Picture {
-    /// The width in pixels.
-    pub width: i32,
-    /// The requested width. The picture is wider if the lanes need more.
-    pub room: i32,
-    /// The height in pixels, including the header.
-    pub height: i32,
-    /// The height of the header. Lifelines begin there.
-    pub header_height: i32,
-    /// How large text and signs are.
-    pub scale: Scale,
-    /// The lanes, from left to right.
-    pub lanes: Vec<Lane>,
-    /// The headers of lane groups.
-    pub heads: Vec<GroupHeader>,
-    /// The marks, in drawing order.
-    pub marks: Vec<Mark>,
-    /// Events that have no mark of their own, each with the event whose mark shows them, sorted.
-    pub shared: Vec<(EventId, EventId)>,
-    /// The map between time and height, from the start of the run to its end.
-    pub knots: Vec<Knot>,
-}
-
-impl Picture {
-    /// The height at which a moment lies.
-    pub fn y_of(&self, at: Micros) -> i32 {
-        time_axis::y_of(&self.knots, at).unwrap_or(self.header_height)
-    }
-
-    /// The first moment that lies at a height; the inverse of [`Picture::y_of`] at every knot.
-    pub fn time_of(&self, y: i32) -> Micros {
-        time_axis::time_of(&self.knots, y).unwrap_or_default()
-    }
-
-    /// The time of the last header change up to `at`. The header is constant between the two.
-    pub fn turned(&self, at: Micros) -> Micros {
-        let heads = self.heads.iter().filter_map(|head| head.saying(at)).map(|said| said.from);
-        self.lanes.iter().map(|lane| lane.turned(at)).chain(heads).max().unwrap_or_default()
-    }
-
-    /// The event whose mark shows this one.
-    pub fn shows(&self, event: EventId) -> EventId {
-        let found = self.shared.binary_search_by_key(&event, |shared| shared.0);
-        found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
-    }
-
-    /// The marks that intersect a vertical range, in drawing order.
-    pub fn marks_between(&self, top: i32, bottom: i32) -> impl Iterator<Item = &Mark> + '_ {
-        self.marks.iter().filter(move |m| m.bounds.bottom >= top && m.bounds.top <= bottom)
     }
 }

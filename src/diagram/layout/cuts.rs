@@ -1,0 +1,124 @@
+//! Places and labels network cuts.
+
+use super::composer::Composer;
+use super::labels::{LabelSlots, LabelText, Placement, blocks};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Point, Shape};
+use crate::diagram::scene::labels::short;
+use crate::diagram::scene::model::CutSpan;
+use crate::sim::ProcId;
+
+/// The distance of a cut from a grouped lane, and the length of its line.
+const NEAR: i32 = 22;
+const STUB: i32 = 30;
+
+impl Composer<'_> {
+    /// Where a cut between two lanes is drawn.
+    pub(super) fn cut_x(&self, a: ProcId, b: ProcId) -> i32 {
+        let names = self.run.names();
+        let both = [a, b].iter().all(|node| names.member(*node).is_some());
+        if let Some(member) = self.member_of(a, b).filter(|_| !both) {
+            // Draw next to this lane, because its close neighbours are not cut.
+            return self.x(member) - NEAR;
+        }
+        let (low, high) = (a.min(b), a.max(b));
+        let left = ProcId(low.0 + (high.0 - low.0).saturating_sub(1) / 2);
+        let right = ProcId(left.0 + 1);
+        (self.x(left) + self.x(right) - self.reach(right)) / 2 + 4
+    }
+
+    /// The first of the two nodes that belongs to a server group.
+    pub(super) fn member_of(&self, a: ProcId, b: ProcId) -> Option<ProcId> {
+        [a, b].into_iter().find(|node| self.run.names().member(*node).is_some())
+    }
+
+    pub(super) fn cut(&mut self, cut: &CutSpan) {
+        let member = self.member_of(cut.from, cut.to);
+        let both = [cut.from, cut.to].iter().all(|n| self.run.names().member(*n).is_some());
+        let x = self.cut_x(cut.from, cut.to);
+        let (top, end) = (self.y(cut.at), self.y(cut.until));
+        // In a group, a full-length line would seem to cut off all lanes behind it.
+        let bottom = if member.is_some() { end.min(top + STUB) } else { end };
+        let shape = Shape::Cut { x, top, bottom };
+        let taken = self.space.is_free(&shape.bounds());
+        self.space.block(shape.bounds());
+        self.push(cut.event, Role::Ink, cut.at, Some(cut.until), shape);
+        if let Some(event) = cut.healed {
+            let at = Point { x, y: end };
+            self.push(event, Role::Ink, cut.until, None, Shape::Heal { at });
+        }
+        let (text, needed) = match member {
+            Some(_) if both => match self.cut_apart(cut) {
+                Some(text) => (text, true),
+                None => return,
+            },
+            Some(member) => match self.cut_off(cut, member) {
+                Some(text) => (text, true),
+                None => return,
+            },
+            None if !taken => return,
+            None => {
+                let arrow = if cut.both { "–" } else { "→" };
+                let (from, to) = (short(self.run, cut.from), short(self.run, cut.to));
+                let way = format!("{from}{arrow}{to}");
+                let forms =
+                    [vec![format!("{way} cut")], vec![way, "cut".into()], vec!["cut".into()]];
+                (blocks(&forms, false), true)
+            }
+        };
+        let slots =
+            LabelSlots::Beside { at: Point { x, y: top + 6 }, right: 10, left: 10, down: bottom };
+        let slots = if member.is_some() { self.beside_servers(&text, top + 6) } else { slots };
+        let (event, role, from) = (cut.event, Role::Ink, cut.at);
+        let placement = Placement { priority: 5, y: top, needed };
+        self.label(event, role, from, text, slots, placement);
+    }
+
+    /// One label for all simultaneous cuts between servers: `A cut from B, C`.
+    fn cut_apart(&self, cut: &CutSpan) -> Option<LabelText> {
+        let names = self.run.names();
+        let pairs = self.scene.spans.cuts.iter().filter_map(|c| {
+            let pair = names.member(c.from).zip(names.member(c.to))?;
+            (c.at == cut.at).then_some((c.event, pair))
+        });
+        let (mut these, mut those, mut first) = (Vec::new(), Vec::new(), None);
+        for (event, (one, other)) in pairs {
+            first.get_or_insert(event);
+            for (side, name) in [(&mut these, one), (&mut those, other)] {
+                if !side.contains(&name) {
+                    side.push(name);
+                }
+            }
+        }
+        if first != Some(cut.event) {
+            return None;
+        }
+        let (these, those) = (these.join(", "), those.join(", "));
+        let far = format!("cut from {those}");
+        Some(blocks(&[vec![format!("{these} {far}")], vec![these, far]], false))
+    }
+
+    /// One label for all servers cut off from a client at once: `D, E cut from A`.
+    fn cut_off(&self, cut: &CutSpan, member: ProcId) -> Option<LabelText> {
+        let client = if member == cut.from { cut.to } else { cut.from };
+        let one_way = |c: &CutSpan| if c.both { 0 } else { 1 + u8::from(c.from == client) };
+        let same = self.scene.spans.cuts.iter().filter(|c| {
+            let of = self.member_of(c.from, c.to);
+            let other = if of == Some(c.from) { c.to } else { c.from };
+            of.is_some() && other == client && c.at == cut.at && one_way(c) == one_way(cut)
+        });
+        let all: Vec<ProcId> = same.filter_map(|c| self.member_of(c.from, c.to)).collect();
+        if all.first() != Some(&member) {
+            return None;
+        }
+        let names: Vec<&str> =
+            all.iter().filter_map(|node| self.run.names().member(*node)).collect();
+        let (names, client) = (names.join(", "), short(self.run, client));
+        let way = match one_way(cut) {
+            0 => format!("cut from {client}"),
+            1 => format!("cannot reach {client}"),
+            _ => format!("out of {client}’s reach"),
+        };
+        Some(blocks(&[vec![format!("{names} {way}")], vec![names, way]], false))
+    }
+}

@@ -1,0 +1,91 @@
+//! Draws the header: the lanes' names and status lines.
+
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text};
+use crate::diagram::layout::measures::{HEADER, name_font};
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, GroupHeader, Picture, Point, Words};
+use crate::diagram::text_width::{SIZE, width as width_of};
+use crate::judge::ServerRole;
+use crate::run::NodeKind;
+use crate::sim::Micros;
+
+/// The inset of a crowd's name from the edge of its first lane, which may have a frame.
+const INSET: i32 = 24;
+
+/// Draws the header: name boxes, status lines and the dotted line from the lock to its resource.
+/// Before the first event `at` is `None`, and no status is shown.
+pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
+    let mut drawn = Vec::new();
+    for pair in picture.lanes.windows(2) {
+        let (from, to) = (&pair[0], &pair[1]);
+        let guards = matches!(from.kind, NodeKind::Service | NodeKind::Gateway);
+        if guards && matches!(to.kind, NodeKind::Gateway | NodeKind::Resource) {
+            let y = (HEADER - 8 + 8) / 2;
+            let pen = pen(Role::Ink, 15, Dash::Dotted);
+            drawn.push(level(from.header.right, to.header.left, y, pen));
+        }
+    }
+    drawn.extend(picture.groups.iter().flat_map(|group| group_header(picture, group, at)));
+    for lane in picture.lanes.iter().filter(|lane| !lane.grouped) {
+        let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
+        drawn.push(filled(&lane.header, Some(hairline), Fill::Ground, 6));
+        let middle = (lane.header.left + lane.header.right) / 2;
+        let line = |y: i32, words: &str, size: i32, strong: bool| Words {
+            size,
+            strong,
+            ..Words::new(words.into(), Point { x: middle, y }, Anchor::Middle)
+        };
+        let (size, strong) = name_font(&lane.header);
+        let name = line(lane.header.top + 18, &lane.label, size, strong);
+        drawn.push(text(&name, Ink::Role(Role::Ink)));
+        if let Some(at) = at {
+            let saying = line(lane.header.top + 35, lane.saying(at), SIZE, false);
+            drawn.push(text(&saying, Ink::Role(Role::Muted)));
+        }
+    }
+    drawn
+}
+
+/// Draws a group header: the group's name above the short name of each lane.
+fn group_header(picture: &Picture, group: &GroupHeader, at: Option<Micros>) -> Vec<Primitive> {
+    let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
+    let line = |x: i32, y: i32, words: &str, strong: bool| {
+        let (text, at) = (words.to_string(), Point { x, y });
+        let (anchor, size, mono, halo) = (Anchor::Middle, SIZE, false, false);
+        Words { text, at, anchor, size, strong, mono, halo }
+    };
+    let area = &group.area;
+    let mut name = line((area.left + area.right) / 2, area.top + 18, &group.label, true);
+    let mut drawn = vec![filled(area, Some(hairline), Fill::Ground, 6)];
+    if !group.statuses.is_empty() {
+        // A crowd is wider than the window: its middle may be out of sight.
+        (name.anchor, name.at.x) = (Anchor::Start, area.left + INSET);
+        let said = at.and_then(|at| group.saying(at)).map_or("", |said| &said.text);
+        let x = name.at.x + width_of(&name.text, SIZE, true, false) + 10;
+        let said = Words { anchor: Anchor::Start, ..line(x, name.at.y, said, false) };
+        drawn.push(text(&said, Ink::Role(Role::Muted)));
+    }
+    drawn.push(text(&name, Ink::Role(Role::Ink)));
+    let inside = |x: i32| area.left <= x && x <= area.right;
+    for lane in picture.lanes.iter().filter(|lane| lane.grouped && inside(lane.x)) {
+        let role = lane.role(at.unwrap_or_default());
+        let leads = matches!(role, Some(ServerRole::Leads(_)));
+        let letter = line(lane.x, area.top + 35, &lane.label, leads);
+        let plate =
+            Area { left: lane.x - 9, top: area.top + 23, right: lane.x + 9, bottom: area.top + 40 };
+        match role {
+            Some(ServerRole::Leads(_)) => {
+                drawn.push(filled(&plate, None, Fill::Solid(Role::Ink), 4));
+                drawn.push(text(&letter, Ink::Ground));
+                continue;
+            }
+            Some(ServerRole::Seeks) => {
+                let dotted = Some(pen(Role::Muted, 13, Dash::Dotted));
+                drawn.push(filled(&plate, dotted, Fill::None, 4));
+            }
+            _ => {}
+        }
+        drawn.push(text(&letter, Ink::Role(Role::Ink)));
+    }
+    drawn
+}

@@ -1,0 +1,242 @@
+//! The one list that explains the marks, for the page's Help and for exported files.
+
+use super::primitives::{Dash, Fill, Ink, Primitive, filled, pen, text};
+use super::shapes::paths;
+use crate::diagram::palette::Role;
+use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
+use crate::diagram::scene::labels::short;
+use crate::diagram::text_width::{SIZE, width};
+use crate::judge::Ballot;
+use crate::run::Run;
+use crate::sim::ProcId;
+
+/// The height of the legend's rows.
+const ROW: i32 = 22;
+
+/// The explanation of one kind of mark.
+struct LegendEntry {
+    /// The Help has no pictures, so it describes the mark and then gives its meaning.
+    help: Option<(&'static str, &'static str)>,
+    /// An exported file draws samples with short captions. A caption with `{client}` appears once
+    /// for each client that has the mark.
+    samples: &'static [(Swatch, &'static str)],
+}
+
+const LEGEND: &[LegendEntry] = &[
+    LegendEntry {
+        help: Some((
+            "Time runs down",
+            "One lane a process. Where nothing happens, the lane is folded and the seconds are \
+             written.",
+        )),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some(("Hatched bar: belief", "The client will act as holder, without asking again.")),
+        samples: &[(Swatch::Belief(Role::Hold), "believes it holds")],
+    },
+    LegendEntry {
+        help: Some(("Solid bar: truth", "The lock service says that it is the holder.")),
+        samples: &[(Swatch::Truth, "the service says so")],
+    },
+    LegendEntry {
+        help: None,
+        samples: &[(Swatch::Belief(Role::Stale), "believes, no longer true")],
+    },
+    LegendEntry { help: None, samples: &[(Swatch::Waiting, "waiting")] },
+    LegendEntry { help: None, samples: &[(Swatch::Section, "at work, no lock")] },
+    LegendEntry {
+        help: Some((
+            "Ladder",
+            "The process is stopped. Two strokes: paused, its clocks run on. A moon: its host \
+             sleeps. A star of ice: frozen with all its clocks.",
+        )),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some(("Number in a plate", "The token that a grant or a message carries.")),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some(("Band with dotted edges", "Two clients believe at the same time.")),
+        samples: &[(Swatch::Band, "two believers")],
+    },
+    LegendEntry {
+        help: Some((
+            "Slim bar on a narrow lane",
+            "Whose the lock is at that one of several servers. Its letter and its pattern say \
+             whose.",
+        )),
+        samples: &[(Swatch::Kept, "{client} has it at that server")],
+    },
+    LegendEntry {
+        help: None, samples: &[(Swatch::Silent, "nothing heard of {client}’s session")]
+    },
+    LegendEntry {
+        help: None,
+        samples: &[(Swatch::Watch(false), "watches"), (Swatch::Watch(true), "its watch fires")],
+    },
+    LegendEntry { help: None, samples: &[(Swatch::Decides, "makes the majority")] },
+    LegendEntry { help: None, samples: &[(Swatch::Seats, "the queue: first holds")] },
+    LegendEntry {
+        help: Some((
+            "Bracket, then an empty bar",
+            "How long a try took, and for how long its client may act, by its own count.",
+        )),
+        samples: &[
+            (Swatch::Stopwatch, "from asking to deciding"),
+            (Swatch::Valid(Role::Ink), "may act, by its own count"),
+        ],
+    },
+    LegendEntry {
+        help: Some((
+            "Empty bar under a solid one",
+            "What the holder was promised and is true no longer.",
+        )),
+        samples: &[(Swatch::Valid(Role::Stale), "still promised, no longer true")],
+    },
+    LegendEntry {
+        help: Some((
+            "Small boxes",
+            "What several servers answered: a tick for yes, a stroke for no, nothing where none \
+             came.",
+        )),
+        samples: &[(Swatch::Ballot, "yes, no, no answer")],
+    },
+    LegendEntry {
+        help: Some((
+            "Square, octagon, starburst",
+            "A write was accepted; it was rejected; harm was done.",
+        )),
+        samples: &[],
+    },
+];
+
+/// The legend in words: how each mark looks, and what it means.
+pub fn legend_in_words() -> Vec<(&'static str, &'static str)> {
+    LEGEND.iter().filter_map(|entry| entry.help).collect()
+}
+
+/// Draws the legend for the marks that the picture uses. Also returns its height.
+pub(super) fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
+    let mut drawn = Vec::new();
+    let (mut x, mut y) = (16, picture.height + 8);
+    for (swatch, caption) in LEGEND.iter().flat_map(|entry| entry.samples) {
+        let per_client = caption.contains("{client}");
+        let nodes = if per_client { run.names().nodes.len() as u16 } else { 1 };
+        for whose in 0..nodes {
+            if !picture.marks.iter().any(|mark| swatch.explains(mark, whose)) {
+                continue;
+            }
+            let words = if per_client {
+                caption.replace("{client}", &short(run, ProcId(whose)))
+            } else {
+                caption.to_string()
+            };
+            let wide = swatch.width();
+            let room = wide + 6 + width(&words, SIZE, false, false) + 22;
+            if x + room > picture.width && x > 16 {
+                (x, y) = (16, y + ROW);
+            }
+            drawn.extend(swatch.drawn(Point { x, y }, whose));
+            let words = Words::new(words, Point { x: x + wide + 7, y: y + 10 }, Anchor::Start);
+            drawn.push(text(&words, Ink::Role(Role::Muted)));
+            x += room;
+        }
+    }
+    let high = if drawn.is_empty() { 0 } else { y + ROW - picture.height };
+    (drawn, high)
+}
+
+/// A sample of a mark.
+#[derive(Clone, Copy)]
+enum Swatch {
+    Belief(Role),
+    Truth,
+    Waiting,
+    Section,
+    Band,
+    Kept,
+    Silent,
+    /// A watch, and whether it has fired.
+    Watch(bool),
+    Decides,
+    Seats,
+    Stopwatch,
+    Valid(Role),
+    Ballot,
+}
+
+impl Swatch {
+    /// Whether the sample stands for this mark. `client` selects among the clients' patterns.
+    fn explains(self, mark: &Mark, client: u16) -> bool {
+        match (self, &mark.shape) {
+            (Swatch::Belief(role), Shape::Belief { .. })
+            | (Swatch::Valid(role), Shape::Valid { .. }) => mark.role == role,
+            (Swatch::Kept, Shape::Kept { whose, .. })
+            | (Swatch::Silent, Shape::Silent { whose, .. }) => *whose == client,
+            (Swatch::Watch(open), Shape::Watch { fired, .. }) => *fired == open,
+            (Swatch::Decides, Shape::Round { decides, .. }) => decides.is_some(),
+            (Swatch::Truth, Shape::Truth { .. })
+            | (Swatch::Waiting, Shape::Waiting { .. })
+            | (Swatch::Section, Shape::Section { .. })
+            | (Swatch::Band, Shape::Band { .. })
+            | (Swatch::Seats, Shape::Seats { .. })
+            | (Swatch::Stopwatch, Shape::Stopwatch { .. })
+            | (Swatch::Ballot, Shape::Ballot { .. }) => true,
+            _ => false,
+        }
+    }
+
+    fn width(self) -> i32 {
+        match self {
+            Swatch::Kept | Swatch::Silent | Swatch::Stopwatch | Swatch::Valid(_) => 9,
+            Swatch::Decides => 10,
+            Swatch::Watch(_) => 18,
+            Swatch::Belief(_)
+            | Swatch::Truth
+            | Swatch::Waiting
+            | Swatch::Section
+            | Swatch::Band => 20,
+            Swatch::Seats | Swatch::Ballot => 36,
+        }
+    }
+
+    fn drawn(self, at: Point, whose: u16) -> Vec<Primitive> {
+        let area = Area { left: at.x, top: at.y, right: at.x + 20, bottom: at.y + 11 };
+        let slim = Area { left: at.x + 1, right: at.x + 8, ..area };
+        let framed = |role, dash, fill| vec![filled(&area, Some(pen(role, 15, dash)), fill, 0)];
+        match self {
+            Swatch::Belief(role) => paths(&Shape::Belief { area }, role),
+            Swatch::Truth => framed(Role::Hold, Dash::Solid, Fill::Solid(Role::Hold)),
+            Swatch::Waiting => paths(&Shape::Waiting { area }, Role::Muted),
+            Swatch::Section => paths(&Shape::Section { area }, Role::Ink),
+            Swatch::Band => framed(Role::Danger, Dash::Dotted, Fill::Tint(Role::Danger)),
+            Swatch::Kept => paths(&Shape::Kept { area: slim, whose }, Role::Hold),
+            Swatch::Silent => paths(&Shape::Silent { area: slim, whose }, Role::Muted),
+            Swatch::Watch(fired) => {
+                let at = Point { x: at.x + 9, y: at.y + 6 };
+                let role = if fired { Role::Ink } else { Role::Muted };
+                paths(&Shape::Watch { ends: vec![[at, at]], fired }, role)
+            }
+            Swatch::Decides => {
+                let (legs, acks) = (Vec::new(), Vec::new());
+                let decides = Some(Point { x: at.x + 5, y: at.y + 6 });
+                paths(&Shape::Round { legs, acks, decides }, Role::Muted)
+            }
+            Swatch::Seats => {
+                let seats = vec![(String::new(), true), (String::new(), false)];
+                paths(&Shape::Seats { at: Point { y: at.y - 3, ..at }, seats, more: 0 }, Role::Hold)
+            }
+            Swatch::Stopwatch => {
+                let (left, right, top, bottom) = (slim.left, slim.right, slim.top, slim.bottom);
+                paths(&Shape::Stopwatch { left, right, top, bottom }, Role::Ink)
+            }
+            Swatch::Valid(role) => paths(&Shape::Valid { area: slim }, role),
+            Swatch::Ballot => {
+                let ballot = Ballot::of([Some(true), Some(false), None].into_iter());
+                paths(&Shape::Ballot { at, ballot }, Role::Ink)
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! Lanes and their headers: names, status lines and consensus roles over time.
+
+use super::geometry::Area;
+use crate::judge::ServerRole;
+use crate::run::NodeKind;
+use crate::sim::{EventId, Micros, ProcId};
+
+/// The status line under a lane's name, from a given time on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LaneStatus {
+    /// The time at which the status begins.
+    pub from: Micros,
+    /// The event that set the status.
+    pub event: EventId,
+    /// `holds 42`, `42 → B`, `highest seen 42`.
+    pub text: String,
+}
+
+/// The shared header of a group of lanes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GroupHeader {
+    /// The box around the names of its lanes.
+    pub area: Area,
+    /// The group's name.
+    pub label: String,
+    /// The status texts beside the name, in time order.
+    pub statuses: Vec<LaneStatus>,
+}
+
+impl GroupHeader {
+    /// The status at that time, with its start.
+    pub fn saying(&self, at: Micros) -> Option<&LaneStatus> {
+        status_at(&self.statuses, at)
+    }
+}
+
+/// A lane: a node's header box and its lifeline.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Lane {
+    /// The node that the lane shows.
+    pub node: ProcId,
+    /// The kind of node.
+    pub kind: NodeKind,
+    /// The x coordinate of the lifeline.
+    pub x: i32,
+    /// The header box.
+    pub header: Area,
+    /// The node's name. In a group, only the distinguishing part.
+    pub label: String,
+    /// Whether the lane is under a group header.
+    pub grouped: bool,
+    /// The status lines, in time order.
+    pub statuses: Vec<LaneStatus>,
+    /// The server's consensus roles, each with its start time.
+    pub roles: Vec<(Micros, ServerRole)>,
+}
+
+impl Lane {
+    /// The status line at that time.
+    pub fn saying(&self, at: Micros) -> &str {
+        status_at(&self.statuses, at).map_or("", |s| s.text.as_str())
+    }
+
+    /// The time of the last status or role change up to `at`, or zero if there was none.
+    pub(super) fn turned(&self, at: Micros) -> Micros {
+        let status = status_at(&self.statuses, at).map(|s| s.from);
+        status.max(self.role_since(at).map(|role| role.0)).unwrap_or_default()
+    }
+
+    /// The server's consensus role at that time.
+    pub fn role(&self, at: Micros) -> Option<ServerRole> {
+        self.role_since(at).map(|role| role.1)
+    }
+
+    fn role_since(&self, at: Micros) -> Option<&(Micros, ServerRole)> {
+        self.roles.get(self.roles.partition_point(|role| role.0 <= at).checked_sub(1)?)
+    }
+}
+
+/// The last status that begins at or before `at`.
+fn status_at(statuses: &[LaneStatus], at: Micros) -> Option<&LaneStatus> {
+    statuses.get(statuses.partition_point(|s| s.from <= at).checked_sub(1)?)
+}

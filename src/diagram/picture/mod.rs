@@ -1,0 +1,162 @@
+//! The data model of a diagram: lanes, marks, shapes and the time-to-height map.
+
+mod geometry;
+mod lane;
+mod shape;
+
+use super::palette::Role;
+use crate::sim::{EventId, Micros};
+
+pub use geometry::{Area, Point};
+pub use lane::{GroupHeader, Lane, LaneStatus};
+pub use shape::{Anchor, Fate, Shape, Words};
+pub(super) use shape::{NOBODY, SEAT, TICK, more_words, seat_width, seats_width};
+
+/// How large text and signs are.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Scale {
+    /// For a screen: the smallest text is 12 px.
+    #[default]
+    Page,
+    /// For a projector: the smallest text is 20 px.
+    Wall,
+}
+
+/// The layout options.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Layout {
+    /// The requested width in pixels. The picture grows if the lanes need more.
+    pub width: i32,
+    /// How large text and signs are.
+    pub scale: Scale,
+}
+
+impl Default for Layout {
+    fn default() -> Self {
+        Layout { width: 800, scale: Scale::Page }
+    }
+}
+
+/// One mark of a picture.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Mark {
+    /// The event that the mark shows. Every event has a sentence.
+    pub event: EventId,
+    /// The meaning, which selects the colour.
+    pub role: Role,
+    /// The shape to draw.
+    pub shape: Shape,
+    /// The time at which the mark appears.
+    pub from: Micros,
+    /// The end time, if the mark shows a span.
+    pub until: Option<Micros>,
+    /// The bounding box.
+    pub bounds: Area,
+}
+
+impl Mark {
+    pub(super) fn new(
+        event: EventId,
+        role: Role,
+        from: Micros,
+        until: Option<Micros>,
+        shape: Shape,
+    ) -> Mark {
+        Mark { event, role, bounds: shape.bounds(), shape, from, until }
+    }
+
+    /// Whether the mark grows over time, so that the page clips it at the playhead. Other marks
+    /// appear whole at [`Mark::from`].
+    pub fn grows(&self) -> bool {
+        self.shape.behaviour().grows
+    }
+}
+
+/// A point of the time-to-height map. The map is linear between two knots.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Knot {
+    /// The moment.
+    pub at: Micros,
+    /// The y coordinate.
+    pub y: i32,
+}
+
+/// A run, laid out.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Picture {
+    /// The width in pixels.
+    pub width: i32,
+    /// The requested width. The picture is wider if the lanes need more.
+    pub room: i32,
+    /// The height in pixels, including the header.
+    pub height: i32,
+    /// The height of the header. Lifelines begin there.
+    pub header_height: i32,
+    /// How large text and signs are.
+    pub scale: Scale,
+    /// The lanes, from left to right.
+    pub lanes: Vec<Lane>,
+    /// The headers of lane groups.
+    pub groups: Vec<GroupHeader>,
+    /// The marks, in drawing order.
+    pub marks: Vec<Mark>,
+    /// Events that have no mark of their own, each with the event whose mark shows them, sorted.
+    pub shared: Vec<(EventId, EventId)>,
+    /// The map between time and height, from the start of the run to its end.
+    pub knots: Vec<Knot>,
+}
+
+impl Picture {
+    /// The height at which a moment lies.
+    pub fn y_of(&self, at: Micros) -> i32 {
+        y_of(&self.knots, at).unwrap_or(self.header_height)
+    }
+
+    /// The first moment that lies at a height; the inverse of [`Picture::y_of`] at every knot.
+    pub fn time_of(&self, y: i32) -> Micros {
+        time_of(&self.knots, y).unwrap_or_default()
+    }
+
+    /// The time of the last header change up to `at`. The header is constant between the two.
+    pub fn turned(&self, at: Micros) -> Micros {
+        let groups = self.groups.iter().filter_map(|group| group.saying(at)).map(|said| said.from);
+        self.lanes.iter().map(|lane| lane.turned(at)).chain(groups).max().unwrap_or_default()
+    }
+
+    /// The event whose mark shows this one.
+    pub fn shows(&self, event: EventId) -> EventId {
+        let found = self.shared.binary_search_by_key(&event, |shared| shared.0);
+        found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
+    }
+
+    /// The marks that intersect a vertical range, in drawing order.
+    pub fn marks_between(&self, top: i32, bottom: i32) -> impl Iterator<Item = &Mark> + '_ {
+        self.marks.iter().filter(move |m| m.bounds.bottom >= top && m.bounds.top <= bottom)
+    }
+}
+
+/// The height at which a moment lies.
+pub(super) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
+    let next = knots.partition_point(|k| k.at <= at);
+    let before = next.checked_sub(1).and_then(|i| knots.get(i));
+    let (before, after) = match (before, knots.get(next)) {
+        (Some(before), Some(after)) => (before, after),
+        (one, other) => return one.or(other).map(|k| k.y),
+    };
+    let span = i128::from(after.at.0 - before.at.0);
+    let passed = i128::from(at.0 - before.at.0);
+    Some(before.y + (i128::from(after.y - before.y) * passed / span.max(1)) as i32)
+}
+
+/// The first moment that lies at a height.
+pub(super) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
+    let next = knots.partition_point(|k| k.y < y);
+    let before = next.checked_sub(1).and_then(|i| knots.get(i));
+    let (before, after) = match (before, knots.get(next)) {
+        (Some(before), Some(after)) => (before, after),
+        (one, other) => return one.or(other).map(|k| k.at),
+    };
+    let (rise, run) = (i128::from(after.y - before.y), i128::from(after.at.0 - before.at.0));
+    let passed = (run * i128::from(y - before.y) + rise - 1) / rise.max(1);
+    Some(Micros(before.at.0 + passed as u64))
+}

@@ -1,0 +1,60 @@
+//! The signs for faults and other events of the simulator: crashes, clocks, paused tasks, changed
+//! settings and limits.
+
+use super::sign::{Sign, SignKind};
+use crate::diagram::palette::Role;
+use crate::judge::Testimony;
+use crate::narrate;
+use crate::run::{EditKind, NodeKind, Run};
+use crate::sim::{CrashKind, Event, EventId, Limit, Micros, ProcId, What};
+
+/// The sign of an event without testimony, if it has one.
+pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
+    let make = |kind, role, words: &[&str]| Some(Sign::new(id, event, kind, role, words));
+    match event.what {
+        What::Crash(how) => {
+            let word = match how {
+                CrashKind::Kill => "crash",
+                CrashKind::Power => "power off",
+                CrashKind::Clean => "shut down",
+            };
+            make(SignKind::Crash, Role::Ink, &[word])
+        }
+        What::Restart => make(SignKind::Restart, Role::Ink, &["restart"]),
+        What::ClockStep(by) => {
+            let sign = if by < 0 { '−' } else { '+' };
+            let words = format!("wall clock {sign}{}", narrate::span(Micros(by.unsigned_abs())));
+            make(SignKind::Clock, Role::Stale, &[&words])
+        }
+        What::ClockRate(rate) => make(SignKind::Clock, Role::Stale, &[&format!("clocks ×{rate}")]),
+        What::PauseTask(task, span) => {
+            let words = format!("paused {}", narrate::span(span));
+            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), &words])
+        }
+        What::ResumeTask(task) => {
+            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), "goes on"])
+        }
+        What::Set(_) => {
+            let set = run.compiled.edits.iter().find_map(|e| match &e.action {
+                EditKind::Set(key, value, Some(at)) if *at == event.at => Some([key, value]),
+                _ => None,
+            });
+            let [key, value] = set.map_or(["a setting", "changes"], |s| s.map(String::as_str));
+            // A setting belongs to no process. Show the change on the lane that it affects.
+            let felt =
+                if key.starts_with("resource.") { NodeKind::Resource } else { NodeKind::Service };
+            let node = run.names().of_kind(felt).next().unwrap_or(event.node);
+            make(SignKind::Notice, Role::Muted, &[key, value]).map(|made| Sign { node, ..made })
+        }
+        What::Limit(limit) => {
+            let why = if limit == Limit::Steps { "never waits:" } else { "too long:" };
+            make(SignKind::Notice, Role::Danger, &[why, "cut off here"])
+        }
+        _ => None,
+    }
+}
+
+fn task_name(run: &Run, node: ProcId, task: usize) -> String {
+    let tasks = run.names().tasks.get(usize::from(node.0));
+    tasks.and_then(|t| t.get(task)).cloned().unwrap_or_default()
+}

@@ -1,0 +1,84 @@
+//! The signs for the judge's findings, and an index of the findings that change other signs.
+
+use super::sign::{Sign, SignKind};
+use crate::diagram::palette::Role;
+use crate::judge::{Finding, Testimony};
+use crate::run::{NodeKind, Run};
+use crate::sim::{Event, EventId, Set, Table};
+
+/// The judge's findings, indexed by event.
+#[derive(Default)]
+pub(super) struct FindingIndex {
+    pub harmed: Set<EventId>,
+    pub lost: Set<EventId>,
+    pub stale: Set<EventId>,
+    pub rightful: Set<EventId>,
+    pub twice: Set<EventId>,
+    pub regress: Set<EventId>,
+    pub double: Set<EventId>,
+    pub broken: Set<EventId>,
+    pub others: Table<EventId, Vec<Finding>>,
+}
+
+impl FindingIndex {
+    pub fn of(run: &Run) -> FindingIndex {
+        let mut findings = FindingIndex::default();
+        for finding in &run.judgement.findings {
+            let event = finding.event();
+            match finding {
+                Finding::Corruption { culprit, .. } => {
+                    findings.harmed.insert(event);
+                    findings.harmed.insert(*culprit);
+                }
+                Finding::LostUpdate { .. } => {
+                    findings.lost.insert(event);
+                }
+                Finding::StaleAccepted { .. } => {
+                    findings.stale.insert(event);
+                }
+                Finding::LegitRejected { .. } => {
+                    findings.rightful.insert(event);
+                }
+                Finding::Duplicate { .. } => {
+                    findings.twice.insert(event);
+                }
+                // Token order matters only if something compares tokens.
+                Finding::TokenRegress { .. } if !run.compares_tokens(event) => {}
+                Finding::TokenRegress { .. } => {
+                    findings.regress.insert(event);
+                }
+                Finding::DoubleGrant { .. } => {
+                    findings.double.insert(event);
+                }
+                Finding::Broken { .. } => {
+                    findings.broken.insert(event);
+                }
+                Finding::Torn { .. } | Finding::InvariantBroken { .. } => {
+                    findings.others.entry(event).or_default().push(finding.clone());
+                }
+                Finding::StaleRejected { .. }
+                | Finding::Overlap { .. }
+                | Finding::Outlived { .. } => {}
+            }
+        }
+        findings
+    }
+}
+
+/// The sign of a finding that no testimony shows.
+pub(super) fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding) -> Option<Sign> {
+    match finding {
+        Finding::Torn { event: id, section } => {
+            let made =
+                Sign::new(*id, event, SignKind::Torn, Role::Danger, &["half of it", "written"]);
+            Some(Sign { node: section.client, ..made })
+        }
+        Finding::InvariantBroken { event: id } => {
+            let home = run.names().of_kind(NodeKind::Resource).next()?;
+            let made =
+                Sign::new(*id, event, SignKind::Notice, Role::Danger, &["invariant", "broken"]);
+            Some(Sign { node: home, ..made })
+        }
+        _ => None,
+    }
+}

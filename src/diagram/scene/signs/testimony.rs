@@ -1,0 +1,202 @@
+//! The signs for what nodes testify: writes, rejections, grants, votes, roles and sessions.
+
+use super::findings::FindingIndex;
+use super::sign::{Sign, SignKind};
+use crate::diagram::palette::Role;
+use crate::diagram::scene::labels::{ending, refusal, short, value};
+use crate::judge::{
+    Ask, BeliefEnd, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd, Write,
+};
+use crate::narrate;
+use crate::run::{Run, event};
+use crate::sim::{Event, EventId, Micros, MsgId, What};
+
+/// The sign of a statement, if it has one.
+pub(super) fn of_testimony(
+    run: &Run,
+    findings: &FindingIndex,
+    id: EventId,
+    event: &Event<Testimony>,
+    note: &Testimony,
+) -> Option<Sign> {
+    let make = |kind, role, words: &[&str]| Some(Sign::new(id, event, kind, role, words));
+    let figure = |token| narrate::figure(run.names(), token);
+    match note {
+        Testimony::Accept(op, write, _, msg) => {
+            Some(Sign { message: Some(*msg), ..accepted(run, findings, id, event, op, write) })
+        }
+        Testimony::Serve(..) | Testimony::Learn(_) if findings.harmed.contains(&id) => {
+            make(SignKind::Corruption, Role::Danger, &["no order", "explains it"])
+        }
+        Testimony::Reject(op, write, why) => {
+            let rightful = findings.rightful.contains(&id);
+            let [reason, word] = refusal(run, op.token, *why, rightful);
+            let role = if rightful { Role::Stale } else { Role::Fenced };
+            let made = Sign::new(id, event, SignKind::Rejected, role, &[&reason, &word]);
+            Some(Sign { message: write.map(|w| w.1), ..made })
+        }
+        Testimony::Mark(op) => {
+            let token = op.token.map_or_else(|| "claim".into(), |t| format!("claim {}", figure(t)));
+            make(SignKind::Accepted, Role::Hold, &[&token])
+        }
+        Testimony::Admit(op, ..) => {
+            let token = op.token.map_or_else(String::new, |t| figure(t) + " ");
+            make(SignKind::Bare, Role::Ink, &[&format!("{token}passes,"), "not written"])
+                .map(|made| Sign { needed: true, ..made })
+        }
+        Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "forgotten"]),
+        Testimony::Hand(_, token, None) => {
+            let words = [format!("{} by hand,", figure(*token)), "passes".to_string()];
+            make(SignKind::Accepted, Role::Hold, &[&words[0], &words[1]])
+        }
+        Testimony::Hand(_, token, Some(why)) => {
+            let [reason, word] = refusal(run, Some(*token), *why, false);
+            make(SignKind::Rejected, Role::Fenced, &[&format!("by hand {reason}"), &word])
+        }
+        Testimony::Free(grant, why @ TruthEnd::Expired(at)) => {
+            let words = [ending(run, id, *grant, *why), narrate::moment(*at)];
+            let made = Sign::new(id, event, SignKind::Expired, Role::Ink, &[&words[0], &words[1]]);
+            // A paused service reports the expiry only on resume. The truth ended at the deadline.
+            Some(Sign { at: *at, strong: true, ..made })
+        }
+        Testimony::Free(grant, why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten)) => {
+            let role = if findings.broken.contains(&id) { Role::Danger } else { Role::Ink };
+            make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
+        }
+        Testimony::Lead(_) => make(SignKind::Notice, Role::Ink, &["leads now"]),
+        Testimony::Evict(_) => make(SignKind::Notice, Role::Ink, &["evicted"]),
+        Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
+            if findings.regress.contains(&id) =>
+        {
+            let words = [format!("{} is not", figure(*token)), "a higher number".into()];
+            make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
+        }
+        Testimony::Grant { .. } if findings.double.contains(&id) => {
+            make(SignKind::Notice, Role::Danger, &["granted twice"])
+        }
+        Testimony::Grant { asked: false, .. } => {
+            make(SignKind::Notice, Role::Stale, &["set again,", "nobody asked"])
+        }
+        Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(*why)?),
+        _ => of_votes(run, id, event, note).or_else(|| of_consensus(run, id, event, note)),
+    }
+}
+
+/// The signs for session states and consensus roles.
+fn of_consensus(
+    run: &Run,
+    id: EventId,
+    event: &Event<Testimony>,
+    note: &Testimony,
+) -> Option<Sign> {
+    let make = |kind, role, words: &[&str]| Some(Sign::new(id, event, kind, role, words));
+    match note {
+        // The lane header already shows the initial leader.
+        Testimony::Stand(_) if event.at == Micros::ZERO => None,
+        Testimony::Stand(ServerRole::Leads(term)) => make(
+            SignKind::Notice,
+            Role::Ink,
+            &["leads,", &format!("{} {term}", run.names().term())],
+        ),
+        Testimony::Stand(ServerRole::Follows(_)) => make(SignKind::Notice, Role::Muted, &[]),
+        Testimony::Stand(ServerRole::Seeks) => {
+            make(SignKind::Notice, Role::Muted, &["seeks a leader"])
+                .map(|made| Sign { needed: false, ..made })
+        }
+        Testimony::Session(SessionState::Unsure) => {
+            make(SignKind::Bare, Role::Ink, &["disconnected"])
+        }
+        Testimony::Session(SessionState::Resumed) => {
+            make(SignKind::Bare, Role::Muted, &["connected again"])
+        }
+        Testimony::Session(SessionState::Over) => {
+            make(SignKind::Bare, Role::Ink, &["session over"])
+        }
+        _ => None,
+    }
+}
+
+/// The signs for one server of a majority lock.
+fn of_votes(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony) -> Option<Sign> {
+    let make = |kind, role, words: &[&str]| Some(Sign::new(id, event, kind, role, words));
+    match note {
+        Testimony::Keep { of: Some(_), .. } => {
+            let message = asked(run, event)?;
+            make(SignKind::Yes, Role::Hold, &[]).map(|made| Sign { message: Some(message), ..made })
+        }
+        Testimony::Keep { of: None, ended: Some(TruthEnd::Removed(by)), .. }
+            if *by != event.node =>
+        {
+            make(SignKind::Notice, Role::Ink, &[&format!("{} removes it", short(run, *by))])
+        }
+        Testimony::Decline(_, _, Ask::Acquire | Ask::Renew) => {
+            let message = asked(run, event)?;
+            make(SignKind::No, Role::Ink, &[]).map(|made| Sign { message: Some(message), ..made })
+        }
+        _ => None,
+    }
+}
+
+/// The client request that caused an event.
+fn asked(run: &Run, event: &Event<Testimony>) -> Option<MsgId> {
+    let cause = event.causes.iter().next().map(|cause| run.record.event(cause))?;
+    match cause.what {
+        What::Deliver(message) => Some(message),
+        _ => None,
+    }
+}
+
+/// The reason why a belief ended, unless another mark shows it.
+fn no_longer(why: BeliefEnd) -> Option<&'static [&'static str]> {
+    match why {
+        BeliefEnd::Deadline => Some(&["own deadline", "passed"]),
+        BeliefEnd::GivenUp => Some(&["declares", "it lost"]),
+        BeliefEnd::Notice => Some(&["told: lock lost"]),
+        _ => None,
+    }
+}
+
+fn accepted(
+    run: &Run,
+    findings: &FindingIndex,
+    id: EventId,
+    event: &Event<Testimony>,
+    op: &Operation,
+    write: &Write,
+) -> Sign {
+    let late = late(run, op.token.or_else(|| token_of(run, op)));
+    let make = |kind, role, words: &[&str]| Sign::new(id, event, kind, role, words);
+    let harmed = findings.harmed.contains(&id) || findings.lost.contains(&id);
+    match (findings.stale.contains(&id), harmed) {
+        (true, true) => make(SignKind::Corruption, Role::Danger, &[&late, "accepted"]),
+        (false, true) if findings.lost.contains(&id) => {
+            make(SignKind::Corruption, Role::Danger, &["an update", "is lost"])
+        }
+        (false, true) => make(SignKind::Corruption, Role::Danger, &["no order", "explains it"]),
+        (true, false) if findings.twice.contains(&id) => {
+            make(SignKind::Duplicate, Role::Stale, &[&format!("{late} accepted,"), "done twice"])
+        }
+        // If the run has harm, this write cannot safely be called harmless.
+        (true, false) if run.judgement.verdict.harmed() => {
+            make(SignKind::StaleAccepted, Role::Stale, &[&late, "accepted"])
+        }
+        (true, false) => {
+            make(SignKind::StaleAccepted, Role::Stale, &[&format!("{late} accepted,"), "no harm"])
+        }
+        (false, false) if findings.twice.contains(&id) => {
+            make(SignKind::Duplicate, Role::Stale, &["done twice"])
+        }
+        (false, false) => {
+            make(SignKind::Accepted, Role::Hold, &[&value(run, "", op.cell, write.value)])
+        }
+    }
+}
+
+fn token_of(run: &Run, op: &Operation) -> Option<Token> {
+    event::token_of(&run.record, op.grant?)
+}
+
+fn late(run: &Run, token: Option<Token>) -> String {
+    let figure = |t| narrate::figure(run.names(), t);
+    token.map_or_else(|| "stale write".into(), |t| format!("stale {}", figure(t)))
+}
