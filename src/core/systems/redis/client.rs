@@ -7,10 +7,10 @@
 //! - Release and extension use scripts that compare the value.
 //! - After a timeout, the client deletes its value in case it was set.
 
-use super::command::{
+use super::lock_value::LockValues;
+use super::protocol::{
     Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
 };
-use super::lock_value::LockValues;
 use super::scripts::Script;
 use super::server::Packet;
 use super::string::Text;

@@ -1,7 +1,7 @@
 //! Stubs for the Redis commands that the web build leaves out.
 
-use super::command::{Command, Reply};
 use super::engine::{CommandResult, Engine, KeyEvent};
+use super::protocol::{Command, Reply};
 use super::server::Server;
 use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};

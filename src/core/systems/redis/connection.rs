@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::command::Command;
+use super::protocol::Command;
 use super::string::Text;
 use crate::sim::{ConnId, ProcId, TimerId};
 

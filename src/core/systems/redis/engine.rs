@@ -1,9 +1,9 @@
 //! The Redis command engine: executes one command on a keyspace at a fixed wall-clock time.
 
-use super::command::{
+use super::keyspace::{KeyEntry, KeyValue, Keyspace};
+use super::protocol::{
     Bounds, Command, Lifetime, Refusal, Reply, SetCommand, SetCondition, SetReply,
 };
-use super::keyspace::{KeyEntry, KeyValue, Keyspace};
 use super::string::Text;
 
 /// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the

@@ -1,10 +1,10 @@
 //! Command execution on a Redis server: transactions, `WAIT`, active expiry and the propagation of
 //! changes.
 
-use super::command::{Command, Refusal, Reply};
 use super::connection::Blocked;
 use super::engine::KeyEvent;
 use super::persistence::{batch, next_save};
+use super::protocol::{Command, Refusal, Reply};
 use super::server::{Server, alarm, place_of};
 use super::string::Text;
 use super::testimony::CommandContext;

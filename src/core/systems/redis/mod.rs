@@ -8,7 +8,6 @@
 //! reports a command outside [`Command`] as not modelled and never guesses.
 
 mod client;
-mod command;
 #[cfg(target_arch = "wasm32")]
 mod common;
 mod config;
@@ -23,6 +22,7 @@ mod observer;
 mod other_commands;
 mod persistence;
 mod presets;
+mod protocol;
 pub mod redlock;
 mod redlock_client;
 mod redlock_options;
@@ -37,16 +37,16 @@ mod system;
 mod testimony;
 mod wording;
 
-pub use command::{
-    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
-    Version,
-};
 pub use config::{ConfigParameter, Fsync, Notify, Policy};
 pub use engine::{Engine, KeyEvent};
 pub use keyspace::{KeyEntry, KeyValue, Keyspace};
 pub use observer::RedisObserver;
 pub use persistence::Persistence;
 pub use presets::PROFILES;
+pub use protocol::{
+    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
+    Version,
+};
 pub use replication_stream::ReplicationMessage;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};
 pub use scripts::Script;

@@ -3,10 +3,10 @@
 
 use std::collections::VecDeque;
 
-use super::command::{Bounds, Command, Lifetime, Refusal, Reply, SetCondition};
 use super::config::{Config, ConfigParameter, Notify, Policy};
 use super::engine::{CommandResult, Engine, KeyEvent};
 use super::keyspace::KeyValue;
+use super::protocol::{Bounds, Command, Lifetime, Refusal, Reply, SetCondition};
 use super::server::{Packet, Server};
 use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};

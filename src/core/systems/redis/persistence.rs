@@ -121,8 +121,8 @@ pub fn next_save(how: &Persistence, dirty: u64, last: i64) -> Option<i64> {
 mod tests {
     use super::*;
     use crate::sim::{Purpose, keyed, up_to};
-    use crate::systems::redis::command::{Command, Lifetime, SetCommand, SetCondition, SetReply};
     use crate::systems::redis::engine::Engine;
+    use crate::systems::redis::protocol::{Command, Lifetime, SetCommand, SetCondition, SetReply};
 
     fn draw(seed: u64, ordinal: u64, most: u64) -> u64 {
         up_to(keyed(seed, Purpose::Jitter, 0, ordinal), most)

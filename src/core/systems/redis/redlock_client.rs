@@ -8,8 +8,8 @@
 //! - After a failure, the client deletes its value everywhere, even where it seems unset.
 //! - The client then retries after a random delay.
 
-use super::command::{Bounds, Command, Lifetime, Reply, ScriptCall, SetCondition};
 use super::lock_value::LockValues;
+use super::protocol::{Bounds, Command, Lifetime, Reply, ScriptCall, SetCondition};
 use super::redlock::{quorum, validity};
 use super::redlock_options::{Counting, Deciding, Extending, RedlockOptions};
 use super::redlock_round::{Round, RoundPurpose};

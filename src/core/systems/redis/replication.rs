@@ -1,8 +1,8 @@
 //! Replication roles: how a Redis server follows a master, feeds its replicas and hands over.
 
-use super::command::{Refusal, Reply};
 use super::config::Fsync;
 use super::persistence::{Batch, apply};
+use super::protocol::{Refusal, Reply};
 use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
 use super::server::{Packet, Server, alarm};
 use super::string::Text;

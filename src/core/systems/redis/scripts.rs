@@ -3,8 +3,8 @@
 //! Three scripts are recognised by their exact text. A fourth models an extension that some
 //! libraries use. There is no Lua interpreter, so any other text is not modelled.
 
-use super::command::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::engine::Engine;
+use super::protocol::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::string::Text;
 
 /// A script.

@@ -3,13 +3,13 @@
 
 use std::rc::Rc;
 
-use super::command::{Command, Refusal, Reply, Version};
 use super::config::{Config, Fsync};
 use super::connection::{Blocked, Connection};
 use super::engine::Engine;
 use super::failover::FailoverGroup;
 use super::keyspace::Keyspace;
 use super::persistence::{Files, Persistence};
+use super::protocol::{Command, Refusal, Reply, Version};
 use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
 use super::scripts::Script;
 use super::testimony::{CommandContext, Witness};

@@ -6,10 +6,10 @@
 use std::rc::Rc;
 
 use super::client::RedisClient;
-use super::command::Version;
 use super::config::Fsync;
 use super::persistence::Persistence;
 use super::presets::{PROFILES, WORDS};
+use super::protocol::Version;
 use super::redlock_client::RedlockClient;
 use super::rules::{REDLOCK_RULES, SERVER_RULES};
 use super::server::{Server, Start, default_save};

@@ -4,10 +4,10 @@
 //! The server's record is the truth. A lock is held from the command that sets its key. It ends
 //! when the key is deleted, gets another value or expires on the server's clock.
 
-use super::command::{Command, Reply, SetCondition};
 use super::engine::KeyEvent;
 use super::keyspace::{KeyEntry, KeyValue, Keyspace};
 use super::observer::{Agreed, MasterVote};
+use super::protocol::{Command, Reply, SetCondition};
 use super::scripts::Script;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};

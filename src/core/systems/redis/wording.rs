@@ -1,6 +1,6 @@
 //! Formats Redis lock commands as a user would type them.
 
-use super::command::{Command, Lifetime, SetCommand, SetCondition, SetReply};
+use super::protocol::{Command, Lifetime, SetCommand, SetCondition, SetReply};
 use super::server::Packet;
 use super::string::Text;
 use super::testimony::LockKeys;

@@ -2,7 +2,7 @@
 
 use super::observer::{self, TokenSource};
 use super::path::number_of;
-use super::request::Zxid;
+use super::protocol::Zxid;
 use super::server::{Lifecycle, Server};
 use super::txn::{ZnodeOwner, zxid};
 use crate::judge::{LockId, Token};

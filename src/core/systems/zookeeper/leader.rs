@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::prep::OutstandingChanges;
-use super::request::{Code, Reply, Request, SessionId, Zxid};
+use super::protocol::{Code, Reply, Request, SessionId, Zxid};
 use super::server::Server;
 use super::session_tracker::Tracker;
 use super::tree::Session;

@@ -11,8 +11,8 @@ mod path;
 mod peers;
 mod prep;
 mod presets;
+mod protocol;
 mod reads;
-mod request;
 mod rules;
 mod server;
 mod session_tracker;
@@ -26,7 +26,7 @@ pub use client::options::CLIENT_SETTINGS;
 pub use observer::QueueObserver;
 pub use path::{Path, number_of};
 pub use presets::PROFILES;
-pub use request::{
+pub use protocol::{
     AddWatch, Change, Code, CreateMode, Packet, Password, Reply, Request, SessionId, Stat,
     WatchKind, Zxid,
 };

@@ -4,7 +4,7 @@
 //! its effects to the judge, once.
 
 use super::path::{Path, number_of};
-use super::request::{SessionId, Zxid};
+use super::protocol::{SessionId, Zxid};
 use super::tree::{Tree, Znode};
 use super::txn::{Txn, TxnOp, ZnodeOwner};
 use std::rc::Rc;

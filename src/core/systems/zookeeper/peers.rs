@@ -4,7 +4,7 @@
 //! separate connections.
 
 use super::leader::ForwardedRequest;
-use super::request::{Reply, SessionId};
+use super::protocol::{Reply, SessionId};
 use super::server::Server;
 use super::txn::{Txn, zxid};
 use crate::judge::Token;

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use super::path::Path;
-use super::request::{Code, CreateMode, Request, SessionId, Zxid};
+use super::protocol::{Code, CreateMode, Request, SessionId, Zxid};
 use super::tree::Tree;
 use super::txn::{TxnOp, ZnodeOwner};
 use crate::sim::{Set, Table};

@@ -1,7 +1,7 @@
 //! A server's local reads and watch notifications.
 
 use super::path::Path;
-use super::request::{Change, Code, Packet, Reply, Request, Zxid};
+use super::protocol::{Change, Code, Packet, Reply, Request, Zxid};
 use super::server::Server;
 use super::tree::Znode;
 use super::watches::WatchTarget;

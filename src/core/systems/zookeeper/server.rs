@@ -8,7 +8,7 @@ use super::leader::{ForwardedRequest, LeaderState, Proposal};
 use super::observer::{self, TokenSource};
 use super::path::Path;
 use super::peers::PeerMessage;
-use super::request::{Code, CreateMode, Packet, Reply, Request, SessionId, Zxid};
+use super::protocol::{Code, CreateMode, Packet, Reply, Request, SessionId, Zxid};
 use super::session_tracker::password;
 use super::tree::Tree;
 use super::txn::{Asker, Txn, TxnOp, zxid};

@@ -5,7 +5,7 @@
 //! whole ticks of its monotonic clock. A session last active at p, with timeout T, expires at the
 //! first tick after p + T.
 
-use super::request::{Code, Password, SessionId};
+use super::protocol::{Code, Password, SessionId};
 use super::tree::Tree;
 use crate::sim::{Local, Micros, Table};
 use crate::systems::consensus::Peer;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::path::Path;
-use super::request::{Code, Reply, SessionId, Stat, Zxid};
+use super::protocol::{Code, Reply, SessionId, Stat, Zxid};
 use super::txn::{Txn, TxnOp, ZnodeOwner};
 use crate::sim::{Micros, ProcId, Set, Table};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::path::Path;
-use super::request::{Code, SessionId, Zxid};
+use super::protocol::{Code, SessionId, Zxid};
 use crate::sim::{Micros, ProcId};
 use crate::systems::consensus::{Peer, Stamp};
 

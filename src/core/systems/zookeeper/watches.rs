@@ -3,7 +3,7 @@
 //! Source: `WatchManager` and `DataTree`, which keep data watches and child watches apart.
 
 use super::path::Path;
-use super::request::{AddWatch, Change, WatchKind};
+use super::protocol::{AddWatch, Change, WatchKind};
 use super::tree::ZnodeEvent;
 use crate::sim::{ConnId, Set, Table};
 

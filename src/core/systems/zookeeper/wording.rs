@@ -1,6 +1,6 @@
 //! Formats ZooKeeper requests as readable text.
 
-use super::request::{CreateMode, Packet, Request};
+use super::protocol::{CreateMode, Packet, Request};
 use crate::systems::Body;
 
 /// The full text of a request. `None` if its name is enough.

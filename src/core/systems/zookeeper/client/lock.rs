@@ -10,7 +10,7 @@ use crate::judge::{Ask, BeliefEnd, LockId, Mode, Reason, SessionState, Testimony
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Waiting};
 use crate::systems::client::{LockClient, Requests, asks};
 use crate::systems::zookeeper::path::Path;
-use crate::systems::zookeeper::request::{Packet, Request, SessionId, Stat};
+use crate::systems::zookeeper::protocol::{Packet, Request, SessionId, Stat};
 use crate::systems::{Body, ClientState, Fact, LockStep, Locks, Piece, Settings};
 
 /// A program's lock instruction.

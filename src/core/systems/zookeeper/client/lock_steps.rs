@@ -12,7 +12,7 @@ use crate::judge::{Ask, Grant, LockId, Mode, Testimony, Token, TruthEnd};
 use crate::sim::{Cx, Micros, Outcome, Purpose};
 use crate::systems::client::{asks, refused};
 use crate::systems::zookeeper::path::{Path, number_of};
-use crate::systems::zookeeper::request::{Code, CreateMode, Reply, Request, SessionId, Stat};
+use crate::systems::zookeeper::protocol::{Code, CreateMode, Reply, Request, SessionId, Stat};
 use crate::systems::{ClientState, LockStep, Locks};
 
 impl ZooKeeperClient {

@@ -11,7 +11,7 @@ use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Local, Micros, ProcId, Purpose, Set, TimerId, up_to,
 };
 use crate::systems::zookeeper::path::Path;
-use crate::systems::zookeeper::request::{
+use crate::systems::zookeeper::protocol::{
     Change, Code, Packet, Password, Reply, Request, SessionId, Zxid,
 };
 use crate::systems::zookeeper::wording::spell;
