@@ -1,6 +1,7 @@
 //! The judge's table of grants: tracks the truth and the promise of each, in order per lock.
 
-use super::testimony::{Grant, LockId, Mode, Operation, Token};
+use super::ids::{Grant, LockId, Token};
+use super::terms::{Mode, Operation};
 use super::verdict::{Interval, IntervalKind};
 use crate::sim::{EventId, Micros, ProcId, Table};
 

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use super::testimony::{CellId, Section};
+use super::ids::{CellId, Section};
 use crate::sim::{EventId, Set, Table, sort};
 
 /// An accepted operation.

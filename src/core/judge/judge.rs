@@ -1,19 +1,19 @@
 //! The judge's event loop: reads a run's events in order and accumulates the verdict and metrics.
 
+mod beliefs;
 mod closing;
 mod resource;
 
 use super::grants::Grants;
 use super::history::History;
+use super::ids::{CellId, Grant, LockId, Section, Token};
 use super::progress::Progress;
 use super::read_sets::ReadSets;
 use super::sections::Sections;
 use super::spans::Span;
-use super::testimony::{
-    Ask, BeliefEnd, CellId, Grant, LockId, Mode, Operation, Section, SectionEnd, Testimony, Token,
-    TruthEnd,
-};
-use super::verdict::{Finding, Interval, IntervalKind, Judgement, Verdict};
+use super::terms::{Ask, Mode, Operation, SectionEnd, TruthEnd};
+use super::testimony::Testimony;
+use super::verdict::{Finding, Judgement, Verdict};
 use crate::sim::{Event, EventId, Expr, Micros, MsgId, Outcome, ProcId, Table, What};
 
 /// The facts about a scenario that the judge needs before the run.
@@ -36,11 +36,11 @@ pub struct Setup {
 
 /// Judges a whole run that ended at `end`.
 pub fn judge(events: &[Event<Testimony>], setup: &Setup, end: Micros) -> Judgement {
-    let mut bench = Judge::new(setup.clone());
+    let mut judge = Judge::new(setup.clone());
     for (index, event) in events.iter().enumerate() {
-        bench.hear(EventId(index as u32), event);
+        judge.hear(EventId(index as u32), event);
     }
-    bench.close(end)
+    judge.close(end)
 }
 
 #[derive(Clone, Debug)]
@@ -416,124 +416,6 @@ impl Judge {
             Ask::Acquire => self.acquires.entry(lock).or_default().push((client, span)),
             Ask::Enter | Ask::Find | Ask::List | Ask::Watch | Ask::WatchAll => {}
             _ => self.request_spans.entry((lock, client)).or_default().push(span),
-        }
-    }
-
-    fn believe(
-        &mut self,
-        id: EventId,
-        at: Micros,
-        client: ProcId,
-        lock: LockId,
-        grant: Grant,
-        mode: Mode,
-    ) {
-        if self.beliefs.contains_key(&(lock, client)) {
-            self.doubt(id, at, client, lock, BeliefEnd::Refused);
-        }
-        let belief = Belief { grant, mode, from: at, began: id, told: false };
-        self.beliefs.insert((lock, client), belief);
-        self.progress.got(client, lock);
-        if let Some(state) = self.grants.get_mut(grant) {
-            state.believed.get_or_insert(at);
-        }
-        self.grants.relied_upon(id, at, (lock, client), true);
-        self.watch_overlap(id, at, lock);
-    }
-
-    /// Ends the beliefs that a client kept after being told of a loss. This happens when the client
-    /// acquires, releases or ends.
-    fn stop_acting(&mut self, id: EventId, at: Micros, client: ProcId, lock: Option<LockId>) {
-        let acts = self.beliefs.iter().filter(|(key, belief)| {
-            belief.told && key.1 == client && lock.is_none_or(|lock| lock == key.0)
-        });
-        for lock in acts.map(|(key, _)| key.0).collect::<Vec<_>>() {
-            self.doubt(id, at, client, lock, BeliefEnd::Released);
-        }
-    }
-
-    fn doubt(&mut self, id: EventId, at: Micros, client: ProcId, lock: LockId, why: BeliefEnd) {
-        if let (BeliefEnd::Ignored, Some(belief)) = (why, self.beliefs.get_mut(&(lock, client))) {
-            belief.told = true;
-            self.grants.relied_upon(id, at, (lock, client), false);
-            return;
-        }
-        self.progress.let_go(client, lock);
-        if why == BeliefEnd::GivenUp {
-            self.grants.give_up(id, at, client, Some(lock));
-            self.hang_up(client, Some(lock), at);
-        }
-        let Some(belief) = self.beliefs.remove(&(lock, client)) else {
-            return;
-        };
-        self.belief_over(lock, client, &belief, at, Some(id));
-        self.grants.relied_upon(id, at, (lock, client), false);
-        if let Some(state) = self.grants.get_mut(belief.grant) {
-            // A client that gives up voluntarily has not acted on a lost lock.
-            let told = why.is_loss() || why == BeliefEnd::GivenUp;
-            if std::mem::replace(&mut state.unnoticed, false) && !told {
-                self.out.verdict.loss_unreported += 1;
-            }
-        }
-        self.watch_overlap(id, at, lock);
-    }
-
-    fn belief_over(
-        &mut self,
-        lock: LockId,
-        client: ProcId,
-        belief: &Belief,
-        at: Micros,
-        ended: Option<EventId>,
-    ) {
-        self.belief_spans.entry(belief.grant).or_default().push((belief.from, at));
-        let grant = self.grants.get(belief.grant);
-        self.out.intervals.push(Interval {
-            kind: IntervalKind::Belief,
-            lock,
-            client,
-            mode: belief.mode,
-            grant: belief.grant,
-            ordinal: grant.map_or(0, |g| g.ordinal),
-            token: grant.and_then(|g| g.token).map(|t| t.0),
-            began: belief.began,
-            ended,
-            from: belief.from,
-            to: at,
-            open: ended.is_none(),
-        });
-    }
-
-    /// Tracks the span in which two or more clients believe in conflicting modes.
-    fn watch_overlap(&mut self, id: EventId, at: Micros, lock: LockId) {
-        let believers: Vec<(ProcId, Mode)> = self
-            .beliefs
-            .iter()
-            .filter(|(key, _)| key.0 == lock)
-            .map(|(key, belief)| (key.1, belief.mode))
-            .collect();
-        let conflict = believers
-            .iter()
-            .enumerate()
-            .any(|(i, a)| believers[i + 1..].iter().any(|b| a.1.conflicts(b.1)));
-        if conflict {
-            let open = self.overlaps.entry(lock).or_insert((at, id, Vec::new()));
-            for (client, _) in believers {
-                if !open.2.contains(&client) {
-                    open.2.push(client);
-                }
-            }
-        } else {
-            self.overlap_over(at, lock);
-        }
-    }
-
-    fn overlap_over(&mut self, at: Micros, lock: LockId) {
-        if let Some((from, event, clients)) = self.overlaps.remove(&lock) {
-            self.out.verdict.overlap_us += at.since(from).0;
-            if at > from {
-                self.out.findings.push(Finding::Overlap { event, lock, from, to: at, clients });
-            }
         }
     }
 

@@ -6,19 +6,23 @@
 
 mod grants;
 mod history;
+mod ids;
 mod judge;
 mod progress;
 mod read_sets;
 mod sections;
 mod spans;
+mod terms;
 mod testimony;
 mod verdict;
 
 pub use history::{Effect, Harm, History};
+pub use ids::{CellId, Cells, Grant, LockId, Section, Token};
 pub use judge::{Judge, Setup, judge};
 pub use spans::{Span, total, union, without};
-pub use testimony::{
-    Ask, Ballot, BeliefEnd, CellId, Cells, Grant, LockId, Mode, Operation, Reason, Rejection, Seat,
-    Section, SectionEnd, ServerRole, SessionState, Testimony, Token, TruthEnd, Unmet, Write,
+pub use terms::{
+    Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
+    SessionState, TruthEnd, Unmet, Weight, Write,
 };
+pub use testimony::Testimony;
 pub use verdict::{Finding, Interval, IntervalKind, Judgement, Metrics, Orphaned, Stall, Verdict};

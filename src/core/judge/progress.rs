@@ -1,6 +1,6 @@
 //! Detects stalled and deadlocked clients from failed lock attempts and finished work.
 
-use super::testimony::LockId;
+use super::ids::LockId;
 use super::verdict::Stall;
 use crate::sim::{ProcId, Table};
 

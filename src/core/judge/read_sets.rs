@@ -1,7 +1,8 @@
 //! Tracks the latest version of each cell that each task has read. A section depends on such a read
 //! if its write uses a value from before the section began.
 
-use super::testimony::{CellId, Cells, Operation, Section, Write};
+use super::ids::{CellId, Cells, Section};
+use super::terms::{Operation, Write};
 use crate::sim::{ProcId, Table};
 
 /// A task's latest knowledge of a cell.

@@ -1,6 +1,7 @@
 //! Tracks sections, their writes and when they settle. A section is one attempt at a unit of work.
 
-use super::testimony::{Section, SectionEnd, Write};
+use super::ids::Section;
+use super::terms::{SectionEnd, Write};
 use crate::sim::{Expr, Table};
 
 #[derive(Clone, Default, Debug)]

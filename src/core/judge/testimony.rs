@@ -2,350 +2,12 @@
 
 use std::rc::Rc;
 
+use super::ids::{Grant, LockId, Section, Token};
+use super::terms::{
+    Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
+    SessionState, TruthEnd, Weight, Write,
+};
 use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId};
-
-/// A lock: its index in the scenario.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct LockId(pub u16);
-
-/// A named cell of a protected resource: its index in the scenario.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct CellId(pub u16);
-
-/// A set of cells. A scenario has at most 64 cells.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
-pub struct Cells(u64);
-
-impl Cells {
-    /// The set with only this cell.
-    pub const fn one(cell: CellId) -> Cells {
-        Cells(1 << (cell.0 & 63))
-    }
-
-    /// Whether the set contains the cell.
-    pub const fn has(self, cell: CellId) -> bool {
-        self.0 & Cells::one(cell).0 != 0
-    }
-
-    /// Adds the other cells. Returns true if any was new.
-    pub fn join(&mut self, others: Cells) -> bool {
-        let before = self.0;
-        self.0 |= others.0;
-        self.0 != before
-    }
-
-    /// The cells, in their order.
-    pub fn iter(self) -> impl Iterator<Item = CellId> {
-        (0..64).map(CellId).filter(move |cell| self.has(*cell))
-    }
-}
-
-/// A number that a client sends with its operations: a generation, a zxid or a random value. A
-/// token is negative if its counter overflowed.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Token(pub i64);
-
-/// The mode in which a client holds a lock.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Mode {
-    /// No other client may hold the lock.
-    Exclusive,
-    /// Other clients may hold the lock in this mode too.
-    Shared,
-}
-
-impl Mode {
-    /// Whether two holders in these modes exclude each other.
-    pub fn conflicts(self, other: Mode) -> bool {
-        self == Mode::Exclusive || other == Mode::Exclusive
-    }
-
-    /// The mode's name.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Mode::Exclusive => "exclusive",
-            Mode::Shared => "shared",
-        }
-    }
-}
-
-/// A grant, named by the event in which it was made.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Grant(pub EventId);
-
-/// One task's attempt at a unit of work: the n-th section of a client, from 1.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Section {
-    /// The client that runs the section.
-    pub client: ProcId,
-    /// The position among that client's sections.
-    pub number: u32,
-    /// The task of the client that does the work.
-    pub task: u16,
-}
-
-/// The kind of request that a client sends to a lock service.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Ask {
-    /// Acquire the lock.
-    Acquire,
-    /// Extend the grant.
-    Renew,
-    /// End the client's own grant.
-    Release,
-    /// Fetch a token for a grant that was made without one.
-    Token,
-    /// Look up the lock's holder, before ending that holder's lease.
-    Holder,
-    /// Join the lock's queue as a separate step. The request is reported as [`Ask::Acquire`], and
-    /// this variant names its reply.
-    Enter,
-    /// List the queue, to see whether the client is first.
-    List,
-    /// Request a notification when the preceding queue entry is gone.
-    Watch,
-    /// Request a notification on any change to the queue.
-    WatchAll,
-    /// Check whether the client has a queue entry, after the reply to its request was lost.
-    Find,
-}
-
-/// Why a request is refused or has to wait.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Reason {
-    /// The service records this client as the holder. If that is the requester, one of its earlier
-    /// grants is still active.
-    Held(ProcId),
-    /// The lock is free, so there is nothing to renew or release.
-    Free,
-    /// The lock is free, but the service grants nothing for a while after an expiry. The value is
-    /// the end of that delay if the service's clock does not change.
-    Delay(Option<Micros>),
-    /// The server refuses with this error message.
-    Error(&'static str),
-    /// The client library has nothing to renew or release, so it sends nothing.
-    Nothing,
-    /// The client library has reached this limit on extensions, so it sends nothing.
-    Extended(u64),
-}
-
-/// The state of a client's session, as its library reports it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum SessionState {
-    /// The session has begun.
-    Begun,
-    /// The session continues on another connection.
-    Resumed,
-    /// The client is disconnected and cannot tell whether the session is alive.
-    Unsure,
-    /// The session has ended, along with everything bound to it.
-    Over,
-}
-
-/// Why a truth ended.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum TruthEnd {
-    /// The grant or its session expired by the service's clock, at this true time. A paused service
-    /// reports the expiry only when it resumes.
-    Expired(Micros),
-    /// The holder released the lock.
-    Released,
-    /// A request from another client ended the grant.
-    Removed(ProcId),
-    /// The service lost the grant in a restart, failover or eviction.
-    Forgotten,
-}
-
-/// Why a client library no longer holds a lock. The client's belief ends too, except for
-/// [`BeliefEnd::Ignored`]. A client believes as long as its program acts as the holder.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum BeliefEnd {
-    /// The client sent its release.
-    Released,
-    /// The client consumed a refusal.
-    Refused,
-    /// The client consumed a notice that the lock is lost.
-    Notice,
-    /// A renewal was refused, but the program still acts as the holder.
-    Ignored,
-    /// The client found that its own deadline had passed.
-    Deadline,
-    /// The client decided to treat the lock as lost, and sent no message.
-    GivenUp,
-    /// The client's program ended.
-    Exited,
-    /// The client crashed.
-    Crashed,
-}
-
-impl BeliefEnd {
-    /// Whether the client learned or concluded that the lock is gone.
-    pub const fn is_loss(self) -> bool {
-        matches!(
-            self,
-            BeliefEnd::Refused | BeliefEnd::Notice | BeliefEnd::Ignored | BeliefEnd::Deadline
-        )
-    }
-}
-
-/// Why a section ended.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum SectionEnd {
-    /// The client sent the release.
-    Released,
-    /// The client dropped its belief.
-    Dropped,
-    /// The client crashed.
-    Crashed,
-    /// The client began another section.
-    StartedOver,
-    /// The client aborted the section deliberately.
-    Aborted,
-    /// The client's program ended.
-    Exited,
-    /// A write's condition failed before the section had written anything. The next operation
-    /// starts a new attempt.
-    Refused,
-    /// The client lost its lock and undid its writes as far as it could.
-    Undone,
-}
-
-/// An operation at the resource, with its section, grant and token.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Operation {
-    /// The operation's section.
-    pub section: Section,
-    /// The target cell. For a claim, the first cell that the claim covers.
-    pub cell: CellId,
-    /// The lock that guards the cell.
-    pub lock: LockId,
-    /// The latest grant of that lock that the client consumed before sending the operation.
-    pub grant: Option<Grant>,
-    /// The token sent with the operation.
-    pub token: Option<Token>,
-    /// Whether this is a claim, which raises the resource's token mark and touches no cell.
-    pub claims: bool,
-}
-
-/// One logical write of a section. Duplicates and retries share its number.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Write {
-    /// Which of the section's writes, from 0, in the order of first sending.
-    pub number: u32,
-    /// The value to write.
-    pub value: i64,
-    /// Another write of this section is still to come in the program.
-    pub more: bool,
-    /// The cells that its value and its condition were computed from.
-    pub from: Cells,
-    /// The cells that the resource reads to evaluate the write's condition.
-    pub tests: Cells,
-}
-
-/// Why a resource refused.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Rejection {
-    /// The resource has seen a higher token.
-    Lower(Token),
-    /// The resource accepts each token once and has already seen this one.
-    Again(Token),
-    /// The operation carries no token.
-    Missing,
-    /// The cell is no longer at the version that the writer read.
-    Version,
-    /// The resource compares versions, and the writer has read none.
-    Unread,
-    /// No client has sent a claim with this token.
-    Unclaimed,
-    /// The lock service reports a different holder, or none.
-    NotHolder,
-    /// The lock service did not answer the resource's inquiry.
-    Unasked,
-    /// The write's own condition does not hold.
-    Unmet(Unmet),
-}
-
-/// Which condition of a write does not hold.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Unmet {
-    /// The cell is no longer at the version that the writer read.
-    Version,
-    /// The cell was written before.
-    Fresh,
-    /// The write's predicate over the cells is false.
-    Cells,
-}
-
-/// The votes of servers that decide by majority, by server index: yes, no or no reply.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
-pub struct Ballot {
-    yes: u8,
-    no: u8,
-    of: u8,
-}
-
-impl Ballot {
-    /// Collects the votes of the first eight servers.
-    pub fn of(answers: impl Iterator<Item = Option<bool>>) -> Ballot {
-        let mut ballot = Ballot::default();
-        for answer in answers.take(8) {
-            let bit = 1 << ballot.of;
-            match answer {
-                Some(true) => ballot.yes |= bit,
-                Some(false) => ballot.no |= bit,
-                None => {}
-            }
-            ballot.of += 1;
-        }
-        ballot
-    }
-
-    /// The answers, in the order of the servers.
-    pub fn answers(self) -> impl Iterator<Item = Option<bool>> {
-        (0..self.of).map(move |place| match (self.yes >> place & 1, self.no >> place & 1) {
-            (1, _) => Some(true),
-            (_, 1) => Some(false),
-            _ => None,
-        })
-    }
-
-    /// How many said yes, how many said no, and how many were asked.
-    pub const fn counts(self) -> [u32; 3] {
-        [self.yes.count_ones(), self.no.count_ones(), self.of as u32]
-    }
-
-    /// Whether more than half of them said yes.
-    pub const fn carried(self) -> bool {
-        self.yes.count_ones() * 2 > self.of as u32
-    }
-
-    /// The ballot packed into a number, for comparisons.
-    pub const fn bits(self) -> i64 {
-        (self.yes as i64) << 16 | (self.no as i64) << 8 | self.of as i64
-    }
-}
-
-/// A server's role in a group with a leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum ServerRole {
-    /// The server is the leader in this term.
-    Leads(u32),
-    /// The server follows this leader.
-    Follows(ProcId),
-    /// The server knows of no leader.
-    Seeks,
-}
-
-/// An entry in a lock's queue.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Seat {
-    /// The client that owns the entry.
-    pub client: ProcId,
-    /// The entry's sequence number.
-    pub number: i64,
-    /// Whether this entry holds the lock.
-    pub holds: bool,
-}
 
 /// A statement to the judge. The event that carries it supplies the time and the node.
 #[derive(Clone, PartialEq, Debug)]
@@ -478,4 +140,267 @@ pub enum Testimony {
     /// A resource checks a token sent by hand, and accepts it or rejects it for this reason. The
     /// token belongs to no section and writes nothing.
     Hand(LockId, Token, Option<Rejection>),
+}
+
+/// Everything that other rooms ask about a statement, except its sentence and its mark.
+impl Testimony {
+    /// The event kind. Logs, assertions, JSON and run hashes contain it, so it must never change.
+    pub fn kind(&self) -> &'static str {
+        match self {
+            Testimony::Grant { .. } => "grant",
+            Testimony::Mint(..) => "mint",
+            Testimony::Extend(..) => "extend",
+            Testimony::Expires(..) | Testimony::Moves(..) => "shift",
+            Testimony::Keep { .. } => "keep",
+            Testimony::Decline(..) => "decline",
+            Testimony::Count(..) => "count",
+            Testimony::Refuse(..) => "refuse",
+            Testimony::Queue(..) => "queue",
+            Testimony::Wake(..) => "wake-up",
+            Testimony::Free(_, why) => match why {
+                TruthEnd::Expired(_) => "expire",
+                TruthEnd::Released => "free",
+                TruthEnd::Removed(_) => "remove",
+                TruthEnd::Forgotten => "forget",
+            },
+            Testimony::Stand(_) => "stand",
+            Testimony::Decide(..) => "decide",
+            Testimony::Line(..) => "line",
+            Testimony::Watched { .. } => "watched",
+            Testimony::Lapse { .. } => "lapse",
+            Testimony::Lead(_) => "lead",
+            Testimony::Evict(_) => "evict",
+            Testimony::Ask { ask, .. } => ask.kind(),
+            Testimony::Session(_) => "session",
+            Testimony::Answer(..) => "answer",
+            Testimony::Believe(..) => "believe",
+            Testimony::Doubt(..) => "doubt",
+            Testimony::Check(..) => "check",
+            Testimony::Begin(_) => "begin",
+            Testimony::Job { .. } => "job",
+            Testimony::Close(..) => "close",
+            Testimony::Read(_) => "read",
+            Testimony::Write(..) => "write",
+            Testimony::Claim(_) => "claim",
+            Testimony::Mark(_) => "mark",
+            Testimony::Admit(..) => "admit",
+            Testimony::Forward(..) => "forward",
+            Testimony::Void(..) => "void",
+            Testimony::Inquire(..) => "inquire",
+            Testimony::Serve(..) => "serve",
+            Testimony::Learn(_) => "learn",
+            Testimony::Accept(..) => "accept",
+            Testimony::Reject(..) => "reject",
+            Testimony::Told(..) => "told",
+            Testimony::Hand(_, _, None) => "pass",
+            Testimony::Hand(_, _, Some(_)) => "block",
+        }
+    }
+
+    /// The client that a statement of another node names.
+    pub fn client(&self) -> Option<ProcId> {
+        match self {
+            Testimony::Grant { client, .. } => Some(*client),
+            Testimony::Refuse(_, client, ..)
+            | Testimony::Decline(_, client, _)
+            | Testimony::Queue(_, client, _)
+            | Testimony::Wake(_, client) => Some(*client),
+            Testimony::Keep { of, .. } => of.map(|of| of.0),
+            Testimony::Watched { watcher, .. } => Some(*watcher),
+            Testimony::Lapse { client, .. } => Some(*client),
+            _ => self.at_resource().map(|op| op.section.client),
+        }
+    }
+
+    /// The lock that the statement names.
+    pub fn lock(&self) -> Option<LockId> {
+        match self {
+            Testimony::Grant { lock, .. }
+            | Testimony::Refuse(lock, ..)
+            | Testimony::Queue(lock, ..)
+            | Testimony::Wake(lock, _)
+            | Testimony::Ask { lock, .. }
+            | Testimony::Answer(lock, ..)
+            | Testimony::Believe(lock, ..)
+            | Testimony::Doubt(lock, _)
+            | Testimony::Check(lock, _)
+            | Testimony::Keep { lock, .. }
+            | Testimony::Moves(lock, _)
+            | Testimony::Decline(lock, ..)
+            | Testimony::Count(lock, ..)
+            | Testimony::Inquire(lock, _)
+            | Testimony::Evict(lock)
+            | Testimony::Line(lock, _)
+            | Testimony::Watched { lock, .. }
+            | Testimony::Hand(lock, ..) => Some(*lock),
+            _ => self.operation().map(|op| op.lock),
+        }
+    }
+
+    /// The token that the statement names. A client's request leaves that to its message.
+    pub fn token(&self) -> Option<Token> {
+        match self {
+            Testimony::Grant { token, .. } => *token,
+            Testimony::Mint(_, token)
+            | Testimony::Hand(_, token, _)
+            | Testimony::Decide(token, _) => Some(*token),
+            Testimony::Keep { of, .. } => of.and_then(|of| of.1),
+            _ => self.at_resource()?.token,
+        }
+    }
+
+    /// The earlier grant that the statement changes or consumes. That grant names the lock, the
+    /// client and the token.
+    pub fn earlier_grant(&self) -> Option<Grant> {
+        match self {
+            Testimony::Mint(grant, _)
+            | Testimony::Extend(grant, ..)
+            | Testimony::Expires(grant, _)
+            | Testimony::Free(grant, _)
+            | Testimony::Believe(_, grant, _) => Some(*grant),
+            _ => None,
+        }
+    }
+
+    /// The value that is read or written. A check gives 1 for yes. A vote count gives the validity
+    /// time in microseconds.
+    pub fn value(&self) -> Option<i64> {
+        match self {
+            Testimony::Write(_, write) | Testimony::Accept(_, write, ..) => Some(write.value),
+            Testimony::Reject(_, write, _) => write.map(|w| w.0.value),
+            Testimony::Serve(_, _, value) => Some(*value),
+            Testimony::Check(_, holds) => Some(i64::from(*holds)),
+            Testimony::Count(.., left) => Some(left.map_or(0, |left| left.0 as i64)),
+            _ => None,
+        }
+    }
+
+    /// The operation that the statement is about.
+    pub fn operation(&self) -> Option<&Operation> {
+        match self {
+            Testimony::Read(op) | Testimony::Write(op, _) | Testimony::Claim(op) => Some(op),
+            _ => self.at_resource(),
+        }
+    }
+
+    /// The operation that a resource or a gateway deals with.
+    fn at_resource(&self) -> Option<&Operation> {
+        match self {
+            Testimony::Serve(op, ..)
+            | Testimony::Mark(op)
+            | Testimony::Admit(op, ..)
+            | Testimony::Forward(op, _)
+            | Testimony::Void(op, ..)
+            | Testimony::Accept(op, ..)
+            | Testimony::Reject(op, ..) => Some(op),
+            _ => None,
+        }
+    }
+
+    /// The statement's importance for a learner.
+    pub fn weight(&self) -> Weight {
+        match self {
+            Testimony::Grant { .. }
+            | Testimony::Accept(..)
+            | Testimony::Reject(..)
+            | Testimony::Admit(..)
+            | Testimony::Mark(_)
+            | Testimony::Void(..)
+            | Testimony::Check(..)
+            | Testimony::Hand(..)
+            | Testimony::Lead(_)
+            | Testimony::Stand(ServerRole::Leads(_))
+            | Testimony::Lapse { .. }
+            | Testimony::Evict(_)
+            | Testimony::Session(SessionState::Unsure | SessionState::Over)
+            | Testimony::Refuse(_, _, Ask::Renew, _) => Weight::Decision,
+            Testimony::Free(_, why) if *why != TruthEnd::Released => Weight::Decision,
+            Testimony::Doubt(_, why) => match why {
+                BeliefEnd::Released | BeliefEnd::Exited | BeliefEnd::Crashed => Weight::Detail,
+                _ => Weight::Decision,
+            },
+            // A server's lock record follows from its requests. Only its loss is worth a step.
+            Testimony::Keep { ended: Some(TruthEnd::Removed(_) | TruthEnd::Forgotten), .. } => {
+                Weight::Step
+            }
+
+            Testimony::Keep { .. }
+            | Testimony::Moves(..)
+            | Testimony::Decide(..)
+            | Testimony::Line(..)
+            | Testimony::Decline(..)
+            | Testimony::Answer(..)
+            | Testimony::Session(_)
+            | Testimony::Begin(_)
+            | Testimony::Close(..)
+            | Testimony::Expires(..)
+            | Testimony::Told(..) => Weight::Detail,
+            _ => Weight::Step,
+        }
+    }
+
+    /// Whether the statement's order relative to other nodes can affect the verdict.
+    pub fn is_weighed(&self) -> bool {
+        matches!(
+            self,
+            Testimony::Grant { .. }
+                | Testimony::Free(..)
+                | Testimony::Believe(..)
+                | Testimony::Doubt(..)
+                | Testimony::Begin(_)
+                | Testimony::Job { .. }
+                | Testimony::Close(..)
+                | Testimony::Write(..)
+                | Testimony::Accept(..)
+                | Testimony::Reject(..)
+                | Testimony::Void(..)
+                | Testimony::Learn(_)
+        )
+    }
+
+    /// The remaining content as numbers, to compare what a node saw in two runs. Event ids are
+    /// omitted because only an observer has them.
+    pub fn details(&self) -> [i64; 3] {
+        let at = |op: &Operation| [i64::from(op.cell.0), i64::from(op.section.number)];
+        let outcome = |o: Outcome| o as i64;
+        match self {
+            Testimony::Answer(_, ask, o) => [*ask as i64, outcome(*o), 0],
+            Testimony::Told(section, o) => [i64::from(section.number), outcome(*o), 0],
+            Testimony::Ask { ask, first, .. } => [*ask as i64, i64::from(*first), 0],
+            Testimony::Session(state) => [*state as i64, 0, 0],
+            Testimony::Check(_, holds) => [i64::from(*holds), 0, 0],
+            Testimony::Doubt(_, why) => [*why as i64, 0, 0],
+            Testimony::Close(section, why) => [i64::from(section.number), *why as i64, 0],
+            Testimony::Begin(section) => [i64::from(section.number), 0, 0],
+            Testimony::Job { job, .. } => [i64::from(*job), 0, 0],
+            Testimony::Write(op, write) | Testimony::Accept(op, write, ..) => {
+                [at(op)[0], at(op)[1], write.value]
+            }
+            Testimony::Serve(op, version, value) => [at(op)[0], i64::from(*version), *value],
+            Testimony::Reject(op, write, _) => {
+                [at(op)[0], at(op)[1], write.map_or(0, |w| w.0.value)]
+            }
+            Testimony::Read(op) => [at(op)[0], at(op)[1], 0],
+            Testimony::Grant { term, mode, woken, .. } => {
+                [term.map_or(0, |t| t.0 as i64), *mode as i64, i64::from(*woken)]
+            }
+            Testimony::Stand(ServerRole::Leads(term)) => [0, i64::from(*term), 0],
+            Testimony::Stand(ServerRole::Follows(whom)) => [1, i64::from(whom.0), 0],
+            Testimony::Stand(ServerRole::Seeks) => [2, 0, 0],
+            Testimony::Decide(_, ballot) => [ballot.bits(), 0, 0],
+            Testimony::Line(_, seats) => {
+                let last = seats.last().map_or(0, |seat| seat.number);
+                [seats.len() as i64, seats.first().map_or(0, |seat| seat.number), last]
+            }
+            Testimony::Watched { of, .. } => [of.map_or(-1, |of| i64::from(of.0)), 0, 0],
+            Testimony::Lead(after) => [i64::from(after.0), 0, 0],
+            Testimony::Decline(_, _, ask) => [*ask as i64, 0, 0],
+            Testimony::Count(_, ask, ballot, elapsed, left) => {
+                let left = left.map_or(-1, |left| left.0 as i64);
+                [ballot.bits() << 8 | *ask as i64, elapsed.0 as i64, left]
+            }
+            Testimony::Extend(_, term, ..) => [term.map_or(0, |t| t.0 as i64), 0, 0],
+            _ => [0; 3],
+        }
+    }
 }

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 
-use super::testimony::{Grant, LockId, Mode, Section, Token};
+use super::ids::{Grant, LockId, Section, Token};
+use super::terms::Mode;
 use crate::sim::{EventId, Micros, ProcId};
 
 /// The counts of a run. A figure is `None` if it does not apply. Durations are in microseconds.

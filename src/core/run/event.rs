@@ -2,9 +2,8 @@
 //! weight.
 
 use super::run::Run;
-use crate::judge::{
-    Ask, BeliefEnd, Grant, LockId, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd,
-};
+pub use crate::judge::Weight;
+use crate::judge::{Grant, LockId, Testimony, Token};
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
 
@@ -124,7 +123,7 @@ pub const KINDS: &[(&str, &str)] = &[
 /// The kind of an event.
 pub fn kind(event: &Event<Testimony>) -> &'static str {
     if let Some(note) = event.note() {
-        return note_kind(note);
+        return note.kind();
     }
     match event.what {
         What::Start => "start",
@@ -154,89 +153,12 @@ pub fn kind(event: &Event<Testimony>) -> &'static str {
     }
 }
 
-fn note_kind(note: &Testimony) -> &'static str {
-    match note {
-        Testimony::Grant { .. } => "grant",
-        Testimony::Mint(..) => "mint",
-        Testimony::Extend(..) => "extend",
-        Testimony::Expires(..) | Testimony::Moves(..) => "shift",
-        Testimony::Keep { .. } => "keep",
-        Testimony::Decline(..) => "decline",
-        Testimony::Count(..) => "count",
-        Testimony::Refuse(..) => "refuse",
-        Testimony::Queue(..) => "queue",
-        Testimony::Wake(..) => "wake-up",
-        Testimony::Free(_, why) => match why {
-            TruthEnd::Expired(_) => "expire",
-            TruthEnd::Released => "free",
-            TruthEnd::Removed(_) => "remove",
-            TruthEnd::Forgotten => "forget",
-        },
-        Testimony::Stand(_) => "stand",
-        Testimony::Decide(..) => "decide",
-        Testimony::Line(..) => "line",
-        Testimony::Watched { .. } => "watched",
-        Testimony::Lapse { .. } => "lapse",
-        Testimony::Lead(_) => "lead",
-        Testimony::Evict(_) => "evict",
-        Testimony::Ask { ask, .. } => asked(*ask),
-        Testimony::Session(_) => "session",
-        Testimony::Answer(..) => "answer",
-        Testimony::Believe(..) => "believe",
-        Testimony::Doubt(..) => "doubt",
-        Testimony::Check(..) => "check",
-        Testimony::Begin(_) => "begin",
-        Testimony::Job { .. } => "job",
-        Testimony::Close(..) => "close",
-        Testimony::Read(_) => "read",
-        Testimony::Write(..) => "write",
-        Testimony::Claim(_) => "claim",
-        Testimony::Mark(_) => "mark",
-        Testimony::Admit(..) => "admit",
-        Testimony::Forward(..) => "forward",
-        Testimony::Void(..) => "void",
-        Testimony::Inquire(..) => "inquire",
-        Testimony::Serve(..) => "serve",
-        Testimony::Learn(_) => "learn",
-        Testimony::Accept(..) => "accept",
-        Testimony::Reject(..) => "reject",
-        Testimony::Told(..) => "told",
-        Testimony::Hand(_, _, None) => "pass",
-        Testimony::Hand(_, _, Some(_)) => "block",
-    }
-}
-
-/// The event kind of a request.
-pub(super) const fn asked(ask: Ask) -> &'static str {
-    match ask {
-        Ask::Acquire => "acquire",
-        Ask::Enter => "enter",
-        Ask::Renew => "renew",
-        Ask::Release => "release",
-        Ask::Token => "fetch-token",
-        Ask::Holder => "ask-holder",
-        Ask::List => "list",
-        Ask::Watch | Ask::WatchAll => "watch",
-        Ask::Find => "find",
-    }
-}
-
 /// The client that an event at another node refers to.
 pub fn client(record: &Record<Locks>, event: &Event<Testimony>) -> Option<ProcId> {
     match event.note()? {
-        Testimony::Grant { client, .. } => Some(*client),
-        Testimony::Refuse(_, client, ..)
-        | Testimony::Decline(_, client, _)
-        | Testimony::Queue(_, client, _)
-        | Testimony::Wake(_, client) => Some(*client),
-        Testimony::Keep { of, .. } => of.map(|of| of.0),
-        Testimony::Watched { watcher, .. } => Some(*watcher),
-        Testimony::Lapse { client, .. } => Some(*client),
-        Testimony::Mint(grant, _)
-        | Testimony::Extend(grant, ..)
-        | Testimony::Expires(grant, _)
-        | Testimony::Free(grant, _) => grantee(record, *grant),
-        note => at_resource(note).map(|op| op.section.client),
+        // The client itself makes this statement.
+        Testimony::Believe(..) => None,
+        note => note.client().or_else(|| grantee(record, note.earlier_grant()?)),
     }
 }
 
@@ -251,31 +173,9 @@ pub fn concerns(record: &Record<Locks>, event: &Event<Testimony>, node: ProcId) 
     }
 }
 
-/// The operation that a resource or a gateway deals with.
-fn at_resource(note: &Testimony) -> Option<&Operation> {
-    match note {
-        Testimony::Serve(op, ..)
-        | Testimony::Mark(op)
-        | Testimony::Admit(op, ..)
-        | Testimony::Forward(op, _)
-        | Testimony::Void(op, ..)
-        | Testimony::Accept(op, ..)
-        | Testimony::Reject(op, ..) => Some(op),
-        _ => None,
-    }
-}
-
-/// The operation that an event is about.
-fn operation(note: &Testimony) -> Option<&Operation> {
-    match note {
-        Testimony::Read(op) | Testimony::Write(op, _) | Testimony::Claim(op) => Some(op),
-        note => at_resource(note),
-    }
-}
-
 /// The client that received a grant.
 pub fn grantee(record: &Record<Locks>, grant: Grant) -> Option<ProcId> {
-    match record.events.get(grant.0.0 as usize)?.note()? {
+    match note_at(record, grant.0)? {
         Testimony::Grant { client, .. } => Some(*client),
         _ => None,
     }
@@ -285,12 +185,7 @@ pub fn grantee(record: &Record<Locks>, grant: Grant) -> Option<ProcId> {
 pub fn grant(id: EventId, event: &Event<Testimony>) -> Option<Grant> {
     match event.note()? {
         Testimony::Grant { .. } => Some(Grant(id)),
-        Testimony::Mint(grant, _)
-        | Testimony::Extend(grant, ..)
-        | Testimony::Expires(grant, _)
-        | Testimony::Free(grant, _)
-        | Testimony::Believe(_, grant, _) => Some(*grant),
-        note => operation(note)?.grant,
+        note => note.earlier_grant().or_else(|| note.operation()?.grant),
     }
 }
 
@@ -299,17 +194,8 @@ pub fn token(record: &Record<Locks>, event: &Event<Testimony>) -> Option<Token> 
     if let Some(message) = event.message() {
         return record.message(message).body.token;
     }
-    match event.note()? {
-        Testimony::Grant { token, .. } => *token,
-        Testimony::Mint(_, token) => Some(*token),
-        Testimony::Keep { of, .. } => of.and_then(|of| of.1),
-        Testimony::Free(grant, _)
-        | Testimony::Extend(grant, ..)
-        | Testimony::Expires(grant, _)
-        | Testimony::Believe(_, grant, _) => token_of(record, *grant),
-        Testimony::Hand(_, token, _) | Testimony::Decide(token, _) => Some(*token),
-        note => at_resource(note)?.token,
-    }
+    let note = event.note()?;
+    note.token().or_else(|| token_of(record, note.earlier_grant()?))
 }
 
 /// The token that a read presents to the resource, if the client has one and the setting requires
@@ -321,7 +207,7 @@ pub fn read_token(run: &Run, event: &Event<Testimony>) -> Option<Token> {
 
 /// A grant's token, issued with the grant or later.
 pub fn token_of(record: &Record<Locks>, grant: Grant) -> Option<Token> {
-    match record.events.get(grant.0.0 as usize)?.note()? {
+    match note_at(record, grant.0)? {
         Testimony::Grant { token: Some(token), .. } => Some(*token),
         _ => record.events.iter().find_map(|e| match e.note() {
             Some(Testimony::Mint(of, token)) if *of == grant => Some(*token),
@@ -332,91 +218,13 @@ pub fn token_of(record: &Record<Locks>, grant: Grant) -> Option<Token> {
 
 /// The lock that an event is about.
 pub fn lock(record: &Record<Locks>, id: EventId, event: &Event<Testimony>) -> Option<LockId> {
-    match event.note()? {
-        Testimony::Grant { lock, .. }
-        | Testimony::Refuse(lock, ..)
-        | Testimony::Queue(lock, ..)
-        | Testimony::Wake(lock, _)
-        | Testimony::Ask { lock, .. }
-        | Testimony::Answer(lock, ..)
-        | Testimony::Believe(lock, ..)
-        | Testimony::Doubt(lock, _)
-        | Testimony::Check(lock, _)
-        | Testimony::Keep { lock, .. }
-        | Testimony::Moves(lock, _)
-        | Testimony::Decline(lock, ..)
-        | Testimony::Count(lock, ..)
-        | Testimony::Inquire(lock, _)
-        | Testimony::Evict(lock)
-        | Testimony::Line(lock, _)
-        | Testimony::Watched { lock, .. }
-        | Testimony::Hand(lock, ..) => Some(*lock),
-        note => {
-            if let Some(op) = operation(note) {
-                return Some(op.lock);
-            }
-            let grant = grant(id, event)?;
-            match record.events.get(grant.0.0 as usize)?.note()? {
-                Testimony::Grant { lock, .. } => Some(*lock),
-                _ => None,
-            }
-        }
-    }
-}
-
-/// The importance of an event for a learner who steps through a run.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Weight {
-    /// Bookkeeping implied by nearby events: arrivals, replies, ends of sections.
-    Detail,
-    /// An ordinary action.
-    Step,
-    /// A grant, an expiry, an accepted or refused write: a learner stops here.
-    Decision,
+    event.note()?.lock().or_else(|| note_at(record, grant(id, event)?.0)?.lock())
 }
 
 /// The importance of an event.
 pub fn weight(event: &Event<Testimony>) -> Weight {
     match event.note() {
-        Some(
-            Testimony::Grant { .. }
-            | Testimony::Accept(..)
-            | Testimony::Reject(..)
-            | Testimony::Admit(..)
-            | Testimony::Mark(_)
-            | Testimony::Void(..)
-            | Testimony::Check(..)
-            | Testimony::Hand(..)
-            | Testimony::Lead(_)
-            | Testimony::Stand(ServerRole::Leads(_))
-            | Testimony::Lapse { .. }
-            | Testimony::Evict(_)
-            | Testimony::Session(SessionState::Unsure | SessionState::Over)
-            | Testimony::Refuse(_, _, Ask::Renew, _),
-        ) => Weight::Decision,
-        Some(Testimony::Free(_, why)) if *why != TruthEnd::Released => Weight::Decision,
-        Some(Testimony::Doubt(_, why)) => match why {
-            BeliefEnd::Released | BeliefEnd::Exited | BeliefEnd::Crashed => Weight::Detail,
-            _ => Weight::Decision,
-        },
-        // A server's lock record follows from its requests. Only losing the record is worth a step.
-        Some(Testimony::Keep {
-            ended: Some(TruthEnd::Removed(_) | TruthEnd::Forgotten), ..
-        }) => Weight::Step,
-        Some(
-            Testimony::Keep { .. }
-            | Testimony::Moves(..)
-            | Testimony::Decide(..)
-            | Testimony::Line(..)
-            | Testimony::Decline(..)
-            | Testimony::Answer(..)
-            | Testimony::Session(_)
-            | Testimony::Begin(_)
-            | Testimony::Close(..)
-            | Testimony::Expires(..)
-            | Testimony::Told(..),
-        ) => Weight::Detail,
-        Some(_) => Weight::Step,
+        Some(note) => note.weight(),
         None => match event.what {
             What::Crash(_) | What::Halt(..) | What::Resume => Weight::Decision,
             What::Deliver(_) | What::Outside(_) | What::Send(..) | What::Start | What::End(_) => {
@@ -425,4 +233,21 @@ pub fn weight(event: &Event<Testimony>) -> Weight {
             _ => Weight::Step,
         },
     }
+}
+
+/// The value that an event reads, writes or computes.
+pub fn value(record: &Record<Locks>, event: &Event<Testimony>) -> Option<i64> {
+    source(record, event.note()?).value()
+}
+
+/// The statement that has the content: for a consumed read, the resource's answer.
+pub(super) fn source<'r>(record: &'r Record<Locks>, note: &'r Testimony) -> &'r Testimony {
+    match note {
+        Testimony::Learn(served) => note_at(record, *served).unwrap_or(note),
+        _ => note,
+    }
+}
+
+fn note_at(record: &Record<Locks>, id: EventId) -> Option<&Testimony> {
+    record.events.get(id.0 as usize)?.note()
 }

@@ -1,6 +1,6 @@
 //! Evidence lookup: finds the documented system rules that explain an event.
 
-use super::event::{asked, kind};
+use super::event::kind;
 use super::run::Run;
 use crate::judge::Testimony;
 use crate::sim::{Event, EventId, MessageInfo, What};
@@ -50,8 +50,8 @@ impl RuleRef {
 fn rules_of(run: &Run, id: EventId) -> Vec<RuleRef> {
     let Some(event) = run.record.events.get(id.0 as usize) else { return Vec::new() };
     let (kind, answer) = (kind(event), answer(run, event));
-    let rests = |ground: &RuleRef| {
-        ground.rule.of.iter().any(|of| match of.rsplit_once(' ') {
+    let rests = |found: &RuleRef| {
+        found.rule.of.iter().any(|of| match of.rsplit_once(' ') {
             Some((of, condition)) if condition.contains('=') => {
                 is(of, kind, answer) && holds(run, condition, id)
             }
@@ -81,8 +81,8 @@ fn holds(run: &Run, condition: &str, id: EventId) -> bool {
 /// kind and the refused request. An unsolicited message yields `send` and its name.
 fn answer<'r>(run: &'r Run, event: &Event<Testimony>) -> Option<(&'r str, &'r str)> {
     match event.note() {
-        Some(Testimony::Refuse(_, _, ask, _)) => return Some(("refuse", asked(*ask))),
-        Some(Testimony::Decline(_, _, ask)) => return Some(("decline", asked(*ask))),
+        Some(Testimony::Refuse(_, _, ask, _)) => return Some(("refuse", ask.kind())),
+        Some(Testimony::Decline(_, _, ask)) => return Some(("decline", ask.kind())),
         _ => {}
     }
     let (What::Send(message, None) | What::Deliver(message)) = event.what else { return None };

@@ -7,8 +7,8 @@
 
 use super::event;
 use super::run::Run;
-use crate::judge::{Operation, ServerRole, Testimony};
-use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, Outcome, ProcId, What, World};
+use crate::judge::Testimony;
+use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, ProcId, What, World};
 
 /// One event that a node has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -50,7 +50,7 @@ pub struct Perspective {
 impl Perspective {
     /// Computes a node's perspective on a run.
     pub fn of(run: &Run, node: ProcId) -> Perspective {
-        let mut watch =
+        let mut sink =
             PerspectiveSink { run, node, seen: Vec::new(), unread: Vec::new(), alive: true };
         let mut world = World::new(run.compiled.plan.clone());
         loop {
@@ -62,9 +62,9 @@ impl Perspective {
             let [local, wall, boot] = [ClockKind::Mono, ClockKind::Wall, ClockKind::Boot]
                 .map(|kind| world.clocks(node).get(kind).read(world.now()));
             let now = (local, [wall, boot]);
-            watch.step(first..world.events(), now, stood, world.halt(node).is_some());
+            sink.step(first..world.events(), now, stood, world.halt(node).is_some());
         }
-        Perspective { node, seen: watch.seen }
+        Perspective { node, seen: sink.seen }
     }
 
     /// The events that the node has seen between its latest start and `last`.
@@ -122,7 +122,7 @@ impl PerspectiveSink<'_> {
                 What::Start | What::Restart => self.alive = true,
                 _ => {}
             }
-            let Some(what) = sight(event).filter(|_| self.alive) else { continue };
+            let Some(what) = part_in(event).filter(|_| self.alive) else { continue };
             if matches!(what, ObservationKind::Got(_) | ObservationKind::Gone(_)) {
                 if stood {
                     self.unread.push((id, what));
@@ -160,7 +160,7 @@ impl PerspectiveSink<'_> {
 }
 
 /// A node's part in an event on its lane. `None` if only an observer can see the event.
-fn sight(event: &Event<Testimony>) -> Option<ObservationKind> {
+fn part_in(event: &Event<Testimony>) -> Option<ObservationKind> {
     match event.what {
         What::Send(msg, _) => Some(ObservationKind::Sent(msg)),
         What::Deliver(msg) => Some(ObservationKind::Got(msg)),
@@ -217,58 +217,10 @@ fn gist(run: &Run, id: EventId) -> Gist {
     let token = event::token(&run.record, event).map(|t| t.0);
     let lock = event::lock(&run.record, id, event).map(|l| l.0);
     let more = match (event.note(), &event.what) {
-        (Some(note), _) => said(run, note),
+        (Some(note), _) => event::source(&run.record, note).details(),
         (None, What::Work(span) | What::Sleep(span)) => [span.0 as i64, 0, 0],
         (None, What::Handle(task) | What::End(task)) => [*task as i64, 0, 0],
         _ => [0; 3],
     };
     (kind, client, token, lock, more)
-}
-
-fn said(run: &Run, note: &Testimony) -> [i64; 3] {
-    let at = |op: &Operation| [i64::from(op.cell.0), i64::from(op.section.number)];
-    let outcome = |o: Outcome| o as i64;
-    match note {
-        Testimony::Answer(_, ask, o) => [*ask as i64, outcome(*o), 0],
-        Testimony::Told(section, o) => [i64::from(section.number), outcome(*o), 0],
-        Testimony::Ask { ask, first, .. } => [*ask as i64, i64::from(*first), 0],
-        Testimony::Session(state) => [*state as i64, 0, 0],
-        Testimony::Check(_, holds) => [i64::from(*holds), 0, 0],
-        Testimony::Doubt(_, why) => [*why as i64, 0, 0],
-        Testimony::Close(section, why) => [i64::from(section.number), *why as i64, 0],
-        Testimony::Begin(section) => [i64::from(section.number), 0, 0],
-        Testimony::Job { job, .. } => [i64::from(*job), 0, 0],
-        Testimony::Write(op, write) | Testimony::Accept(op, write, ..) => {
-            [at(op)[0], at(op)[1], write.value]
-        }
-        Testimony::Serve(op, version, value) => [at(op)[0], i64::from(*version), *value],
-        Testimony::Reject(op, write, _) => [at(op)[0], at(op)[1], write.map_or(0, |w| w.0.value)],
-        Testimony::Read(op) => [at(op)[0], at(op)[1], 0],
-        Testimony::Learn(served) => {
-            match run.record.events.get(served.0 as usize).and_then(|e| e.note()) {
-                Some(served @ Testimony::Serve(..)) => said(run, served),
-                _ => [0; 3],
-            }
-        }
-        Testimony::Grant { term, mode, woken, .. } => {
-            [term.map_or(0, |t| t.0 as i64), *mode as i64, i64::from(*woken)]
-        }
-        Testimony::Stand(ServerRole::Leads(term)) => [0, i64::from(*term), 0],
-        Testimony::Stand(ServerRole::Follows(whom)) => [1, i64::from(whom.0), 0],
-        Testimony::Stand(ServerRole::Seeks) => [2, 0, 0],
-        Testimony::Decide(_, ballot) => [ballot.bits(), 0, 0],
-        Testimony::Line(_, seats) => {
-            let last = seats.last().map_or(0, |seat| seat.number);
-            [seats.len() as i64, seats.first().map_or(0, |seat| seat.number), last]
-        }
-        Testimony::Watched { of, .. } => [of.map_or(-1, |of| i64::from(of.0)), 0, 0],
-        Testimony::Lead(after) => [i64::from(after.0), 0, 0],
-        Testimony::Decline(_, _, ask) => [*ask as i64, 0, 0],
-        Testimony::Count(_, ask, ballot, elapsed, left) => {
-            let left = left.map_or(-1, |left| left.0 as i64);
-            [ballot.bits() << 8 | *ask as i64, elapsed.0 as i64, left]
-        }
-        Testimony::Extend(_, term, ..) => [term.map_or(0, |t| t.0 as i64), 0, 0],
-        _ => [0; 3],
-    }
 }

@@ -8,7 +8,7 @@ use lockscope::sim::{
     Actor, Clocks, ConnId, CrashKind, Cx, EventId, Flow, Micros, Outcome, ProcId, Table, Waiting,
 };
 use lockscope::systems::{
-    Body, ClientState, Fact, LockClient, Locks, Piece, Registry, Setting, Settings, System,
+    Body, ClientCx, Fact, LockCall, LockClient, Locks, Piece, Registry, Setting, Settings, System,
 };
 
 /// The simplest broken lock service: it grants every request.
@@ -92,50 +92,33 @@ impl LockClient for Caller {
     fn boxed(&self) -> Box<dyn LockClient> {
         Box::new(self.clone())
     }
-    fn acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        _: LockId,
-        _: Mode,
-        _: Option<Micros>,
-    ) -> Flow {
-        self.task = Some(task);
-        cx.ask(self.server, Body::new("please", desk.request(), Talk::Please), None);
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        self.task = Some(call.task);
+        let body = Body::new("please", cx.state.request(), Talk::Please);
+        cx.ask(self.server, body, None);
         Flow::Wait(Waiting { verb: "acquire", on: self.server, until: None })
     }
-    fn renew(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: usize, _: LockId) -> Flow {
+    fn renew(&mut self, _: &mut ClientCx, _: LockCall) -> Flow {
         Flow::Done(Outcome::Ok)
     }
-    fn release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        _: usize,
-        lock: LockId,
-    ) -> Flow {
-        if let Some(grant) = desk.last_grant(lock) {
-            desk.doubt(cx, lock, lockscope::judge::BeliefEnd::Released);
-            cx.ask(self.server, Body::new("thanks", desk.request(), Talk::Thanks(grant)), None);
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
+        if let Some(grant) = cx.state.last_grant(lock) {
+            cx.doubt(lock, lockscope::judge::BeliefEnd::Released);
+            let body = Body::new("thanks", cx.state.request(), Talk::Thanks(grant));
+            cx.ask(self.server, body, None);
         }
         Flow::Done(Outcome::Ok)
     }
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        _: (ProcId, ConnId),
-        body: &Body,
-    ) {
+    fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
         let (Some(Talk::Yes(grant)), Some(task)) = (body.get::<Talk>(), self.task.take()) else {
             return;
         };
-        desk.believe(cx, (task, LockId(0)), Mode::Exclusive, Grant(*grant), None, None);
+        cx.believe((task, LockId(0)), Mode::Exclusive, Grant(*grant), None, None);
         cx.finish(task, Outcome::Ok);
     }
-    fn on_timer(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: u64) {}
-    fn on_closed(&mut self, _: &mut Cx<'_, Locks>, _: &mut ClientState, _: ProcId, _: ConnId) {}
+    fn on_timer(&mut self, _: &mut ClientCx, _: u64) {}
+    fn on_closed(&mut self, _: &mut ClientCx, _: ProcId, _: ConnId) {}
     fn on_crash(&mut self) {}
     fn on_settings(&mut self, _: &Settings) {}
 }

@@ -1,8 +1,9 @@
 //! The judge's end-of-run pass: closes open intervals and sums up durations.
 
 use super::Judge;
+use crate::judge::ids::LockId;
 use crate::judge::spans::{Span, total, union, without};
-use crate::judge::testimony::{Ask, LockId, TruthEnd};
+use crate::judge::terms::{Ask, TruthEnd};
 use crate::judge::verdict::{Finding, Judgement, Orphaned, Stall};
 use crate::sim::{EventId, Micros, ProcId, Table, sort, sort_by_key};
 

@@ -2,7 +2,9 @@
 
 use super::Judge;
 use crate::judge::history::Effect;
-use crate::judge::testimony::{Cells, Operation, Rejection, Section, Testimony, Unmet, Write};
+use crate::judge::ids::{Cells, Section};
+use crate::judge::terms::{Operation, Rejection, Unmet, Write};
+use crate::judge::testimony::Testimony;
 use crate::judge::verdict::Finding;
 use crate::sim::{EventId, Micros, MsgId, Outcome};
 

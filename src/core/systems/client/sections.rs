@@ -30,7 +30,7 @@ struct OpenSection {
 
 /// The kind of an operation. It decides whether the operation continues the previous section.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum OperationKind {
+pub(super) enum OperationKind {
     Read(CellId),
     Write,
     Other,
@@ -48,7 +48,7 @@ struct TaskWork {
 
 /// The work of all tasks of a client.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Work {
+pub(super) struct Work {
     tasks: Vec<TaskWork>,
     /// The number of sections so far.
     sections: u32,
@@ -77,7 +77,7 @@ impl Work {
     }
 
     /// A task begins a section.
-    pub(crate) fn begin(&mut self, cx: &mut Cx<'_, Locks>, task: usize) -> Section {
+    pub(super) fn begin(&mut self, cx: &mut Cx<'_, Locks>, task: usize) -> Section {
         self.sections += 1;
         let number = self.sections;
         let undone = self.undoing;
@@ -92,12 +92,12 @@ impl Work {
     }
 
     /// A task aborts its section.
-    pub(crate) fn abort(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
+    pub(super) fn abort(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
         self.of(cx, task).close(cx, SectionEnd::Aborted, false);
     }
 
     /// All sections end with their process.
-    pub(crate) fn close_all(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd) {
+    pub(super) fn close_all(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd) {
         for work in &mut self.tasks {
             work.close(cx, why, self.undoing);
         }
@@ -105,7 +105,7 @@ impl Work {
 
     /// A task has acquired a lock. The lock joins the current section if the task holds another
     /// lock. It also joins a section that began with reads and no lock.
-    pub(crate) fn locked(&mut self, cx: &mut Cx<'_, Locks>, task: usize, lock: LockId) {
+    pub(super) fn locked(&mut self, cx: &mut Cx<'_, Locks>, task: usize, lock: LockId) {
         let work = self.of(cx, task);
         let alone = work.locks.iter().all(|l| *l == lock);
         work.locks.retain(|l| *l != lock);
@@ -119,13 +119,13 @@ impl Work {
     }
 
     /// A task releases a lock.
-    pub(crate) fn releases(&mut self, cx: &Cx<'_, Locks>, task: usize) {
+    pub(super) fn releases(&mut self, cx: &Cx<'_, Locks>, task: usize) {
         self.releaser = self.of(cx, task).task;
     }
 
     /// The client no longer believes it holds a lock. Ends each section that has no other lock.
     /// `undo` means that a handler now undoes the work.
-    pub(crate) fn unlocked(
+    pub(super) fn unlocked(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         lock: LockId,
@@ -154,16 +154,16 @@ impl Work {
     /// An operation outside every lock continues the previous section in two cases. Either a
     /// careless client carries on after losing its lock, or a write follows the release. A task
     /// starts a new section when it rereads a cell that it read without a lock.
-    pub(crate) fn section(
+    pub(super) fn section(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
-        deed: OperationKind,
+        kind: OperationKind,
     ) -> Section {
         let goes_on = |s: &&OpenSection| match s.closed {
-            None => !matches!(deed, OperationKind::Read(cell) if s.read.contains(&cell)),
+            None => !matches!(kind, OperationKind::Read(cell) if s.read.contains(&cell)),
             Some(SectionEnd::Dropped) => true,
-            Some(SectionEnd::Released) => deed == OperationKind::Write,
+            Some(SectionEnd::Released) => kind == OperationKind::Write,
             Some(_) => false,
         };
         match self.of(cx, task).section.as_ref().filter(goes_on) {
@@ -173,7 +173,7 @@ impl Work {
     }
 
     /// Numbers a write within its section. A retry reuses the number of the unanswered write.
-    pub(crate) fn number(
+    pub(super) fn number(
         &mut self,
         section: Section,
         site: (usize, usize),
@@ -196,14 +196,14 @@ impl Work {
     }
 
     /// A write got no answer.
-    pub(crate) fn unanswered(&mut self, section: Section, number: u32) {
+    pub(super) fn unanswered(&mut self, section: Section, number: u32) {
         let written = self.named(section).into_iter().flat_map(|s| &mut s.written);
         written.filter(|w| w.number == number).for_each(|w| w.unanswered = true);
     }
 
     /// Records a refused write. The section closes if the condition or version failed and the
     /// section wrote nothing. The task's next operation then starts a new attempt in a new section.
-    pub(crate) fn refused(
+    pub(super) fn refused(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         section: Section,
@@ -218,7 +218,7 @@ impl Work {
     }
 
     /// Records the cell version that a task learned from a read or write.
-    pub(crate) fn know(&mut self, section: Section, cell: CellId, version: u32, read: bool) {
+    pub(super) fn know(&mut self, section: Section, cell: CellId, version: u32, read: bool) {
         if let Some(open) = self.named(section).filter(|s| read && !s.locked) {
             open.read.push(cell);
         }
@@ -229,14 +229,14 @@ impl Work {
     }
 
     /// The cell version that a task knows. Falls back to a version that another task knows.
-    pub(crate) fn known(&self, section: Section, cell: CellId) -> Option<u32> {
+    pub(super) fn known(&self, section: Section, cell: CellId) -> Option<u32> {
         let own = self.tasks.iter().filter(|t| t.task == section.task);
         let others = self.tasks.iter().filter(|t| t.task != section.task);
         own.chain(others).flat_map(|t| &t.known).find(|k| k.0 == cell).map(|k| k.1)
     }
 
     /// Clears all state after a crash, except the section counter.
-    pub(crate) fn forget(&mut self) {
+    pub(super) fn forget(&mut self) {
         *self = Work { sections: self.sections, ..Work::default() };
     }
 }

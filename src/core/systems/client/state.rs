@@ -9,10 +9,10 @@ use crate::systems::{Locks, Settings};
 
 /// A client's belief that it holds one lock.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Held {
-    pub(crate) token: Option<Token>,
+pub(super) struct Held {
+    pub(super) token: Option<Token>,
     /// The client's own deadline for the grant, on its configured clock.
-    pub(crate) deadline: Option<Local>,
+    pub(super) deadline: Option<Local>,
     /// The timer that ends the belief at the deadline, if the client sets one.
     timer: Option<TimerId>,
 }
@@ -20,25 +20,25 @@ pub(crate) struct Held {
 /// Client state: beliefs, sections and request numbers. The client shares it with its lock library.
 #[derive(Clone, Default, Debug)]
 pub struct ClientState {
-    pub(crate) held: Vec<(LockId, Held)>,
+    pub(super) held: Vec<(LockId, Held)>,
     /// The latest grant and token of each lock. They outlive the belief, because a careless client
     /// keeps using them.
-    pub(crate) last: Vec<(LockId, Grant, Option<Token>)>,
+    pub(super) last: Vec<(LockId, Grant, Option<Token>)>,
     /// The locks and sections of the client's tasks.
-    pub(crate) work: Work,
+    pub(super) work: Work,
     requests: u64,
     life: u32,
     /// The client's reaction to a lost lock.
-    pub(crate) failure: OnLoss,
+    pub(super) failure: OnLoss,
     /// The settings for the client's own deadline.
     own: OwnDeadline,
 }
 
 /// The settings for a client's own deadline.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct OwnDeadline {
+pub(super) struct OwnDeadline {
     /// The clock that measures the deadline.
-    pub(crate) clock: ClockKind,
+    pub(super) clock: ClockKind,
     /// The safety margin between the deadline and the lease's expiry.
     margin: Micros,
     /// Whether a timer ends the belief.
@@ -46,7 +46,7 @@ pub(crate) struct OwnDeadline {
 }
 
 impl OwnDeadline {
-    pub(crate) fn of(settings: &Settings) -> OwnDeadline {
+    pub(super) fn of(settings: &Settings) -> OwnDeadline {
         OwnDeadline {
             clock: settings.clock("client.clock"),
             margin: settings.span("client.margin"),
@@ -63,7 +63,7 @@ impl Default for OwnDeadline {
 
 /// A client's reaction when it learns that a lock is lost.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(crate) enum OnLoss {
+pub(super) enum OnLoss {
     /// The program continues.
     #[default]
     CarryOn,
@@ -74,7 +74,7 @@ pub(crate) enum OnLoss {
 }
 
 impl OnLoss {
-    pub(crate) fn of(settings: &Settings) -> OnLoss {
+    pub(super) fn of(settings: &Settings) -> OnLoss {
         match settings.word("renew.failure") {
             "stop" => OnLoss::Stop,
             "stop-and-undo" => OnLoss::StopAndUndo,
@@ -84,20 +84,20 @@ impl OnLoss {
 }
 
 impl ClientState {
-    pub(crate) fn new(settings: &Settings) -> ClientState {
-        let mut desk = ClientState::default();
-        desk.configure(settings);
-        desk
+    pub(super) fn new(settings: &Settings) -> ClientState {
+        let mut state = ClientState::default();
+        state.configure(settings);
+        state
     }
 
     /// Applies new settings. Existing deadlines do not change.
-    pub(crate) fn configure(&mut self, settings: &Settings) {
+    pub(super) fn configure(&mut self, settings: &Settings) {
         self.failure = OnLoss::of(settings);
         self.own = OwnDeadline::of(settings);
     }
 
     /// The clock that the client reads for its own deadlines.
-    pub fn clock(&self) -> ClockKind {
+    pub(super) fn clock(&self) -> ClockKind {
         self.own.clock
     }
 
@@ -107,7 +107,12 @@ impl ClientState {
     }
 
     /// Sets a held lock's deadline, minus the margin. Starts a timer if configured.
-    fn keep(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deadline: Option<Local>) {
+    pub(super) fn set_deadline(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        lock: LockId,
+        deadline: Option<Local>,
+    ) {
         let (own, early) = (self.own, i64::try_from(self.own.margin.0).unwrap_or(i64::MAX));
         let deadline = deadline.map(|d| Local(d.0.saturating_sub(early)));
         let Some((_, held)) = self.held.iter_mut().find(|h| h.0 == lock) else { return };
@@ -121,7 +126,7 @@ impl ClientState {
     }
 
     /// Handles a timer. Returns true if it was a deadline timer.
-    pub(crate) fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) -> bool {
+    pub(super) fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) -> bool {
         let own = self.held.iter().find(|h| ClientState::deadline_key(h.0) == key).map(|h| h.0);
         if let Some(lock) = own {
             self.doubt(cx, lock, BeliefEnd::Deadline);
@@ -130,7 +135,7 @@ impl ClientState {
     }
 
     /// Whether the client may still act as holder by its own clock.
-    pub(crate) fn in_time(&self, cx: &Cx<'_, Locks>, lock: LockId) -> bool {
+    pub(super) fn in_time(&self, cx: &Cx<'_, Locks>, lock: LockId) -> bool {
         let held = self.held.iter().find(|h| h.0 == lock);
         let now = cx.clock(self.own.clock);
         held.is_some_and(|h| h.1.deadline.is_none_or(|deadline| now < deadline))
@@ -175,7 +180,7 @@ impl ClientState {
     }
 
     /// A task consumes a grant: the client's belief and a section begin.
-    pub fn believe(
+    pub(super) fn believe(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         (task, lock): (usize, LockId),
@@ -187,18 +192,13 @@ impl ClientState {
         let again = self.believes(lock) && self.last_grant(lock) == Some(grant);
         self.let_go(cx, lock);
         self.held.push((lock, Held { token, deadline: None, timer: None }));
-        self.keep(cx, lock, deadline);
+        self.set_deadline(cx, lock, deadline);
         self.last.retain(|l| l.0 != lock);
         self.last.push((lock, grant, token));
         if !again {
             cx.note(Testimony::Believe(lock, grant, mode));
         }
         self.work.locked(cx, task, lock);
-    }
-
-    /// A renewal was accepted: the client's own deadline moves.
-    pub fn extend(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deadline: Option<Local>) {
-        self.keep(cx, lock, deadline);
     }
 
     /// Forgets a held lock and cancels its deadline timer.
@@ -210,7 +210,7 @@ impl ClientState {
     }
 
     /// Ends the client's belief in a lock. A section ends with the belief in its last lock.
-    pub fn doubt(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, why: BeliefEnd) {
+    pub(super) fn doubt(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, why: BeliefEnd) {
         if !self.believes(lock) {
             return;
         }
@@ -230,13 +230,13 @@ impl ClientState {
 
     /// Handles a refused renewal. If the program ignores the refusal, the client still counts as
     /// believing.
-    pub(crate) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+    pub(super) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         let heeded = self.failure != OnLoss::CarryOn || cx.takes_notice("lost");
         self.doubt(cx, lock, if heeded { BeliefEnd::Refused } else { BeliefEnd::Ignored });
     }
 
     /// The client gives up a lock, or its place in the lock's queue.
-    pub(crate) fn give_up(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
+    pub(super) fn give_up(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
         if self.believes(lock) {
             self.doubt(cx, lock, BeliefEnd::GivenUp);
         } else {
@@ -244,20 +244,20 @@ impl ClientState {
         }
     }
 
-    pub(crate) fn operation(
+    pub(super) fn operation(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
         (cell, lock): (CellId, LockId),
-        deed: OperationKind,
+        kind: OperationKind,
     ) -> Operation {
         let last = self.last.iter().find(|l| l.0 == lock);
         let (grant, token) = last.map_or((None, None), |l| (Some(l.1), l.2));
-        let section = self.work.section(cx, task, deed);
+        let section = self.work.section(cx, task, kind);
         Operation { section, cell, lock, grant, token, claims: false }
     }
 
-    pub(crate) fn forget(&mut self) {
+    pub(super) fn forget(&mut self) {
         let (life, requests) = (self.life + 1, self.requests);
         let (failure, own, mut work) = (self.failure, self.own, std::mem::take(&mut self.work));
         work.forget();

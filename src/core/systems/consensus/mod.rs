@@ -18,8 +18,9 @@ mod progress;
 mod zab;
 
 pub use zab::election::{ElectionState, Notification, Vote};
-pub use zab::member::{Member, MemberEffect, MemberRole, Timing};
+pub use zab::member::Member;
 pub use zab::message::{LeaderLink, Message, QuorumPacket};
+pub use zab::step::{MemberEffect, MemberRole, Timing};
 
 /// A server's index in its ensemble, from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

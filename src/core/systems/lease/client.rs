@@ -1,10 +1,10 @@
 //! The client library of the lease service: acquire, renew and release, with timeouts and retries.
 
-use super::{Reply, Request, TokenRule};
+use super::protocol::{Reply, Request, TokenRule};
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
-use crate::sim::{ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Waiting};
-use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, ClientState, Locks, Settings};
+use crate::sim::{ClockKind, ConnId, Flow, Local, Micros, Outcome, ProcId, Waiting};
+use crate::systems::client::DeadlineStart;
+use crate::systems::{Body, ClientCx, LockCall, LockClient, Requests, Settings, asks};
 
 /// A pending acquire, renewal or release.
 #[derive(Clone, Copy, Debug)]
@@ -40,14 +40,6 @@ pub(super) struct LeaseClient {
     release: Release,
 }
 
-/// The starting point of a client's own deadline.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum DeadlineStart {
-    FromSend,
-    FromReceipt,
-    Never,
-}
-
 /// How a client ends its lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Release {
@@ -73,16 +65,10 @@ impl LeaseClient {
         client
     }
 
-    fn send_acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        mut open: PendingCall,
-        first: bool,
-    ) {
-        let number = desk.request();
+    fn send_acquire(&mut self, cx: &mut ClientCx, mut open: PendingCall, first: bool) {
+        let number = cx.state.request();
         let (lock, mode) = (open.lock, open.mode);
-        let owner = (cx.me(), desk.life());
+        let owner = (cx.me(), cx.state.life());
         let request = Request::Acquire { lock, mode, owner, queue: self.queue };
         let now = cx.clock(ClockKind::Mono);
         let left = open.until.map(|until| now.until(until));
@@ -92,7 +78,7 @@ impl LeaseClient {
         } else {
             Some(left.map_or(self.timeout, |l| l.min(self.timeout)))
         };
-        let sent = cx.clock(desk.clock());
+        let sent = cx.deadline_clock();
         open =
             PendingCall { number, sent, resting: false, ask: Ask::Acquire, granted: None, ..open };
         cx.ask(
@@ -104,47 +90,23 @@ impl LeaseClient {
         self.open.add(cx, number, patience, open);
     }
 
-    /// The client's own deadline for a lease requested at `sent`.
-    fn deadline(
-        &self,
-        cx: &Cx<'_, Locks>,
-        desk: &ClientState,
-        sent: Local,
-        ttl: Micros,
-        waited: bool,
-    ) -> Option<Local> {
-        let from = match self.counts {
-            DeadlineStart::Never => return None,
-            DeadlineStart::FromSend if !waited => sent,
-            _ => cx.clock(desk.clock()),
-        };
-        Some(from.plus(ttl))
-    }
-
     /// Ends the belief and sends the release.
-    fn send_release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
-        desk.doubt(cx, lock, BeliefEnd::Released);
-        let open = self.blank(cx, desk, task, lock, Ask::Release);
+    fn send_release(&mut self, cx: &mut ClientCx, task: usize, lock: LockId) -> Flow {
+        cx.doubt(lock, BeliefEnd::Released);
+        let open = self.blank(cx, task, lock, Ask::Release);
         let careless = self.release != Release::Correct;
-        let (owner, grant) = ((cx.me(), desk.life()), desk.last_grant(lock));
-        self.simple(cx, desk, "release", Request::Release { lock, owner, grant, careless }, open)
+        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
+        self.simple(cx, "release", Request::Release { lock, owner, grant, careless }, open)
     }
 
     fn simple(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         name: &'static str,
         request: Request,
         mut open: PendingCall,
     ) -> Flow {
-        let number = desk.request();
+        let number = cx.state.request();
         let within = Some(self.timeout);
         cx.ask(
             self.service,
@@ -159,21 +121,14 @@ impl LeaseClient {
         Flow::Wait(Waiting { verb, on: self.service, until })
     }
 
-    fn blank(
-        &self,
-        cx: &Cx<'_, Locks>,
-        desk: &ClientState,
-        task: usize,
-        lock: LockId,
-        ask: Ask,
-    ) -> PendingCall {
+    fn blank(&self, cx: &ClientCx, task: usize, lock: LockId, ask: Ask) -> PendingCall {
         PendingCall {
             task,
             number: 0,
             lock,
             ask,
             mode: Mode::Exclusive,
-            sent: cx.clock(desk.clock()),
+            sent: cx.deadline_clock(),
             until: None,
             granted: None,
             resting: false,
@@ -181,54 +136,37 @@ impl LeaseClient {
         }
     }
 
-    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &PendingCall, ask: Ask, outcome: Outcome) {
-        cx.note(Testimony::Answer(open.lock, ask, outcome));
-        cx.finish(open.task, outcome);
-    }
-
     /// Schedules a retry, or gives up if the acquire has no time left. `how` is the last attempt's
     /// outcome.
-    fn again_later(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        how: Outcome,
-    ) {
+    fn again_later(&mut self, cx: &mut ClientCx, open: PendingCall, how: Outcome) {
         let (now, wait) = (cx.clock(ClockKind::Mono), self.retry);
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
-            return self.give_up(cx, desk, &open, how);
+            return self.give_up(cx, &open, how);
         }
-        let number = desk.request();
+        let number = cx.state.request();
         self.open.add(cx, number, Some(wait), PendingCall { resting: true, ..open });
     }
 
     /// Ends an acquire that ran out of time.
-    fn give_up(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: &PendingCall,
-        how: Outcome,
-    ) {
+    fn give_up(&mut self, cx: &mut ClientCx, open: &PendingCall, how: Outcome) {
         if how == Outcome::Timeout {
-            LeaseClient::withdraw(cx, desk, open);
+            LeaseClient::withdraw(cx, open);
         }
-        too_late(cx, open.task, open.lock, how);
+        cx.too_late(open.task, open.lock, how);
     }
 
     /// Withdraws an acquire. Uses the acquire's connection, so the withdrawal cannot overtake it.
-    fn withdraw(cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: &PendingCall) {
+    fn withdraw(cx: &mut ClientCx, open: &PendingCall) {
         let Some(conn) = open.conn else { return };
-        let (lock, owner, asked) = (open.lock, (cx.me(), desk.life()), open.number);
-        let body = Body::new("withdraw", desk.request(), Request::Withdraw { lock, owner, asked });
+        let (lock, owner, asked) = (open.lock, (cx.me(), cx.state.life()), open.number);
+        let body =
+            Body::new("withdraw", cx.state.request(), Request::Withdraw { lock, owner, asked });
         cx.send(conn, body, None);
     }
 
     fn granted(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         open: PendingCall,
         grant: Grant,
         token: Option<Token>,
@@ -240,7 +178,7 @@ impl LeaseClient {
             _ => None,
         };
         if let (Some(name), true) = (fetched, token.is_none()) {
-            let number = desk.request();
+            let number = cx.state.request();
             let request = Request::Token { lock: open.lock, grant, rule: self.rule };
             let within = Some(self.timeout);
             let note = asks(open.lock, Ask::Token, true, within);
@@ -253,53 +191,47 @@ impl LeaseClient {
         if !cx.waits(open.task) {
             // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Closed));
-            LeaseClient::withdraw(cx, desk, &open);
+            LeaseClient::withdraw(cx, &open);
             return;
         }
-        cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Ok));
-        desk.believe(cx, (open.task, open.lock), open.mode, grant, token, deadline);
-        cx.finish(open.task, Outcome::Ok);
+        cx.acquired((open.task, open.lock), open.mode, grant, token, deadline);
     }
 
-    fn answered(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        reply: Reply,
-    ) {
+    fn answered(&mut self, cx: &mut ClientCx, open: PendingCall, reply: Reply) {
         match (open.ask, reply) {
             (Ask::Acquire, Reply::Granted { grant, token, ttl, waited }) => {
-                let deadline = self.deadline(cx, desk, open.sent, ttl, waited);
-                self.granted(cx, desk, open, grant, token, deadline);
+                // Time in the queue does not count against the lease.
+                let sent = if waited { cx.deadline_clock() } else { open.sent };
+                let deadline = self.counts.deadline(cx, sent, ttl);
+                self.granted(cx, open, grant, token, deadline);
             }
-            (Ask::Acquire, Reply::Refused) => self.again_later(cx, desk, open, Outcome::Refused),
+            (Ask::Acquire, Reply::Refused) => self.again_later(cx, open, Outcome::Refused),
             (Ask::Token, Reply::Count(token)) => {
                 cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Ok));
                 if let Some((grant, deadline)) = open.granted {
-                    self.granted(cx, desk, open, grant, Some(token), deadline);
+                    self.granted(cx, open, grant, Some(token), deadline);
                 }
             }
             (Ask::Renew, Reply::Renewed { ttl }) => {
-                let deadline = self.deadline(cx, desk, open.sent, ttl, false);
-                desk.extend(cx, open.lock, deadline);
-                self.finish(cx, &open, Ask::Renew, Outcome::Ok);
+                let deadline = self.counts.deadline(cx, open.sent, ttl);
+                cx.extend(open.lock, deadline);
+                cx.answer(open.task, open.lock, Ask::Renew, Outcome::Ok);
             }
-            (ask @ Ask::Renew, _) => refused(cx, desk, open.task, open.lock, ask),
+            (ask @ Ask::Renew, _) => cx.refused(open.task, open.lock, ask),
             (Ask::Holder, Reply::Holder(true)) => {
                 cx.note(Testimony::Answer(open.lock, Ask::Holder, Outcome::Ok));
                 // A program that was stopped meanwhile sends nothing more.
                 if cx.waits(open.task)
-                    && let Flow::Done(outcome) = self.send_release(cx, desk, open.task, open.lock)
+                    && let Flow::Done(outcome) = self.send_release(cx, open.task, open.lock)
                 {
                     cx.finish(open.task, outcome);
                 }
             }
-            (ask @ Ask::Holder, _) => refused(cx, desk, open.task, open.lock, ask),
+            (ask @ Ask::Holder, _) => cx.refused(open.task, open.lock, ask),
             (Ask::Release, Reply::Released) => {
-                self.finish(cx, &open, Ask::Release, desk.released(open.lock));
+                cx.answer(open.task, open.lock, Ask::Release, cx.state.released(open.lock));
             }
-            (Ask::Release, _) => self.finish(cx, &open, Ask::Release, Outcome::Refused),
+            (Ask::Release, _) => cx.answer(open.task, open.lock, Ask::Release, Outcome::Refused),
             _ => {}
         }
     }
@@ -310,56 +242,36 @@ impl LockClient for LeaseClient {
         Box::new(self.clone())
     }
 
-    fn acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-        mode: Mode,
-        within: Option<Micros>,
-    ) -> Flow {
-        let until = within.map(|w| cx.clock(ClockKind::Mono).plus(w));
-        let open = PendingCall { mode, until, ..self.blank(cx, desk, task, lock, Ask::Acquire) };
-        self.send_acquire(cx, desk, open, true);
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let until = call.deadline(cx);
+        let open = PendingCall {
+            mode: call.mode,
+            until,
+            ..self.blank(cx, call.task, call.lock, Ask::Acquire)
+        };
+        self.send_acquire(cx, open, true);
         Flow::Wait(Waiting { verb: "acquire", on: self.service, until })
     }
 
-    fn renew(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
-        let (owner, grant) = ((cx.me(), desk.life()), desk.last_grant(lock));
-        let open = self.blank(cx, desk, task, lock, Ask::Renew);
+    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
+        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
+        let open = self.blank(cx, call.task, lock, Ask::Renew);
         let careless = self.careless_renewal;
-        self.simple(cx, desk, "renew", Request::Renew { lock, owner, grant, careless }, open)
+        self.simple(cx, "renew", Request::Renew { lock, owner, grant, careless }, open)
     }
 
-    fn release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
         if self.release != Release::GetThenDel {
-            return self.send_release(cx, desk, task, lock);
+            return self.send_release(cx, call.task, lock);
         }
-        let (owner, grant) = ((cx.me(), desk.life()), desk.last_grant(lock));
-        let open = self.blank(cx, desk, task, lock, Ask::Holder);
-        self.simple(cx, desk, "question", Request::Holder { lock, owner, grant }, open)
+        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
+        let open = self.blank(cx, call.task, lock, Ask::Holder);
+        self.simple(cx, "question", Request::Holder { lock, owner, grant }, open)
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        _: (ProcId, ConnId),
-        body: &Body,
-    ) {
+    fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
         let Some(reply) = body.get::<Reply>().copied() else {
             return;
         };
@@ -367,16 +279,16 @@ impl LockClient for LeaseClient {
             return;
         }
         if let Some(open) = self.open.take(cx, body.request) {
-            self.answered(cx, desk, open, reply);
+            self.answered(cx, open, reply);
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
+    fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
         let Some(open) = self.open.take(cx, request) else {
             return;
         };
         if open.resting {
-            self.send_acquire(cx, desk, open, false);
+            self.send_acquire(cx, open, false);
             return;
         }
         cx.hang_up(self.service, open.conn);
@@ -384,44 +296,38 @@ impl LockClient for LeaseClient {
             // An unanswered attempt has an unknown outcome. Retrying is safe because the lock is
             // re-entrant.
             Ask::Acquire if open.until.is_none_or(|u| cx.clock(ClockKind::Mono) < u) => {
-                self.again_later(cx, desk, open, Outcome::Timeout);
+                self.again_later(cx, open, Outcome::Timeout);
             }
-            Ask::Acquire => self.give_up(cx, desk, &open, Outcome::Timeout),
+            Ask::Acquire => self.give_up(cx, &open, Outcome::Timeout),
             Ask::Token => {
                 cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Timeout));
-                self.finish(cx, &open, Ask::Acquire, Outcome::Timeout);
+                cx.answer(open.task, open.lock, Ask::Acquire, Outcome::Timeout);
             }
-            ask => self.finish(cx, &open, ask, Outcome::Timeout),
+            ask => cx.answer(open.task, open.lock, ask, Outcome::Timeout),
         }
     }
 
-    fn on_closed(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        peer: ProcId,
-        conn: ConnId,
-    ) {
+    fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
         let here = peer == self.service;
         let on_it = |open: &PendingCall| here && !open.resting && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
             match open.ask {
-                Ask::Acquire => self.again_later(cx, desk, open, Outcome::Closed),
+                Ask::Acquire => self.again_later(cx, open, Outcome::Closed),
                 Ask::Token => {
                     cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Closed));
-                    self.finish(cx, &open, Ask::Acquire, Outcome::Closed);
+                    cx.answer(open.task, open.lock, Ask::Acquire, Outcome::Closed);
                 }
-                ask => self.finish(cx, &open, ask, Outcome::Closed),
+                ask => cx.answer(open.task, open.lock, ask, Outcome::Closed),
             }
         }
     }
 
     /// Withdraws all pending acquires, because no task waits for them any more.
-    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn on_exit(&mut self, cx: &mut ClientCx) {
         let asks =
             |open: &PendingCall| matches!(open.ask, Ask::Acquire | Ask::Token) && !open.resting;
         for open in self.open.take_where(cx, asks) {
-            LeaseClient::withdraw(cx, desk, &open);
+            LeaseClient::withdraw(cx, &open);
         }
     }
 
@@ -437,11 +343,7 @@ impl LockClient for LeaseClient {
         self.queue = settings.word("acquire.wait") == "queue";
         self.retry = settings.span("acquire.retry");
         self.timeout = settings.span("request.timeout");
-        self.counts = match settings.word("lease.deadline") {
-            "receipt" => DeadlineStart::FromReceipt,
-            "none" => DeadlineStart::Never,
-            _ => DeadlineStart::FromSend,
-        };
+        self.counts = DeadlineStart::of(settings.word("lease.deadline"));
         self.careless_renewal = settings.word("renew.rule") == "careless";
         self.release = match settings.word("release.rule") {
             "careless" => Release::Careless,

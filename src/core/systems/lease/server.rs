@@ -1,98 +1,24 @@
 //! The lease server: grants, queues, renews and expires leases.
 
-use std::collections::VecDeque;
-
-use super::{Owner, Reply, Request, TokenRule};
+use super::protocol::{Owner, Reply, Request, TokenRule};
+use super::state::{Ledger, Lessee, LockState, Store, Waiter};
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{
-    Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Disk, Local, Micros, ProcId, Purpose, Table,
-    TimerId, up_to,
+    Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Disk, Micros, ProcId, Purpose, Table, up_to,
 };
-use crate::systems::{Body, CLOSED, Fact, Inquiry, Locks, Piece, Settings};
-
-#[derive(Clone, Copy, Debug)]
-struct Lessee {
-    owner: Owner,
-    mode: Mode,
-    grant: Grant,
-    /// The grant that the client knows. If a renewal created the lease, this is an older grant or
-    /// `None`.
-    known_as: Option<Grant>,
-    /// The number of the acquire request, or 0 if there was none.
-    asked: u64,
-    token: Option<Token>,
-    deadline: Local,
-    timer: TimerId,
-    /// The moment the deadline passed, if the clock has changed since. The lease stays expired,
-    /// because a clock change never cancels a timer that is already due.
-    over: Option<Micros>,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct Waiter {
-    owner: Owner,
-    mode: Mode,
-    conn: ConnId,
-    request: u64,
-}
-
-#[derive(Clone, Default, Debug)]
-struct LockState {
-    holders: Vec<Lessee>,
-    waiting: VecDeque<Waiter>,
-    /// Nobody is granted the lock before this moment.
-    closed_until: Option<Local>,
-}
-
-/// Counters on disk: each lock's number of grants, and the separate token counter.
-#[derive(Clone, Default, Debug)]
-struct Ledger {
-    grants: Table<LockId, u64>,
-    counter: Table<LockId, u64>,
-    /// All random values drawn, including discarded duplicates.
-    issued: Vec<(LockId, Token)>,
-}
-
-/// The storage for leases. It decides which crashes they survive.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Store {
-    /// Synced to disk before any reply.
-    Durable,
-    /// In the operating system's cache, which survives a process crash but not a power loss.
-    Cached,
-    /// In process memory.
-    Memory,
-}
-
-impl Store {
-    fn of(settings: &Settings) -> Store {
-        match settings.word("lease.store") {
-            "memory" => Store::Memory,
-            "cached" => Store::Cached,
-            _ => Store::Durable,
-        }
-    }
-
-    fn survives(self, how: CrashKind) -> bool {
-        match self {
-            Store::Durable => true,
-            Store::Cached => how != CrashKind::Power,
-            Store::Memory => false,
-        }
-    }
-}
+use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
 #[derive(Clone, Debug)]
 pub(super) struct Server {
-    ttl: Micros,
+    pub(super) ttl: Micros,
     rule: TokenRule,
     /// Each lock's first token.
     firsts: Vec<u64>,
-    clock: ClockKind,
+    pub(super) clock: ClockKind,
     delay: Micros,
     /// The storage for leases and the last token. The wait queue is always in memory only.
     store: Store,
-    locks: Vec<LockState>,
+    pub(super) locks: Vec<LockState>,
     ledger: Disk<Ledger>,
 }
 
@@ -431,20 +357,6 @@ impl Server {
     }
 }
 
-impl Lessee {
-    /// Whether this lease belongs to `owner`, who knows it as `grant`.
-    fn is(&self, owner: Owner, grant: Option<Grant>) -> bool {
-        (self.owner, self.known_as) == (owner, grant)
-    }
-}
-
-impl LockState {
-    fn admits(&self, mode: Mode, now: Local) -> bool {
-        self.closed_until.is_none_or(|t| now >= t)
-            && self.holders.iter().all(|h| !h.mode.conflicts(mode))
-    }
-}
-
 impl Actor<Locks> for Server {
     fn boxed(&self) -> Box<dyn Actor<Locks>> {
         Box::new(self.clone())
@@ -542,29 +454,6 @@ impl Actor<Locks> for Server {
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        for (index, state) in self.locks.iter().enumerate() {
-            let lock = LockId(index as u16);
-            if state.holders.is_empty() {
-                let until = state.closed_until.and_then(|t| clocks.get(self.clock).when(now, t));
-                let value = match until.filter(|until| *until > now) {
-                    Some(until) => vec![Piece::Word(CLOSED), Piece::Moment(until)],
-                    None => vec![Piece::Word("free")],
-                };
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
-            }
-            for holder in &state.holders {
-                let mut value = vec![Piece::Client(holder.owner.0), Piece::Word("holds")];
-                value.push(holder.token.map_or(Piece::Word("it"), Piece::Token));
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
-                let until = clocks.get(self.clock).when(now, holder.deadline);
-                facts.push(Fact::Ring { lock, until, span: self.ttl });
-            }
-            if !state.waiting.is_empty() {
-                let waiting = state.waiting.iter().map(|w| w.owner.0).collect();
-                facts.push(Fact::Queue { lock, waiting });
-            }
-        }
-        facts
+        self.shown_facts(now, clocks)
     }
 }

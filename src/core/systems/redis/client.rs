@@ -7,21 +7,22 @@
 //! - Release and extension use scripts that compare the value.
 //! - After a timeout, the client deletes its value in case it was set.
 
+use super::client_options::{AcquireMethod, ExtendMethod, RedisOptions, ReleaseMethod};
 use super::lock_value::LockValues;
+use super::observer::RedisObserver;
 use super::protocol::{
-    Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
+    Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
+    SetReply,
 };
 use super::scripts::Script;
-use super::server::Packet;
 use super::string::Text;
 use super::testimony::LockKeys;
-use super::wording::spell;
+use super::wording::request;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
 use crate::sim::{
     ClockKind, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
-use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, ClientState, Locks, Settings};
+use crate::systems::{Body, ClientCx, LockCall, LockClient, Locks, Requests, Settings, asks};
 
 /// The purpose of a pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -79,39 +80,6 @@ impl PendingCall {
     }
 }
 
-/// The way a client acquires a lock.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum AcquireMethod {
-    SetNxPx,
-    SetnxThenExpire,
-    SetThenIncr,
-    Script,
-}
-
-/// The way a client releases a lock.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum ReleaseMethod {
-    Compare,
-    Del,
-    GetThenDel,
-}
-
-/// The way a client extends a lock.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum ExtendMethod {
-    Compare,
-    Pexpire,
-    Set,
-}
-
-/// The starting point of a client's own deadline.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum DeadlineStart {
-    FromSend,
-    FromReceipt,
-    Never,
-}
-
 /// The library of one client.
 #[derive(Clone, Debug)]
 pub(super) struct RedisClient {
@@ -123,78 +91,49 @@ pub(super) struct RedisClient {
     /// The value of each lock's latest acquire. A careless client keeps using it.
     values: Vec<(LockId, i64)>,
     drawn: LockValues,
-    ttl: Micros,
-    retry: Micros,
-    jitter: Micros,
-    timeout: Micros,
-    cleans: bool,
-    counts: DeadlineStart,
-    taking: AcquireMethod,
-    giving: ReleaseMethod,
-    extending: ExtendMethod,
-    /// `WAIT` settings: the number of replicas, the timeout, and whether a lower count fails the
-    /// attempt.
-    replicas: i64,
-    wait: Micros,
-    minds: bool,
+    options: RedisOptions,
 }
 
 impl RedisClient {
     pub(super) fn new(settings: &Settings, server: ProcId) -> RedisClient {
-        let mut library = RedisClient {
+        RedisClient {
             server,
             number: 0,
             open: Requests::default(),
             values: Vec::new(),
             drawn: LockValues::default(),
-            ttl: Micros::ZERO,
-            retry: Micros::ZERO,
-            jitter: Micros::ZERO,
-            timeout: Micros::ZERO,
-            cleans: true,
-            counts: DeadlineStart::FromSend,
-            taking: AcquireMethod::SetNxPx,
-            giving: ReleaseMethod::Compare,
-            extending: ExtendMethod::Compare,
-            replicas: 0,
-            wait: Micros::ZERO,
-            minds: true,
-        };
-        library.on_settings(settings);
-        library
+            options: RedisOptions::of(settings),
+        }
     }
 
     fn send(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         command: Command,
         open: PendingCall,
         note: Option<Testimony>,
     ) {
-        let number = desk.request();
-        let token = Some(Token(open.value));
-        let body = Body::new(command.name(), number, Packet::Ask(command.into()))
-            .with_token(token)
-            .spelled(spell);
+        let number = cx.state.request();
+        let body = request(command, number, open.value);
         cx.ask(self.server, body, note);
         let open = PendingCall { conn: cx.connection(self.server), ..open };
         if open.step != CallPurpose::Clean {
             let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
             // Add the time that the server may block in WAIT.
-            let asked = if open.step == CallPurpose::Wait { self.wait } else { Micros::ZERO };
-            let timeout = self.timeout.plus(asked);
+            let asked =
+                if open.step == CallPurpose::Wait { self.options.wait } else { Micros::ZERO };
+            let timeout = self.options.timeout.plus(asked);
             let patience = left.map_or(timeout, |left| left.min(timeout));
             self.open.add(cx, number, Some(patience), open);
         }
     }
 
-    fn take(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
+    fn take(&mut self, cx: &mut ClientCx, open: PendingCall) {
         let value = self.drawn.value(cx);
-        let open = PendingCall { ttl: self.ttl, ..open };
+        let open = PendingCall { ttl: self.options.ttl, ..open };
         let keys = LockKeys::of(open.lock);
         let (key, text) = (keys.lock.clone(), Text::Number(value));
-        let command = match self.taking {
+        let command = match self.options.taking {
             AcquireMethod::SetNxPx | AcquireMethod::SetThenIncr => {
                 Command::set_for(key, text, SetCondition::Absent, open.ms())
             }
@@ -209,11 +148,11 @@ impl RedisClient {
                 Command::Eval(Script::Acquire, ScriptCall { keys, args })
             }
         };
-        let (sent, first) = (cx.clock(desk.clock()), open.tries == 0);
+        let (sent, first) = (cx.deadline_clock(), open.tries == 0);
         let open = PendingCall { step: CallPurpose::Set, value, sent, ..open };
         let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
-        let within = Some(left.map_or(self.timeout, |left| left.min(self.timeout)));
-        self.send(cx, desk, command, open, asks(open.lock, Ask::Acquire, first, within));
+        let within = Some(left.map_or(self.options.timeout, |left| left.min(self.options.timeout)));
+        self.send(cx, command, open, asks(open.lock, Ask::Acquire, first, within));
     }
 
     /// Builds the call of the release or extension script.
@@ -230,20 +169,14 @@ impl RedisClient {
         Command::Expire { key, life: Lifetime::For(open.ms()), only }
     }
 
-    fn blank(
-        &self,
-        cx: &Cx<'_, Locks>,
-        desk: &ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> PendingCall {
+    fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> PendingCall {
         PendingCall {
             task,
             lock,
             step: CallPurpose::Set,
             value: 0,
-            sent: cx.clock(desk.clock()),
-            ttl: self.ttl,
+            sent: cx.deadline_clock(),
+            ttl: self.options.ttl,
             until: None,
             tries: 0,
             conn: None,
@@ -252,21 +185,21 @@ impl RedisClient {
     }
 
     fn waiting(&self, cx: &Cx<'_, Locks>, verb: &'static str) -> Flow {
-        let until = Some(cx.clock(ClockKind::Mono).plus(self.timeout));
+        let until = Some(cx.clock(ClockKind::Mono).plus(self.options.timeout));
         Flow::Wait(Waiting { verb, on: self.server, until })
     }
 
     /// Ends the belief and sends the release.
-    fn give(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
-        desk.doubt(cx, open.lock, BeliefEnd::Released);
-        let command = match self.giving {
+    fn give(&mut self, cx: &mut ClientCx, open: PendingCall) {
+        cx.doubt(open.lock, BeliefEnd::Released);
+        let command = match self.options.giving {
             ReleaseMethod::Compare => RedisClient::script(Script::Release, &open),
             ReleaseMethod::Del | ReleaseMethod::GetThenDel => {
                 Command::Del(vec![LockKeys::of(open.lock).lock])
             }
         };
-        let note = asks(open.lock, Ask::Release, true, Some(self.timeout));
-        self.send(cx, desk, command, PendingCall { step: CallPurpose::Release, ..open }, note);
+        let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
+        self.send(cx, command, PendingCall { step: CallPurpose::Release, ..open }, note);
     }
 
     /// The client's value for a lock, from its latest grant. A client without a grant draws a value
@@ -283,59 +216,29 @@ impl RedisClient {
 
     /// Schedules a retry after a random backoff, or gives up. `how` is the failed attempt's
     /// outcome.
-    fn again_later(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        how: Outcome,
-    ) {
+    fn again_later(&mut self, cx: &mut ClientCx, open: PendingCall, how: Outcome) {
         let ordinal = self.drawn.count();
-        let jitter = up_to(cx.random(Purpose::Backoff, ordinal), self.jitter.0);
-        let wait = self.retry.plus(Micros(jitter));
+        let jitter = up_to(cx.random(Purpose::Backoff, ordinal), self.options.jitter.0);
+        let wait = self.options.retry.plus(Micros(jitter));
         let now = cx.clock(ClockKind::Mono);
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
-            return too_late(cx, open.task, open.lock, how);
+            return cx.too_late(open.task, open.lock, how);
         }
-        let number = desk.request();
+        let number = cx.state.request();
         let open = PendingCall { step: CallPurpose::Rest, tries: open.tries + 1, ..open };
         self.open.add(cx, number, Some(wait), open);
     }
 
-    fn finish(&self, cx: &mut Cx<'_, Locks>, open: &PendingCall, ask: Ask, outcome: Outcome) {
-        cx.note(Testimony::Answer(open.lock, ask, outcome));
-        cx.finish(open.task, outcome);
-    }
-
-    fn deadline(
-        &self,
-        cx: &Cx<'_, Locks>,
-        desk: &ClientState,
-        open: &PendingCall,
-    ) -> Option<Local> {
-        let from = match self.counts {
-            DeadlineStart::Never => return None,
-            DeadlineStart::FromSend => open.sent,
-            DeadlineStart::FromReceipt => cx.clock(desk.clock()),
-        };
-        Some(from.plus(open.ttl))
-    }
-
     /// The key is set. Sends any further request that the acquire needs.
-    fn taken(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        mut open: PendingCall,
-        reply: &Reply,
-    ) {
-        let counts = matches!(self.taking, AcquireMethod::Script | AcquireMethod::SetThenIncr);
+    fn taken(&mut self, cx: &mut ClientCx, mut open: PendingCall, reply: &Reply) {
+        let counts =
+            matches!(self.options.taking, AcquireMethod::Script | AcquireMethod::SetThenIncr);
         if let (true, CallPurpose::Set | CallPurpose::Count, Reply::Number(count)) =
             (counts, open.step, reply)
         {
             open.counted = Some(*count);
         }
-        let (command, step) = match (self.taking, open.step) {
+        let (command, step) = match (self.options.taking, open.step) {
             (AcquireMethod::SetnxThenExpire, CallPurpose::Set) => {
                 (RedisClient::pexpire(&open), CallPurpose::Expire)
             }
@@ -343,32 +246,26 @@ impl RedisClient {
                 (Command::Add(LockKeys::of(open.lock).counter, 1), CallPurpose::Count)
             }
             (_, CallPurpose::Set | CallPurpose::Expire | CallPurpose::Count)
-                if self.replicas > 0 =>
+                if self.options.replicas > 0 =>
             {
-                let timeout = i64::try_from(self.wait.0 / 1_000).unwrap_or(i64::MAX).max(1);
-                (Command::Wait { replicas: self.replicas, timeout }, CallPurpose::Wait)
+                let timeout = i64::try_from(self.options.wait.0 / 1_000).unwrap_or(i64::MAX).max(1);
+                (Command::Wait { replicas: self.options.replicas, timeout }, CallPurpose::Wait)
             }
             _ => {
                 let token = Token(open.counted.unwrap_or(open.value));
-                return self.holds(cx, desk, open, Some(token));
+                return self.holds(cx, open, Some(token));
             }
         };
         let ask = if step == CallPurpose::Count { Ask::Token } else { Ask::Renew };
         let note = (step == CallPurpose::Count)
-            .then(|| asks(open.lock, ask, true, Some(self.timeout)))
+            .then(|| asks(open.lock, ask, true, Some(self.options.timeout)))
             .flatten();
-        self.send(cx, desk, command, PendingCall { step, ..open }, note);
+        self.send(cx, command, PendingCall { step, ..open }, note);
     }
 
-    fn holds(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        token: Option<Token>,
-    ) {
+    fn holds(&mut self, cx: &mut ClientCx, open: PendingCall, token: Option<Token>) {
         // Look up the consumed grant, for testimony.
-        let grant = cx.commons().polls.grant_of(open.lock, &Text::Number(open.value));
+        let grant = cx.observer::<RedisObserver>().grant_of(open.lock, &Text::Number(open.value));
         let Some(grant) = grant.filter(|_| cx.waits(open.task)) else {
             // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Closed));
@@ -376,28 +273,25 @@ impl RedisClient {
         };
         self.values.retain(|value| value.0 != open.lock);
         self.values.push((open.lock, open.value));
-        let deadline = self.deadline(cx, desk, &open);
-        cx.note(Testimony::Answer(open.lock, Ask::Acquire, Outcome::Ok));
-        desk.believe(cx, (open.task, open.lock), Mode::Exclusive, grant, token, deadline);
-        cx.finish(open.task, Outcome::Ok);
+        let deadline = self.options.counts.deadline(cx, open.sent, open.ttl);
+        cx.acquired((open.task, open.lock), Mode::Exclusive, grant, token, deadline);
     }
 
     fn is_short(&self, reply: &Reply) -> bool {
-        !matches!(reply, Reply::Number(count) if *count >= self.replicas)
+        !matches!(reply, Reply::Number(count) if *count >= self.options.replicas)
     }
 
     /// Too few replicas have the lock, so the client releases it and retries.
-    fn short(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
-        self.give_back(cx, desk, open);
-        self.again_later(cx, desk, open, Outcome::Refused);
+    fn short(&mut self, cx: &mut ClientCx, open: PendingCall) {
+        self.give_back(cx, open);
+        self.again_later(cx, open, Outcome::Refused);
     }
 
-    fn give_back(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
+    fn give_back(&mut self, cx: &mut ClientCx, open: PendingCall) {
         let command = RedisClient::script(Script::Release, &open);
-        let note = asks(open.lock, Ask::Release, true, Some(self.timeout));
+        let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
         self.send(
             cx,
-            desk,
             command,
             PendingCall { step: CallPurpose::Return, until: None, ..open },
             note,
@@ -405,78 +299,72 @@ impl RedisClient {
     }
 
     /// A replica refused a write, so the client asks it for its master.
-    fn mistaken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, open: PendingCall) {
-        self.send(cx, desk, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
+    fn mistaken(&mut self, cx: &mut ClientCx, open: PendingCall) {
+        self.send(cx, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
         match open.step {
-            CallPurpose::Extend => self.finish(cx, &open, Ask::Renew, Outcome::Closed),
-            CallPurpose::Release => self.finish(cx, &open, Ask::Release, Outcome::Closed),
+            CallPurpose::Extend => cx.answer(open.task, open.lock, Ask::Renew, Outcome::Closed),
+            CallPurpose::Release => cx.answer(open.task, open.lock, Ask::Release, Outcome::Closed),
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Closed));
             }
-            _ => self.again_later(cx, desk, open, Outcome::Refused),
+            _ => self.again_later(cx, open, Outcome::Refused),
         }
     }
 
     /// Switches to a new master and abandons the requests to the old one.
-    fn turn_to(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, server: ProcId) {
+    fn turn_to(&mut self, cx: &mut ClientCx, server: ProcId) {
         let old = std::mem::replace(&mut self.server, server);
         if old == server {
             return;
         }
         cx.abandon(old);
         for open in self.open.take_where(cx, |open| open.step != CallPurpose::Rest) {
-            self.unknown(cx, desk, open, Outcome::Closed);
+            self.unknown(cx, open, Outcome::Closed);
         }
     }
 
-    fn answered(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        reply: &Reply,
-    ) {
+    fn answered(&mut self, cx: &mut ClientCx, open: PendingCall, reply: &Reply) {
         if *reply == Reply::Error(Refusal::ReadOnly) {
-            return self.mistaken(cx, desk, open);
+            return self.mistaken(cx, open);
         }
         if open.step == CallPurpose::Count && cx.waits(open.task) {
             cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Ok));
         }
         let no = matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
         match open.step {
-            CallPurpose::Set if no => self.again_later(cx, desk, open, Outcome::Refused),
-            CallPurpose::Wait if self.minds && self.is_short(reply) => {
-                self.short(cx, desk, open);
+            CallPurpose::Set if no => self.again_later(cx, open, Outcome::Refused),
+            CallPurpose::Wait if self.options.minds && self.is_short(reply) => {
+                self.short(cx, open);
             }
             CallPurpose::Role => {
                 if let Reply::Array(parts) = reply
                     && let [Reply::Bulk(_), Reply::Number(master), Reply::Bulk(_), ..] = &parts[..]
                 {
                     let master = u16::try_from(*master).map_or(self.server, ProcId);
-                    self.turn_to(cx, desk, master);
+                    self.turn_to(cx, master);
                 }
             }
             CallPurpose::Set | CallPurpose::Wait | CallPurpose::Expire | CallPurpose::Count => {
-                self.taken(cx, desk, open, reply)
+                self.taken(cx, open, reply)
             }
             CallPurpose::Look if matches!(reply, Reply::Bulk(text) if text.number() == Some(open.value)) =>
             {
                 cx.note(Testimony::Answer(open.lock, Ask::Holder, Outcome::Ok));
                 // A program that was stopped meanwhile sends nothing more.
                 if cx.waits(open.task) {
-                    self.give(cx, desk, open);
+                    self.give(cx, open);
                 }
             }
-            CallPurpose::Look => refused(cx, desk, open.task, open.lock, Ask::Holder),
-            CallPurpose::Extend if no => refused(cx, desk, open.task, open.lock, Ask::Renew),
+            CallPurpose::Look => cx.refused(open.task, open.lock, Ask::Holder),
+            CallPurpose::Extend if no => cx.refused(open.task, open.lock, Ask::Renew),
             CallPurpose::Extend => {
-                let deadline = self.deadline(cx, desk, &open);
-                desk.extend(cx, open.lock, deadline);
-                self.finish(cx, &open, Ask::Renew, Outcome::Ok);
+                let deadline = self.options.counts.deadline(cx, open.sent, open.ttl);
+                cx.extend(open.lock, deadline);
+                cx.answer(open.task, open.lock, Ask::Renew, Outcome::Ok);
             }
             CallPurpose::Release => {
-                let outcome = if no { Outcome::Refused } else { desk.released(open.lock) };
-                self.finish(cx, &open, Ask::Release, outcome);
+                let outcome = if no { Outcome::Refused } else { cx.state.released(open.lock) };
+                cx.answer(open.task, open.lock, Ask::Release, outcome);
             }
             CallPurpose::Return => {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Ok));
@@ -486,13 +374,7 @@ impl RedisClient {
     }
 
     /// Handles a request without a reply. The command may or may not have run.
-    fn unknown(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        open: PendingCall,
-        outcome: Outcome,
-    ) {
+    fn unknown(&mut self, cx: &mut ClientCx, open: PendingCall, outcome: Outcome) {
         match open.step {
             CallPurpose::Role => return,
             CallPurpose::Return => {
@@ -507,24 +389,20 @@ impl RedisClient {
             CallPurpose::Look => Ask::Holder,
             _ => Ask::Acquire,
         };
-        if ask == Ask::Holder {
-            cx.note(Testimony::Answer(open.lock, Ask::Holder, outcome));
-            cx.finish(open.task, outcome);
-            return;
-        }
+
         if ask != Ask::Acquire {
-            return self.finish(cx, &open, ask, outcome);
+            return cx.answer(open.task, open.lock, ask, outcome);
         }
         if open.step == CallPurpose::Count {
             cx.note(Testimony::Answer(open.lock, Ask::Token, outcome));
         }
-        if self.cleans && open.step == CallPurpose::Wait {
-            self.give_back(cx, desk, open);
-        } else if self.cleans {
+        if self.options.cleans && open.step == CallPurpose::Wait {
+            self.give_back(cx, open);
+        } else if self.options.cleans {
             let command = RedisClient::script(Script::Release, &open);
-            self.send(cx, desk, command, PendingCall { step: CallPurpose::Clean, ..open }, None);
+            self.send(cx, command, PendingCall { step: CallPurpose::Clean, ..open }, None);
         }
-        self.again_later(cx, desk, open, outcome);
+        self.again_later(cx, open, outcome);
     }
 }
 
@@ -533,32 +411,19 @@ impl LockClient for RedisClient {
         Box::new(self.clone())
     }
 
-    fn acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-        _mode: Mode,
-        within: Option<Micros>,
-    ) -> Flow {
-        let until = within.map(|span| cx.clock(ClockKind::Mono).plus(span));
-        let open = PendingCall { until, ..self.blank(cx, desk, task, lock) };
-        self.take(cx, desk, open);
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let until = call.deadline(cx);
+        let open = PendingCall { until, ..self.blank(cx, call.task, call.lock) };
+        self.take(cx, open);
         Flow::Wait(Waiting { verb: "acquire", on: self.server, until })
     }
 
-    fn renew(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
+    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
         let value = self.own(cx, lock);
         let open =
-            PendingCall { step: CallPurpose::Extend, value, ..self.blank(cx, desk, task, lock) };
-        let command = match self.extending {
+            PendingCall { step: CallPurpose::Extend, value, ..self.blank(cx, call.task, lock) };
+        let command = match self.options.extending {
             ExtendMethod::Compare => RedisClient::script(Script::Extend, &open),
             ExtendMethod::Pexpire => RedisClient::pexpire(&open),
             ExtendMethod::Set => {
@@ -566,71 +431,54 @@ impl LockClient for RedisClient {
                 Command::set_for(key, value, SetCondition::Always, open.ms())
             }
         };
-        self.send(cx, desk, command, open, asks(lock, Ask::Renew, true, Some(self.timeout)));
+        self.send(cx, command, open, asks(lock, Ask::Renew, true, Some(self.options.timeout)));
         self.waiting(cx, "renew")
     }
 
-    fn release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
-        let open = PendingCall { value: self.own(cx, lock), ..self.blank(cx, desk, task, lock) };
-        if self.giving == ReleaseMethod::GetThenDel {
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
+        let open = PendingCall { value: self.own(cx, lock), ..self.blank(cx, call.task, lock) };
+        if self.options.giving == ReleaseMethod::GetThenDel {
             let command = Command::Get(LockKeys::of(lock).lock);
-            let note = asks(lock, Ask::Holder, true, Some(self.timeout));
-            self.send(cx, desk, command, PendingCall { step: CallPurpose::Look, ..open }, note);
+            let note = asks(lock, Ask::Holder, true, Some(self.options.timeout));
+            self.send(cx, command, PendingCall { step: CallPurpose::Look, ..open }, note);
         } else {
-            self.give(cx, desk, open);
+            self.give(cx, open);
         }
         self.waiting(cx, "release")
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        (from, _): (ProcId, ConnId),
-        body: &Body,
-    ) {
+    fn on_message(&mut self, cx: &mut ClientCx, (from, _): (ProcId, ConnId), body: &Body) {
         match body.get::<Packet>() {
             Some(Packet::Answer(reply)) => {
                 if let Some(open) = self.open.take(cx, body.request) {
-                    self.answered(cx, desk, open, reply);
+                    self.answered(cx, open, reply);
                 }
             }
             // The master from the later failover wins.
             Some(Packet::Moved(number)) if *number > self.number => {
                 self.number = *number;
-                self.turn_to(cx, desk, from);
+                self.turn_to(cx, from);
             }
             _ => {}
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
+    fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
         let Some(open) = self.open.take(cx, request) else { return };
         if open.step == CallPurpose::Rest {
-            return self.take(cx, desk, open);
+            return self.take(cx, open);
         }
         cx.hang_up(self.server, open.conn);
-        self.unknown(cx, desk, open, Outcome::Timeout);
+        self.unknown(cx, open, Outcome::Timeout);
     }
 
-    fn on_closed(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        peer: ProcId,
-        conn: ConnId,
-    ) {
+    fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
         let here = peer == self.server;
         let on_it =
             |open: &PendingCall| here && open.step != CallPurpose::Rest && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
-            self.unknown(cx, desk, open, Outcome::Closed);
+            self.unknown(cx, open, Outcome::Closed);
         }
     }
 
@@ -647,34 +495,6 @@ impl LockClient for RedisClient {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.ttl = settings.span("lock.ttl");
-        self.retry = settings.span("acquire.retry");
-        self.jitter = settings.span("acquire.jitter");
-        self.timeout = settings.span("request.timeout");
-        self.replicas = settings.word("lock.wait").parse().unwrap_or(0);
-        self.wait = settings.span("lock.wait_timeout");
-        self.minds = settings.word("lock.wait_rule") != "careless";
-        self.cleans = settings.word("lock.unknown") == "delete";
-        self.counts = match settings.word("lock.deadline") {
-            "receipt" => DeadlineStart::FromReceipt,
-            "none" => DeadlineStart::Never,
-            _ => DeadlineStart::FromSend,
-        };
-        self.taking = match settings.word("lock.acquire") {
-            "setnx-then-expire" => AcquireMethod::SetnxThenExpire,
-            "set-then-incr" => AcquireMethod::SetThenIncr,
-            "script" => AcquireMethod::Script,
-            _ => AcquireMethod::SetNxPx,
-        };
-        self.giving = match settings.word("lock.release") {
-            "del" => ReleaseMethod::Del,
-            "get-then-del" => ReleaseMethod::GetThenDel,
-            _ => ReleaseMethod::Compare,
-        };
-        self.extending = match settings.word("lock.extend") {
-            "pexpire" => ExtendMethod::Pexpire,
-            "set" => ExtendMethod::Set,
-            _ => ExtendMethod::Compare,
-        };
+        self.options = RedisOptions::of(settings);
     }
 }

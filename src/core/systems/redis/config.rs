@@ -1,9 +1,10 @@
-//! The runtime configuration of a Redis server.
+//! The startup and runtime configuration of a Redis server.
 
 use std::rc::Rc;
 
-use super::persistence::Persistence;
-use super::server::Start;
+use super::persistence::{Fsync, Persistence};
+use super::version::Version;
+use crate::sim::{Micros, ProcId};
 
 /// A supported `CONFIG SET` parameter and its value.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -17,15 +18,6 @@ pub enum ConfigParameter {
     Save(Rc<[(i64, u64)]>),
     MaxMemory(i64),
     MaxMemoryPolicy(Policy),
-}
-
-/// The fsync policy of the append-only file.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the names are those of the settings")]
-pub enum Fsync {
-    Always,
-    EverySecond,
-    No,
 }
 
 /// The eviction policy for a server that is out of memory.
@@ -86,7 +78,6 @@ impl Notify {
 
 /// The current configuration, which `CONFIG SET` changes.
 #[derive(Clone, Debug)]
-#[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "transcripts alone set some of it"))]
 pub(super) struct Config {
     pub(super) persistence: Persistence,
     pub(super) notify: Notify,
@@ -109,4 +100,17 @@ impl Config {
             active_expire: true,
         }
     }
+}
+
+/// A server's startup configuration. Changes made by commands are lost when the process ends.
+#[derive(Clone, Debug)]
+pub struct Start {
+    /// The product and version.
+    pub version: Version,
+    /// The persistence settings.
+    pub persistence: Persistence,
+    /// The master, if this server is a replica.
+    pub master: Option<ProcId>,
+    /// The restart delay. During this time the server ignores all messages.
+    pub stays_out: Micros,
 }

@@ -1,45 +1,10 @@
 //! The Redis command engine: executes one command on a keyspace at a fixed wall-clock time.
 
-use super::keyspace::{KeyEntry, KeyValue, Keyspace};
+use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
 use super::protocol::{
     Bounds, Command, Lifetime, Refusal, Reply, SetCommand, SetCondition, SetReply,
 };
 use super::string::Text;
-
-/// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the
-/// event's name.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the names are those of the events")]
-pub enum KeyEvent {
-    Set,
-    Expire,
-    Del,
-    Persist,
-    Expired,
-    Evicted,
-    IncrBy,
-    Append,
-    LPush,
-    RPush,
-    RenameFrom,
-    RenameTo,
-    /// All keys were flushed. Subscribers are not notified.
-    Flushed,
-}
-
-impl KeyEvent {
-    /// Whether the event removes the key.
-    pub const fn deletes(self) -> bool {
-        matches!(
-            self,
-            KeyEvent::Del
-                | KeyEvent::Expired
-                | KeyEvent::Evicted
-                | KeyEvent::RenameFrom
-                | KeyEvent::Flushed
-        )
-    }
-}
 
 /// A keyspace at the moment of a command.
 #[derive(Debug)]
@@ -82,7 +47,7 @@ impl Engine<'_> {
             }
             Command::Expire { key, life, only } => self.expire(key, *life, *only).map(Reply::yes),
             Command::Add(key, by) => self.add(key, *by).map(Reply::Number),
-            _ => return self.rare(command),
+            _ => return self.other_command(command),
         })
     }
 

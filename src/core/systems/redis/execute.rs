@@ -2,7 +2,7 @@
 //! changes.
 
 use super::connection::Blocked;
-use super::engine::KeyEvent;
+use super::keyspace::KeyEvent;
 use super::persistence::{batch, next_save};
 use super::protocol::{Command, Refusal, Reply};
 use super::server::{Server, alarm, place_of};
@@ -45,12 +45,12 @@ impl Server {
                 return self.wait(cx, conn, peer, request, command);
             }
             Command::Shutdown(save) => {
-                self.parting = *save;
+                self.saves_on_exit = *save;
                 cx.leave();
                 return None;
             }
             _ => {
-                if let Some(reply) = self.rare(cx, (conn, peer), command) {
+                if let Some(reply) = self.other_command(cx, (conn, peer), command) {
                     return reply;
                 }
                 let mut changes = Vec::new();
@@ -147,7 +147,7 @@ impl Server {
                     self.wait_for_nobody(conn, peer, command)
                 }
                 Command::Unwatch => Reply::OK,
-                _ => match self.rare(cx, (conn, peer), command) {
+                _ => match self.other_command(cx, (conn, peer), command) {
                     Some(reply) => reply.unwrap_or(Reply::Nil),
                     None => self.carry_out(cx, command, &mut changes),
                 },
@@ -166,11 +166,11 @@ impl Server {
         for (key, what) in changes {
             self.sessions.iter_mut().for_each(|session| session.touched(key, what.deletes()));
         }
-        let deed = self.deed.unwrap_or(CommandContext::nobodys(cx.me()));
-        self.witness.changed(cx, &self.keys, changes, deed);
+        let context = self.context.unwrap_or(CommandContext::nobodys(cx.me()));
+        self.witness.changed(cx, &self.keys, changes, context);
         self.offset += 1;
         self.spread(cx, batch(changes, &self.keys));
-        self.tell(cx, changes);
+        self.notify(cx, changes);
         self.plan_sweep(cx);
     }
 

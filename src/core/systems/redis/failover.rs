@@ -7,32 +7,14 @@
 
 use std::rc::Rc;
 
-use super::engine::KeyEvent;
+use super::keyspace::KeyEvent;
+use super::protocol::Packet;
 use super::replication_stream::ReplicationMessage;
-use super::server::{Packet, Server};
+use super::server::Server;
 use super::testimony::LockKeys;
 use crate::judge::{LockId, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Micros, ProcId};
-use crate::systems::{AdminCommand, Body, Fact, Locks, Piece};
-
-/// A failover group: a master and its replicas. Empty for a standalone server.
-#[derive(Clone, Default, Debug)]
-pub(super) struct FailoverGroup {
-    /// All servers, this one included.
-    pub servers: Rc<[ProcId]>,
-    /// The number of clients. Their lanes come first.
-    pub clients: u16,
-    /// The latest failover that this server knows. Like the configured master, it survives every
-    /// crash.
-    pub number: u32,
-}
-
-impl FailoverGroup {
-    /// Whether the server is standalone.
-    pub fn is_empty(&self) -> bool {
-        self.servers.is_empty()
-    }
-}
+use crate::systems::{AdminCommand, Body, Locks};
 
 impl Server {
     /// Puts this server into a failover group. The first of `servers` is the master, and the others
@@ -40,23 +22,14 @@ impl Server {
     #[must_use]
     pub fn among(mut self, servers: Rc<[ProcId]>, place: usize) -> Server {
         let master = servers.first().copied();
-        self.circle.clients = master.map_or(0, |first| first.0);
+        self.group.clients = master.map_or(0, |first| first.0);
         self.start.master = master.filter(|_| place > 0);
-        self.circle.servers = servers;
+        self.group.servers = servers;
         self
     }
 
-    /// The fact that shows the server's role.
-    pub(super) fn rank(&self) -> Fact {
-        let value = match self.upstream {
-            None => vec![Piece::Word("master")],
-            Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
-        };
-        Fact::Row { key: vec![Piece::Word("is")], value }
-    }
-
     fn others(&self, me: ProcId) -> Vec<ProcId> {
-        self.circle.servers.iter().copied().filter(|server| *server != me).collect()
+        self.group.servers.iter().copied().filter(|server| *server != me).collect()
     }
 
     /// Whether an admin command would have any effect now.
@@ -93,24 +66,24 @@ impl Server {
 
     /// Becomes the master with the current keys. Notifies the other servers and all clients.
     fn take_over(&mut self, cx: &mut Cx<'_, Locks>, after: ProcId, number: u32) {
-        if number <= self.circle.number || self.is_master() {
+        if number <= self.group.number || self.is_master() {
             return;
         }
-        (self.circle.number, self.start.master) = (number, None);
+        (self.group.number, self.start.master) = (number, None);
         cx.note(Testimony::Lead(after));
         self.lead(cx);
         self.witness.leads(cx, &self.keys, Server::now(cx));
         for other in self.others(cx.me()) {
             self.tell_whom_to_follow(cx, other, None);
         }
-        for client in (0..self.circle.clients).map(ProcId) {
+        for client in (0..self.group.clients).map(ProcId) {
             let news = Packet::Moved(number);
             cx.ask(client, Body::new("+switch-master", 0, news), None);
         }
     }
 
     fn tell_whom_to_follow(&mut self, cx: &mut Cx<'_, Locks>, other: ProcId, on: Option<ConnId>) {
-        let word = ReplicationMessage::Follow(self.circle.number);
+        let word = ReplicationMessage::Follow(self.group.number);
         let body = Body::new(word.name(), 0, word);
         match on {
             Some(conn) => cx.send(conn, body, None),
@@ -122,7 +95,7 @@ impl Server {
     pub(super) fn say_hello(&mut self, cx: &mut Cx<'_, Locks>) {
         for other in self.others(cx.me()) {
             if self.start.master != Some(other) {
-                let word = ReplicationMessage::Hello(self.circle.number);
+                let word = ReplicationMessage::Hello(self.group.number);
                 cx.ask(other, Body::new(word.name(), 0, word), None);
             }
         }
@@ -135,10 +108,10 @@ impl Server {
         (from, conn): (ProcId, ConnId),
         stream: &ReplicationMessage,
     ) {
-        let own = self.circle.number;
+        let own = self.group.number;
         match stream {
             ReplicationMessage::Follow(number) if *number > own => {
-                (self.circle.number, self.start.master) = (*number, Some(from));
+                (self.group.number, self.start.master) = (*number, Some(from));
                 self.follow(cx, from);
             }
             ReplicationMessage::Hello(number) if self.is_master() && *number < own => {
@@ -149,7 +122,7 @@ impl Server {
                 self.ask_for_everything(cx);
             }
             ReplicationMessage::Hello(number) if self.is_master() && *number > own => {
-                (self.circle.number, self.start.master) = (*number, Some(from));
+                (self.group.number, self.start.master) = (*number, Some(from));
                 self.follow(cx, from);
             }
             _ => {}

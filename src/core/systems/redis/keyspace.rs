@@ -91,3 +91,38 @@ impl Keyspace {
         Keyspace(live.map(|(key, entry)| (key.clone(), entry.clone())).collect())
     }
 }
+
+/// A keyspace event. Replicas and files receive the key's new state. Subscribers receive the
+/// event's name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the names are those of the events")]
+pub enum KeyEvent {
+    Set,
+    Expire,
+    Del,
+    Persist,
+    Expired,
+    Evicted,
+    IncrBy,
+    Append,
+    LPush,
+    RPush,
+    RenameFrom,
+    RenameTo,
+    /// All keys were flushed. Subscribers are not notified.
+    Flushed,
+}
+
+impl KeyEvent {
+    /// Whether the event removes the key.
+    pub const fn deletes(self) -> bool {
+        matches!(
+            self,
+            KeyEvent::Del
+                | KeyEvent::Expired
+                | KeyEvent::Evicted
+                | KeyEvent::RenameFrom
+                | KeyEvent::Flushed
+        )
+    }
+}

@@ -8,17 +8,16 @@
 //! reports a command outside [`Command`] as not modelled and never guesses.
 
 mod client;
-#[cfg(target_arch = "wasm32")]
-mod common;
+mod client_options;
 mod config;
 mod connection;
 mod engine;
 mod execute;
+mod facts;
 mod failover;
 mod keyspace;
 mod lock_value;
 mod observer;
-#[cfg(not(target_arch = "wasm32"))]
 mod other_commands;
 mod persistence;
 mod presets;
@@ -30,27 +29,34 @@ mod redlock_round;
 mod replication;
 mod replication_stream;
 mod rules;
+mod script_engine;
 mod scripts;
 mod server;
+mod settings;
 mod string;
 mod system;
 mod testimony;
+mod version;
 mod wording;
 
-pub use config::{ConfigParameter, Fsync, Notify, Policy};
-pub use engine::{Engine, KeyEvent};
+pub use config::Start;
+pub use config::{ConfigParameter, Notify, Policy};
+pub use engine::Engine;
+pub use keyspace::KeyEvent;
 pub use keyspace::{KeyEntry, KeyValue, Keyspace};
-pub use observer::RedisObserver;
+pub use persistence::Fsync;
 pub use persistence::Persistence;
+pub use persistence::{DEFAULT_FSYNC, default_save};
 pub use presets::PROFILES;
+pub use protocol::Packet;
 pub use protocol::{
     Bounds, Command, Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply,
-    Version,
 };
 pub use replication_stream::ReplicationMessage;
 pub use rules::{REDLOCK_RULES, SERVER_RULES};
 pub use scripts::Script;
-pub use server::{DEFAULT_FSYNC, Packet, Server, Start, default_save};
+pub use server::Server;
 pub use string::Text;
 pub use system::{Redis, Redlock};
 pub use testimony::{LockKeys, Witness};
+pub use version::Version;

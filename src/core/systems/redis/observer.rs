@@ -82,7 +82,7 @@ pub(super) struct VoteEffect {
 
 /// The observer's state for all locks.
 #[derive(Clone, Default, Debug)]
-pub struct RedisObserver {
+pub(super) struct RedisObserver {
     of: Vec<(LockId, Poll)>,
     /// The server promoted by a failover. `None` while the first master leads, or if masters are
     /// independent.
@@ -290,7 +290,7 @@ mod tests {
                 draws += 1;
                 up_to(keyed(seed, Purpose::Jitter, 3, draws), most)
             };
-            let (mut polls, lock) = (RedisObserver::default(), LockId(0));
+            let (mut observer, lock) = (RedisObserver::default(), LockId(0));
             let mut own: Vec<Option<MasterVote>> = vec![None; 5];
             let mut held: Option<(Text, Grant)> = None;
             let mut now = Micros(10);
@@ -306,7 +306,7 @@ mod tests {
                 });
                 own[master].clone_from(&vote);
                 let place = ProcId(master as u16);
-                let turn = polls.vote((lock, 5), now, place, vote, TruthEnd::Forgotten);
+                let turn = observer.vote((lock, 5), now, place, vote, TruthEnd::Forgotten);
                 let counted = (0..3).find(|value| {
                     let has = |vote: &&MasterVote| {
                         vote.value == Text::Number(*value) && vote.gone.is_some_and(|g| g > now)
@@ -320,7 +320,7 @@ mod tests {
                     assert!(held.is_none(), "seed {seed}: two majorities");
                     let grant = Grant(EventId(event));
                     held = Some((made.1.clone(), grant));
-                    polls.seat(lock, made, (grant, None));
+                    observer.seat(lock, made, (grant, None));
                 }
                 let said = held.as_ref().and_then(|held| held.0.number());
                 assert_eq!(said, counted, "seed {seed}, event {event}");

@@ -4,17 +4,23 @@
 use std::collections::VecDeque;
 
 use super::config::{Config, ConfigParameter, Notify, Policy};
-use super::engine::{CommandResult, Engine, KeyEvent};
-use super::keyspace::KeyValue;
-use super::protocol::{Bounds, Command, Lifetime, Refusal, Reply, SetCondition};
-use super::server::{Packet, Server};
+use super::engine::{CommandResult, Engine};
+use super::keyspace::{KeyEvent, KeyValue};
+use super::protocol::{Bounds, Command, Lifetime, Packet, Refusal, Reply, SetCondition};
+use super::server::Server;
 use super::string::Text;
 use crate::sim::{ConnId, Cx, ProcId};
 use crate::systems::{Body, Locks};
 
+/// Whether this build leaves the commands out. The compiler then drops the code behind each check.
+const LEFT_OUT: bool = cfg!(target_arch = "wasm32");
+
 impl Engine<'_> {
     /// Executes the remaining key commands. Returns `None` for other commands.
-    pub(super) fn rare(&mut self, command: &Command) -> Option<CommandResult> {
+    pub(super) fn other_command(&mut self, command: &Command) -> Option<CommandResult> {
+        if LEFT_OUT {
+            return None;
+        }
         Some(match command {
             Command::GetMany(keys) => {
                 Ok(Reply::Array(keys.iter().map(|k| self.string_or_nil(k)).collect()))
@@ -195,12 +201,15 @@ impl Engine<'_> {
 impl Server {
     /// Executes pub/sub and configuration commands, and returns their optional reply. Returns
     /// `None` for other commands.
-    pub(super) fn rare(
+    pub(super) fn other_command(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         whose: (ConnId, ProcId),
         command: &Command,
     ) -> Option<Option<Reply>> {
+        if LEFT_OUT {
+            return None;
+        }
         Some(match command {
             Command::Subscribe(channels, patterns) => {
                 self.subscribe(cx, whose, channels, *patterns)
@@ -226,16 +235,19 @@ impl Server {
     }
 
     /// Sends keyspace notifications to subscribers.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, KeyEvent)]) {
+    pub(super) fn notify(&mut self, cx: &mut Cx<'_, Locks>, changes: &[(Text, KeyEvent)]) {
+        if LEFT_OUT {
+            return;
+        }
         if self.config.notify != Notify::default() {
             for (key, what) in changes {
-                self.tell_of(cx, key, *what);
+                self.notify_of(cx, key, *what);
             }
         }
     }
 
     /// Publishes one keyspace event on the configured channels.
-    fn tell_of(&mut self, cx: &mut Cx<'_, Locks>, key: &Text, what: KeyEvent) {
+    fn notify_of(&mut self, cx: &mut Cx<'_, Locks>, key: &Text, what: KeyEvent) {
         let (kind, word) = match what {
             KeyEvent::Set => (Notify::STRING, "set"),
             KeyEvent::IncrBy => (Notify::STRING, "incrby"),
@@ -349,6 +361,9 @@ impl Server {
     /// Evicts keys when out of memory. Key sizes are not modelled, so any memory limit counts as
     /// exceeded.
     pub(super) fn make_room(&mut self, cx: &mut Cx<'_, Locks>) {
+        if LEFT_OUT {
+            return;
+        }
         if self.config.max_memory == 0 || self.config.policy == Policy::NoEviction {
             return;
         }

@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use super::config::Fsync;
-use super::engine::KeyEvent;
-use super::keyspace::{KeyEntry, Keyspace};
+use super::keyspace::{KeyEntry, KeyEvent, Keyspace};
 use super::string::Text;
 use crate::sim::{CrashKind, Disk, Set};
 
@@ -116,6 +114,23 @@ pub fn next_save(how: &Persistence, dirty: u64, last: i64) -> Option<i64> {
     let due = how.save.iter().filter(|point| dirty >= point.1);
     due.map(|point| last.saturating_add(point.0.saturating_mul(1_000))).min()
 }
+
+/// The fsync policy of the append-only file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the names are those of the settings")]
+pub enum Fsync {
+    Always,
+    EverySecond,
+    No,
+}
+
+/// Redis's default save points.
+pub fn default_save() -> Rc<[(i64, u64)]> {
+    Rc::new([(3_600, 1), (300, 100), (60, 10_000)])
+}
+
+/// The default fsync policy of the append-only file.
+pub const DEFAULT_FSYNC: Fsync = Fsync::EverySecond;
 
 #[cfg(test)]
 mod tests {

@@ -7,15 +7,6 @@ use crate::systems::Preset;
 
 const KEY: &str = "redlock.profile";
 
-const fn profile(
-    word: &'static str,
-    about: &'static str,
-    place: &'static str,
-    settings: &'static [(&'static str, &'static str)],
-) -> Preset {
-    Preset { key: KEY, word, about, place, settings }
-}
-
 /// The names of all presets, in display order.
 pub(super) const WORDS: &[&str] = &[
     "by-the-book",
@@ -32,13 +23,14 @@ pub(super) const WORDS: &[&str] = &[
 /// The presets. The first follows the official description, with the reference code’s drift
 /// allowance.
 pub const PROFILES: &[Preset] = &[
-    profile(
-        "by-the-book",
-        "All masters at once, a fresh value for each try, the time looked at when all have answered, \
+    Preset {
+        key: KEY,
+        word: "by-the-book",
+        about: "All masters at once, a fresh value for each try, the time looked at when all have answered, \
          everything deleted after a failure, three extensions (it names no number; this one is ours). For a \
          lock of 10 s it speaks of 5 to 50 ms for each master: here messages take longer.",
-        "Redis documentation, “Distributed Locks with Redis”",
-        &[
+        place: "Redis documentation, “Distributed Locks with Redis”",
+        settings: &[
             ("redlock.order", "parallel"),
             ("redlock.patience", "500ms"),
             ("redlock.holder_patience", "0s"),
@@ -56,13 +48,14 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "200ms"),
             ("client.clock", "mono"),
         ],
-    ),
-    profile(
-        "redlock-rb",
-        "The reference: one master after another, three tries with the same value, up to 200 ms between \
+    },
+    Preset {
+        key: KEY,
+        word: "redlock-rb",
+        about: "The reference: one master after another, three tries with the same value, up to 200 ms between \
          them, the wall clock.",
-        "antirez/redlock-rb, 2021, redlock.rb",
-        &[
+        place: "antirez/redlock-rb, 2021, redlock.rb",
+        settings: &[
             ("redlock.order", "sequential"),
             ("redlock.patience", "5s"),
             ("redlock.holder_patience", "0s"),
@@ -80,15 +73,16 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "200ms"),
             ("client.clock", "wall"),
         ],
-    ),
-    profile(
-        "redlock-rb-2023",
-        "One master after another, a fresh value for each of four tries, 200 to 250 ms between them; an \
+    },
+    Preset {
+        key: KEY,
+        word: "redlock-rb-2023",
+        about: "One master after another, a fresh value for each of four tries, 200 to 250 ms between them; an \
          extension is one more try, which sets a lock again that is gone, and deletes all of it where it \
          fails. It also takes a lock of which no time at all is left. It waits 100 ms for a master, and \
          here twice as long: that is what a message and its answer take.",
-        "leandromoreira/redlock-rb 2.0.6, 2023, client.rb",
-        &[
+        place: "leandromoreira/redlock-rb 2.0.6, 2023, client.rb",
+        settings: &[
             ("redlock.order", "sequential"),
             ("redlock.patience", "200ms"),
             ("redlock.holder_patience", "0s"),
@@ -106,13 +100,14 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "50ms"),
             ("client.clock", "mono"),
         ],
-    ),
-    profile(
-        "redlock-py",
-        "One master after another, three tries with the same value, 200 ms between them; where one \
+    },
+    Preset {
+        key: KEY,
+        word: "redlock-py",
+        about: "One master after another, three tries with the same value, 200 ms between them; where one \
          master fails although a majority said yes in time, it raises an error and leaves the keys.",
-        "SPSCommerce/redlock-py, 2016",
-        &[
+        place: "SPSCommerce/redlock-py, 2016",
+        settings: &[
             ("redlock.order", "sequential"),
             ("redlock.patience", "60s"),
             ("redlock.holder_patience", "0s"),
@@ -130,14 +125,15 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "0s"),
             ("client.clock", "wall"),
         ],
-    ),
-    profile(
-        "redsync",
-        "All masters at once, 32 tries with the same value, 50 to 250 ms between them, a hundredth for \
+    },
+    Preset {
+        key: KEY,
+        word: "redsync",
+        about: "All masters at once, 32 tries with the same value, 50 to 250 ms between them, a hundredth for \
          clocks without the 2 ms. A try waits for a twentieth of the time to live, here of 8 s; an \
          extension and a release wait as long as the connection does, here 3 s as with go-redis.",
-        "go-redsync/redsync 4.17.0, 2026, mutex.go",
-        &[
+        place: "go-redsync/redsync 4.17.0, 2026, mutex.go",
+        settings: &[
             ("redlock.order", "parallel"),
             ("redlock.patience", "400ms"),
             ("redlock.holder_patience", "3s"),
@@ -155,15 +151,16 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "200ms"),
             ("client.clock", "mono"),
         ],
-    ),
-    profile(
-        "node-redlock",
-        "Decides as soon as a majority has said the same and never looks if there is time left, which it \
+    },
+    Preset {
+        key: KEY,
+        word: "node-redlock",
+        about: "Decides as soon as a majority has said the same and never looks if there is time left, which it \
          counts from its first try. What a failed try has set blocks its next one, until it gives up and \
          deletes all. Eleven tries, 100 to 300 ms between them, the wall clock. That it tries an extension \
          and a release as often is not modelled.",
-        "mike-marcacci/node-redlock 5.0.0-beta.2, 2022, index.ts; issue 299 and pull request 369",
-        &[
+        place: "mike-marcacci/node-redlock 5.0.0-beta.2, 2022, index.ts; issue 299 and pull request 369",
+        settings: &[
             ("redlock.order", "parallel"),
             ("redlock.patience", "60s"),
             ("redlock.holder_patience", "0s"),
@@ -181,16 +178,17 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "200ms"),
             ("client.clock", "wall"),
         ],
-    ),
-    profile(
-        "redisson",
-        "One master after another, and after each a look whether it has asked for too long. Its keys first \
+    },
+    Preset {
+        key: KEY,
+        word: "redisson",
+        about: "One master after another, and after each a look whether it has asked for too long. Its keys first \
          have twice the time that it may ask, and after the last master the full time to live. Nothing is \
          allowed for clocks. That it draws the time that it may ask, asks no further master once three \
          have refused or one has after three yes, and waits for messages of its masters instead of trying \
          again, is not modelled.",
-        "redisson/redisson 4.7.0, 2026, RedissonMultiLock.tryLock; RedissonRedLock is deprecated",
-        &[
+        place: "redisson/redisson 4.7.0, 2026, RedissonMultiLock.tryLock; RedissonRedLock is deprecated",
+        settings: &[
             ("redlock.order", "sequential"),
             ("redlock.patience", "3s"),
             ("redlock.holder_patience", "0s"),
@@ -208,13 +206,14 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "0s"),
             ("client.clock", "wall"),
         ],
-    ),
-    profile(
-        "pottery",
-        "All masters at once, decided as soon as a majority has said yes in time, a fresh value for each \
+    },
+    Preset {
+        key: KEY,
+        word: "pottery",
+        about: "All masters at once, decided as soon as a majority has said yes in time, a fresh value for each \
          try, up to 200 ms between them, three extensions.",
-        "brainix/pottery 3.0.1, 2026, redlock.py",
-        &[
+        place: "brainix/pottery 3.0.1, 2026, redlock.py",
+        settings: &[
             ("redlock.order", "parallel"),
             ("redlock.patience", "60s"),
             ("redlock.holder_patience", "0s"),
@@ -232,13 +231,14 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "200ms"),
             ("client.clock", "mono"),
         ],
-    ),
-    profile(
-        "redlock-net",
-        "All masters at once, three tries with the same value, up to 400 ms between them; it extends \
+    },
+    Preset {
+        key: KEY,
+        word: "redlock-net",
+        about: "All masters at once, three tries with the same value, up to 400 ms between them; it extends \
          without a limit, and an extension sets a lock again that is gone.",
-        "samcook/RedLock.net, 2022, Extend.lua",
-        &[
+        place: "samcook/RedLock.net, 2022, Extend.lua",
+        settings: &[
             ("redlock.order", "parallel"),
             ("redlock.patience", "5s"),
             ("redlock.holder_patience", "0s"),
@@ -256,5 +256,5 @@ pub const PROFILES: &[Preset] = &[
             ("acquire.jitter", "400ms"),
             ("client.clock", "mono"),
         ],
-    ),
+    },
 ];

@@ -9,21 +9,20 @@
 //! - The client then retries after a random delay.
 
 use super::lock_value::LockValues;
-use super::protocol::{Bounds, Command, Lifetime, Reply, ScriptCall, SetCondition};
+use super::observer::RedisObserver;
+use super::protocol::{Bounds, Command, Lifetime, Packet, Reply, ScriptCall, SetCondition};
 use super::redlock::{quorum, validity};
 use super::redlock_options::{Counting, Deciding, Extending, RedlockOptions};
 use super::redlock_round::{Round, RoundPurpose};
 use super::scripts::Script;
-use super::server::Packet;
 use super::string::Text;
 use super::testimony::{LockKeys, worthless};
-use super::wording::spell;
+use super::wording::request;
 use crate::judge::{Ask, Ballot, BeliefEnd, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{
     ClockKind, Clocks, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
 };
-use crate::systems::client::{LockClient, Requests, asks, refused, too_late};
-use crate::systems::{Body, ClientState, Fact, Locks, Settings};
+use crate::systems::{Body, ClientCx, Fact, LockCall, LockClient, Locks, Requests, Settings, asks};
 
 /// A pending request to a master, or the backoff before a retry.
 #[derive(Clone, Debug)]
@@ -83,7 +82,7 @@ impl RedlockClient {
     }
 
     /// Starts a round. Sends to all masters at once, or only to the first in sequential mode.
-    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round, first: bool) {
+    fn begin(&mut self, cx: &mut ClientCx, round: Round, first: bool) {
         self.counted += 1;
         let (settles, drift) = (round.aim == RoundPurpose::Settle, self.options.drift);
         let lease = if settles { round.lease } else { self.options.ttl };
@@ -102,14 +101,14 @@ impl RedlockClient {
         if matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Settle | RoundPurpose::Extend)
         {
             let until = round.counts_from().plus(lease.since(drift));
-            self.promise(cx, desk, &round, cx.clock(desk.clock()).until(until));
+            self.promise(cx, &round, cx.deadline_clock().until(until));
         }
         let within = Some(self.patience(round.aim));
         let mut note = asks(round.lock, round.aim.ask(), first, within).filter(|_| !settles);
         let count = if self.options.in_turn { 1 } else { self.masters.len() };
         self.rounds.push(round);
         for _ in 0..count {
-            self.send_next(cx, desk, id, note.take());
+            self.send_next(cx, id, note.take());
         }
     }
 
@@ -127,24 +126,15 @@ impl RedlockClient {
         lease.min(Micros::from_millis(1_500 * self.masters.len() as u64))
     }
 
-    fn send_next(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        id: u64,
-        note: Option<Testimony>,
-    ) {
+    fn send_next(&mut self, cx: &mut ClientCx, id: u64, note: Option<Testimony>) {
         let Some(round) = self.rounds.iter_mut().find(|round| round.id == id) else { return };
         let Some(node) = round.unasked().next() else { return };
         round.next = node + 1;
         let round = round.clone();
         let Some(master) = self.masters.get(node).copied() else { return };
         let command = self.command(&round);
-        let number = desk.request();
-        let token = Some(Token(round.value));
-        let body = Body::new(command.name(), number, Packet::Ask(command.into()))
-            .with_token(token)
-            .spelled(spell);
+        let number = cx.state.request();
+        let body = request(command, number, round.value);
         cx.ask(master, body, note);
         let conn = cx.connection(master);
         let patience = self.patience(round.aim);
@@ -152,14 +142,8 @@ impl RedlockClient {
     }
 
     /// Records a master's reply, or `None` if the client stopped waiting for it.
-    fn heard(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        (id, node): (u64, usize),
-        answer: Option<bool>,
-    ) {
-        let now = cx.clock(desk.clock());
+    fn heard(&mut self, cx: &mut ClientCx, (id, node): (u64, usize), answer: Option<bool>) {
+        let now = cx.deadline_clock();
         let Some(place) = self.rounds.iter().position(|round| round.id == id) else { return };
         let round = &mut self.rounds[place];
         if answer.is_none() {
@@ -171,11 +155,11 @@ impl RedlockClient {
         let decided = self.is_decided(&self.rounds[place], now);
         let round = &self.rounds[place];
         if self.options.in_turn && !decided && round.unasked().next().is_some() {
-            return self.send_next(cx, desk, id, None);
+            return self.send_next(cx, id, None);
         }
         if decided || round.answers.iter().all(Option::is_some) {
             let round = self.rounds.remove(place);
-            self.conclude(cx, desk, round, now);
+            self.conclude(cx, round, now);
         }
     }
 
@@ -207,13 +191,7 @@ impl RedlockClient {
         left.filter(|_| !self.is_late(round, now))
     }
 
-    fn conclude(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        round: Round,
-        now: Local,
-    ) {
+    fn conclude(&mut self, cx: &mut ClientCx, round: Round, now: Local) {
         let enough = round.count(true) >= quorum(self.masters.len());
         let left = self.left(&round, now);
         let good = enough && (left.is_some() || !self.options.checks);
@@ -229,15 +207,15 @@ impl RedlockClient {
             RoundPurpose::Acquire | RoundPurpose::Settle
                 if good && !round.silent.is_empty() && self.raises(&round) =>
             {
-                self.finish(cx, &round, Outcome::Closed);
+                cx.answer(round.task, round.lock, round.aim.ask(), Outcome::Closed);
             }
             RoundPurpose::Acquire if good && self.options.counting == Counting::Last => {
-                self.begin(cx, desk, Round { aim: RoundPurpose::Settle, sent: now, ..round }, true);
+                self.begin(cx, Round { aim: RoundPurpose::Settle, sent: now, ..round }, true);
             }
-            RoundPurpose::Settle => self.holds(cx, desk, &round, deadline),
-            RoundPurpose::Acquire if good => self.holds(cx, desk, &round, deadline),
+            RoundPurpose::Settle => self.holds(cx, &round, deadline),
+            RoundPurpose::Acquire if good => self.holds(cx, &round, deadline),
             RoundPurpose::Acquire => {
-                self.promise(cx, desk, &round, Micros::ZERO);
+                self.promise(cx, &round, Micros::ZERO);
                 // If time ran out, a retry can only succeed by counting from a new start.
                 let goes_on = self.options.counting == Counting::Acquire && !enough;
                 let since = goes_on.then_some(round.counts_from());
@@ -245,35 +223,35 @@ impl RedlockClient {
                 if self.options.cleans && self.options.keeps_value {
                     // Wait for the cleanup. Otherwise it could also delete the next attempt's keys.
                     let clean = Round { aim: RoundPurpose::Clean, resumes: true, ..round };
-                    return self.begin(cx, desk, clean, true);
+                    return self.begin(cx, clean, true);
                 }
                 if self.options.cleans {
-                    self.clean(cx, desk, &round);
+                    self.clean(cx, &round);
                 }
-                self.again_later(cx, desk, round);
+                self.again_later(cx, round);
             }
             RoundPurpose::Extend if good => {
                 for value in self.values.iter_mut().filter(|value| value.0 == round.lock) {
                     value.2 += 1;
                 }
-                desk.extend(cx, round.lock, Some(deadline));
-                self.finish(cx, &round, Outcome::Ok);
+                cx.extend(round.lock, Some(deadline));
+                cx.answer(round.task, round.lock, round.aim.ask(), Outcome::Ok);
             }
             RoundPurpose::Extend => {
-                refused(cx, desk, round.task, round.lock, Ask::Renew);
+                cx.refused(round.task, round.lock, Ask::Renew);
                 if self.options.extending == Extending::Acquire {
-                    self.clean(cx, desk, &round);
+                    self.clean(cx, &round);
                 }
             }
             RoundPurpose::Release => {
                 let outcome = if enough { Outcome::Ok } else { Outcome::Refused };
-                self.finish(cx, &round, outcome);
+                cx.answer(round.task, round.lock, round.aim.ask(), outcome);
             }
             RoundPurpose::Clean => {
                 cx.note(Testimony::Answer(round.lock, Ask::Release, Outcome::Ok));
                 if round.resumes {
                     let failed = Round { aim: RoundPurpose::Acquire, resumes: false, ..round };
-                    self.again_later(cx, desk, failed);
+                    self.again_later(cx, failed);
                 }
             }
         }
@@ -285,51 +263,40 @@ impl RedlockClient {
     }
 
     /// Deletes a round's keys on all masters.
-    fn clean(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: &Round) {
-        self.begin(cx, desk, Round { aim: RoundPurpose::Clean, ..round.clone() }, true);
+    fn clean(&mut self, cx: &mut ClientCx, round: &Round) {
+        self.begin(cx, Round { aim: RoundPurpose::Clean, ..round.clone() }, true);
     }
 
     /// Tells the observer how much longer the client may act, on a perfect clock. `span` is zero
     /// for an abandoned attempt.
-    fn promise(&self, cx: &mut Cx<'_, Locks>, desk: &ClientState, round: &Round, span: Micros) {
+    fn promise(&self, cx: &mut ClientCx, round: &Round, span: Micros) {
         let (value, until) = (Text::Number(round.value), cx.now().plus(span));
-        cx.commons().polls.promise(round.lock, value, until, desk.last_request());
+        let after = cx.state.last_request();
+        cx.observer::<RedisObserver>().promise(round.lock, value, until, after);
     }
 
-    fn finish(&self, cx: &mut Cx<'_, Locks>, round: &Round, outcome: Outcome) {
-        cx.note(Testimony::Answer(round.lock, round.aim.ask(), outcome));
-        cx.finish(round.task, outcome);
-    }
-
-    fn holds(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        round: &Round,
-        deadline: Local,
-    ) {
+    fn holds(&mut self, cx: &mut ClientCx, round: &Round, deadline: Local) {
         if !cx.waits(round.task) {
             // The requesting task was stopped, so no client code consumes the grant.
             cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Closed));
             return;
         }
         // Look up the consumed grant. This is only for testimony.
-        let known = cx.commons().polls.grant_of(round.lock, &Text::Number(round.value));
+        let known = cx.observer::<RedisObserver>().grant_of(round.lock, &Text::Number(round.value));
         let token = Some(Token(round.value));
         let grant = known.unwrap_or_else(|| {
             // The first keys expired before the last were set.
             let end = (Some(Micros::ZERO), TruthEnd::Expired(cx.now()));
-            worthless(cx, (round.lock, cx.me()), token, end)
+            let me = cx.me();
+            worthless(cx, (round.lock, me), token, end)
         });
         self.values.retain(|value| value.0 != round.lock);
         self.values.push((round.lock, round.value, 0));
-        cx.note(Testimony::Answer(round.lock, Ask::Acquire, Outcome::Ok));
-        desk.believe(cx, (round.task, round.lock), Mode::Exclusive, grant, token, Some(deadline));
-        cx.finish(round.task, Outcome::Ok);
+        cx.acquired((round.task, round.lock), Mode::Exclusive, grant, token, Some(deadline));
     }
 
     /// Schedules a retry after a random backoff, or gives up.
-    fn again_later(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round) {
+    fn again_later(&mut self, cx: &mut ClientCx, round: Round) {
         let jitter = up_to(cx.random(Purpose::Backoff, self.counted), self.options.jitter.0);
         let wait = self.options.retry.plus(Micros(jitter));
         let now = cx.clock(ClockKind::Mono);
@@ -337,21 +304,21 @@ impl RedlockClient {
         let spent = most > 0 && round.tries + 1 >= most;
         if spent || round.until.is_some_and(|until| now.plus(wait) >= until) {
             if !self.options.cleans {
-                self.clean(cx, desk, &round);
+                self.clean(cx, &round);
             }
-            return too_late(cx, round.task, round.lock, round.failed);
+            return cx.too_late(round.task, round.lock, round.failed);
         }
-        let number = desk.request();
+        let number = cx.state.request();
         let next = Round { tries: round.tries + 1, ..round };
         self.open.add(cx, number, Some(wait), PendingVote::Rest(next));
     }
 
-    fn try_once(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, round: Round) {
+    fn try_once(&mut self, cx: &mut ClientCx, round: Round) {
         let first = round.tries == 0;
         let keeps = self.options.keeps_value && !first;
         let value = if keeps { round.value } else { self.drawn.value(cx) };
-        let sent = cx.clock(desk.clock());
-        self.begin(cx, desk, Round { aim: RoundPurpose::Acquire, value, sent, ..round }, first);
+        let sent = cx.deadline_clock();
+        self.begin(cx, Round { aim: RoundPurpose::Acquire, value, sent, ..round }, first);
     }
 
     /// Whether the library needs a lock handle but has never returned one.
@@ -371,14 +338,14 @@ impl RedlockClient {
         })
     }
 
-    fn blank(&self, cx: &Cx<'_, Locks>, desk: &ClientState, task: usize, lock: LockId) -> Round {
+    fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> Round {
         Round {
             id: 0,
             aim: RoundPurpose::Acquire,
             task,
             lock,
             value: 0,
-            sent: cx.clock(desk.clock()),
+            sent: cx.deadline_clock(),
             lease: self.options.ttl,
             ttl: self.options.ttl,
             drift: self.options.drift,
@@ -407,102 +374,72 @@ impl LockClient for RedlockClient {
         Box::new(self.clone())
     }
 
-    fn acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-        _mode: Mode,
-        within: Option<Micros>,
-    ) -> Flow {
-        let until = within.map(|span| cx.clock(ClockKind::Mono).plus(span));
-        let round = Round { until, ..self.blank(cx, desk, task, lock) };
-        self.try_once(cx, desk, round);
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let until = call.deadline(cx);
+        let round = Round { until, ..self.blank(cx, call.task, call.lock) };
+        self.try_once(cx, round);
         let on = self.masters.first().copied().unwrap_or(cx.me());
         Flow::Wait(Waiting { verb: "acquire", on, until })
     }
 
-    fn renew(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
+    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
         if self.has_none(lock) {
-            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, Reason::Nothing));
+            cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
             return Flow::Done(Outcome::Refused);
         }
         let (value, extended) = self.own(cx, lock);
         if extended >= self.options.most_extensions {
             // Unlimited extensions would starve other clients.
             let why = Reason::Extended(self.options.most_extensions);
-            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, why));
+            cx.refuse_locally(lock, Ask::Renew, why);
             return Flow::Done(Outcome::Refused);
         }
-        let round = Round { aim: RoundPurpose::Extend, value, ..self.blank(cx, desk, task, lock) };
-        self.begin(cx, desk, round, true);
+        let round = Round { aim: RoundPurpose::Extend, value, ..self.blank(cx, call.task, lock) };
+        self.begin(cx, round, true);
         self.waiting(cx, "renew", RoundPurpose::Extend)
     }
 
-    fn release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
         if self.has_none(lock) {
-            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Release, Reason::Nothing));
+            cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
             return Flow::Done(Outcome::Refused);
         }
-        desk.doubt(cx, lock, BeliefEnd::Released);
+        cx.doubt(lock, BeliefEnd::Released);
         let value = self.own(cx, lock).0;
-        let round = Round { aim: RoundPurpose::Release, value, ..self.blank(cx, desk, task, lock) };
-        self.begin(cx, desk, round, true);
+        let round = Round { aim: RoundPurpose::Release, value, ..self.blank(cx, call.task, lock) };
+        self.begin(cx, round, true);
         self.waiting(cx, "release", RoundPurpose::Release)
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        _: (ProcId, ConnId),
-        body: &Body,
-    ) {
+    fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
         let Some(Packet::Answer(reply)) = body.get::<Packet>() else { return };
         let yes = !matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
         if let Some(PendingVote::Vote { round, node, .. }) = self.open.take(cx, body.request) {
-            self.heard(cx, desk, (round, node), Some(yes));
+            self.heard(cx, (round, node), Some(yes));
         }
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
+    fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
         match self.open.take(cx, request) {
-            Some(PendingVote::Rest(round)) => self.try_once(cx, desk, round),
+            Some(PendingVote::Rest(round)) => self.try_once(cx, round),
             Some(PendingVote::Vote { round, node, conn }) => {
                 if let Some(master) = self.masters.get(node).copied() {
                     cx.hang_up(master, conn);
                 }
-                self.heard(cx, desk, (round, node), None);
+                self.heard(cx, (round, node), None);
             }
             None => {}
         }
     }
 
-    fn on_closed(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        peer: ProcId,
-        gone: ConnId,
-    ) {
+    fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, gone: ConnId) {
         let Some(at) = self.masters.iter().position(|master| *master == peer) else { return };
         let is_lost = |open: &PendingVote| matches!(open, PendingVote::Vote { node, conn, .. } if *node == at && *conn <= Some(gone));
         for open in self.open.take_where(cx, is_lost) {
             if let PendingVote::Vote { round, node, .. } = open {
-                self.heard(cx, desk, (round, node), None);
+                self.heard(cx, (round, node), None);
             }
         }
     }

@@ -1,10 +1,9 @@
 //! Replication roles: how a Redis server follows a master, feeds its replicas and hands over.
 
-use super::config::Fsync;
-use super::persistence::{Batch, apply};
-use super::protocol::{Refusal, Reply};
+use super::persistence::{Batch, Fsync, apply};
+use super::protocol::{Packet, Refusal, Reply};
 use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
-use super::server::{Packet, Server, alarm};
+use super::server::{Server, alarm};
 use super::string::Text;
 use crate::sim::{ClockKind, ConnId, Cx, Micros, ProcId};
 use crate::systems::{Body, Locks};
@@ -26,7 +25,7 @@ impl Server {
         self.witness.steps_down();
         self.plan_sweep(cx);
         self.ask_for_everything(cx);
-        if self.circle.is_empty() {
+        if self.group.is_empty() {
             self.plan_beat(cx);
         }
     }
@@ -42,7 +41,7 @@ impl Server {
 
     fn leave_master(&mut self, cx: &mut Cx<'_, Locks>) {
         // In a failover group, do not notify a master that is known to be gone.
-        let told = |u: &Upstream| self.circle.is_empty() || u.conn.is_some();
+        let told = |u: &Upstream| self.group.is_empty() || u.conn.is_some();
         if let Some(upstream) = self.upstream.take().filter(told) {
             cx.ask(upstream.master, Body::new("close", 0, Packet::Close), None);
             cx.abandon(upstream.master);

@@ -70,3 +70,22 @@ pub struct Upstream {
     /// The connection that delivered the master's snapshot, or `None` before that.
     pub conn: Option<ConnId>,
 }
+
+/// A failover group: a master and its replicas. Empty for a standalone server.
+#[derive(Clone, Default, Debug)]
+pub(super) struct FailoverGroup {
+    /// All servers, this one included.
+    pub servers: Rc<[ProcId]>,
+    /// The number of clients. Their lanes come first.
+    pub clients: u16,
+    /// The latest failover that this server knows. Like the configured master, it survives every
+    /// crash.
+    pub number: u32,
+}
+
+impl FailoverGroup {
+    /// Whether the server is standalone.
+    pub fn is_empty(&self) -> bool {
+        self.servers.is_empty()
+    }
+}

@@ -3,46 +3,17 @@
 
 use std::rc::Rc;
 
-use super::config::{Config, Fsync};
+use super::config::{Config, Start};
 use super::connection::{Blocked, Connection};
 use super::engine::Engine;
-use super::failover::FailoverGroup;
 use super::keyspace::Keyspace;
-use super::persistence::{Files, Persistence};
-use super::protocol::{Command, Refusal, Reply, Version};
-use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
+use super::persistence::Files;
+use super::protocol::{Command, Packet, Refusal, Reply};
+use super::replication_stream::{FailoverGroup, ReplicaLink, ReplicationMessage, Upstream};
 use super::scripts::Script;
 use super::testimony::{CommandContext, Witness};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::{AdminCommand, Body, Fact, Inquiry, Locks, Settings};
-
-/// A message between a client and a server.
-#[derive(Clone, Debug)]
-pub enum Packet {
-    /// A command.
-    Ask(Rc<Command>),
-    /// The reply to a command.
-    Answer(Reply),
-    /// An unsolicited message from the server.
-    Push(Reply),
-    /// The sender is now the master, through the failover with this number.
-    Moved(u32),
-    /// The client closes the connection. The server reads earlier messages first.
-    Close,
-}
-
-/// A server's startup configuration. Changes made by commands are lost when the process ends.
-#[derive(Clone, Debug)]
-pub struct Start {
-    /// The product and version.
-    pub version: Version,
-    /// The persistence settings.
-    pub persistence: Persistence,
-    /// The master, if this server is a replica.
-    pub master: Option<ProcId>,
-    /// The restart delay. During this time the server ignores all messages.
-    pub stays_out: Micros,
-}
 
 /// An active `CLIENT PAUSE`, for writes or for all commands.
 #[derive(Clone, Copy, Debug)]
@@ -76,18 +47,18 @@ pub struct Server {
     /// Reports the lock keys to the judge.
     pub(super) witness: Witness,
     /// The context of the running command.
-    pub(super) deed: Option<CommandContext>,
+    pub(super) context: Option<CommandContext>,
     /// The requested lock TTL, used to display the remaining time.
-    ttl: Micros,
+    pub(super) ttl: Micros,
     /// The server has been started before.
     was_started: bool,
     /// The server is in its restart delay.
     is_out: bool,
     /// Whether `SHUTDOWN` said to save.
-    pub(super) parting: Option<bool>,
+    pub(super) saves_on_exit: Option<bool>,
     pub(super) alarms: Timers,
     /// The failover group that this server belongs to.
-    pub(super) circle: FailoverGroup,
+    pub(super) group: FailoverGroup,
 }
 
 /// A server's timers and their schedules.
@@ -142,13 +113,13 @@ impl Server {
             handing_to: None,
             asks_for_acks: false,
             witness: Witness::default(),
-            deed: None,
+            context: None,
             ttl: Micros::ZERO,
             was_started: false,
             is_out: false,
-            parting: None,
+            saves_on_exit: None,
             alarms: Timers::default(),
-            circle: FailoverGroup::default(),
+            group: FailoverGroup::default(),
         }
     }
 
@@ -214,7 +185,7 @@ impl Server {
     }
 
     /// Runs the checks that precede a command, in Redis's order.
-    fn fate(
+    fn admission(
         &mut self,
         cx: &Cx<'_, Locks>,
         conn: ConnId,
@@ -276,7 +247,7 @@ impl Server {
         command: Rc<Command>,
     ) {
         self.make_room(cx);
-        match self.fate(cx, conn, peer, &command) {
+        match self.admission(cx, conn, peer, &command) {
             Admission::Refused(refusal, spoils) => {
                 let session = self.session(conn, peer);
                 let refused_exec = matches!(*command, Command::Exec);
@@ -300,9 +271,9 @@ impl Server {
             }
             Admission::Run => {
                 let before = self.offset;
-                self.deed = Some(CommandContext::of(peer, &command, request));
+                self.context = Some(CommandContext::of(peer, &command, request));
                 let reply = self.perform(cx, conn, peer, request, &command);
-                self.deed = None;
+                self.context = None;
                 let (offset, all) = (self.offset, self.start.version.waits_for_all());
                 if offset != before || all {
                     self.session(conn, peer).offset = offset;
@@ -316,7 +287,7 @@ impl Server {
     }
 
     /// Handles an incoming command. It queues behind any blocked command on the same connection.
-    fn came(
+    fn receive(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         conn: ConnId,
@@ -401,7 +372,9 @@ impl Server {
             return;
         }
         match body.get::<Packet>() {
-            Some(Packet::Ask(command)) => self.came(cx, conn, from, body.request, command.clone()),
+            Some(Packet::Ask(command)) => {
+                self.receive(cx, conn, from, body.request, command.clone())
+            }
             Some(Packet::Close) => {
                 // The pending commands of a closed connection never run.
                 self.sessions.retain(|s| s.conn != conn);
@@ -419,7 +392,7 @@ impl Server {
         self.replicas.clear();
         self.postponed.clear();
         self.scripts = [false; 4];
-        (self.paused, self.handing_to, self.parting) = (None, None, None);
+        (self.paused, self.handing_to, self.saves_on_exit) = (None, None, None);
         self.alarms = Timers::default();
         self.upstream = None;
         (self.offset, self.files.written, self.files.synced) = (0, 0, 0);
@@ -511,7 +484,7 @@ impl Actor<Locks> for Server {
 
     fn on_crash(&mut self, _cx: &mut Cx<'_, Locks>, how: CrashKind) {
         let points = !self.config.persistence.save.is_empty();
-        if how == CrashKind::Clean && self.parting.unwrap_or(points) {
+        if how == CrashKind::Clean && self.saves_on_exit.unwrap_or(points) {
             self.files.save(&self.keys);
         }
         self.files.crash(how);
@@ -522,22 +495,13 @@ impl Actor<Locks> for Server {
         self.ttl = settings.span("lock.ttl");
     }
 
+    fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        self.shown_facts(now, clocks)
+    }
+
     fn busy(&self) -> bool {
         // A replica's keys are deleted only by its master.
         self.is_master() && self.keys.earliest_end().is_some()
-    }
-
-    fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
-        if self.circle.is_empty() {
-            return self.witness.facts(now, clocks, self.ttl);
-        }
-        let mut facts = vec![self.rank()];
-        if self.is_master() {
-            facts.extend(self.witness.facts(now, clocks, self.ttl));
-        } else {
-            facts.extend(self.witness.copies(&self.keys, now, clocks, self.ttl));
-        }
-        facts
     }
 }
 
@@ -545,11 +509,3 @@ impl Actor<Locks> for Server {
 pub(super) fn place_of(script: Script) -> usize {
     script as usize
 }
-
-/// Redis's default save points.
-pub fn default_save() -> Rc<[(i64, u64)]> {
-    Rc::new([(3_600, 1), (300, 100), (60, 10_000)])
-}
-
-/// The default fsync policy of the append-only file.
-pub const DEFAULT_FSYNC: Fsync = Fsync::EverySecond;

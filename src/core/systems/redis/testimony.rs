@@ -4,15 +4,14 @@
 //! The server's record is the truth. A lock is held from the command that sets its key. It ends
 //! when the key is deleted, gets another value or expires on the server's clock.
 
-use super::engine::KeyEvent;
-use super::keyspace::{KeyEntry, KeyValue, Keyspace};
-use super::observer::{Agreed, MasterVote};
+use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
+use super::observer::{Agreed, MasterVote, RedisObserver};
 use super::protocol::{Command, Reply, SetCondition};
 use super::scripts::Script;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
-use crate::sim::{ClockKind, Clocks, Cx, Local, Micros, ProcId};
-use crate::systems::{Fact, Locks, Piece};
+use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
+use crate::systems::Locks;
 
 /// The keys of a lock.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -35,28 +34,28 @@ impl LockKeys {
 }
 
 #[derive(Clone, Debug)]
-struct HeldKey {
-    client: ProcId,
-    value: Text,
-    expires: Option<i64>,
-    token: Option<Token>,
+pub(super) struct HeldKey {
+    pub(super) client: ProcId,
+    pub(super) value: Text,
+    pub(super) expires: Option<i64>,
+    pub(super) token: Option<Token>,
 }
 
 /// The state of one lock on this server.
 #[derive(Clone, Debug)]
-struct LockKeyState {
-    keys: LockKeys,
-    held: Option<HeldKey>,
+pub(super) struct LockKeyState {
+    pub(super) keys: LockKeys,
+    pub(super) held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
-    said: Option<(Text, Option<Micros>)>,
+    pub(super) said: Option<(Text, Option<Micros>)>,
     /// The client that first set each value.
-    owners: Vec<(Text, ProcId)>,
+    pub(super) owners: Vec<(Text, ProcId)>,
 }
 
 /// Tracks the lock keys of one server.
 #[derive(Clone, Default, Debug)]
 pub struct Witness {
-    seats: Vec<LockKeyState>,
+    pub(super) seats: Vec<LockKeyState>,
     /// The number of masters, including this one.
     masters: usize,
 }
@@ -107,7 +106,7 @@ pub(super) fn gone_at(end: i64) -> Local {
     Local(end.saturating_add(1).saturating_mul(1_000))
 }
 
-fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
+pub(super) fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
     match entry.map(|entry| &entry.value) {
         Some(KeyValue::Text(text)) => Some(text),
         _ => None,
@@ -132,7 +131,7 @@ impl Witness {
         cx: &mut Cx<'_, Locks>,
         keys: &Keyspace,
         changes: &[(Text, KeyEvent)],
-        deed: CommandContext,
+        context: CommandContext,
     ) {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
@@ -140,9 +139,9 @@ impl Witness {
             let last = changes.iter().rev().find(|c| c.0 == seat.keys.lock).map(|c| c.1);
             let counted = changes.iter().any(|c| c.0 == seat.keys.counter);
             if let Some(what) = last {
-                seat.look(cx, keys, lock, (what, counted), deed);
+                seat.look(cx, keys, lock, (what, counted), context);
             } else if counted {
-                seat.mint(cx, keys, lock.0, deed.by);
+                seat.mint(cx, keys, lock.0, context.by);
             }
         }
     }
@@ -203,15 +202,15 @@ impl Witness {
                 let token = value.number().map(Token);
                 Some(HeldKey { client: owner(&value)?, value, expires, token })
             });
-            let deed = CommandContext::nobodys(cx.me());
-            seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
+            let context = CommandContext::nobodys(cx.me());
+            seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, context);
         }
     }
 
     /// Reports the server's locks after its promotion to master.
     pub(super) fn leads(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
         let (masters, me) = (self.masters, cx.me());
-        cx.commons().polls.lead(me);
+        cx.observer::<RedisObserver>().lead(me);
         for (index, seat) in self.seats.iter_mut().enumerate() {
             let lock = LockId(index as u16);
             let there = keys.live(&seat.keys.lock, now);
@@ -219,11 +218,11 @@ impl Witness {
             // The observer knows which client set the key on the old master.
             seat.held = text(there).cloned().map(|value| {
                 let (client, token) =
-                    cx.commons().polls.owner_of(lock, &value).unwrap_or((me, None));
+                    cx.observer::<RedisObserver>().owner_of(lock, &value).unwrap_or((me, None));
                 HeldKey { client, value, expires, token }
             });
-            let deed = CommandContext::nobodys(me);
-            seat.vote(cx, (lock, masters), TruthEnd::Forgotten, deed);
+            let context = CommandContext::nobodys(me);
+            seat.vote(cx, (lock, masters), TruthEnd::Forgotten, context);
         }
     }
 
@@ -232,39 +231,14 @@ impl Witness {
         self.seats.iter_mut().for_each(|seat| seat.held = None);
     }
 
-    /// The facts about a replica's copies of the locks.
-    pub(super) fn copies(
-        &self,
-        keys: &Keyspace,
-        now: Micros,
-        clocks: &Clocks,
-        ttl: Micros,
-    ) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        let wall = clocks.get(ClockKind::Wall);
-        for (index, seat) in self.seats.iter().enumerate() {
-            let lock = LockId(index as u16);
-            let live = keys.live(&seat.keys.lock, wall.read(now).0.div_euclid(1_000));
-            let value = match text(live).and_then(Text::number).map(Token) {
-                Some(token) => vec![Piece::Word("a copy of"), Piece::Token(token)],
-                None => vec![Piece::Word("no copy")],
-            };
-            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
-            if let Some(end) = live.and_then(|entry| entry.expires) {
-                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
-            }
-        }
-        facts
-    }
-
     /// Reports the new expiry times after a wall-clock change.
     pub(super) fn clock_changed(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace) {
         let masters = self.masters;
         for (index, seat) in self.seats.iter_mut().enumerate() {
             // An expired key that was not yet deleted is live again if the clock went back.
             if seat.held.is_some() && keys.raw(&seat.keys.lock).is_some() {
-                let deed = CommandContext::nobodys(cx.me());
-                seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, deed);
+                let context = CommandContext::nobodys(cx.me());
+                seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, context);
             }
         }
     }
@@ -276,29 +250,6 @@ impl Witness {
             there && seat.held.as_ref().is_some_and(|held| held.token == Some(token))
         })
     }
-
-    /// The facts about a master's locks.
-    pub(super) fn facts(&self, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        let wall = clocks.get(ClockKind::Wall);
-        for (index, seat) in self.seats.iter().enumerate() {
-            let lock = LockId(index as u16);
-            let live =
-                |held: &&HeldKey| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
-            let Some(held) = seat.held.as_ref().filter(live) else {
-                let value = vec![Piece::Word("free")];
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
-                continue;
-            };
-            let mut value = vec![Piece::Client(held.client), Piece::Word("holds")];
-            value.push(held.token.map_or(Piece::Word("it"), Piece::Token));
-            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
-            if let Some(end) = held.expires {
-                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
-            }
-        }
-        facts
-    }
 }
 
 impl LockKeyState {
@@ -309,16 +260,16 @@ impl LockKeyState {
         keys: &Keyspace,
         lock: (LockId, usize),
         (what, counted): (KeyEvent, bool),
-        deed: CommandContext,
+        context: CommandContext,
     ) {
         let there = keys.raw(&self.keys.lock);
         let expires = there.and_then(|entry| entry.expires);
         let old = self.held.take();
-        let own = old.as_ref().is_some_and(|held| held.client == deed.by);
+        let own = old.as_ref().is_some_and(|held| held.client == context.by);
         let why = match what {
             KeyEvent::Evicted => TruthEnd::Forgotten,
             _ if own => TruthEnd::Released,
-            _ => TruthEnd::Removed(deed.by),
+            _ => TruthEnd::Removed(context.by),
         };
         self.held = text(there).cloned().map(|value| match old {
             Some(held) if held.value == value => HeldKey { expires, ..held },
@@ -326,7 +277,7 @@ impl LockKeyState {
                 let count = keys.raw(&self.keys.counter);
                 let number = text(count).filter(|_| counted).and_then(Text::number);
                 let token = number.or(value.number()).map(Token);
-                HeldKey { client: deed.by, value, expires, token }
+                HeldKey { client: context.by, value, expires, token }
             }
         });
         if let Some(held) = &self.held
@@ -334,7 +285,7 @@ impl LockKeyState {
         {
             self.owners.push((held.value.clone(), held.client));
         }
-        self.vote(cx, lock, why, deed);
+        self.vote(cx, lock, why, context);
     }
 
     /// Reports the key's state to the observer, and the consequences to the judge.
@@ -343,11 +294,11 @@ impl LockKeyState {
         cx: &mut Cx<'_, Locks>,
         lock: (LockId, usize),
         why: TruthEnd,
-        deed: CommandContext,
+        context: CommandContext,
     ) {
         let (me, now) = (cx.me(), cx.now());
-        if cx.commons().polls.is_deposed(me) {
-            return self.unheard(cx, lock.0, deed);
+        if cx.observer::<RedisObserver>().is_deposed(me) {
+            return self.unheard(cx, lock.0, context);
         }
         let vote = self.held.as_ref().map(|held| MasterVote {
             master: me,
@@ -356,16 +307,16 @@ impl LockKeyState {
             gone: held.expires.and_then(|end| cx.when(ClockKind::Wall, gone_at(end))),
         });
         if lock.1 > 1 {
-            self.say(cx, lock.0, vote.as_ref(), (why, deed));
+            self.say(cx, lock.0, vote.as_ref(), (why, context));
         }
         let token = self.held.as_ref().and_then(|held| held.token);
         let own_term = self.held.as_ref().and_then(|held| term(cx, held.expires));
-        let sets = self.held.as_ref().filter(|_| deed.asks || deed.extends);
+        let sets = self.held.as_ref().filter(|_| context.asks || context.extends);
         let value = sets.map(|held| held.value.clone());
-        let agreed = value
-            .as_ref()
-            .map_or(Agreed::No, |v| cx.commons().polls.agrees(lock, v, (me, deed.request)));
-        let mut turn = cx.commons().polls.vote(lock, now, me, vote, why);
+        let agreed = value.as_ref().map_or(Agreed::No, |v| {
+            cx.observer::<RedisObserver>().agrees(lock, v, (me, context.request))
+        });
+        let mut turn = cx.observer::<RedisObserver>().vote(lock, now, me, vote, why);
         if cx.is_still() {
             // The clock changed while the server is stopped. Report only the new expiry, which is a
             // fact about the clock. The server reports the rest when it resumes.
@@ -382,19 +333,21 @@ impl LockKeyState {
         // its own.
         let extended = match (agreed, turn.made.is_some(), turn.moved.is_some()) {
             (Agreed::Now, false, _) => true,
-            (Agreed::Before, _, moved) => deed.extends && moved,
+            (Agreed::Before, _, moved) => context.extends && moved,
             _ => false,
         };
-        let seated = value.filter(|_| extended).and_then(|v| cx.commons().polls.seated(lock.0, &v));
+        let seated = value
+            .filter(|_| extended)
+            .and_then(|v| cx.observer::<RedisObserver>().seated(lock.0, &v));
         if let Some((grant, value, ends)) = seated {
-            let promised = cx.commons().polls.promised(lock.0, &value, now);
-            cx.note(Testimony::Extend(grant, promised.or(own_term), ends, deed.by));
+            let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);
+            cx.note(Testimony::Extend(grant, promised.or(own_term), ends, context.by));
         } else if let Some((grant, ends)) = turn.moved {
             // Another master now counts, or a clock changed.
             cx.note(Testimony::Expires(grant, ends));
         }
         if let Some((client, value, ends)) = turn.made {
-            let promised = cx.commons().polls.promised(lock.0, &value, now);
+            let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);
             // Keys from several attempts do not promise the last attempt's full validity.
             let most = ends.filter(|_| agreed == Agreed::No).map(|ends| ends.since(now));
             let promised = promised.map(|p| most.map_or(p, |most| p.min(most)));
@@ -405,24 +358,24 @@ impl LockKeyState {
                 token,
                 term: promised.or(own_term),
                 expires: ends,
-                asked: deed.asks,
+                asked: context.asks,
                 woken: false,
             }));
-            cx.commons().polls.seat(lock.0, (client, value, ends), (grant, token));
+            cx.observer::<RedisObserver>().seat(lock.0, (client, value, ends), (grant, token));
         }
     }
 
     /// Reports a grant by a master that does not yet know it was replaced. The grant does not
     /// count.
-    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, deed: CommandContext) {
-        let Some(held) = self.held.as_ref().filter(|_| deed.asks) else { return };
+    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, context: CommandContext) {
+        let Some(held) = self.held.as_ref().filter(|_| context.asks) else { return };
         let (client, value, token) = (held.client, held.value.clone(), held.token);
-        if cx.commons().polls.grant_of(lock, &value).is_some() {
+        if cx.observer::<RedisObserver>().grant_of(lock, &value).is_some() {
             return;
         }
         let term = term(cx, held.expires);
         let grant = worthless(cx, (lock, client), token, (term, TruthEnd::Forgotten));
-        cx.commons().polls.remember(lock, (value, client), (grant, token));
+        cx.observer::<RedisObserver>().remember(lock, (value, client), (grant, token));
     }
 
     /// Reports the key on one of several masters, if the key changed.
@@ -431,7 +384,7 @@ impl LockKeyState {
         cx: &mut Cx<'_, Locks>,
         lock: LockId,
         vote: Option<&MasterVote>,
-        (why, deed): (TruthEnd, CommandContext),
+        (why, context): (TruthEnd, CommandContext),
     ) {
         let now = cx.now();
         let has = vote.map(|vote| (vote.value.clone(), vote.gone));
@@ -441,7 +394,7 @@ impl LockKeyState {
         }
         let same = before.as_ref().map(|b| &b.0) == has.as_ref().map(|h| &h.0);
         let until = has.and_then(|has| has.1);
-        if same && deed.by == cx.me() {
+        if same && context.by == cx.me() {
             cx.note(Testimony::Moves(lock, until));
             return;
         }
@@ -458,12 +411,12 @@ impl LockKeyState {
     /// latest grant.
     fn mint(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, lock: LockId, by: ProcId) {
         let count = text(keys.raw(&self.keys.counter)).and_then(Text::number);
-        let grant = cx.commons().polls.grant_by(lock, by);
+        let grant = cx.observer::<RedisObserver>().grant_by(lock, by);
         if let (Some(grant), Some(token)) = (grant, count.map(Token)) {
             if let Some(held) = self.held.as_mut().filter(|held| held.client == by) {
                 held.token = Some(token);
             }
-            cx.commons().polls.mint(lock, grant, token);
+            cx.observer::<RedisObserver>().mint(lock, grant, token);
             cx.note(Testimony::Mint(grant, token));
         }
     }

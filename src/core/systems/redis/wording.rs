@@ -1,15 +1,14 @@
 //! Formats Redis lock commands as a user would type them.
 
-use super::protocol::{Command, Lifetime, SetCommand, SetCondition, SetReply};
-use super::server::Packet;
+use super::protocol::{Command, Lifetime, Packet, SetCommand, SetCondition, SetReply};
 use super::string::Text;
 use super::testimony::LockKeys;
-use crate::judge::LockId;
+use crate::judge::{LockId, Token};
 use crate::systems::Body;
 
 /// The full text of a client's command, or `None` if locks do not use it. Keys are named after
 /// their locks.
-pub(super) fn spell(body: &Body, locks: &[String]) -> Option<String> {
+fn spell(body: &Body, locks: &[String]) -> Option<String> {
     let Some(Packet::Ask(command)) = body.get::<Packet>() else { return None };
     let key = |key: &Text| name_of(key, locks);
     Some(match command.as_ref() {
@@ -59,4 +58,11 @@ fn name_of(key: &Text, locks: &[String]) -> String {
         }
     });
     named.unwrap_or_else(|| key.to_string())
+}
+
+/// A client's request, which shows its lock value and its full text.
+pub(super) fn request(command: Command, number: u64, value: i64) -> Body {
+    Body::new(command.name(), number, Packet::Ask(command.into()))
+        .with_token(Some(Token(value)))
+        .spelled(spell)
 }

@@ -2,7 +2,7 @@
 //!
 //! The resource and the gateway each have a check. A setting decides which one is active.
 
-use super::Touch;
+use super::protocol::Touch;
 use crate::judge::{LockId, Operation, Rejection, Token};
 use crate::sim::{CrashKind, Disk, Table};
 use crate::systems::{Fact, Piece, Settings};

@@ -7,8 +7,8 @@
 use std::collections::VecDeque;
 
 use super::check::{CheckedBy, Guard};
+use super::protocol::{Reply, Request, Touch};
 use super::store::pending;
-use super::{Reply, Request, Touch};
 use crate::judge::{Operation, Rejection, Testimony, Write};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Micros, MsgId, ProcId, TimerId};
 use crate::systems::{Body, Fact, Locks, Piece, Settings};

@@ -1,7 +1,7 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
 use super::check::{Check, CheckedBy, Guard, Tokens};
-use super::{Condition, Reply, Request, Terms, Touch};
+use super::protocol::{Condition, Reply, Request, Terms, Touch};
 use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Disk, Micros, MsgId, ProcId, Table,

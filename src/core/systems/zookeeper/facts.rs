@@ -32,7 +32,7 @@ impl Server {
         })
     }
 
-    pub(super) fn shows(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+    pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
         let line = |key, what, number: Zxid| Fact::Row {
             key: vec![Piece::Word(key)],
             value: vec![Piece::Word(what), Piece::Change(number.0)],

@@ -1,83 +1,21 @@
 //! The ZooKeeper leader's duties: turns requests into transactions and expires sessions.
 
-use std::rc::Rc;
-
 use super::prep::OutstandingChanges;
+use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, Reply, Request, SessionId, Zxid};
-use super::server::Server;
+use super::server::{LeaderState, Server};
 use super::session_tracker::Tracker;
 use super::tree::Session;
 use super::txn::{Asker, Txn, TxnOp, zxid};
 use crate::judge::{Ballot, ServerRole, Testimony};
-use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
+use crate::sim::{ClockKind, Cx, Micros};
 use crate::systems::Locks;
 use crate::systems::consensus::{LeaderLink, MemberRole, Peer, Stamp};
-
-/// The state that only a leader has.
-#[derive(Clone, Debug)]
-pub(super) struct LeaderState {
-    pub sessions: Tracker,
-    ahead: OutstandingChanges,
-    /// The last proposed transaction.
-    proposed: Zxid,
-    /// The last transaction reported as logged by a majority.
-    decided: Zxid,
-    /// Pending syncs. Each gets its reply once its transaction is committed.
-    syncs: Vec<(Zxid, LeaderLink, u64)>,
-    /// The time of the next check for empty containers.
-    pub next_look: Local,
-}
 
 /// How often a leader looks for containers that are empty.
 ///
 /// Source: `ContainerManager`, `znode.container.checkIntervalMs`.
 const LOOK: Micros = Micros::from_secs(60);
-
-/// A client's request, as a server forwards it to the leader.
-#[derive(Clone, Debug)]
-pub(super) struct ForwardedRequest {
-    /// The client's session.
-    pub session: SessionId,
-    /// The client.
-    pub by: ProcId,
-    /// The session timeout.
-    pub timeout: Micros,
-    /// The forwarding server's number for the request.
-    pub ticket: u64,
-    /// The requested operation.
-    pub wanted: Proposal,
-}
-
-/// An operation that needs the leader.
-#[derive(Clone, Debug)]
-pub(super) enum Proposal {
-    /// A new session.
-    Open,
-    /// Revalidation of an existing session.
-    Validate,
-    /// A reply once all current commits have been sent.
-    Sync,
-    /// A change.
-    Write(Rc<Request>),
-}
-
-impl ForwardedRequest {
-    /// The message's label in the diagram.
-    pub fn name(&self) -> &'static str {
-        match &self.wanted {
-            Proposal::Open => "request connect",
-            Proposal::Validate => "revalidate",
-            Proposal::Sync => "request sync",
-            Proposal::Write(request) => match &**request {
-                Request::Create { .. } => "request create",
-                Request::Delete { .. } => "request delete",
-                Request::SetData { .. } => "request setData",
-                Request::CloseSession => "request closeSession",
-                _ => "request",
-            },
-        }
-    }
-}
 
 impl Server {
     /// Handles a change of role.
@@ -141,17 +79,17 @@ impl Server {
     }
 
     /// Handles a client's request from a follower's connection, or from the leader itself.
-    pub(super) fn wish(
+    pub(super) fn on_forwarded(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         link: Option<LeaderLink>,
-        wish: ForwardedRequest,
+        forwarded: ForwardedRequest,
     ) {
         let from = link.map_or(self.me(), |link| link.by);
         let now = Server::now(cx);
         let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
-        let ForwardedRequest { session, by, timeout, ticket, wanted } = wish;
-        let deed = match wanted {
+        let ForwardedRequest { session, by, timeout, ticket, wanted } = forwarded;
+        let op = match wanted {
             Proposal::Open => {
                 lead.sessions.track(session, timeout, now);
                 lead.sessions.own(session, from);
@@ -185,7 +123,7 @@ impl Server {
             }
         };
         let asker = Some(Asker { server: from, ticket });
-        self.propose(cx, Txn { session: Some(session), by, asker, deed });
+        self.propose(cx, Txn { session: Some(session), by, asker, op });
     }
 
     fn say_word(
@@ -196,8 +134,8 @@ impl Server {
         reply: Reply,
     ) {
         match to {
-            Some(link) => self.tell_word(cx, link, ticket, reply),
-            None => self.word(cx, ticket, reply),
+            Some(link) => self.reply_to_follower(cx, link, ticket, reply),
+            None => self.on_leader_reply(cx, ticket, reply),
         }
     }
 
@@ -205,7 +143,7 @@ impl Server {
     pub(super) fn settled(&mut self, cx: &mut Cx<'_, Locks>, decided: Zxid, txn: &Txn) {
         let Some(lead) = &mut self.lead else { return };
         lead.ahead.settle(decided);
-        if let (TxnOp::Close { .. }, Some(session)) = (&txn.deed, txn.session) {
+        if let (TxnOp::Close { .. }, Some(session)) = (&txn.op, txn.session) {
             lead.sessions.remove(session);
         }
         let due = |sync: &(Zxid, LeaderLink, u64)| sync.0 <= decided;
@@ -226,9 +164,9 @@ impl Server {
         for session in over.unwrap_or_default() {
             self.say_silent(cx, session);
             let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
-            let deed = lead.ahead.close(&self.tree, zxid(next), session, true);
+            let op = lead.ahead.close(&self.tree, zxid(next), session, true);
             let (session, by, asker) = (Some(session), cx.me(), None);
-            self.propose(cx, Txn { session, by, asker, deed });
+            self.propose(cx, Txn { session, by, asker, op });
         }
     }
 
@@ -249,8 +187,8 @@ impl Server {
     pub(super) fn look_for_containers(&mut self, cx: &mut Cx<'_, Locks>) {
         for path in self.tree.empty_containers() {
             let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
-            let deed = lead.ahead.empty(&self.tree, zxid(next), &path);
-            self.propose(cx, Txn { session: None, by: cx.me(), asker: None, deed });
+            let op = lead.ahead.empty(&self.tree, zxid(next), &path);
+            self.propose(cx, Txn { session: None, by: cx.me(), asker: None, op });
         }
         if let Some(lead) = &mut self.lead {
             lead.next_look = lead.next_look.plus(LOOK);

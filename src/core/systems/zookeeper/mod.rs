@@ -4,26 +4,28 @@
 //! leader ends sessions, which deletes their ephemeral znodes.
 
 mod client;
+mod connections;
 mod facts;
 mod leader;
 mod observer;
 mod path;
+mod peer_protocol;
 mod peers;
 mod prep;
 mod presets;
+mod proposal;
 mod protocol;
 mod reads;
 mod rules;
 mod server;
 mod session_tracker;
+mod settings;
 mod system;
 mod tree;
 mod txn;
 mod watches;
 mod wording;
 
-pub use client::options::CLIENT_SETTINGS;
-pub use observer::QueueObserver;
 pub use path::{Path, number_of};
 pub use presets::PROFILES;
 pub use protocol::{
@@ -32,11 +34,3 @@ pub use protocol::{
 };
 pub use server::{Server, Start};
 pub use system::ZooKeeper;
-
-use super::{LockClient, Settings};
-use crate::sim::ProcId;
-
-/// Creates a client library that uses these servers.
-pub fn client(settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-    Box::new(client::lock::ZooKeeperClient::new(settings, servers))
-}

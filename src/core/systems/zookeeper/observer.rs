@@ -70,7 +70,7 @@ struct QueuedZnode {
 
 /// The queues of all locks.
 #[derive(Clone, Default, Debug)]
-pub struct QueueObserver {
+pub(super) struct QueueObserver {
     /// The last reported transaction.
     told: Zxid,
     clients: Table<SessionId, ProcId>,
@@ -157,11 +157,11 @@ impl QueueObserver {
         }
         self.told = zxid;
         let mut said = Vec::new();
-        if let (TxnOp::Open { .. }, Some(session)) = (&txn.deed, txn.session) {
+        if let (TxnOp::Open { .. }, Some(session)) = (&txn.op, txn.session) {
             self.clients.insert(session, txn.by);
         }
         let before = self.sizes();
-        self.act((parents, rule), now, zxid, txn, &txn.deed, &mut said);
+        self.act((parents, rule), now, zxid, txn, &txn.op, &mut said);
         for (lock, seats) in &self.of {
             let live = || seats.iter().enumerate().filter(|(_, seat)| !seat.gone);
             let holding = holding(live().map(|(_, seat)| seat.mode));
@@ -201,10 +201,10 @@ impl QueueObserver {
         now: Micros,
         zxid: Zxid,
         txn: &Txn,
-        deed: &TxnOp,
+        op: &TxnOp,
         said: &mut Vec<QueueChange>,
     ) {
-        match deed {
+        match op {
             TxnOp::Create { path, owner, .. } => {
                 let parent = path.parent();
                 let lock = parents.iter().position(|p| Some(p) == parent.as_ref());
@@ -234,8 +234,8 @@ impl QueueObserver {
                 gone.iter().for_each(|path| said.extend(self.leave(path, |_| why)));
             }
             TxnOp::Multi(deeds) if !deeds.iter().any(|d| matches!(d, TxnOp::Error(_))) => {
-                for deed in deeds.iter() {
-                    self.act((parents, rule), now, zxid, txn, deed, said);
+                for op in deeds.iter() {
+                    self.act((parents, rule), now, zxid, txn, op, said);
                 }
             }
             _ => {}
@@ -263,7 +263,7 @@ pub(super) fn tell(
     txn: &Txn,
 ) {
     let now = cx.now();
-    for said in cx.commons().queues.hear((parents, rule), now, zxid, txn) {
+    for said in cx.observer::<QueueObserver>().hear((parents, rule), now, zxid, txn) {
         match said {
             QueueChange::Free(grant, why) => {
                 cx.note(Testimony::Free(grant, why));
@@ -273,7 +273,7 @@ pub(super) fn tell(
             }
             QueueChange::Granted(lock, place) => grant(cx, lock, place, zxid),
             QueueChange::Changed(lock) => {
-                let line = cx.commons().queues.line(lock);
+                let line = cx.observer::<QueueObserver>().line(lock);
                 cx.note(Testimony::Line(lock, line));
             }
         }
@@ -281,7 +281,7 @@ pub(super) fn tell(
 }
 
 fn grant(cx: &mut Cx<'_, Locks>, lock: LockId, place: usize, zxid: Zxid) {
-    let seats = cx.commons().queues.of.get(&lock);
+    let seats = cx.observer::<QueueObserver>().of.get(&lock);
     let Some(seat) = seats.and_then(|seats| seats.get(place)) else { return };
     let grant = Testimony::Grant {
         lock,
@@ -295,7 +295,7 @@ fn grant(cx: &mut Cx<'_, Locks>, lock: LockId, place: usize, zxid: Zxid) {
         woken: false,
     };
     let grant = Grant(cx.note(grant));
-    let seats = cx.commons().queues.of.get_mut(&lock);
+    let seats = cx.observer::<QueueObserver>().of.get_mut(&lock);
     if let Some(seat) = seats.and_then(|seats| seats.get_mut(place)) {
         seat.grant = Some((grant, zxid));
     }

@@ -1,69 +1,16 @@
-//! Messages and connections between the servers of an ensemble.
+//! Connections between the servers of an ensemble.
 //!
 //! A follower opens a connection to its leader. Both use it until one closes it. Elections use
 //! separate connections.
 
-use super::leader::ForwardedRequest;
-use super::protocol::{Reply, SessionId};
+use super::peer_protocol::PeerMessage;
+use super::proposal::ForwardedRequest;
+use super::protocol::Reply;
 use super::server::Server;
-use super::txn::{Txn, zxid};
-use crate::judge::Token;
-use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
+use super::txn::Txn;
+use crate::sim::{ConnId, Cx, ProcId, Table};
 use crate::systems::consensus::{LeaderLink, MemberRole, Message, Peer, QuorumPacket};
 use crate::systems::{Body, Locks};
-
-/// A message between servers.
-#[derive(Clone, Debug)]
-pub(super) enum PeerMessage {
-    /// A message of the replicated log.
-    Log(Message<Txn>),
-    /// A follower's reply to the leader's ping. The reply lists the sessions active since the last
-    /// reply, with their timeouts.
-    ///
-    /// Source: `Follower.ping`, `LearnerHandler`.
-    Touched(Message<Txn>, Vec<(SessionId, Micros)>),
-    /// A client's request that a follower forwards to the leader.
-    Wish(LeaderLink, ForwardedRequest),
-    /// The leader's reply, if no log entry carries it.
-    Word(LeaderLink, u64, Reply),
-}
-
-impl PeerMessage {
-    fn link(&self) -> Option<LeaderLink> {
-        match self {
-            PeerMessage::Wish(link, _) | PeerMessage::Word(link, ..) => Some(*link),
-            PeerMessage::Log(Message::Linked(link, _))
-            | PeerMessage::Touched(Message::Linked(link, _), _) => Some(*link),
-            PeerMessage::Log(Message::Notification(_))
-            | PeerMessage::Touched(Message::Notification(_), _) => None,
-        }
-    }
-
-    fn packet(&self) -> Option<&QuorumPacket<Txn>> {
-        match self {
-            PeerMessage::Log(Message::Linked(_, packet)) => Some(packet),
-            _ => None,
-        }
-    }
-
-    /// The message's zxid, for display.
-    fn token(&self) -> Option<Token> {
-        let stamp = match self.packet()? {
-            QuorumPacket::Propose(entry) => entry.stamp,
-            QuorumPacket::Ack(stamp) | QuorumPacket::Commit(stamp) if stamp.index > 0 => *stamp,
-            _ => return None,
-        };
-        Some(zxid(stamp).token())
-    }
-
-    fn opens(&self) -> bool {
-        matches!(self.packet(), Some(QuorumPacket::FollowerInfo(_)))
-    }
-
-    fn closes(&self) -> bool {
-        matches!(self.packet(), Some(QuorumPacket::Close))
-    }
-}
 
 impl Server {
     /// Sends a message to another server.
@@ -141,27 +88,27 @@ impl Server {
     }
 
     /// Forwards a request to the leader.
-    pub(super) fn tell_wish(
+    pub(super) fn forward(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         leader: Peer,
-        wish: ForwardedRequest,
+        forwarded: ForwardedRequest,
     ) {
         if let Some(link) = self.member.link() {
-            let name = wish.name();
-            self.tell_peer(cx, leader, name, PeerMessage::Wish(link, wish));
+            let name = forwarded.name();
+            self.tell_peer(cx, leader, name, PeerMessage::Forward(link, forwarded));
         }
     }
 
     /// A leader answers its follower.
-    pub(super) fn tell_word(
+    pub(super) fn reply_to_follower(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         link: LeaderLink,
         ticket: u64,
         reply: Reply,
     ) {
-        self.tell_peer(cx, link.by, reply.name(), PeerMessage::Word(link, ticket, reply));
+        self.tell_peer(cx, link.by, reply.name(), PeerMessage::Reply(link, ticket, reply));
     }
 
     fn peer(&self, proc: ProcId) -> Option<Peer> {
@@ -207,13 +154,13 @@ impl Server {
                 }
             }
             // Ignore stale messages from abandoned connections.
-            PeerMessage::Wish(link, wish) if self.member.is_linked(link) => {
-                self.wish(cx, Some(link), wish);
+            PeerMessage::Forward(link, forwarded) if self.member.is_linked(link) => {
+                self.on_forwarded(cx, Some(link), forwarded);
             }
-            PeerMessage::Word(link, ticket, reply) if self.member.link() == Some(link) => {
-                self.word(cx, ticket, reply);
+            PeerMessage::Reply(link, ticket, reply) if self.member.link() == Some(link) => {
+                self.on_leader_reply(cx, ticket, reply);
             }
-            PeerMessage::Wish(..) | PeerMessage::Word(..) => {}
+            PeerMessage::Forward(..) | PeerMessage::Reply(..) => {}
         }
     }
 

@@ -52,20 +52,20 @@ impl OutstandingChanges {
             Request::Multi(parts) => parts,
             Request::CloseSession => return self.close(tree, zxid, session, false),
             request => {
-                let deed = self.one(tree, zxid, session, request);
-                return deed.unwrap_or_else(TxnOp::Error);
+                let op = self.one(tree, zxid, session, request);
+                return op.unwrap_or_else(TxnOp::Error);
             }
         };
         let before = self.changes.clone();
         let mut failed = false;
         let mut deeds = Vec::with_capacity(parts.len());
         for part in parts.iter() {
-            let deed = match failed {
+            let op = match failed {
                 true => Err(Code::RuntimeInconsistency),
                 false => self.one(tree, zxid, session, part),
             };
-            failed |= deed.is_err();
-            deeds.push(deed.unwrap_or_else(TxnOp::Error));
+            failed |= op.is_err();
+            deeds.push(op.unwrap_or_else(TxnOp::Error));
         }
         if failed {
             self.changes = before;

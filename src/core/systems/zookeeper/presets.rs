@@ -5,14 +5,7 @@
 
 use crate::systems::Preset;
 
-const fn profile(
-    word: &'static str,
-    about: &'static str,
-    place: &'static str,
-    settings: &'static [(&'static str, &'static str)],
-) -> Preset {
-    Preset { key: "zookeeper.profile", word, about, place, settings }
-}
+const KEY: &str = "zookeeper.profile";
 
 /// The names of all presets, in display order.
 pub(super) const WORDS: &[&str] = &["by-the-book", "curator", "kazoo", "write-lock"];
@@ -20,12 +13,13 @@ pub(super) const WORDS: &[&str] = &["by-the-book", "curator", "kazoo", "write-lo
 /// The presets. The first is ZooKeeper's documented recipe, in a program that stops when
 /// disconnected.
 pub const PROFILES: &[Preset] = &[
-    profile(
-        "by-the-book",
-        "A unique name, the order of the numbers, a watch on the znode before one’s own, and a holder \
+    Preset {
+        key: KEY,
+        word: "by-the-book",
+        about: "A unique name, the order of the numbers, a watch on the znode before one’s own, and a holder \
          that stops when it is disconnected.",
-        "ZooKeeper documentation, Recipes, “Locks”, and Programmer’s Guide, “ZooKeeper Sessions”",
-        &[
+        place: "ZooKeeper documentation, Recipes, “Locks”, and Programmer’s Guide, “ZooKeeper Sessions”",
+        settings: &[
             ("lock.watch", "predecessor"),
             ("lock.name", "guid"),
             ("lock.sort", "number"),
@@ -33,17 +27,18 @@ pub const PROFILES: &[Preset] = &[
             ("lock.adopt", "own-session"),
             ("lock.release", "again"),
         ],
-    ),
-    profile(
-        "curator",
-        "InterProcessMutex: a protected create, a delete that is repeated until it is done, and a holder \
+    },
+    Preset {
+        key: KEY,
+        word: "curator",
+        about: "InterProcessMutex: a protected create, a delete that is repeated until it is done, and a holder \
          that is told nothing of a lost session unless its program listens. Whoever waits looks again when \
          its connection is lost; that it deletes its znode and throws where its retries run out before there \
          is another one is not modelled. Nor are its second acquire by one thread, which asks nobody, and \
          its parents, which the server deletes some time after they are empty.",
-        "apache/curator 5.9.0, InterProcessMutex, LockInternals, StandardLockInternalsDriver, ProtectedMode; \
+        place: "apache/curator 5.9.0, InterProcessMutex, LockInternals, StandardLockInternalsDriver, ProtectedMode; \
          a znode of another session is deleted since 4.2.0 (CURATOR-498)",
-        &[
+        settings: &[
             ("lock.watch", "predecessor"),
             ("lock.name", "guid"),
             ("lock.sort", "digits"),
@@ -51,15 +46,16 @@ pub const PROFILES: &[Preset] = &[
             ("lock.adopt", "own-session"),
             ("lock.release", "again"),
         ],
-    ),
-    profile(
-        "kazoo",
-        "Lock: a unique prefix that is looked for before it creates again, whosesoever session the znode \
+    },
+    Preset {
+        key: KEY,
+        word: "kazoo",
+        about: "Lock: a unique prefix that is looked for before it creates again, whosesoever session the znode \
          is of; a flag `is_acquired` that only the release takes back; a release that is repeated. \
          Numbers are compared as text, so that nobody waits below 0. Whoever waits looks again when its \
          connection is lost; that it also does when there is another one is not modelled.",
-        "python-zk/kazoo 2.11.0, recipe/lock.py; it looks again since 2.3.0",
-        &[
+        place: "python-zk/kazoo 2.11.0, recipe/lock.py; it looks again since 2.3.0",
+        settings: &[
             ("lock.watch", "predecessor"),
             ("lock.name", "guid"),
             ("lock.sort", "digits"),
@@ -67,15 +63,16 @@ pub const PROFILES: &[Preset] = &[
             ("lock.adopt", "any"),
             ("lock.release", "again"),
         ],
-    ),
-    profile(
-        "write-lock",
-        "ZooKeeper’s own WriteLock: its session in the name, by which it finds its znode again where the \
+    },
+    Preset {
+        key: KEY,
+        word: "write-lock",
+        about: "ZooKeeper’s own WriteLock: its session in the name, by which it finds its znode again where the \
          answer was lost. It keeps that znode without its directory, takes it for another’s that stands \
          before its own, and waits for ever. The order of the numbers since ZOOKEEPER-2931, a delete that is \
          tried once, and an owner that no event makes doubt.",
-        "apache/zookeeper 3.9.5, zookeeper-recipes-lock, WriteLock, ZNodeName",
-        &[
+        place: "apache/zookeeper 3.9.5, zookeeper-recipes-lock, WriteLock, ZNodeName",
+        settings: &[
             ("lock.watch", "predecessor"),
             ("lock.name", "session"),
             ("lock.sort", "number"),
@@ -83,5 +80,5 @@ pub const PROFILES: &[Preset] = &[
             ("lock.adopt", "as-anothers"),
             ("lock.release", "once"),
         ],
-    ),
+    },
 ];

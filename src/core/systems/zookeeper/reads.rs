@@ -1,5 +1,6 @@
 //! A server's local reads and watch notifications.
 
+use super::observer::QueueObserver;
 use super::path::Path;
 use super::protocol::{Change, Code, Packet, Reply, Request, Zxid};
 use super::server::Server;
@@ -122,9 +123,9 @@ impl Server {
     ) {
         let lock = self.lock_of(path);
         let link = self.links.iter().find(|link| link.conn == conn);
-        let wakes = lock
-            .zip(link)
-            .filter(|(lock, link)| cx.commons().queues.waited(*lock, link.session, self.last));
+        let wakes = lock.zip(link).filter(|(lock, link)| {
+            cx.observer::<QueueObserver>().waited(*lock, link.session, self.last)
+        });
         let note = wakes.map(|(lock, link)| Testimony::Wake(lock, link.peer));
         let packet = Packet::Event(change, path.clone());
         cx.send(conn, Body::new(change.name(), 0, packet), note);

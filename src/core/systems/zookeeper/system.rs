@@ -1,85 +1,23 @@
-//! ZooKeeper's `System` implementation: its settings, servers and lock client.
+//! ZooKeeper's `System` implementation: its servers and lock client.
 
 use std::rc::Rc;
 
-use super::client::options::CLIENT_SETTINGS;
+use super::client::lock::ZooKeeperClient;
 use super::path::Path;
 use super::presets::PROFILES;
 use super::rules::RULES;
 use super::server::{Server, Start};
-use crate::sim::{Actor, Micros, ProcId};
-use crate::systems::client::LockClient;
+use super::settings::SETTINGS;
+use crate::sim::{Actor, ProcId};
 use crate::systems::consensus::Timing;
 use crate::systems::{
-    AdminCommand, Group, Locks, NumberFormat, Preset, Rules, Setting, SettingKind, Settings,
-    System, Traffic,
+    AdminCommand, Group, LockClient, Locks, NumberFormat, Preset, Rules, Setting, Settings, System,
+    Traffic,
 };
 
 /// An ensemble of ZooKeeper servers, as nodes `zk-a` to `zk-e`.
 #[derive(Clone, Copy, Debug)]
 pub struct ZooKeeper;
-
-/// The settings of the servers. They hold for the whole run.
-const SERVER_SETTINGS: &[Setting] = &[
-    Setting {
-        key: "zookeeper.servers",
-        kind: SettingKind::Choice(&["1", "3", "5"]),
-        default: "3",
-        about: "How many servers there are, as nodes `zk-a` to `zk-e`. The last of them leads at first.",
-    },
-    Setting {
-        key: "zookeeper.tick",
-        kind: SettingKind::Least(SHORTEST_TICK),
-        default: "2s",
-        about: "The unit of all that servers count (`tickTime`), at least 100 ms: a session lasts from 2 \
-                to 20 of it, and its end is rounded up to the next.",
-    },
-    Setting {
-        key: "zookeeper.sync_limit",
-        kind: SettingKind::Choice(&["2", "5", "10"]),
-        default: "5",
-        about: "After how many ticks of silence a leader and a follower give each other up (`syncLimit`).",
-    },
-    Setting {
-        key: "zookeeper.init_limit",
-        kind: SettingKind::Choice(&["5", "10", "20"]),
-        default: "10",
-        about: "How many ticks a follower may take until it knows what a new leader knows \
-                (`initLimit`).",
-    },
-    Setting {
-        key: "zookeeper.version",
-        kind: SettingKind::Choice(&["zookeeper-3.5", "zookeeper-3.8", "zookeeper-3.9.3"]),
-        default: "zookeeper-3.8",
-        about: "Which release it is, where they differ: up to 3.5 the number behind a name goes on below \
-                0 after the largest one, and from 3.6 on it stays there; from 3.9.3 on a client takes its \
-                session for over by itself after four thirds of its time-out.",
-    },
-    Setting {
-        key: "zookeeper.created",
-        kind: SettingKind::UpTo(i32::MAX as u64),
-        default: "0",
-        about: "How many children each lock’s parent has had before the run: the number behind the next \
-                name. There is room for 2147483647.",
-    },
-];
-
-const SETTINGS: &[Setting] =
-    &joined::<{ SERVER_SETTINGS.len() + CLIENT_SETTINGS.len() }>(SERVER_SETTINGS, CLIENT_SETTINGS);
-
-/// Both lists as one.
-const fn joined<const N: usize>(first: &[Setting], then: &[Setting]) -> [Setting; N] {
-    let mut all = [first[0]; N];
-    let mut place = 0;
-    while place < N {
-        all[place] = if place < first.len() { first[place] } else { then[place - first.len()] };
-        place += 1;
-    }
-    all
-}
-
-/// With a shorter tick, traffic between servers would outweigh client traffic.
-const SHORTEST_TICK: Micros = Micros::from_millis(100);
 
 impl System for ZooKeeper {
     fn name(&self) -> &'static str {
@@ -197,6 +135,6 @@ impl System for ZooKeeper {
     }
 
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
-        super::client(settings, servers)
+        Box::new(ZooKeeperClient::new(settings, servers))
     }
 }

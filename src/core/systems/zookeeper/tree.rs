@@ -154,7 +154,7 @@ impl Tree {
     /// Applies a transaction. Returns the reply and the znode changes.
     pub fn apply(&mut self, zxid: Zxid, txn: &Txn) -> (Reply, Vec<ZnodeEvent>) {
         let mut happened = Vec::new();
-        let reply = match &txn.deed {
+        let reply = match &txn.op {
             TxnOp::Open { timeout } => {
                 if let Some(session) = txn.session {
                     let which = self.opened.entry(txn.by).or_default();
@@ -171,13 +171,13 @@ impl Tree {
                 }
                 Reply::Done
             }
-            deed => self.act(zxid, deed, &mut happened),
+            op => self.act(zxid, op, &mut happened),
         };
         (reply, happened)
     }
 
-    fn act(&mut self, zxid: Zxid, deed: &TxnOp, happened: &mut Vec<ZnodeEvent>) -> Reply {
-        match deed {
+    fn act(&mut self, zxid: Zxid, op: &TxnOp, happened: &mut Vec<ZnodeEvent>) -> Reply {
+        match op {
             TxnOp::Create { path, data, owner, counter } => {
                 let node = Znode::new(data.clone(), *owner, zxid);
                 let stat = node.stat();
@@ -217,12 +217,12 @@ impl Tree {
     ///
     /// Source: `DataTree.processTxn`; recorded in `multi_fencing`.
     fn act_all(&mut self, zxid: Zxid, deeds: &[TxnOp], happened: &mut Vec<ZnodeEvent>) -> Reply {
-        let Some(at) = deeds.iter().position(|deed| matches!(deed, TxnOp::Error(_))) else {
-            let parts = deeds.iter().map(|deed| self.act(zxid, deed, happened));
+        let Some(at) = deeds.iter().position(|op| matches!(op, TxnOp::Error(_))) else {
+            let parts = deeds.iter().map(|op| self.act(zxid, op, happened));
             return Reply::Multi(parts.collect());
         };
-        let parts = deeds.iter().enumerate().map(|(place, deed)| {
-            Reply::Error(match deed {
+        let parts = deeds.iter().enumerate().map(|(place, op)| {
+            Reply::Error(match op {
                 _ if place < at => Code::Ok,
                 TxnOp::Error(code) if place == at => *code,
                 _ => Code::RuntimeInconsistency,

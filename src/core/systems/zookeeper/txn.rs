@@ -28,7 +28,7 @@ pub struct Txn {
     /// The waiting request. `None` if the leader started the transaction.
     pub asker: Option<Asker>,
     /// The operation.
-    pub deed: TxnOp,
+    pub op: TxnOp,
 }
 
 /// Identifies the client request that waits for a transaction.

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use super::member::{StepContext, Transition};
+use super::step::{StepContext, Transition};
 use crate::sim::{Local, Micros};
 use crate::systems::consensus::{LeaderLink, LogEntry, MemberRole, Peer, QuorumPacket, Stamp};
 

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use super::member::{MemberState, StepContext, Transition};
+use super::step::{MemberState, StepContext, Transition};
 use crate::sim::{Local, Table};
 use crate::systems::consensus::progress::{Peers, ReplicationProgress};
 use crate::systems::consensus::{

@@ -5,3 +5,4 @@ pub(super) mod follower;
 pub(super) mod leader;
 pub(super) mod member;
 pub(super) mod message;
+pub(super) mod step;

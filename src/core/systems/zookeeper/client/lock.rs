@@ -6,144 +6,30 @@
 
 use super::options::{ClientOptions, Doubting, Naming};
 use super::session::{Handle, SessionEvent};
+use super::state::{LockAttempt, LockInstruction, PendingRequest, QueueEntry, RequestPurpose};
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Reason, SessionState, Testimony};
 use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Waiting};
-use crate::systems::client::{LockClient, Requests, asks};
 use crate::systems::zookeeper::path::Path;
-use crate::systems::zookeeper::protocol::{Packet, Request, SessionId, Stat};
-use crate::systems::{Body, ClientState, Fact, LockStep, Locks, Piece, Settings};
-
-/// A program's lock instruction.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum LockInstruction {
-    Acquire,
-    Step(LockStep),
-    Renew,
-    Release,
-}
-
-impl LockInstruction {
-    const fn verb(self) -> &'static str {
-        match self {
-            LockInstruction::Acquire => "acquire",
-            LockInstruction::Step(step) => step.word(),
-            LockInstruction::Renew => "renew",
-            LockInstruction::Release => "release",
-        }
-    }
-}
-
-/// A running instruction, with its task and lock.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LockAttempt {
-    pub(crate) id: u64,
-    pub(crate) word: LockInstruction,
-    pub(crate) task: usize,
-    pub(crate) lock: LockId,
-    /// The request whose timeout ends the instruction.
-    limit: Option<u64>,
-    /// The instruction waits for a watch event.
-    awaits: bool,
-}
-
-/// The purpose of a request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum RequestPurpose {
-    /// Create the client's znode.
-    Create,
-    /// Create the missing parent.
-    Parent,
-    /// Find the znode after a create's reply was lost.
-    Find,
-    /// Check which session owns the found znode.
-    Owner(Path),
-    /// Read the stat of the client's znode, for the token.
-    Books,
-    List,
-    Watch,
-    /// Watch the parent.
-    WatchAll,
-    Renew,
-    Delete,
-    /// Delete an abandoned znode in the background.
-    Clean(Path),
-    /// Find the znode that an abandoned create may have left.
-    FindToClean,
-    /// Delete the parent if it is empty.
-    Tidy,
-}
-
-/// A request that waits for its answer, or for a connection.
-#[derive(Clone, Debug)]
-pub(crate) struct PendingRequest {
-    /// The id of the waiting instruction, or 0 for a background request.
-    pub(crate) turn: u64,
-    pub(crate) lock: LockId,
-    pub(crate) aim: RequestPurpose,
-}
-
-/// A znode of this client in a lock's queue.
-#[derive(Clone, Debug)]
-pub(crate) struct OwnZnode {
-    pub(crate) path: Path,
-    /// The owning session.
-    pub(crate) session: SessionId,
-    pub(crate) books: Option<Stat>,
-    /// The client does not recognise this znode as its own in the queue.
-    pub(crate) strange: bool,
-}
-
-/// A queue entry that a client retains while it requests the same lock in the other mode. Libraries
-/// use a pair of lock objects. The holder of one keeps its znode while waiting for the other.
-#[derive(Clone, Debug)]
-pub(crate) struct RetainedPlace {
-    pub(crate) mode: Mode,
-    pub(crate) znode: OwnZnode,
-    /// The client believed that it held the lock through this entry.
-    pub(crate) held: bool,
-}
-
-/// A client's place in the queue of one lock.
-#[derive(Clone, Debug)]
-pub(crate) struct QueueEntry {
-    pub(crate) lock: LockId,
-    pub(crate) mode: Mode,
-    /// The znode's path without the sequence number.
-    pub(crate) stem: Path,
-    pub(crate) znode: Option<OwnZnode>,
-    /// The retained entries, newest last.
-    pub(crate) kept: Vec<RetainedPlace>,
-    /// The znode's name prefix, while the client tries to create it.
-    pub(crate) letters: Option<String>,
-    /// A create got no reply, so an unknown znode may exist.
-    pub(crate) unsure: bool,
-    /// The znode to wait for, from the last listing.
-    pub(crate) before: Option<Path>,
-    /// The watched path, and its owner for display.
-    pub(crate) watching: Option<(Path, Option<ProcId>)>,
-    /// The watch has fired, and no instruction has consumed the event yet.
-    pub(crate) fired: bool,
-    /// The parent's stat, from the listing.
-    pub(crate) parent: Option<Stat>,
-    /// An acquire is pending.
-    pub(crate) wants: bool,
-}
+use crate::systems::zookeeper::protocol::{Packet, Request};
+use crate::systems::{
+    Body, ClientCx, Fact, LockCall, LockClient, LockStep, Locks, Piece, Requests, Settings, asks,
+};
 
 /// The library of one client.
 #[derive(Clone, Debug)]
 pub(crate) struct ZooKeeperClient {
-    pub(crate) handle: Handle,
-    pub(crate) options: ClientOptions,
+    pub(super) handle: Handle,
+    pub(super) options: ClientOptions,
     /// The parents of all locks.
     parents: Vec<Path>,
-    pub(crate) places: Vec<QueueEntry>,
-    turns: Vec<LockAttempt>,
+    pub(super) places: Vec<QueueEntry>,
+    attempts: Vec<LockAttempt>,
     counted: u64,
-    pub(crate) open: Vec<(u64, PendingRequest)>,
+    pub(super) open: Vec<(u64, PendingRequest)>,
     /// Requests that wait for a connection.
     parked: Vec<PendingRequest>,
     limits: Requests<u64>,
-    pub(crate) names: u64,
+    pub(super) names: u64,
     /// The outcome of the latest instruction.
     ended: Option<(u64, Outcome)>,
     me: Option<ProcId>,
@@ -157,7 +43,7 @@ impl ZooKeeperClient {
             options,
             parents: settings.locks().iter().map(|name| Path::of_lock(name)).collect(),
             places: Vec::new(),
-            turns: Vec::new(),
+            attempts: Vec::new(),
             counted: 0,
             open: Vec::new(),
             parked: Vec::new(),
@@ -169,12 +55,12 @@ impl ZooKeeperClient {
     }
 
     /// The parent of a lock's znodes.
-    pub(crate) fn parent(&self, lock: LockId) -> Path {
+    pub(super) fn parent(&self, lock: LockId) -> Path {
         let known = self.parents.get(usize::from(lock.0)).cloned();
         known.unwrap_or_else(|| Path::of_lock("lock"))
     }
 
-    pub(crate) fn place(&mut self, lock: LockId) -> &mut QueueEntry {
+    pub(super) fn place(&mut self, lock: LockId) -> &mut QueueEntry {
         let place = self.places.iter().position(|place| place.lock == lock);
         let place = place.unwrap_or_else(|| {
             let stem = self.parent(lock);
@@ -197,36 +83,35 @@ impl ZooKeeperClient {
         &mut self.places[place]
     }
 
-    pub(crate) fn turn(&self, id: u64) -> Option<LockAttempt> {
-        self.turns.iter().find(|turn| turn.id == id).copied()
+    pub(super) fn attempt(&self, id: u64) -> Option<LockAttempt> {
+        self.attempts.iter().find(|attempt| attempt.id == id).copied()
     }
 
     fn begin(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        (task, lock, word): (usize, LockId, LockInstruction),
-        within: Option<Micros>,
+        cx: &mut ClientCx,
+        LockCall { task, lock, within, .. }: LockCall,
+        word: LockInstruction,
     ) -> u64 {
         self.counted += 1;
         let id = self.counted;
-        let limit = within.map(|_| desk.request());
+        let limit = within.map(|_| cx.state.request());
         if let Some(number) = limit {
             self.limits.add(cx, number, within, id);
         }
-        self.turns.push(LockAttempt { id, word, task, lock, limit, awaits: false });
+        self.attempts.push(LockAttempt { id, word, task, lock, limit, awaits: false });
         id
     }
 
     /// Completes an instruction and resumes its program.
-    pub(crate) fn finish(&mut self, cx: &mut Cx<'_, Locks>, id: u64, outcome: Outcome) {
-        let Some(place) = self.turns.iter().position(|turn| turn.id == id) else { return };
-        let turn = self.turns.remove(place);
-        if let Some(limit) = turn.limit {
+    pub(super) fn finish(&mut self, cx: &mut Cx<'_, Locks>, id: u64, outcome: Outcome) {
+        let Some(place) = self.attempts.iter().position(|attempt| attempt.id == id) else { return };
+        let attempt = self.attempts.remove(place);
+        if let Some(limit) = attempt.limit {
             self.limits.take(cx, limit);
         }
         self.ended = Some((id, outcome));
-        cx.finish(turn.task, outcome);
+        cx.finish(attempt.task, outcome);
     }
 
     fn waiting(&self, cx: &Cx<'_, Locks>, verb: &'static str, within: Option<Micros>) -> Flow {
@@ -235,47 +120,46 @@ impl ZooKeeperClient {
     }
 
     /// Sends a request, for an instruction or in the background.
-    pub(crate) fn ask(
+    pub(super) fn ask(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         open: PendingRequest,
         request: Request,
         note: Option<Testimony>,
     ) {
-        let number = self.handle.ask(cx, desk, request, note);
+        let number = self.handle.ask(cx, request, note);
         self.open.push((number, open));
     }
 
     /// Makes an instruction wait for its watch, unless the watch has already fired.
-    pub(crate) fn await_it(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
-        let Some(turn) = self.turn(id) else { return };
-        let place = self.place(turn.lock);
+    pub(super) fn await_it(&mut self, cx: &mut ClientCx, id: u64) {
+        let Some(attempt) = self.attempt(id) else { return };
+        let place = self.place(attempt.lock);
         if std::mem::take(&mut place.fired) {
-            return self.woken(cx, desk, turn);
+            return self.woken(cx, attempt);
         }
-        for turn in self.turns.iter_mut().filter(|turn| turn.id == id) {
-            turn.awaits = true;
+        for attempt in self.attempts.iter_mut().filter(|attempt| attempt.id == id) {
+            attempt.awaits = true;
         }
     }
 
-    fn woken(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, turn: LockAttempt) {
-        for turn in self.turns.iter_mut().filter(|other| other.id == turn.id) {
-            turn.awaits = false;
+    fn woken(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
+        for attempt in self.attempts.iter_mut().filter(|other| other.id == attempt.id) {
+            attempt.awaits = false;
         }
-        match turn.word {
-            LockInstruction::Acquire => self.list(cx, desk, turn.id),
-            _ => self.finish(cx, turn.id, Outcome::Ok),
+        match attempt.word {
+            LockInstruction::Acquire => self.list(cx, attempt.id),
+            _ => self.finish(cx, attempt.id, Outcome::Ok),
         }
     }
 
     /// Handles the session's events.
-    fn hear(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, heard: Vec<SessionEvent>) {
+    fn hear(&mut self, cx: &mut ClientCx, heard: Vec<SessionEvent>) {
         for heard in heard {
             match heard {
                 SessionEvent::Answer(number, reply) => {
                     if let Some(open) = self.take(number) {
-                        self.answered(cx, desk, open, &reply);
+                        self.answered(cx, open, &reply);
                     }
                 }
                 SessionEvent::Broken(number) => {
@@ -283,24 +167,24 @@ impl ZooKeeperClient {
                         self.broken(cx, open);
                     }
                 }
-                SessionEvent::Event(path) => self.fired(cx, desk, Some(&path)),
+                SessionEvent::Event(path) => self.fired(cx, Some(&path)),
                 SessionEvent::Connected(fresh) => {
                     let state = if fresh { SessionState::Begun } else { SessionState::Resumed };
                     cx.note(Testimony::Session(state));
                     for open in std::mem::take(&mut self.parked) {
-                        self.resume(cx, desk, open);
+                        self.resume(cx, open);
                     }
                 }
                 SessionEvent::Disconnected => {
                     cx.note(Testimony::Session(SessionState::Unsure));
                     if self.options.doubting == Doubting::Disconnected {
-                        self.doubt_all(cx, desk);
+                        self.doubt_all(cx);
                     }
                     if !self.options.forgets_watches {
-                        self.fired(cx, desk, None);
+                        self.fired(cx, None);
                     }
                 }
-                SessionEvent::Expired => self.expired(cx, desk),
+                SessionEvent::Expired => self.expired(cx),
             }
         }
     }
@@ -310,16 +194,16 @@ impl ZooKeeperClient {
         Some(self.open.remove(place).1)
     }
 
-    fn doubt_all(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn doubt_all(&mut self, cx: &mut ClientCx) {
         let locks: Vec<LockId> = self.places.iter().map(|place| place.lock).collect();
         for lock in locks {
-            desk.doubt(cx, lock, BeliefEnd::Notice);
+            cx.doubt(lock, BeliefEnd::Notice);
         }
     }
 
     /// Wakes the waiters on `path`, so that they check again. `None` means a lost connection and
     /// wakes all waiters.
-    fn fired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, path: Option<&Path>) {
+    fn fired(&mut self, cx: &mut ClientCx, path: Option<&Path>) {
         for place in 0..self.places.len() {
             let place = &mut self.places[place];
             let lock = place.lock;
@@ -327,16 +211,16 @@ impl ZooKeeperClient {
             if place.watching.take_if(|watching| tells(&watching.0)).is_none() {
                 continue;
             }
-            let waits = |turn: &&LockAttempt| turn.awaits && turn.lock == lock;
-            match self.turns.iter().find(waits).copied() {
-                Some(turn) => self.woken(cx, desk, turn),
+            let waits = |attempt: &&LockAttempt| attempt.awaits && attempt.lock == lock;
+            match self.attempts.iter().find(waits).copied() {
+                Some(attempt) => self.woken(cx, attempt),
                 None => self.place(lock).fired = true,
             }
         }
     }
 
     /// Handles session expiry. All the session's znodes are gone or will be.
-    fn expired(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn expired(&mut self, cx: &mut ClientCx) {
         cx.note(Testimony::Session(SessionState::Over));
         for place in &mut self.places {
             (place.znode, place.before, place.watching) = (None, None, None);
@@ -344,51 +228,51 @@ impl ZooKeeperClient {
             place.kept.clear();
         }
         if self.options.doubting != Doubting::Never {
-            self.doubt_all(cx, desk);
+            self.doubt_all(cx);
         }
         let waiting: Vec<LockAttempt> =
-            self.turns.iter().filter(|turn| turn.awaits).copied().collect();
-        for turn in waiting {
-            match turn.word {
+            self.attempts.iter().filter(|attempt| attempt.awaits).copied().collect();
+        for attempt in waiting {
+            match attempt.word {
                 LockInstruction::Acquire => {
-                    for turn in self.turns.iter_mut().filter(|other| other.id == turn.id) {
-                        turn.awaits = false;
+                    for attempt in self.attempts.iter_mut().filter(|other| other.id == attempt.id) {
+                        attempt.awaits = false;
                     }
                     self.park(PendingRequest {
-                        turn: turn.id,
-                        lock: turn.lock,
+                        attempt: attempt.id,
+                        lock: attempt.lock,
                         aim: RequestPurpose::Create,
                     });
                 }
-                _ => self.lose(cx, turn),
+                _ => self.lose(cx, attempt),
             }
         }
     }
 
     /// Fails a step whose znode is gone. The program must start over.
-    pub(crate) fn lose(&mut self, cx: &mut Cx<'_, Locks>, turn: LockAttempt) {
-        self.told(cx, turn.lock, Outcome::Lost);
-        self.finish(cx, turn.id, Outcome::Lost);
+    pub(super) fn lose(&mut self, cx: &mut Cx<'_, Locks>, attempt: LockAttempt) {
+        self.told(cx, attempt.lock, Outcome::Lost);
+        self.finish(cx, attempt.id, Outcome::Lost);
     }
 
     /// Records the outcome of a pending acquire.
-    pub(crate) fn told(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, outcome: Outcome) {
+    pub(super) fn told(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, outcome: Outcome) {
         if std::mem::take(&mut self.place(lock).wants) {
             cx.note(Testimony::Answer(lock, Ask::Acquire, outcome));
         }
     }
 
     /// Queues a request for retry on the next connection.
-    pub(crate) fn park(&mut self, open: PendingRequest) {
+    pub(super) fn park(&mut self, open: PendingRequest) {
         self.parked.push(open);
     }
 
     /// Leaves the queue when the program's wait times out.
-    fn give_up(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, id: u64) {
-        let Some(turn) = self.turn(id) else { return };
-        self.told(cx, turn.lock, Outcome::Timeout);
+    fn give_up(&mut self, cx: &mut ClientCx, id: u64) {
+        let Some(attempt) = self.attempt(id) else { return };
+        self.told(cx, attempt.lock, Outcome::Timeout);
         self.finish(cx, id, Outcome::Timeout);
-        let (lock, place) = (turn.lock, self.place(turn.lock));
+        let (lock, place) = (attempt.lock, self.place(attempt.lock));
         (place.before, place.watching, place.fired) = (None, None, false);
         let (znode, unsure) = (place.znode.take(), std::mem::take(&mut place.unsure));
         if let Some(kept) = place.kept.pop() {
@@ -396,23 +280,16 @@ impl ZooKeeperClient {
             (place.mode, place.znode) = (kept.mode, Some(kept.znode));
         }
         if let Some(znode) = znode {
-            self.clean(cx, desk, lock, znode.path);
+            self.clean(cx, lock, znode.path);
         } else if unsure && self.options.naming != Naming::Plain {
-            self.park(PendingRequest { turn: 0, lock, aim: RequestPurpose::FindToClean });
+            self.park(PendingRequest { attempt: 0, lock, aim: RequestPurpose::FindToClean });
         }
     }
 
     /// Starts an instruction. If it requests the lock, records that as testimony.
-    fn say(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        whose: (usize, LockId, LockInstruction),
-        mode: Mode,
-        within: Option<Micros>,
-    ) -> Flow {
-        let id = self.begin(cx, desk, whose, within);
-        let (lock, word) = (whose.1, whose.2);
+    fn run(&mut self, cx: &mut ClientCx, call: LockCall, word: LockInstruction) -> Flow {
+        let id = self.begin(cx, call, word);
+        let LockCall { lock, mode, within, .. } = call;
         match word {
             LockInstruction::Acquire | LockInstruction::Step(LockStep::Enter) => {
                 let place = self.place(lock);
@@ -422,13 +299,13 @@ impl ZooKeeperClient {
                     place.letters = None;
                 }
                 let note = asks(lock, Ask::Acquire, true, within);
-                self.enter(cx, desk, id, mode, note);
+                self.enter(cx, id, mode, note);
             }
-            LockInstruction::Step(LockStep::List) => self.list(cx, desk, id),
-            LockInstruction::Step(LockStep::Watch) => self.watch(cx, desk, id),
-            LockInstruction::Step(LockStep::Await) => self.await_it(cx, desk, id),
-            LockInstruction::Renew => self.renew_it(cx, desk, id),
-            LockInstruction::Release => self.delete(cx, desk, id),
+            LockInstruction::Step(LockStep::List) => self.list(cx, id),
+            LockInstruction::Step(LockStep::Watch) => self.watch(cx, id),
+            LockInstruction::Step(LockStep::Await) => self.await_it(cx, id),
+            LockInstruction::Renew => self.renew_it(cx, id),
+            LockInstruction::Release => self.delete(cx, id),
         }
         match self.ended.filter(|ended| ended.0 == id) {
             None => self.waiting(cx, word.verb(), within),
@@ -443,36 +320,21 @@ impl LockClient for ZooKeeperClient {
         Box::new(self.clone())
     }
 
-    fn on_start(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn on_start(&mut self, cx: &mut ClientCx) {
         self.me = Some(cx.me());
-        self.handle.open(cx, desk);
+        self.handle.open(cx);
     }
 
-    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>, _desk: &mut ClientState) {
+    fn on_exit(&mut self, cx: &mut ClientCx) {
         self.handle.close(cx);
     }
 
-    fn acquire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-        mode: Mode,
-        within: Option<Micros>,
-    ) -> Flow {
-        self.say(cx, desk, (task, lock, LockInstruction::Acquire), mode, within)
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        self.run(cx, call, LockInstruction::Acquire)
     }
 
-    fn step(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-        mode: Mode,
-        step: LockStep,
-    ) -> Flow {
+    fn step(&mut self, cx: &mut ClientCx, call: LockCall, step: LockStep) -> Flow {
+        let lock = call.lock;
         let place = self.place(lock);
         let ready = match step {
             LockStep::Enter => true,
@@ -487,91 +349,70 @@ impl LockClient for ZooKeeperClient {
         match step {
             _ if !ready => Flow::Done(Outcome::Refused),
             LockStep::Await if std::mem::take(&mut place.fired) => Flow::Done(Outcome::Ok),
-            _ => self.say(cx, desk, (task, lock, LockInstruction::Step(step)), mode, None),
+            _ => self.run(cx, call, LockInstruction::Step(step)),
         }
     }
 
-    fn renew(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
+    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
         if self.place(lock).znode.is_none() {
-            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Renew, Reason::Nothing));
-            desk.doubt(cx, lock, BeliefEnd::Refused);
+            cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
+            cx.doubt(lock, BeliefEnd::Refused);
             return Flow::Done(Outcome::Refused);
         }
-        self.say(cx, desk, (task, lock, LockInstruction::Renew), Mode::Exclusive, None)
+        self.run(cx, call, LockInstruction::Renew)
     }
 
-    fn release(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        task: usize,
-        lock: LockId,
-    ) -> Flow {
-        desk.doubt(cx, lock, BeliefEnd::Released);
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let lock = call.lock;
+        cx.doubt(lock, BeliefEnd::Released);
         self.told(cx, lock, Outcome::Timeout);
         if self.place(lock).znode.is_none() {
             // The client has no znode to delete (Curator throws an exception, kazoo returns
             // `False`).
-            cx.note(Testimony::Refuse(lock, cx.me(), Ask::Release, Reason::Nothing));
+            cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
             return Flow::Done(Outcome::Refused);
         }
-        self.say(cx, desk, (task, lock, LockInstruction::Release), Mode::Exclusive, None)
+        self.run(cx, call, LockInstruction::Release)
     }
 
-    fn on_message(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        (_, conn): (ProcId, ConnId),
-        body: &Body,
-    ) {
-        let heard = self.handle.on_message(cx, desk, conn, body);
-        self.hear(cx, desk, heard);
+    fn on_message(&mut self, cx: &mut ClientCx, (_, conn): (ProcId, ConnId), body: &Body) {
+        let heard = self.handle.on_message(cx, conn, body);
+        self.hear(cx, heard);
     }
 
-    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState, request: u64) {
-        if let Some(heard) = self.handle.on_timer(cx, desk, request) {
-            self.hear(cx, desk, heard);
-        } else if let Some(turn) = self.limits.take(cx, request) {
-            self.give_up(cx, desk, turn);
+    fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
+        if let Some(heard) = self.handle.on_timer(cx, request) {
+            self.hear(cx, heard);
+        } else if let Some(attempt) = self.limits.take(cx, request) {
+            self.give_up(cx, attempt);
         }
     }
 
-    fn on_closed(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        peer: ProcId,
-        conn: ConnId,
-    ) {
-        let heard = self.handle.on_closed(cx, desk, (peer, conn));
-        self.hear(cx, desk, heard);
+    fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
+        let heard = self.handle.on_closed(cx, (peer, conn));
+        self.hear(cx, heard);
     }
 
     fn task_of(&self, request: u64) -> Option<usize> {
-        let open = self.open.iter().find(|open| open.0 == request).map(|open| open.1.turn);
-        let turn = open.or_else(|| self.limits.get(request).copied())?;
-        self.turn(turn).map(|turn| turn.task)
+        let open = self.open.iter().find(|open| open.0 == request).map(|open| open.1.attempt);
+        let attempt = open.or_else(|| self.limits.get(request).copied())?;
+        self.attempt(attempt).map(|attempt| attempt.task)
     }
 
     fn task_told(&self, body: &Body) -> Option<usize> {
         let Some(Packet::Event(_, path)) = body.get::<Packet>() else { return None };
         let watches = |place: &&QueueEntry| place.watching.as_ref().is_some_and(|w| w.0 == *path);
         let lock = self.places.iter().find(watches)?.lock;
-        let turn = self.turns.iter().find(|turn| turn.awaits && turn.lock == lock)?;
-        Some(turn.task)
+        let attempt =
+            self.attempts.iter().find(|attempt| attempt.awaits && attempt.lock == lock)?;
+        Some(attempt.task)
     }
 
     fn on_crash(&mut self) {
         self.handle.forget();
         self.places.clear();
-        self.turns.clear();
+        self.attempts.clear();
         self.open.clear();
         self.parked.clear();
         self.limits.clear();

@@ -1,7 +1,9 @@
 //! The ZooKeeper client: a session, and the lock recipe on top of it.
 
 pub(super) mod lock;
-pub(super) mod lock_steps;
-pub(super) mod options;
-pub(super) mod queue;
-pub(super) mod session;
+mod lock_steps;
+mod options;
+mod queue;
+mod recovery;
+mod session;
+mod state;

@@ -8,7 +8,7 @@ use crate::sim::sort_by_key;
 use crate::systems::zookeeper::path::{digits_of, number_of};
 
 /// The name part before the sequence number, for this lock mode.
-pub(crate) const fn stem(mode: Mode) -> &'static str {
+pub(super) const fn stem(mode: Mode) -> &'static str {
     match mode {
         Mode::Exclusive => "lock-",
         Mode::Shared => "read-",
@@ -25,7 +25,7 @@ fn shares(name: &str) -> bool {
 /// The znodes that block `mine`, in queue order. `None` if `mine` is not in the list.
 ///
 /// A reader waits only for writers, and a writer waits for all (the recipe for shared locks).
-pub(crate) fn before<'n>(
+pub(super) fn before<'n>(
     names: &'n [Rc<str>],
     mine: &str,
     sorting: Sorting,

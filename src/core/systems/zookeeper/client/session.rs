@@ -15,7 +15,7 @@ use crate::systems::zookeeper::protocol::{
     Change, Code, Packet, Password, Reply, Request, SessionId, Zxid,
 };
 use crate::systems::zookeeper::wording::spell;
-use crate::systems::{Body, ClientState, Fact, Locks, Piece};
+use crate::systems::{Body, ClientCx, ClientState, Fact, Locks, Piece};
 
 /// After this idle time a client pings at the next opportunity, regardless of its timeout.
 const MOST_SILENCE: Micros = Micros::from_secs(10);
@@ -24,7 +24,7 @@ const HURRY: Micros = Micros::from_secs(1);
 
 /// An event that the handle delivers to its program, in order.
 #[derive(Clone, Debug)]
-pub(crate) enum SessionEvent {
+pub(super) enum SessionEvent {
     /// The answer to a request.
     Answer(u64, Rc<Reply>),
     /// `ConnectionLoss`: the connection broke before the reply. The server may have executed the
@@ -68,7 +68,7 @@ struct SentRequest {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Handle {
+pub(super) struct Handle {
     servers: Vec<ProcId>,
     /// The index of the current or next server.
     at: usize,
@@ -101,7 +101,7 @@ pub(crate) struct Handle {
 }
 
 impl Handle {
-    pub(crate) fn new(servers: &[ProcId], options: ClientOptions) -> Handle {
+    pub(super) fn new(servers: &[ProcId], options: ClientOptions) -> Handle {
         Handle {
             servers: servers.to_vec(),
             at: 0,
@@ -125,40 +125,40 @@ impl Handle {
         }
     }
 
-    pub(crate) fn configure(&mut self, options: ClientOptions) {
+    pub(super) fn configure(&mut self, options: ClientOptions) {
         self.options = options;
     }
 
     /// The session that the handle has, as far as it knows.
-    pub(crate) fn session(&self) -> Option<SessionId> {
+    pub(super) fn session(&self) -> Option<SessionId> {
         self.session.map(|session| session.0)
     }
 
     /// The server that the handle is connected or connecting to.
-    pub(crate) fn server(&self) -> Option<ProcId> {
+    pub(super) fn server(&self) -> Option<ProcId> {
         self.servers.get(self.at).copied()
     }
 
-    pub(crate) fn is_connected(&self) -> bool {
+    pub(super) fn is_connected(&self) -> bool {
         self.state == HandleState::Connected
     }
 
     /// Opens the handle. Each client starts at a different server, in lane order. Real clients
     /// shuffle their server list.
-    pub(crate) fn open(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    pub(super) fn open(&mut self, cx: &mut ClientCx) {
         self.at = usize::from(cx.me().0) % self.servers.len().max(1);
         self.last = self.at;
-        self.begin(cx, desk);
+        self.begin(cx);
     }
 
     /// Clears the handle's state after a crash.
-    pub(crate) fn forget(&mut self) {
+    pub(super) fn forget(&mut self) {
         let rests = self.rests;
         *self = Handle { rests, ..Handle::new(&self.servers, self.options) };
     }
 
     /// Closes the handle. If connected, also closes the session.
-    pub(crate) fn close(&mut self, cx: &mut Cx<'_, Locks>) {
+    pub(super) fn close(&mut self, cx: &mut Cx<'_, Locks>) {
         if self.is_connected() {
             // An exiting client reads no reply. Request number 0 says that it expects none.
             self.send(cx, 0, Rc::new(Request::CloseSession), None);
@@ -167,19 +167,19 @@ impl Handle {
     }
 
     /// Requests a new session.
-    fn begin(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn begin(&mut self, cx: &mut ClientCx) {
         (self.session, self.seen, self.watches) = (None, Zxid(0), Set::new());
         (self.timeout, self.lost) = (self.options.timeout, None);
-        self.connect(cx, desk);
+        self.connect(cx);
     }
 
-    fn connect(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn connect(&mut self, cx: &mut ClientCx) {
         let now = cx.clock(ClockKind::Mono);
         let (session, timeout, seen) = (self.session, self.options.timeout, self.seen);
-        let number = desk.request();
+        let number = cx.state.request();
         self.send(cx, number, Rc::new(Request::Connect { session, timeout, seen }), None);
         self.state = HandleState::Connecting(now);
-        self.arm(cx, desk);
+        self.arm(cx);
     }
 
     fn send(
@@ -200,14 +200,13 @@ impl Handle {
     /// Sends a request and returns the number that its reply will carry. Without a connection, the
     /// request is sent if the next connection attempt succeeds. An attempt to acquire the lock is
     /// recorded either way.
-    pub(crate) fn ask(
+    pub(super) fn ask(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         request: Request,
         note: Option<Testimony>,
     ) -> u64 {
-        let (number, request) = (desk.request(), Rc::new(request));
+        let (number, request) = (cx.state.request(), Rc::new(request));
         if self.is_connected() {
             self.send(cx, number, request.clone(), note);
             self.asked.push(SentRequest { number, request, note: None });
@@ -225,10 +224,9 @@ impl Handle {
     }
 
     /// Handles a server's message. Ignores messages on abandoned connections.
-    pub(crate) fn on_message(
+    pub(super) fn on_message(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         conn: ConnId,
         body: &Body,
     ) -> Vec<SessionEvent> {
@@ -244,7 +242,7 @@ impl Handle {
                 self.drop_it(cx, false, &mut heard);
             }
             Packet::Answer(reply, _) if matches!(self.state, HandleState::Connecting(_)) => {
-                self.let_in(cx, desk, reply, &mut heard);
+                self.let_in(cx, reply, &mut heard);
             }
             Packet::Answer(reply, zxid) => {
                 self.heard = cx.clock(ClockKind::Mono);
@@ -259,18 +257,12 @@ impl Handle {
             Packet::Ask(_) => {}
         }
         self.hurry(cx);
-        self.tend(cx, desk, &mut heard);
+        self.tend(cx, &mut heard);
         heard
     }
 
     /// Handles the reply to a connect request.
-    fn let_in(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        reply: &Reply,
-        heard: &mut Vec<SessionEvent>,
-    ) {
+    fn let_in(&mut self, cx: &mut ClientCx, reply: &Reply, heard: &mut Vec<SessionEvent>) {
         match reply {
             Reply::Connected { session, password, timeout } => {
                 let fresh = self.session.is_none();
@@ -278,19 +270,19 @@ impl Handle {
                 (self.state, self.lost, self.last) = (HandleState::Connected, None, self.at);
                 self.heard = cx.clock(ClockKind::Mono);
                 heard.push(SessionEvent::Connected(fresh));
-                self.watch_again(cx, desk);
+                self.watch_again(cx);
                 for asked in self.asked.clone() {
                     self.send(cx, asked.number, asked.request, asked.note);
                 }
             }
-            Reply::Expired => self.expire(cx, desk, heard),
+            Reply::Expired => self.expire(cx, heard),
             // For example, a server that lags behind this client closes the connection.
             _ => self.drop_it(cx, true, heard),
         }
     }
 
     /// Restores the previous connection's watches before any other request.
-    fn watch_again(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn watch_again(&mut self, cx: &mut ClientCx) {
         if self.options.forgets_watches {
             self.watches = Set::new();
         }
@@ -304,7 +296,7 @@ impl Handle {
             exist: all(Watch::Exist).collect(),
             child: all(Watch::Child).collect(),
         };
-        let number = desk.request();
+        let number = cx.state.request();
         self.send(cx, number, Rc::new(request), None);
     }
 
@@ -383,72 +375,56 @@ impl Handle {
     }
 
     /// Handles session expiry and starts a new session at the same server.
-    fn expire(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        heard: &mut Vec<SessionEvent>,
-    ) {
+    fn expire(&mut self, cx: &mut ClientCx, heard: &mut Vec<SessionEvent>) {
         self.hang_up(cx, false);
         heard.extend(self.asked.drain(..).map(|asked| SessionEvent::Broken(asked.number)));
         heard.push(SessionEvent::Expired);
-        self.begin(cx, desk);
+        self.begin(cx);
         self.expired = true;
     }
 
     /// Handles a closed connection.
-    pub(crate) fn on_closed(
+    pub(super) fn on_closed(
         &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
+        cx: &mut ClientCx,
         (peer, conn): (ProcId, ConnId),
     ) -> Vec<SessionEvent> {
         let mut heard = Vec::new();
         if self.server() == Some(peer) && self.conn.is_some_and(|mine| mine <= conn) {
             self.drop_it(cx, false, &mut heard);
-            self.tend(cx, desk, &mut heard);
+            self.tend(cx, &mut heard);
         }
         heard
     }
 
     /// Handles a timer. Returns `None` if the timer is not the handle's.
-    pub(crate) fn on_timer(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        number: u64,
-    ) -> Option<Vec<SessionEvent>> {
+    pub(super) fn on_timer(&mut self, cx: &mut ClientCx, number: u64) -> Option<Vec<SessionEvent>> {
         self.alarm.take_if(|alarm| alarm.0 == number)?;
         let mut heard = Vec::new();
-        self.tend(cx, desk, &mut heard);
+        self.tend(cx, &mut heard);
         Some(heard)
     }
 
     /// Runs the work that is due: a ping, a reconnect or a timeout.
-    fn tend(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        desk: &mut ClientState,
-        heard: &mut Vec<SessionEvent>,
-    ) {
+    fn tend(&mut self, cx: &mut ClientCx, heard: &mut Vec<SessionEvent>) {
         let now = cx.clock(ClockKind::Mono);
         if self.own_end().is_some_and(|end| end <= now) {
             self.hang_up(cx, true);
-            return self.expire(cx, desk, heard);
+            return self.expire(cx, heard);
         }
         match self.state {
-            HandleState::Resting(until) if until <= now => return self.connect(cx, desk),
+            HandleState::Resting(until) if until <= now => return self.connect(cx),
             HandleState::Connecting(_) | HandleState::Connected if self.patience() <= now => {
                 self.drop_it(cx, true, heard);
-                return self.tend(cx, desk, heard);
+                return self.tend(cx, heard);
             }
             HandleState::Connected if self.ping <= now => {
-                let number = desk.request();
+                let number = cx.state.request();
                 self.send(cx, number, Rc::new(Request::Ping), None);
             }
             _ => {}
         }
-        self.arm(cx, desk);
+        self.arm(cx);
     }
 
     /// When a client of version 3.9.3 or later expires its own session (ZOOKEEPER-4508). The count
@@ -481,7 +457,7 @@ impl Handle {
     }
 
     /// Sets the timer for the next deadline. An early timer does no harm.
-    fn arm(&mut self, cx: &mut Cx<'_, Locks>, desk: &mut ClientState) {
+    fn arm(&mut self, cx: &mut ClientCx) {
         let next = match self.state {
             HandleState::Closed => None,
             HandleState::Resting(until) => Some(until),
@@ -496,13 +472,13 @@ impl Handle {
             }
             cx.cancel(timer);
         }
-        let number = desk.request();
+        let number = cx.state.request();
         let timer = cx.timer(ClockKind::Mono, next, ClientState::key(number));
         self.alarm = Some((number, next, timer));
     }
 
     /// The session's state, as far as the client knows.
-    pub(crate) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+    pub(super) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
         let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
         let server = self.server().map(Piece::Client);
         let mut state = match (self.state, self.session) {

@@ -1,0 +1,59 @@
+//! Identifiers of locks, cells, tokens, grants and sections.
+
+use crate::sim::{EventId, ProcId};
+
+/// A lock: its index in the scenario.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct LockId(pub u16);
+
+/// A named cell of a protected resource: its index in the scenario.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct CellId(pub u16);
+
+/// A set of cells. A scenario has at most 64 cells.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
+pub struct Cells(u64);
+
+impl Cells {
+    /// The set with only this cell.
+    pub const fn one(cell: CellId) -> Cells {
+        Cells(1 << (cell.0 & 63))
+    }
+
+    /// Whether the set contains the cell.
+    pub const fn has(self, cell: CellId) -> bool {
+        self.0 & Cells::one(cell).0 != 0
+    }
+
+    /// Adds the other cells. Returns true if any was new.
+    pub fn join(&mut self, others: Cells) -> bool {
+        let before = self.0;
+        self.0 |= others.0;
+        self.0 != before
+    }
+
+    /// The cells, in their order.
+    pub fn iter(self) -> impl Iterator<Item = CellId> {
+        (0..64).map(CellId).filter(move |cell| self.has(*cell))
+    }
+}
+
+/// A number that a client sends with its operations: a generation, a zxid or a random value. A
+/// token is negative if its counter overflowed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Token(pub i64);
+
+/// A grant, named by the event in which it was made.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Grant(pub EventId);
+
+/// One task's attempt at a unit of work: the n-th section of a client, from 1.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Section {
+    /// The client that runs the section.
+    pub client: ProcId,
+    /// The position among that client's sections.
+    pub number: u32,
+    /// The task of the client that does the work.
+    pub task: u16,
+}

@@ -1,0 +1,132 @@
+//! What a client library can do: use the simulator, begin and end beliefs, and answer the program.
+
+use std::ops::{Deref, DerefMut};
+
+use super::state::ClientState;
+use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, Testimony, Token};
+use crate::sim::{Cx, Local, Micros, Outcome};
+use crate::systems::Locks;
+
+/// The context of a client library. It dereferences to the simulator's [`Cx`].
+pub struct ClientCx<'a, 'w> {
+    sim: &'a mut Cx<'w, Locks>,
+    /// The client's beliefs and request numbers.
+    pub state: &'a mut ClientState,
+}
+
+impl<'a, 'w> ClientCx<'a, 'w> {
+    pub(super) fn new(sim: &'a mut Cx<'w, Locks>, state: &'a mut ClientState) -> Self {
+        ClientCx { sim, state }
+    }
+
+    /// Reads the clock that measures the client's own deadlines.
+    pub fn deadline_clock(&self) -> Local {
+        self.sim.clock(self.state.clock())
+    }
+
+    /// A task consumes a grant: the client's belief and a section begin.
+    pub fn believe(
+        &mut self,
+        (task, lock): (usize, LockId),
+        mode: Mode,
+        grant: Grant,
+        token: Option<Token>,
+        deadline: Option<Local>,
+    ) {
+        self.state.believe(self.sim, (task, lock), mode, grant, token, deadline);
+    }
+
+    /// Ends a successful acquire: reports the answer, begins the belief and resumes the task.
+    pub fn acquired(
+        &mut self,
+        (task, lock): (usize, LockId),
+        mode: Mode,
+        grant: Grant,
+        token: Option<Token>,
+        deadline: Option<Local>,
+    ) {
+        self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
+        self.believe((task, lock), mode, grant, token, deadline);
+        self.finish(task, Outcome::Ok);
+    }
+
+    /// Moves the client's own deadline after an accepted renewal.
+    pub fn extend(&mut self, lock: LockId, deadline: Option<Local>) {
+        self.state.set_deadline(self.sim, lock, deadline);
+    }
+
+    /// Ends the client's belief in a lock.
+    pub fn doubt(&mut self, lock: LockId, why: BeliefEnd) {
+        self.state.doubt(self.sim, lock, why);
+    }
+
+    /// Ends a call: reports its outcome and resumes the task.
+    pub fn answer(&mut self, task: usize, lock: LockId, ask: Ask, outcome: Outcome) {
+        self.note(Testimony::Answer(lock, ask, outcome));
+        self.finish(task, outcome);
+    }
+
+    /// Ends a call and the belief, because the service says that the client is not the holder.
+    pub fn refused(&mut self, task: usize, lock: LockId, ask: Ask) {
+        self.note(Testimony::Answer(lock, ask, Outcome::Refused));
+        match ask {
+            Ask::Renew => self.state.not_renewed(self.sim, lock),
+            _ => self.doubt(lock, BeliefEnd::Refused),
+        }
+        self.finish(task, Outcome::Refused);
+    }
+
+    /// Ends an acquire that ran out of time. `how` is the last attempt's outcome. The program sees
+    /// a timeout.
+    pub fn too_late(&mut self, task: usize, lock: LockId, how: Outcome) {
+        self.note(Testimony::Answer(lock, Ask::Acquire, how));
+        self.finish(task, Outcome::Timeout);
+    }
+
+    /// Reports that the library itself refuses a call and sends nothing.
+    pub fn refuse_locally(&mut self, lock: LockId, ask: Ask, why: Reason) {
+        self.sim.note(Testimony::Refuse(lock, self.sim.me(), ask, why));
+    }
+}
+
+impl<'w> Deref for ClientCx<'_, 'w> {
+    type Target = Cx<'w, Locks>;
+
+    fn deref(&self) -> &Self::Target {
+        self.sim
+    }
+}
+
+impl DerefMut for ClientCx<'_, '_> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        self.sim
+    }
+}
+
+/// The starting point of a client's own deadline.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DeadlineStart {
+    FromSend,
+    FromReceipt,
+    Never,
+}
+
+impl DeadlineStart {
+    /// Reads a setting's value: `send`, `receipt` or `none`.
+    pub fn of(word: &str) -> DeadlineStart {
+        match word {
+            "receipt" => DeadlineStart::FromReceipt,
+            "none" => DeadlineStart::Never,
+            _ => DeadlineStart::FromSend,
+        }
+    }
+
+    /// The deadline of a grant that the client requested at `sent` and receives now.
+    pub fn deadline(self, cx: &ClientCx, sent: Local, ttl: Micros) -> Option<Local> {
+        match self {
+            DeadlineStart::FromSend => Some(sent.plus(ttl)),
+            DeadlineStart::FromReceipt => Some(cx.deadline_clock().plus(ttl)),
+            DeadlineStart::Never => None,
+        }
+    }
+}

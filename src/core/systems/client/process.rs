@@ -1,0 +1,412 @@
+//! The client process: passes a program's lock calls to the library, and talks to the resources.
+
+use std::rc::Rc;
+
+use super::context::ClientCx;
+use super::library::{LockCall, LockClient};
+use super::operations::Op;
+use super::sections::OperationKind;
+use super::state::ClientState;
+use crate::judge::{
+    BeliefEnd, CellId, Cells, LockId, Mode, Rejection, Section, SectionEnd, Testimony, Write,
+};
+use crate::sim::{
+    Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
+    Waiting,
+};
+use crate::systems::resource::{Condition, Reply, Request, Terms};
+use crate::systems::{Body, Fact, Locks, Piece, Settings, Vocabulary};
+
+/// An operation on a resource.
+#[derive(Clone, Debug)]
+enum ResourceOp {
+    /// Reads into a local.
+    Read { place: usize },
+    /// Writes a cell. The write's number is assigned later.
+    Write(Write, Option<Rc<Condition>>),
+    /// Claims this resource, then the next resource that the lock guards.
+    Claim,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum ResourceCall {
+    Read { cell: CellId, place: usize },
+    Write { cell: CellId, number: u32 },
+    Claim { cell: CellId, within: Option<Micros> },
+}
+
+#[derive(Clone, Copy, Debug)]
+struct OpenCall {
+    number: u64,
+    task: usize,
+    section: Section,
+    lock: LockId,
+    home: ProcId,
+    /// The connection that carried the request.
+    conn: Option<ConnId>,
+    call: ResourceCall,
+    timer: TimerId,
+}
+
+/// A client process.
+#[derive(Clone, Debug)]
+pub struct Client {
+    state: ClientState,
+    library: Box<dyn LockClient>,
+    open: Vec<OpenCall>,
+    /// The cells that each lock covers.
+    under: Vec<(LockId, CellId)>,
+    homes: Vec<ProcId>,
+    /// The gateway in front of the resources. This client may bypass it.
+    gateway: Option<ProcId>,
+    bypasses: bool,
+    id: Rc<str>,
+    timeout: Micros,
+}
+
+impl Client {
+    /// The client with this id, which talks to its lock service through `library`.
+    pub fn new(
+        id: &str,
+        settings: &Settings,
+        library: Box<dyn LockClient>,
+        vocabulary: &Vocabulary,
+    ) -> Client {
+        Client {
+            state: ClientState::new(settings),
+            library,
+            open: Vec::new(),
+            under: vocabulary.locked(),
+            homes: vocabulary.homes.clone(),
+            gateway: vocabulary.gateway,
+            bypasses: settings.name("gateway.bypass") == id,
+            id: id.into(),
+            timeout: settings.span("request.timeout"),
+        }
+    }
+
+    fn check(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) -> Flow {
+        let holds = self.state.in_time(cx, lock);
+        cx.note(Testimony::Check(lock, holds));
+        if holds {
+            return Flow::Done(Outcome::Ok);
+        }
+        self.state.doubt(cx, lock, BeliefEnd::Deadline);
+        Flow::Done(Outcome::Lost)
+    }
+
+    /// Sends a read, a write or a claim and waits for the answer.
+    fn at_resource(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        task: usize,
+        (cell, lock): (CellId, LockId),
+        within: Option<Micros>,
+        action: ResourceOp,
+    ) -> Flow {
+        let home = self.homes[usize::from(cell.0)];
+        let kind = match action {
+            ResourceOp::Read { .. } => OperationKind::Read(cell),
+            ResourceOp::Write(..) => OperationKind::Write,
+            ResourceOp::Claim => OperationKind::Other,
+        };
+        let mut op = self.state.operation(cx, task, (cell, lock), kind);
+        let number = self.state.request();
+        let site = (task, cx.pc(task));
+        let (name, request, note, call) = match action {
+            ResourceOp::Read { place } => {
+                let call = ResourceCall::Read { cell, place };
+                ("read", Request::Read(op), Testimony::Read(op), call)
+            }
+            ResourceOp::Write(mut write, condition) => {
+                let work = &mut self.state.work;
+                write.number = work.number(op.section, site, cell, write.value);
+                let known = work.known(op.section, cell);
+                let fresh = condition.as_deref() == Some(&Condition::Fresh);
+                let request = Request::Write(op, write, Terms { known, condition });
+                let call = ResourceCall::Write { cell, number: write.number };
+                let name = if fresh { "insert" } else { "write" };
+                (name, request, Testimony::Write(op, write), call)
+            }
+            ResourceOp::Claim => {
+                op.claims = true;
+                let call = ResourceCall::Claim { cell, within };
+                ("claim", Request::Claim(op), Testimony::Claim(op), call)
+            }
+        };
+        let body = Body::new(name, number, request).with_token(op.token);
+        let home = self.gateway.filter(|_| !self.bypasses).unwrap_or(home);
+        cx.ask(home, body, Some(note));
+        let conn = cx.connection(home);
+        let until = cx.clock(ClockKind::Mono).plus(within.unwrap_or(self.timeout));
+        let timer = cx.timer(ClockKind::Mono, until, number << 1 | 1);
+        let section = op.section;
+        self.open.push(OpenCall { number, task, section, lock, home, conn, call, timer });
+        Flow::Wait(Waiting { verb: name, on: home, until: Some(until) })
+    }
+
+    /// A cell of the next resource that the lock covers, after the resource of `after`.
+    fn next_home(&self, lock: LockId, after: Option<CellId>) -> Option<CellId> {
+        let home = |cell: usize| self.homes.get(cell).copied();
+        let past = after.and_then(|cell| home(usize::from(cell.0)));
+        let cells = self.under.iter().filter(|u| u.0 == lock).map(|u| u.1);
+        // Visit the resources in order, each once.
+        let behind = cells.filter(|c| past.is_none() || home(usize::from(c.0)) > past);
+        behind.min_by_key(|c| (home(usize::from(c.0)), *c))
+    }
+
+    fn write(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        task: usize,
+        cell: (CellId, LockId),
+        within: Option<Micros>,
+        (value, more, from): (&Expr, bool, Cells),
+        condition: &Option<Rc<Condition>>,
+    ) -> Flow {
+        let value = value.eval(cx.locals());
+        let condition = condition.as_ref().map(|condition| match condition.as_ref() {
+            // The client binds its locals before sending. The resource reads the cells on arrival.
+            Condition::Cells(expr) => {
+                let cells = self.homes.len();
+                let local = |p: usize| cx.locals().get(p.checked_sub(cells)?).copied();
+                Rc::new(Condition::Cells(expr.bound(&local)))
+            }
+            _ => condition.clone(),
+        });
+        let tests = condition.as_ref().map_or(Cells::default(), |c| c.tests(cell.0));
+        let write = Write { number: 0, value, more, from, tests };
+        self.at_resource(cx, task, cell, within, ResourceOp::Write(write, condition))
+    }
+
+    fn take(&mut self, cx: &mut Cx<'_, Locks>, number: u64) -> Option<OpenCall> {
+        let index = self.open.iter().position(|c| c.number == number)?;
+        let call = self.open.remove(index);
+        cx.cancel(call.timer);
+        Some(call)
+    }
+
+    fn answered(&mut self, cx: &mut Cx<'_, Locks>, call: OpenCall, reply: Reply) {
+        let outcome = match reply {
+            Reply::Value(value, version, served) => {
+                cx.note(Testimony::Learn(served));
+                if let ResourceCall::Read { cell, place } = call.call {
+                    cx.set_local(place, value);
+                    self.state.work.know(call.section, cell, version, true);
+                }
+                Outcome::Ok
+            }
+            Reply::Accepted(version) => {
+                cx.note(Testimony::Told(call.section, Outcome::Ok));
+                if let ResourceCall::Write { cell, .. } = call.call {
+                    self.state.work.know(call.section, cell, version, false);
+                }
+                Outcome::Ok
+            }
+            Reply::Claimed => {
+                cx.note(Testimony::Told(call.section, Outcome::Ok));
+                if let ResourceCall::Claim { cell, within } = call.call
+                    && let Some(next) = self.next_home(call.lock, Some(cell))
+                {
+                    self.at_resource(cx, call.task, (next, call.lock), within, ResourceOp::Claim);
+                    return;
+                }
+                Outcome::Ok
+            }
+            Reply::Rejected(why) => {
+                cx.note(Testimony::Told(call.section, Outcome::Rejected));
+                self.refused(cx, &call, why);
+                Outcome::Rejected
+            }
+        };
+        cx.finish(call.task, outcome);
+    }
+
+    fn refused(&mut self, cx: &mut Cx<'_, Locks>, call: &OpenCall, why: Rejection) {
+        if let ResourceCall::Write { number, .. } = call.call {
+            let outdated = matches!(why, Rejection::Version | Rejection::Unmet(_));
+            self.state.work.refused(cx, call.section, number, outdated);
+        }
+        // Another client has been granted the lock since, or the lock service denies this holder.
+        if matches!(why, Rejection::Lower(_) | Rejection::NotHolder) {
+            self.state.doubt(cx, call.lock, BeliefEnd::Refused);
+        }
+    }
+
+    fn unanswered(&mut self, cx: &mut Cx<'_, Locks>, call: OpenCall, outcome: Outcome) {
+        if let ResourceCall::Write { number, .. } = call.call {
+            self.state.work.unanswered(call.section, number);
+        }
+        cx.note(Testimony::Told(call.section, outcome));
+        // A client that stops waiting abandons the connection. The next request opens a new one.
+        // Messages on the old connection may still arrive after that request.
+        cx.hang_up(call.home, call.conn);
+        cx.finish(call.task, outcome);
+    }
+}
+
+impl Actor<Locks> for Client {
+    fn boxed(&self) -> Box<dyn Actor<Locks>> {
+        Box::new(self.clone())
+    }
+
+    fn on_start(&mut self, cx: &mut Cx<'_, Locks>) {
+        self.library.on_start(&mut ClientCx::new(cx, &mut self.state));
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
+        match body.get::<Reply>() {
+            Some(reply) => {
+                if let Some(call) = self.take(cx, body.request) {
+                    self.answered(cx, call, *reply);
+                }
+            }
+            None => {
+                self.library.on_message(&mut ClientCx::new(cx, &mut self.state), (from, conn), body)
+            }
+        }
+    }
+
+    fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
+        if self.state.on_timer(cx, key) {
+            return;
+        }
+        if key & 1 == 0 {
+            self.library.on_timer(&mut ClientCx::new(cx, &mut self.state), key >> 1);
+        } else if let Some(call) = self.take(cx, key >> 1) {
+            self.unanswered(cx, call, Outcome::Timeout);
+        }
+    }
+
+    fn task_of(&self, body: &Body) -> Option<usize> {
+        self.task_of_request(body.request).or_else(|| self.library.task_told(body))
+    }
+
+    fn task_of_timer(&self, key: u64) -> Option<usize> {
+        self.task_of_request(key >> 1)
+    }
+
+    fn on_call(&mut self, cx: &mut Cx<'_, Locks>, task: usize, op: &Op) -> Flow {
+        let state = &mut self.state;
+        let call =
+            |lock: &LockId| LockCall { task, lock: *lock, mode: Mode::Exclusive, within: None };
+        match op {
+            Op::Acquire { lock, mode, within } => {
+                let call = LockCall { mode: *mode, within: *within, ..call(lock) };
+                self.library.acquire(&mut ClientCx::new(cx, state), call)
+            }
+            Op::Step { lock, mode, step } => {
+                let call = LockCall { mode: *mode, ..call(lock) };
+                self.library.step(&mut ClientCx::new(cx, state), call, *step)
+            }
+            Op::Renew { lock } => self.library.renew(&mut ClientCx::new(cx, state), call(lock)),
+            Op::Release { lock } => {
+                state.work.releases(cx, task);
+                self.library.release(&mut ClientCx::new(cx, state), call(lock))
+            }
+            Op::Check { lock } => self.check(cx, *lock),
+            Op::GiveUp { lock } => {
+                state.give_up(cx, *lock);
+                Flow::Done(Outcome::Ok)
+            }
+            Op::Read { cell, lock, place, within } => self.at_resource(
+                cx,
+                task,
+                (*cell, *lock),
+                *within,
+                ResourceOp::Read { place: *place },
+            ),
+            Op::Write { cell, lock, value, condition, within, more, from } => {
+                let write = (value, *more, *from);
+                self.write(cx, task, (*cell, *lock), *within, write, condition)
+            }
+            Op::Claim { lock, within } => match self.next_home(*lock, None) {
+                Some(cell) => self.at_resource(cx, task, (cell, *lock), *within, ResourceOp::Claim),
+                None => Flow::Done(Outcome::Ok),
+            },
+            Op::Begin => {
+                state.work.begin(cx, task);
+                Flow::Done(Outcome::Ok)
+            }
+            Op::Abort => {
+                state.work.abort(cx, task);
+                Flow::Done(Outcome::Ok)
+            }
+            Op::Job { name, writes } => {
+                let section = state.work.section(cx, task, OperationKind::Other);
+                cx.note(Testimony::Job { section, job: *name, writes: *writes });
+                Flow::Done(Outcome::Ok)
+            }
+        }
+    }
+
+    fn on_closed(&mut self, cx: &mut Cx<'_, Locks>, peer: ProcId, conn: ConnId) {
+        let on_it = |c: &&OpenCall| c.home == peer && c.conn <= Some(conn);
+        let lost: Vec<u64> = self.open.iter().filter(on_it).map(|c| c.number).collect();
+        for number in lost {
+            if let Some(call) = self.take(cx, number) {
+                self.unanswered(cx, call, Outcome::Closed);
+            }
+        }
+        self.library.on_closed(&mut ClientCx::new(cx, &mut self.state), peer, conn);
+    }
+
+    fn on_crash(&mut self, cx: &mut Cx<'_, Locks>, _how: CrashKind) {
+        self.end_all(cx, BeliefEnd::Crashed, SectionEnd::Crashed);
+        self.open.clear();
+        self.library.on_crash();
+        self.state.forget();
+    }
+
+    fn on_exit(&mut self, cx: &mut Cx<'_, Locks>) {
+        self.end_all(cx, BeliefEnd::Exited, SectionEnd::Exited);
+        self.library.on_exit(&mut ClientCx::new(cx, &mut self.state));
+    }
+
+    fn on_settings(&mut self, settings: &Settings) {
+        self.timeout = settings.span("request.timeout");
+        self.state.configure(settings);
+        self.bypasses = settings.name("gateway.bypass") == &*self.id;
+        self.library.on_settings(settings);
+    }
+
+    fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        for (lock, held) in &self.state.held {
+            let value = match held.token {
+                Some(token) => vec![Piece::Word("I hold"), Piece::Token(token)],
+                None => vec![Piece::Word("I hold it")],
+            };
+            facts.push(Fact::Row { key: vec![Piece::Lock(*lock)], value });
+            if let Some(deadline) = held.deadline {
+                let clock = clocks.get(self.state.clock());
+                let (until, span) = (clock.when(now, deadline), clock.read(now).until(deadline));
+                facts.push(Fact::Ring { lock: *lock, until, span });
+            }
+        }
+        for (lock, _, token) in self.state.last.iter().filter(|l| !self.state.believes(l.0)) {
+            let value = match token {
+                Some(token) => vec![Piece::Word("no longer mine, I had"), Piece::Token(*token)],
+                None => vec![Piece::Word("no longer mine")],
+            };
+            facts.push(Fact::Row { key: vec![Piece::Lock(*lock)], value });
+        }
+        facts.extend(self.library.facts(now, clocks));
+        facts
+    }
+}
+
+impl Client {
+    fn task_of_request(&self, number: u64) -> Option<usize> {
+        let call = self.open.iter().find(|c| c.number == number).map(|c| c.task);
+        call.or_else(|| self.library.task_of(number))
+    }
+
+    fn end_all(&mut self, cx: &mut Cx<'_, Locks>, belief: BeliefEnd, section: SectionEnd) {
+        let held: Vec<LockId> = self.state.held.iter().map(|h| h.0).collect();
+        for lock in held {
+            self.state.doubt(cx, lock, belief);
+        }
+        self.state.work.close_all(cx, section);
+    }
+}

@@ -1,0 +1,63 @@
+//! A client library's pending requests and their timeouts.
+
+use super::state::ClientState;
+use crate::judge::{Ask, LockId, Testimony};
+use crate::sim::{ClockKind, Cx, Micros, TimerId};
+use crate::systems::Locks;
+
+/// A lock library's pending requests and their timeouts.
+#[derive(Clone, Debug)]
+pub struct Requests<T> {
+    open: Vec<(u64, T, Option<TimerId>)>,
+}
+
+impl<T> Default for Requests<T> {
+    fn default() -> Self {
+        Requests { open: Vec::new() }
+    }
+}
+
+impl<T> Requests<T> {
+    /// Adds a request. With `within`, sets a timer whose key is [`ClientState::key`] of the request
+    /// number.
+    pub fn add(&mut self, cx: &mut Cx<'_, Locks>, number: u64, within: Option<Micros>, what: T) {
+        let timer = within.map(|span| {
+            let deadline = cx.clock(ClockKind::Mono).plus(span);
+            cx.timer(ClockKind::Mono, deadline, ClientState::key(number))
+        });
+        self.open.push((number, what, timer));
+    }
+
+    /// Removes a request that was answered or timed out. Returns `None` if it was abandoned
+    /// earlier.
+    pub fn take(&mut self, cx: &mut Cx<'_, Locks>, number: u64) -> Option<T> {
+        let index = self.open.iter().position(|r| r.0 == number)?;
+        let (_, what, timer) = self.open.remove(index);
+        if let Some(timer) = timer {
+            cx.cancel(timer);
+        }
+        Some(what)
+    }
+
+    /// Removes and returns all requests that match `lost`, for example after their connection
+    /// closed.
+    pub fn take_where(&mut self, cx: &mut Cx<'_, Locks>, lost: impl Fn(&T) -> bool) -> Vec<T> {
+        let lost: Vec<u64> = self.open.iter().filter(|r| lost(&r.1)).map(|r| r.0).collect();
+        lost.into_iter().filter_map(|number| self.take(cx, number)).collect()
+    }
+
+    /// Looks up a pending request.
+    pub fn get(&self, number: u64) -> Option<&T> {
+        self.open.iter().find(|r| r.0 == number).map(|r| &r.1)
+    }
+
+    /// Forgets all requests. Their timers die with the process.
+    pub fn clear(&mut self) {
+        self.open.clear();
+    }
+}
+
+/// The testimony for sending a request.
+pub fn asks(lock: LockId, ask: Ask, first: bool, within: Option<Micros>) -> Option<Testimony> {
+    Some(Testimony::Ask { lock, ask, first, within })
+}

@@ -1,0 +1,58 @@
+//! Facts: a process's state, in the closed set of forms that inspectors and pictures show.
+
+use std::rc::Rc;
+
+use crate::judge::{CellId, LockId, Token};
+use crate::sim::{Micros, ProcId};
+
+/// A piece of a fact. The renderer resolves ids to names.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum Piece {
+    Word(&'static str),
+    Lock(LockId),
+    Client(ProcId),
+    Cell(CellId),
+    Token(Token),
+    Number(i64),
+    /// The number of a change, see [`Traffic::change`].
+    Change(u64),
+    Span(Micros),
+    Moment(Micros),
+}
+
+/// A displayable part of a system's state. The set is closed, so every picture can draw every
+/// system.
+#[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs, reason = "each variant says what its fields are")]
+pub enum Fact {
+    /// A table row.
+    Row { key: Vec<Piece>, value: Vec<Piece> },
+    /// A number between 0 and a maximum.
+    Gauge { label: &'static str, value: u64, most: u64 },
+    /// A countdown in true time: the deadline and the whole duration. `until` is `None` while the
+    /// clock is stopped.
+    Ring { lock: LockId, until: Option<Micros>, span: Micros },
+    /// An `m` of `n` vote. Each answer is yes, no or pending.
+    Ticks { label: &'static str, answers: Vec<Option<bool>> },
+    /// The waiting clients, in order.
+    Queue { lock: LockId, waiting: Vec<ProcId> },
+    /// `watcher` waits for a change from `of`. For a watch on a whole queue, `of` is the server
+    /// that stores the queue.
+    Watch { watcher: ProcId, of: ProcId },
+    /// An entry in a lock's queue, with its number and its record's name. Holders come first.
+    Seat { lock: LockId, client: ProcId, number: i64, name: Rc<str>, holds: bool },
+    /// A session that expires unless the client is heard from. `which` numbers the client's
+    /// sessions. `until` is the expiry, or `None` while the clock is stopped. `span` is the session
+    /// timeout. `rounded` is the most that rounding adds to the expiry.
+    Session { client: ProcId, which: u16, until: Option<Micros>, span: Micros, rounded: Micros },
+    /// A clock that does not show true time, with the difference in microseconds.
+    Clock { ahead_us: i64 },
+}
+
+/// The label for a lock that a server grants to nobody until some moment. That moment follows the
+/// label.
+pub const CLOSED: &str = "nobody’s until";
+
+/// The key of the rows that show the state that survives a server's crash.
+pub const ON_DISK: &str = "on disk";

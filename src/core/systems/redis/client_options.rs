@@ -1,0 +1,80 @@
+//! The options of the client for a single Redis, read from the settings.
+
+use crate::sim::Micros;
+use crate::systems::Settings;
+use crate::systems::client::DeadlineStart;
+
+/// The way a client acquires a lock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum AcquireMethod {
+    SetNxPx,
+    SetnxThenExpire,
+    SetThenIncr,
+    Script,
+}
+
+/// The way a client releases a lock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ReleaseMethod {
+    Compare,
+    Del,
+    GetThenDel,
+}
+
+/// The way a client extends a lock.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ExtendMethod {
+    Compare,
+    Pexpire,
+    Set,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RedisOptions {
+    pub(super) ttl: Micros,
+    pub(super) retry: Micros,
+    pub(super) jitter: Micros,
+    pub(super) timeout: Micros,
+    pub(super) cleans: bool,
+    pub(super) counts: DeadlineStart,
+    pub(super) taking: AcquireMethod,
+    pub(super) giving: ReleaseMethod,
+    pub(super) extending: ExtendMethod,
+    /// `WAIT` settings: the number of replicas, the timeout, and whether a lower count fails the
+    /// attempt.
+    pub(super) replicas: i64,
+    pub(super) wait: Micros,
+    pub(super) minds: bool,
+}
+
+impl RedisOptions {
+    pub(super) fn of(settings: &Settings) -> RedisOptions {
+        RedisOptions {
+            ttl: settings.span("lock.ttl"),
+            retry: settings.span("acquire.retry"),
+            jitter: settings.span("acquire.jitter"),
+            timeout: settings.span("request.timeout"),
+            replicas: settings.word("lock.wait").parse().unwrap_or(0),
+            wait: settings.span("lock.wait_timeout"),
+            minds: settings.word("lock.wait_rule") != "careless",
+            cleans: settings.word("lock.unknown") == "delete",
+            counts: DeadlineStart::of(settings.word("lock.deadline")),
+            taking: match settings.word("lock.acquire") {
+                "setnx-then-expire" => AcquireMethod::SetnxThenExpire,
+                "set-then-incr" => AcquireMethod::SetThenIncr,
+                "script" => AcquireMethod::Script,
+                _ => AcquireMethod::SetNxPx,
+            },
+            giving: match settings.word("lock.release") {
+                "del" => ReleaseMethod::Del,
+                "get-then-del" => ReleaseMethod::GetThenDel,
+                _ => ReleaseMethod::Compare,
+            },
+            extending: match settings.word("lock.extend") {
+                "pexpire" => ExtendMethod::Pexpire,
+                "set" => ExtendMethod::Set,
+                _ => ExtendMethod::Compare,
+            },
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! A Redis server's facts for display: its role and its lock keys.
+
+use super::keyspace::Keyspace;
+use super::server::Server;
+use super::string::Text;
+use super::testimony::{HeldKey, Witness, gone_at, text};
+use crate::judge::{LockId, Token};
+use crate::sim::{ClockKind, Clocks, Micros};
+use crate::systems::{Fact, Piece};
+
+impl Server {
+    pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        if self.group.is_empty() {
+            return self.witness.facts(now, clocks, self.ttl);
+        }
+        let mut facts = vec![self.role_fact()];
+        if self.is_master() {
+            facts.extend(self.witness.facts(now, clocks, self.ttl));
+        } else {
+            facts.extend(self.witness.copies(&self.keys, now, clocks, self.ttl));
+        }
+        facts
+    }
+
+    /// The fact that shows the server's role.
+    fn role_fact(&self) -> Fact {
+        let value = match self.upstream {
+            None => vec![Piece::Word("master")],
+            Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
+        };
+        Fact::Row { key: vec![Piece::Word("is")], value }
+    }
+}
+
+impl Witness {
+    /// The facts about a replica's copies of the locks.
+    fn copies(&self, keys: &Keyspace, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let wall = clocks.get(ClockKind::Wall);
+        for (index, seat) in self.seats.iter().enumerate() {
+            let lock = LockId(index as u16);
+            let live = keys.live(&seat.keys.lock, wall.read(now).0.div_euclid(1_000));
+            let value = match text(live).and_then(Text::number).map(Token) {
+                Some(token) => vec![Piece::Word("a copy of"), Piece::Token(token)],
+                None => vec![Piece::Word("no copy")],
+            };
+            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            if let Some(end) = live.and_then(|entry| entry.expires) {
+                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
+            }
+        }
+        facts
+    }
+
+    /// The facts about a master's locks.
+    fn facts(&self, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        let wall = clocks.get(ClockKind::Wall);
+        for (index, seat) in self.seats.iter().enumerate() {
+            let lock = LockId(index as u16);
+            let live =
+                |held: &&HeldKey| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
+            let Some(held) = seat.held.as_ref().filter(live) else {
+                let value = vec![Piece::Word("free")];
+                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+                continue;
+            };
+            let mut value = vec![Piece::Client(held.client), Piece::Word("holds")];
+            value.push(held.token.map_or(Piece::Word("it"), Piece::Token));
+            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            if let Some(end) = held.expires {
+                facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
+            }
+        }
+        facts
+    }
+}

@@ -1,0 +1,105 @@
+//! Runs the lock scripts. Rust code takes the place of a Lua interpreter.
+
+use super::engine::Engine;
+use super::protocol::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
+use super::scripts::Script;
+use super::string::Text;
+
+impl Script {
+    /// Runs the script atomically. A failure does not roll back earlier writes.
+    pub(super) fn run(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Reply {
+        match self.result(engine, call) {
+            Ok(reply) => reply,
+            Err(refusal) => Reply::Error(refusal),
+        }
+    }
+
+    fn result(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Result<Reply, Refusal> {
+        // A key or an argument that was not given is `nil`, which no command takes.
+        let key = call.keys.first().ok_or(Refusal::ScriptArguments)?;
+        let second = || call.args.get(1).ok_or(Refusal::ScriptArguments);
+        match self {
+            Script::Refresh if engine.string(key)?.is_none() => {
+                let (Some(value), Some(ms)) = (call.args.first(), second()?.number()) else {
+                    return Err(Refusal::ScriptArguments);
+                };
+                engine.may_write()?;
+                let (only, life, reply) =
+                    (SetCondition::Absent, Lifetime::For(ms), SetReply::Count);
+                let (key, value) = (key.clone(), value.clone());
+                engine.set(&SetCommand { key, value, only, life, reply })
+            }
+            Script::Release | Script::Extend | Script::Refresh => {
+                // A missing key is Lua's `false`, which equals no argument.
+                let held = engine.string(key)?;
+                if held.is_none() || held.as_ref() != call.args.first() {
+                    return Ok(Reply::Number(0));
+                }
+                if self == Script::Release {
+                    engine.may_write()?;
+                    return Ok(Reply::yes(engine.delete(key)));
+                }
+                let ms = second()?;
+                engine.may_write()?;
+                let ms = ms.number().ok_or(Refusal::NotInteger)?;
+                engine.expire(key, Lifetime::For(ms), Default::default()).map(Reply::yes)
+            }
+            Script::Acquire => {
+                let (Some(value), ms) = (call.args.first(), second()?) else {
+                    return Err(Refusal::ScriptArguments);
+                };
+                engine.may_write()?;
+                engine.may_grow()?;
+                let ms = ms.number().ok_or(Refusal::NotInteger)?;
+                let ms = if ms > 0 { ms } else { return Err(Refusal::ExpireTime) };
+                let set = SetCommand {
+                    key: key.clone(),
+                    value: value.clone(),
+                    only: SetCondition::Absent,
+                    life: Lifetime::For(ms),
+                    reply: SetReply::Plain,
+                };
+                if engine.set(&set)? == Reply::Nil {
+                    return Ok(Reply::Nil);
+                }
+                let counter: &Text = call.keys.get(1).ok_or(Refusal::ScriptArguments)?;
+                engine.add(counter, 1).map(|count| Reply::Number(through_lua(count)))
+            }
+        }
+    }
+}
+
+/// Rounds a number as a round trip through Lua does: 53 significant bits, nearest, ties to even. An
+/// overflow gives `i64::MIN`. So tokens above 2^53 can repeat.
+fn through_lua(number: i64) -> i64 {
+    let size = number.unsigned_abs();
+    let spare = (64 - size.leading_zeros()).saturating_sub(53);
+    let half = (1_u64 << spare) >> 1;
+    let (kept, rest) = (size >> spare, size & ((1 << spare) - 1));
+    let up = rest > half || (rest == half && half > 0 && kept & 1 == 1);
+    let size = (u128::from(kept) + u128::from(up)) << spare;
+    match i64::try_from(size) {
+        Ok(size) if number < 0 => -size,
+        Ok(size) => size,
+        Err(_) => i64::MIN,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_that_go_through_lua_keep_53_bits() {
+        for (number, left) in [
+            (7, 7),
+            (-7, -7),
+            ((1 << 53) + 1, 1 << 53),
+            ((1 << 53) + 3, (1 << 53) + 4),
+            (-9_223_372_036_854_775_805, i64::MIN),
+            (i64::MAX, i64::MIN),
+        ] {
+            assert_eq!(through_lua(number), left, "{number}");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! How the lock recipe continues after a lost connection.
+
+use super::lock::ZooKeeperClient;
+use super::options::Naming;
+use super::state::{LockInstruction, PendingRequest, RequestPurpose};
+use crate::judge::{Ask, Testimony};
+use crate::sim::{Cx, Outcome};
+use crate::systems::zookeeper::protocol::Request;
+use crate::systems::{ClientCx, LockStep, Locks, asks};
+
+impl ZooKeeperClient {
+    /// Handles a request whose connection broke before the reply.
+    pub(super) fn broken(&mut self, cx: &mut Cx<'_, Locks>, open: PendingRequest) {
+        let lock = open.lock;
+        if open.aim == RequestPurpose::Create {
+            let lives = self.attempt(open.attempt).is_some();
+            self.place(lock).unsure = lives;
+            if !lives && self.options.naming != Naming::Plain {
+                return self.park(PendingRequest { aim: RequestPurpose::FindToClean, ..open });
+            }
+        }
+        let Some(attempt) = self.attempt(open.attempt) else {
+            if !self.options.releases_once && open.aim != RequestPurpose::Tidy {
+                self.park(open);
+            }
+            return;
+        };
+        let again = match attempt.word {
+            LockInstruction::Acquire => true,
+            LockInstruction::Release => !self.options.releases_once,
+            _ => false,
+        };
+        if again {
+            return self.park(open);
+        }
+        let ask = match attempt.word {
+            LockInstruction::Release => Ask::Release,
+            LockInstruction::Renew => Ask::Renew,
+            LockInstruction::Step(LockStep::List) => Ask::List,
+            LockInstruction::Step(LockStep::Watch) => self.options.watching.asked(),
+            _ => Ask::Enter,
+        };
+        match ask {
+            Ask::Release => {
+                let place = self.place(lock);
+                place.znode = None;
+                place.kept.clear();
+            }
+            // The client does not know whether it joined the queue. The acquire ends here.
+            Ask::Enter if self.place(lock).wants => {
+                self.told(cx, lock, Outcome::Closed);
+                return self.finish(cx, attempt.id, Outcome::Closed);
+            }
+            _ => {}
+        }
+        cx.note(Testimony::Answer(lock, ask, Outcome::Closed));
+        self.finish(cx, attempt.id, Outcome::Closed);
+    }
+
+    /// Retries a pending request after a reconnect.
+    pub(super) fn resume(&mut self, cx: &mut ClientCx, open: PendingRequest) {
+        let (lock, id) = (open.lock, open.attempt);
+        match (open.aim, self.attempt(id)) {
+            (RequestPurpose::Clean(path), _) => self.clean(cx, lock, path),
+            (RequestPurpose::FindToClean, _) => {
+                let path = self.parent(lock);
+                let request = Request::GetChildren { path, watch: false, stat: false };
+                let open = PendingRequest { attempt: 0, lock, aim: RequestPurpose::FindToClean };
+                self.ask(cx, open, request, None);
+            }
+            (_, None) => {}
+            (
+                RequestPurpose::Create
+                | RequestPurpose::Parent
+                | RequestPurpose::Find
+                | RequestPurpose::Owner(_),
+                Some(_),
+            ) => {
+                self.create(cx, id, asks(lock, Ask::Acquire, false, None));
+            }
+            (RequestPurpose::Delete, Some(attempt)) => self.delete_again(cx, attempt, false),
+            _ => self.list(cx, id),
+        }
+    }
+}
