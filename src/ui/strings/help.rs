@@ -39,32 +39,3 @@ pub const PRESENT_KEYS: &[(&str, &str)] = &[
 pub const KEYS_TITLE: &str = "Keys";
 pub const KEYS_NOTE: &str = "Keys work wherever the focus is. In a field they type, and on a button Space and Enter press it.";
 pub const HOW_TO_READ: &str = "How to read the picture";
-/// The diagram's legend: each symbol and its meaning.
-pub const LEGEND: &[(&str, &str)] = &[
-    (
-        "Time runs down",
-        "One lane a process. Where nothing happens, the lane is folded and the seconds are written.",
-    ),
-    ("Hatched bar: belief", "The client will act as holder, without asking again."),
-    ("Solid bar: truth", "The lock service says that it is the holder."),
-    (
-        "Ladder",
-        "The process is stopped. Two strokes: paused, its clocks run on. A moon: its host sleeps. A star of ice: frozen with all its clocks.",
-    ),
-    ("Number in a plate", "The token that a grant or a message carries."),
-    ("Band with dotted edges", "Two clients believe at the same time."),
-    (
-        "Slim bar on a narrow lane",
-        "Whose the lock is at that one of several servers. Its letter and its pattern say whose.",
-    ),
-    (
-        "Bracket, then an empty bar",
-        "How long a try took, and for how long its client may act, by its own count.",
-    ),
-    ("Empty bar under a solid one", "What the holder was promised and is true no longer."),
-    (
-        "Small boxes",
-        "What several servers answered: a tick for yes, a stroke for no, nothing where none came.",
-    ),
-    ("Square, octagon, starburst", "A write was accepted; it was rejected; harm was done."),
-];

@@ -160,7 +160,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
 
 /// The help dialog: keyboard shortcuts and the diagram's legend.
 pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Html {
-    let list = |pairs: &'static [(&'static str, &'static str)]| {
+    let list = |pairs: &[(&'static str, &'static str)]| {
         let items = pairs.iter().map(|(what, words)| {
             html! { <div key={*what}><dt>{ *what }</dt><dd>{ *words }</dd></div> }
         });
@@ -169,7 +169,7 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
     let body = html! {
         <>
             <h3>{ strings::HOW_TO_READ }</h3>
-            { list(strings::LEGEND) }
+            { list(&diagram::legend_in_words()) }
             <h3>{ strings::KEYS_TITLE }</h3>
             <p>{ strings::KEYS_NOTE }</p>
             { list(strings::KEYS) }
