@@ -34,9 +34,9 @@ pub use paint::legend::legend_in_words;
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;
 pub use paint::svg::{alone, escape, svg};
-pub use paint::thumbnail::{miniature, miniature_x};
+pub use paint::thumbnail::{thumbnail, thumbnail_x};
 pub use palette::Role;
-pub use perspective::through_eyes;
+pub use perspective::layout_perspective;
 pub use picture::{
     Anchor, Area, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture, Point, Scale,
     Shape, Words,

@@ -25,7 +25,7 @@ const SLANT: i32 = 10;
 
 /// Lays out a node's observations. The marks' event ids are indices into `seen`, from 0. Two runs
 /// with the same local history therefore give the same picture.
-pub fn through_eyes(run: &Run, node: ProcId, seen: &[Observation], width: i32) -> Picture {
+pub fn layout_perspective(run: &Run, node: ProcId, seen: &[Observation], width: i32) -> Picture {
     let (lanes, width) = lanes(run, width);
     let own = lanes.iter().find(|l| l.node == node).map_or(AXIS, |l| l.x);
     let mut drawn =

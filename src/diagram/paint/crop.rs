@@ -216,9 +216,9 @@ fn name(run: &Run, picture: &Picture, at: Option<Micros>) -> String {
     let moment = at.unwrap_or(run.end);
     let mut name = format!("Space-time diagram at {}.", narrate::moment(moment));
     for lane in &picture.lanes {
-        let saying = lane.saying(moment);
-        if !saying.is_empty() {
-            name.push_str(&format!(" {}: {saying}.", run.names().node(lane.node).label));
+        let status = lane.status(moment);
+        if !status.is_empty() {
+            name.push_str(&format!(" {}: {status}.", run.names().node(lane.node).label));
         }
     }
     name

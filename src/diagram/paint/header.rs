@@ -39,8 +39,8 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
         let name = line(lane.header.top + 18, &lane.label, size, strong);
         drawn.push(text(&name, Ink::Role(Role::Ink)));
         if let Some(at) = at {
-            let saying = line(lane.header.top + 35, lane.saying(at), SIZE, false);
-            drawn.push(text(&saying, Ink::Role(Role::Muted)));
+            let status = line(lane.header.top + 35, lane.status(at), SIZE, false);
+            drawn.push(text(&status, Ink::Role(Role::Muted)));
         }
     }
     drawn
@@ -60,7 +60,7 @@ fn group_header(picture: &Picture, group: &GroupHeader, at: Option<Micros>) -> V
     if !group.statuses.is_empty() {
         // A crowd is wider than the window: its middle may be out of sight.
         (name.anchor, name.at.x) = (Anchor::Start, area.left + INSET);
-        let said = at.and_then(|at| group.saying(at)).map_or("", |said| &said.text);
+        let said = at.and_then(|at| group.status(at)).map_or("", |said| &said.text);
         let x = name.at.x + width_of(&name.text, SIZE, true, false) + 10;
         let said = Words { anchor: Anchor::Start, ..line(x, name.at.y, said, false) };
         drawn.push(text(&said, Ink::Role(Role::Muted)));

@@ -21,8 +21,8 @@ const STRIP: i32 = 2;
 /// Bars and signs that stand closer than this look like one.
 const CLOSE: i32 = 3;
 
-/// Where a moment lies in a miniature of that width.
-pub fn miniature_x(run: &Run, width: i32, at: Micros) -> i32 {
+/// Where a moment lies in a thumbnail of that width.
+pub fn thumbnail_x(run: &Run, width: i32, at: Micros) -> i32 {
     let end = u128::from(run.end.0.max(1));
     (u128::from(at.0.min(run.end.0)) * width.max(0) as u128 / end) as i32
 }
@@ -30,9 +30,9 @@ pub fn miniature_x(run: &Run, width: i32, at: Micros) -> i32 {
 /// Draws each client's belief and truth from left to right, with overlaps behind them. A row below
 /// shows pauses, writes and harm. Each primitive comes with the time from which it may appear
 /// without revealing unseen events. Primitives that are clipped at the playhead have time zero.
-pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)> {
+pub fn thumbnail(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)> {
     let scene = Scene::of(run);
-    let x = |at: Micros| miniature_x(run, width, at);
+    let x = |at: Micros| thumbnail_x(run, width, at);
     let across = |from: Micros, to: Micros, top: i32, bottom: i32| {
         let left = x(from);
         Area { left, top, right: x(to).max(left + 2), bottom }
@@ -88,7 +88,7 @@ pub fn miniature(run: &Run, width: i32, height: i32) -> Vec<(Micros, Primitive)>
 
 /// The pauses and signs, each with the time at which it appears.
 fn marks(run: &Run, scene: &Scene, width: i32, y: i32) -> Vec<(Micros, Primitive)> {
-    let x = |at: Micros| miniature_x(run, width, at);
+    let x = |at: Micros| thumbnail_x(run, width, at);
     let mut drawn = Vec::new();
     for pause in &scene.spans.pauses {
         let area = Area {

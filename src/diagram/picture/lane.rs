@@ -29,7 +29,7 @@ pub struct GroupHeader {
 
 impl GroupHeader {
     /// The status at that time, with its start.
-    pub fn saying(&self, at: Micros) -> Option<&LaneStatus> {
+    pub fn status(&self, at: Micros) -> Option<&LaneStatus> {
         status_at(&self.statuses, at)
     }
 }
@@ -57,12 +57,12 @@ pub struct Lane {
 
 impl Lane {
     /// The status line at that time.
-    pub fn saying(&self, at: Micros) -> &str {
+    pub fn status(&self, at: Micros) -> &str {
         status_at(&self.statuses, at).map_or("", |s| s.text.as_str())
     }
 
     /// The time of the last status or role change up to `at`, or zero if there was none.
-    pub(super) fn turned(&self, at: Micros) -> Micros {
+    pub(super) fn last_header_change(&self, at: Micros) -> Micros {
         let status = status_at(&self.statuses, at).map(|s| s.from);
         status.max(self.role_since(at).map(|role| role.0)).unwrap_or_default()
     }

@@ -118,9 +118,14 @@ impl Picture {
     }
 
     /// The time of the last header change up to `at`. The header is constant between the two.
-    pub fn turned(&self, at: Micros) -> Micros {
-        let groups = self.groups.iter().filter_map(|group| group.saying(at)).map(|said| said.from);
-        self.lanes.iter().map(|lane| lane.turned(at)).chain(groups).max().unwrap_or_default()
+    pub fn last_header_change(&self, at: Micros) -> Micros {
+        let groups = self.groups.iter().filter_map(|group| group.status(at)).map(|said| said.from);
+        self.lanes
+            .iter()
+            .map(|lane| lane.last_header_change(at))
+            .chain(groups)
+            .max()
+            .unwrap_or_default()
     }
 
     /// The event whose mark shows this one.

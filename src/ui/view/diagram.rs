@@ -67,7 +67,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         names(&picture, at, scale)
     } else {
         // Use the time of the last header change, so that the props stay equal between changes.
-        let (at, selected) = (at.map(|at| picture.turned(at)), state.program);
+        let (at, selected) = (at.map(|at| picture.last_header_change(at)), state.program);
         part::<Headers>(
             "headers",
             HeadersProps { picture: picture.clone(), at, selected, on_break },
@@ -231,7 +231,7 @@ fn Headers(props: &HeadersProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| on_break.emit(node));
         let name = strings::break_node(&lane.label);
         let label = match props.at {
-            Some(at) => format!("{name}, {}", lane.saying(at)),
+            Some(at) => format!("{name}, {}", lane.status(at)),
             None => name,
         };
         let selected = lane.node == props.selected;

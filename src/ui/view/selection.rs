@@ -292,7 +292,7 @@ fn perspective_view(
     else {
         return html! {};
     };
-    let picture = diagram::through_eyes(run, perspective.node, seen, width - 2);
+    let picture = diagram::layout_perspective(run, perspective.node, seen, width - 2);
     let lit = state.lit();
     // These marks use observation indices, but the page uses event ids.
     let named = |id: EventId| seen.get(id.0 as usize).map(|s| s.event.0);

@@ -5,7 +5,7 @@ use web_sys::{HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent};
 use yew::{Callback, Html, Properties, component, props, use_memo, use_node_ref};
 
 use super::widgets::{BACK, Choice, ChoiceProps, FORWARD, PLAY, icon, tone};
-use crate::diagram::{miniature, miniature_x};
+use crate::diagram::{thumbnail, thumbnail_x};
 use crate::narrate;
 use crate::run::Run;
 use crate::sim::Micros;
@@ -246,7 +246,7 @@ struct StripProps {
 #[component]
 fn Strip(props: &StripProps) -> Html {
     let drawn =
-        use_memo((props.run.clone(), props.width), |(run, width)| miniature(run, *width, STRIP));
+        use_memo((props.run.clone(), props.width), |(run, width)| thumbnail(run, *width, STRIP));
     let shown = drawn.iter().filter(|(from, _)| *from <= props.seen).count();
     let marks = use_memo((Shared(drawn.clone()), shown), |_| {
         let shown = drawn.iter().filter(|(from, _)| *from <= props.seen);
@@ -256,7 +256,7 @@ fn Strip(props: &StripProps) -> Html {
         return html! {};
     }
     // Hide the unseen part, which would reveal the answer too early.
-    let hidden = props.width - miniature_x(&props.run, props.width, props.seen);
+    let hidden = props.width - thumbnail_x(&props.run, props.width, props.seen);
     let style =
         if hidden > 0 { format!("clip-path:inset(0 {hidden}px 0 0)") } else { String::new() };
     html! {

@@ -246,15 +246,15 @@ fn the_head_of_a_crowd_counts_who_was_woken_where_the_servers_are_out_of_sight()
         events.filter(|e| matches!(e.note(), Some(Testimony::Wake(..)))).count()
     };
     let mut before = Micros::ZERO;
-    for saying in &picture.groups[0].statuses {
-        assert!(before <= saying.from && picture.turned(saying.from) == saying.from);
-        assert_eq!(saying.text, format!("{} woken so far", wakes(saying.from)));
-        let shown = header(&picture, Some(saying.from)).iter().any(|part| match part {
-            Primitive::Text { text, .. } => *text == saying.text,
+    for status in &picture.groups[0].statuses {
+        assert!(before <= status.from && picture.last_header_change(status.from) == status.from);
+        assert_eq!(status.text, format!("{} woken so far", wakes(status.from)));
+        let shown = header(&picture, Some(status.from)).iter().any(|part| match part {
+            Primitive::Text { text, .. } => *text == status.text,
             _ => false,
         });
-        assert!(shown, "{}", saying.text);
-        before = saying.from;
+        assert!(shown, "{}", status.text);
+        before = status.from;
     }
     let all = wakes(run.end) as u64;
     assert!(all >= 190 && all == run.judgement.metrics.wakeups && wakes(before) as u64 == all);
@@ -446,6 +446,6 @@ fn a_head_says_thinks_when_another_server_than_the_one_that_granted_ended_the_gr
         _ => false,
     });
     let ended = ended.expect("another server leads when the session ends").at;
-    let head = picture(&run, 800).lanes[0].saying(ended).to_string();
+    let head = picture(&run, 800).lanes[0].status(ended).to_string();
     assert!(head.starts_with("thinks"), "{head}");
 }

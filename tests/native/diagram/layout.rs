@@ -2,8 +2,8 @@
 //! overlap.
 
 use lockscope::diagram::{
-    Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, miniature, paths,
-    svg,
+    Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, paths, svg,
+    thumbnail,
 };
 use lockscope::narrate;
 use lockscope::run::{ClientSpec, Run, Scenario, compile};
@@ -390,7 +390,7 @@ fn rests_that_are_drawn_anew_are_rungs_with_their_spans() {
 #[test]
 fn a_miniature_shows_what_each_master_has() {
     let strips = |run: &Run| {
-        let drawn = miniature(run, 600, 48);
+        let drawn = thumbnail(run, 600, 48);
         drawn.iter().filter(|p| matches!(p.1, Primitive::Rect { height: 1, .. })).count()
     };
     assert_eq!(strips(&masters(&[], &[])), 10);
@@ -501,7 +501,7 @@ fn an_empty_stretch_of_the_picture_has_no_marks_but_those_that_pass_through_it()
 fn a_lane_says_what_is_so_at_each_moment() {
     let run = race(&[PAUSE, CHECK]);
     let picture = picture(&run);
-    let said = |lane: usize, ms| picture.lanes[lane].saying(Micros::from_millis(ms)).to_string();
+    let said = |lane: usize, ms| picture.lanes[lane].status(Micros::from_millis(ms)).to_string();
     assert_eq!(said(0, 0), "asks");
     assert_eq!(said(0, 5_000), "holds 41");
     assert_eq!(said(0, 10_060), "thinks 41");
@@ -546,9 +546,9 @@ fn the_same_run_gives_the_same_file_as_before() {
 
 #[test]
 fn a_miniature_shows_the_same_story_within_its_box() {
-    let harmed = format!("{:?}", miniature(&race(&[PAUSE]), 600, 36));
+    let harmed = format!("{:?}", thumbnail(&race(&[PAUSE]), 600, 36));
     assert!(harmed.contains("Hatch(Stale)") && harmed.contains("Tint(Danger)"), "{harmed}");
-    assert!(format!("{:?}", miniature(&race(&[PAUSE, CHECK]), 600, 36)).contains("Fenced"));
-    let calm = format!("{:?}", miniature(&race(&[]), 600, 36));
+    assert!(format!("{:?}", thumbnail(&race(&[PAUSE, CHECK]), 600, 36)).contains("Fenced"));
+    let calm = format!("{:?}", thumbnail(&race(&[]), 600, 36));
     assert!(!calm.contains("Danger") && !calm.contains("Stale"), "{calm}");
 }

@@ -1,7 +1,7 @@
 //! Tests of a single node's perspective on a run. Equal observations must render equally.
 
 use crate::support::{Case, Draws, busy, race, random_edit, seeds};
-use lockscope::diagram::{Picture, through_eyes};
+use lockscope::diagram::{Picture, layout_perspective};
 use lockscope::narrate;
 use lockscope::run::perspective::{Observation, ObservationKind, Perspective, alike};
 use lockscope::run::{Run, compile};
@@ -20,7 +20,7 @@ fn shown(run: &Run, node: ProcId, seen: &[Observation]) -> (Picture, Vec<String>
         .iter()
         .filter(|s| narrate::worth_telling(run, s))
         .map(|s| format!("{} {}", narrate::reading(s.local), narrate::seen_sentence(run, node, s)));
-    (through_eyes(run, node, seen, 640), told.collect())
+    (layout_perspective(run, node, seen, 640), told.collect())
 }
 
 /// The log from a node's perspective, up to a time on its own clock.
@@ -166,7 +166,7 @@ fn every_mark_of_a_foggy_picture_lies_in_it_and_names_something_seen() {
         for lane in 0..run.names().nodes.len() as u16 {
             let eyes = Perspective::of(&run, ProcId(lane));
             for width in [340, 800] {
-                let picture = through_eyes(&run, eyes.node, &eyes.seen, width);
+                let picture = layout_perspective(&run, eyes.node, &eyes.seen, width);
                 for mark in &picture.marks {
                     let (area, at) = (mark.bounds, mark.event.0 as usize);
                     assert!(area.bottom <= picture.height + 2, "{mark:?}");
