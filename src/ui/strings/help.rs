@@ -1,4 +1,4 @@
-//! Texts for the help dialog: the keys, and the list that explains the diagram's marks.
+//! Texts for the help dialog: its headings and the keys.
 
 pub const HELP: &str = "Keys and help";
 pub const LETTERS_WORK: &str = "These keys work";
