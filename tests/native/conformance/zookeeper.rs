@@ -254,7 +254,7 @@ fn names(client: &str, zxid: &str) -> Value {
 }
 
 #[test]
-fn whoever_goes_to_a_survivor_goes_home_or_wherever_all_is_as_recorded() {
+fn a_client_sent_to_a_survivor_takes_its_last_server_or_one_that_matches_the_recording() {
     let kill = env("kill", json!({ "role": "leader", "signal": "SIGKILL" }));
     let elected = env("new_leader_elected", json!({}));
     // A follower reports the last transaction's zxid. A new leader reports the start of its epoch.

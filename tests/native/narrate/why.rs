@@ -174,7 +174,7 @@ fn a_time_out_leads_to_what_kept_the_answer_away() {
 }
 
 #[test]
-fn whoever_waits_is_told_what_would_have_to_happen() {
+fn a_waiter_is_told_what_would_have_to_happen() {
     let retry = race().run();
     waits(
         &retry,
@@ -225,7 +225,7 @@ fn whoever_waits_is_told_what_would_have_to_happen() {
 }
 
 #[test]
-fn whoever_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
+fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
     let cut = race().edits("at 500ms cut client-b lock-service").run();
     waits(
         &cut,
@@ -269,7 +269,7 @@ fn whoever_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
 }
 
 #[test]
-fn whoever_started_again_may_stand_in_its_own_way() {
+fn a_restarted_client_may_stand_in_its_own_way() {
     let run = race().edits("at 2s crash client-a; at 3s restart client-a").run();
     let refused = event(&run, "refuse", "lock-service", 2);
     let words = narrate::sentence(&run, refused);
@@ -279,7 +279,7 @@ fn whoever_started_again_may_stand_in_its_own_way() {
 }
 
 #[test]
-fn a_belief_rests_on_a_grant_and_a_deadline_that_somebody_has_to_look_at() {
+fn a_belief_rests_on_a_grant_and_a_deadline_that_the_client_has_to_check() {
     rule(
         &race().run(),
         "client-a",
@@ -656,7 +656,7 @@ fn every_story_ends_with_its_event_and_is_short_and_in_order() {
 }
 
 #[test]
-fn whoever_stands_still_or_waits_for_an_answer_always_gets_a_sentence() {
+fn a_node_that_stands_still_or_waits_for_an_answer_always_gets_a_sentence() {
     let mut asked = 0;
     for seed in seeds(CASES) {
         let run = random_case(seed).run();

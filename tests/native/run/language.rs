@@ -165,7 +165,7 @@ fn messages_say_what_was_meant() {
 /// Reported for awslabs and others in cirello-io/dynamolock#280. The service applies a renewal, but
 /// the reply is lost. The library then declares the freshly renewed lock lost.
 #[test]
-fn whoever_takes_a_lost_answer_for_a_lost_lock_leaves_a_lease_that_nobody_uses() {
+fn a_client_that_takes_a_lost_answer_for_a_lost_lock_leaves_a_lease_that_nobody_uses() {
     let case = |heartbeat: &str| {
         Case::new(&[("x", 0)])
             .set("lease.ttl", "20s")

@@ -83,7 +83,7 @@ fn a_pause_is_not_seen_and_what_came_meanwhile_is_read_after_it() {
 }
 
 #[test]
-fn whoever_starts_again_remembers_nothing_and_the_dead_see_nothing() {
+fn a_restarted_node_remembers_nothing_and_the_dead_see_nothing() {
     let run =
         race().edits("at 500ms crash client-b; at 2s crash client-b; at 3s restart client-b").run();
     let eyes = eyes(&run, "client-b");

@@ -170,7 +170,7 @@ fn a_host_that_sleeps_is_late_by_its_sleep_on_the_monotonic_clock_and_by_its_wak
 }
 
 #[test]
-fn a_frozen_machine_is_late_on_every_clock_until_somebody_sets_its_wall_clock() {
+fn a_frozen_machine_is_late_on_every_clock_until_its_wall_clock_is_set() {
     for d in seconds(1..=40) {
         let freeze = format!("at {AT}us freeze client-a for {d}us");
         for clock in ["mono", "wall", "boot"] {

@@ -256,7 +256,7 @@ fn three_ways_to_die_differ_in_what_survives_and_in_who_is_told() {
 }
 
 #[test]
-fn whoever_learns_late_that_a_connection_is_gone_loses_only_what_was_asked_on_it() {
+fn a_client_that_learns_late_that_a_connection_is_gone_loses_only_what_was_asked_on_it() {
     // The service crashes and restarts during A's pause. On resume, A first renews on a new
     // connection. Only then does it handle the old connection's reset.
     let case = |edits: &str| {

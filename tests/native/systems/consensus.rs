@@ -369,7 +369,7 @@ fn a_word_that_is_no_vote_makes_nobody_leader() {
 }
 
 #[test]
-fn whoever_has_logged_more_than_the_leader_is_not_counted_and_sent_away() {
+fn a_follower_that_has_logged_more_than_the_leader_is_not_counted_and_sent_away() {
     for (last, answers) in [(0, "diff newLeader"), (1, "close")] {
         let mut tell = elected();
         tell(QuorumPacket::FollowerInfo(0));

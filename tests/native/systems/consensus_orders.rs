@@ -320,7 +320,7 @@ fn a_server_crashes_and_joins_again_when_another_leads() {
 }
 
 #[test]
-fn a_connection_breaks_and_somebody_is_impatient() {
+fn a_connection_breaks_and_a_server_times_out() {
     let count = search(Left { commands: 2, breaks: 1, alarms: 1, ..NOTHING }, &[]);
     expect![[r#"
         697007 states, 2134356 steps
@@ -332,7 +332,7 @@ fn a_connection_breaks_and_somebody_is_impatient() {
 }
 
 #[test]
-fn somebody_is_impatient_and_an_election_begins() {
+fn a_server_times_out_and_an_election_begins() {
     let count = search(Left { commands: 2, alarms: 1, waits: 2, ..NOTHING }, &[]);
     expect![[r#"
         402937 states, 1471840 steps

@@ -37,7 +37,7 @@ fn a_pause_outlives_the_lock_and_only_a_token_that_grows_stops_the_late_write() 
 }
 
 #[test]
-fn a_plain_del_ends_the_lock_of_whoever_has_it() {
+fn a_plain_del_ends_the_lock_of_any_holder() {
     // A resumes after its lock has expired, while B works. A deletes B's key, so C acquires the
     // lock too.
     let case = || {

@@ -16,9 +16,9 @@ fn with_replicas(count: &str) -> Case {
         .set("redis.replicas", count)
 }
 
-/// B40: the master replies before it replicates the lock. The replica is then promoted without the
+/// The master replies before it replicates the lock. The replica is then promoted without the
 /// lock.
-fn b40() -> Case {
+fn unreplicated_lock() -> Case {
     with_replicas("1").edits(
         "at 40ms cut redis-a>redis-b; at 1s kill redis-a; at 2s fail-over redis-a to redis-b",
     )
@@ -71,8 +71,8 @@ fn replicas_change_nothing_as_long_as_their_master_lives() {
 }
 
 #[test]
-fn b40_a_lock_that_no_replica_has_is_granted_twice() {
-    let run = b40().run();
+fn a_lock_that_no_replica_has_is_granted_twice() {
+    let run = unreplicated_lock().run();
     let v = &run.judgement.verdict;
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
     assert!(run.edit_events.iter().all(Option::is_some));
@@ -95,7 +95,7 @@ fn a_lock_that_the_replica_has_survives_the_master() {
 }
 
 #[test]
-fn b41_wait_counts_one_replica_and_another_takes_the_place() {
+fn wait_counts_one_replica_and_another_takes_the_place() {
     let case = |wait, rule| {
         with_replicas("2").set("lock.wait", wait).set("lock.wait_rule", rule).edits(
             "at 40ms cut redis-a>redis-c; at 2s kill redis-a; at 3s fail-over redis-a to redis-c",
@@ -131,7 +131,7 @@ fn without_replicas_a_wait_is_always_short() {
 }
 
 #[test]
-fn b98_a_counter_that_was_not_replicated_counts_the_same_number_again() {
+fn a_counter_that_was_not_replicated_counts_the_same_number_again() {
     let case = |acquire| {
         with_replicas("1")
             .client("client-a", "1s", LONGER)
@@ -154,7 +154,7 @@ fn b98_a_counter_that_was_not_replicated_counts_the_same_number_again() {
 }
 
 #[test]
-fn b87_an_evicted_key_is_a_promise_broken() {
+fn an_evicted_key_is_a_promise_broken() {
     let v = with_replicas("0").edits("at 2s evict redis-a lock").verdict();
     assert_eq!((v.broken_promises, v.double_grant, v.lost_updates), (1, 1, 1));
     // Evicting a missing key does nothing.
@@ -217,7 +217,7 @@ fn a_master_that_was_only_cut_off_grants_what_does_not_count_and_discards_it_lat
 }
 
 #[test]
-fn a_master_that_comes_back_follows_whoever_has_its_place() {
+fn a_master_that_comes_back_follows_its_successor() {
     for files in ["none", "aof-always", "rdb"] {
         let run = with_replicas("2")
             .set("redis.files", files)
@@ -268,7 +268,7 @@ fn of_two_fail_overs_the_later_one_holds_however_late_its_word_is() {
 }
 
 #[test]
-fn whoever_missed_the_news_is_told_by_the_old_master_once_it_follows() {
+fn a_node_that_missed_the_failover_is_told_by_the_old_master_once_it_follows() {
     let run = with_replicas("1")
         .edits("drop redis-b>client-b#1; at 1s fail-over redis-a to redis-b")
         .run();

@@ -116,7 +116,7 @@ fn a_step_of_one_wall_clock_takes_a_vote_away_and_a_step_back_keeps_it() {
 }
 
 #[test]
-fn a_stop_while_the_answers_are_on_their_way_is_caught_by_whoever_has_a_clock_that_ran() {
+fn a_stop_while_the_answers_are_on_their_way_is_caught_by_a_client_whose_clock_ran() {
     // The masters' replies wait in A's buffer until all keys have expired.
     let held = |stop: &str, clock: &str, elapsed: &str| {
         let case = redlock()

@@ -65,7 +65,7 @@ fn a_write_that_comes_last_is_stopped_by_every_check_and_by_none_without_one() {
 }
 
 #[test]
-fn b100_a_late_write_that_comes_before_the_first_write_of_the_newer_holder_loses_an_update() {
+fn a_late_write_that_comes_before_the_first_write_of_the_newer_holder_loses_an_update() {
     for check in ["token", "token-once"] {
         let v = first_touch(check).verdict();
         assert_eq!((stale(&v), v.lost_updates, v.corruption), ((1, 0, 0), 1, 1), "{check}");
@@ -86,7 +86,7 @@ fn b100_a_late_write_that_comes_before_the_first_write_of_the_newer_holder_loses
 }
 
 #[test]
-fn b101_a_mark_is_kept_for_each_lock_and_tokens_of_another_lock_are_not_compared() {
+fn a_mark_is_kept_for_each_lock_and_tokens_of_another_lock_are_not_compared() {
     let b = "acquire other; write z = 1; release other";
     let mut case = Case::new(&[("x", 0)])
         .set("resource.check", "token")
@@ -107,7 +107,7 @@ fn b101_a_mark_is_kept_for_each_lock_and_tokens_of_another_lock_are_not_compared
 }
 
 #[test]
-fn b103_a_mark_that_is_not_durable_lets_the_stale_write_in_after_a_restart() {
+fn a_mark_that_is_not_durable_lets_the_stale_write_in_after_a_restart() {
     let restart = "at 12500ms crash resource; at 12800ms restart resource";
     for (check, expected) in [("token", (0, 1, 0)), ("token-volatile", (1, 0, 0))] {
         let v = late(check).edits(restart).verdict();

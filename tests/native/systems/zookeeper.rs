@@ -444,7 +444,7 @@ fn a_follower_that_is_cut_off_answers_pings_until_it_has_not_heard_its_leader_fo
 /// A session expires after its timeout and at most one tick later, even if servers fail. The
 /// timeout counts from the current leader's last contact with the session, or from its election.
 #[test]
-fn a_session_of_an_ensemble_ends_in_its_tick_whoever_leads() {
+fn a_session_of_an_ensemble_ends_in_its_tick_under_any_leader() {
     for seed in 0..24 {
         let mut draw = draws(100 + seed);
         let mut zoo = Zoo::with(3, 1, TICK, |start| start.installed = [(path("/locks"), 0)].into());

@@ -157,7 +157,7 @@ fn a_release_wakes_one_waiter_or_all_of_them() {
 }
 
 #[test]
-fn whoever_is_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
+fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
     let case = zk()
         .client("client-a", "0s", "acquire; work 30s; release")
         .client("client-b", "1s", WORK)
@@ -182,7 +182,7 @@ fn whoever_is_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
 }
 
 #[test]
-fn whoever_gives_up_wakes_the_one_behind_who_is_not_yet_first() {
+fn a_waiter_that_gives_up_wakes_the_one_behind_who_is_not_yet_first() {
     let case = zk()
         .client("client-a", "0s", "acquire; work 10s; release")
         .client("client-b", "1s", "acquire within 3s")
@@ -327,7 +327,7 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
 }
 
 #[test]
-fn whoever_connects_again_does_not_overtake_what_its_session_asked_before() {
+fn a_client_that_connects_again_does_not_overtake_what_its_session_asked_before() {
     // C's create is pending at a leader without a majority. C abandons its connection and
     // reconnects to the same server. The server answers the list after the create, so C finds its
     // own znode.
@@ -346,7 +346,7 @@ fn whoever_connects_again_does_not_overtake_what_its_session_asked_before() {
 }
 
 #[test]
-fn whoever_waits_looks_again_when_its_connection_was_lost_unless_watches_are_forgotten() {
+fn a_waiter_looks_again_when_its_connection_was_lost_unless_watches_are_forgotten() {
     let lists = |rewatch| {
         let case = zk().set("zookeeper.servers", "3").set("lock.rewatch", rewatch);
         let run = run(&case
@@ -738,7 +738,7 @@ fn wake_ups_are_as_many_as_were_recorded() {
 }
 
 #[test]
-fn a_number_that_runs_over_is_first_for_whoever_reads_it_as_it_is() {
+fn a_number_that_runs_over_is_first_for_a_client_that_reads_it_as_it_is() {
     // ZOOKEEPER-4372, on servers up to 3.5: A is number 2147483647, B is −2147483648.
     let case = |version| {
         zk().set("zookeeper.version", version)
@@ -788,7 +788,7 @@ fn a_program_can_be_stopped_before_a_step() {
 }
 
 #[test]
-fn whoever_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
+fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
     let case = zk()
         .set("lock.disconnected", "ignore")
         .client("client-a", "0s", "acquire; sleep 3s; renew; sleep 27s; renew; sleep 1s")

@@ -117,7 +117,7 @@ fn a_znode_that_is_found_again_and_not_known_for_ones_own_is_waited_for_for_ever
 }
 
 #[test]
-fn below_0_whoever_compares_numbers_as_text_waits_for_nobody() {
+fn below_0_a_client_that_compares_numbers_as_text_waits_for_nobody() {
     let together = |profile| {
         let late = |case: Case, id, start| case.client(id, start, "acquire; work 5s; release");
         let case = zk()
@@ -165,7 +165,7 @@ fn a_client_that_waits_for_itself_says_so() {
 }
 
 #[test]
-fn an_orphan_is_one_until_it_ends_whoever_asks_again_in_its_clients_name() {
+fn an_orphan_is_one_until_it_ends_even_if_its_client_asks_again() {
     let run = zk()
         .client("client-a", "0s", "acquire; work 5s; release")
         .edits("at 2s crash client-a; at 3s restart client-a")
@@ -190,7 +190,7 @@ fn a_lock_that_stands_for_a_client_that_has_given_it_up_is_an_orphan() {
 }
 
 #[test]
-fn whoever_enters_again_after_an_unanswered_create_asks_for_the_lock_again() {
+fn a_client_that_enters_again_after_an_unanswered_create_asks_for_the_lock_again() {
     let steps = "again:; enter; if ok goto look; sleep 2s; goto again; look:; list; if ok goto mine; watch; await; \
                  goto look; mine:; read x; write x = x + 1; release";
     let run = zk().client("client-a", "0s", steps).edits("drop zk-a>client-a#2").run();
