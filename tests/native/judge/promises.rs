@@ -4,7 +4,7 @@
 //! `CASES=50000 cargo test --release judge::promises` runs more. A failure prints the command that
 //! replays it. Add `SHOW=1` to that command to print the run's log.
 
-use crate::support::{Case, Draws, counters, seeds};
+use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
 use lockscope::run::{NodeKind, Run, compile};
 use lockscope::sim::{CrashKind, MsgId, ProcId, What};
@@ -224,7 +224,7 @@ fn a_promise_breaks_and_a_lock_is_granted_twice_only_where_a_known_cause_is() {
             double[only as usize] += u32::from(v.double_grant > 0);
         }
     }
-    if std::env::var("SEED").is_err() {
+    if !replaying() {
         // Check coverage: each listed cause alone broke some run, and many runs had no cause.
         let all = [Cause::Step, Cause::Fast, Cause::Restart, Cause::Eviction, Cause::FailOver];
         for cause in all {
@@ -249,7 +249,7 @@ fn faults_of_clients_and_links_alone_break_no_promise() {
         outlived += v.outlived;
         grants += v.grants;
     }
-    if std::env::var("SEED").is_err() {
+    if !replaying() {
         assert!(outlived > 50 && grants > CASES, "{outlived} of {grants} promises outlived");
     }
 }
@@ -295,7 +295,7 @@ fn whatever_master_dies_one_that_writes_before_it_answers_or_stays_out_for_a_loc
         truths_are_apart(&run);
         bare += u64::from(run.judgement.verdict.broken_promises > 0);
     }
-    if std::env::var("SEED").is_err() {
+    if !replaying() {
         assert!(
             bare * 10 > cases,
             "of {cases} schedules, {bare} break a promise that nothing guards"

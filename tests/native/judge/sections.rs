@@ -1,7 +1,7 @@
 //! Tests of how the judge groups operations into sections. A task's reads count regardless of where
 //! its lock begins and ends. Two tasks of one client are separate workers.
 
-use crate::support::{Case, Draws, seeds};
+use crate::support::{Case, Draws, replaying, seeds};
 use lockscope::judge::{CellId, Testimony, Verdict};
 use lockscope::run::Run;
 use lockscope::sim::ProcId;
@@ -261,5 +261,5 @@ fn the_judge_agrees_with_brute_force_on_random_programs() {
         }
         harmful += u64::from(v.corruption > 0);
     }
-    assert!(std::env::var("SEED").is_ok() || harmful > 50, "{harmful} of 400 did harm");
+    assert!(replaying() || harmful > 50, "{harmful} of 400 did harm");
 }

@@ -244,7 +244,7 @@ fn corruption_begins_at_the_millisecond_that_the_arithmetic_predicts() {
             assert_eq!(
                 verdict.corruption > 0,
                 pause_ms >= threshold_ms,
-                "SEED={seed} cargo test judge::verdicts::corruption_begins: a pause of {pause_ms} ms, \
+                "a pause of {pause_ms} ms, \
                  predicted {threshold_ms} ms"
             );
         }

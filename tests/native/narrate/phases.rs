@@ -49,8 +49,7 @@ fn no_phase_begins_and_ends_within_one_step_of_the_world() {
         let run = random_case(seed).run();
         for pair in phases(&run).windows(2) {
             let step = run.world_at(pair[0].from).events();
-            let about = format!("replay with: SEED={seed} cargo test narrate::phases::no_phase");
-            assert!(pair[1].from.0 >= step, "{about}: {pair:#?}");
+            assert!(pair[1].from.0 >= step, "{pair:#?}");
         }
     }
 }
@@ -60,15 +59,14 @@ fn phases_part_every_run_from_its_first_event_and_neighbours_differ() {
     for seed in seeds(200) {
         let run = random_case(seed).run();
         let phases = phases(&run);
-        let about = format!("replay with: SEED={seed} cargo test narrate::phases::phases_part");
         if run.record.events.is_empty() {
-            assert!(phases.is_empty(), "{about}");
+            assert!(phases.is_empty());
             continue;
         }
-        assert_eq!(phases[0].from.0, 0, "{about}");
+        assert_eq!(phases[0].from.0, 0);
         for pair in phases.windows(2) {
-            assert!(pair[0].from < pair[1].from, "{about}");
-            assert_ne!(pair[0].title, pair[1].title, "{about}");
+            assert!(pair[0].from < pair[1].from);
+            assert_ne!(pair[0].title, pair[1].title);
         }
     }
 }

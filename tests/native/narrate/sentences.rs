@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Case, counters, race, random_case, seeds, transfer};
+use crate::support::{Case, counters, race, random_case, replaying, seeds, transfer};
 use expect_test::expect_file;
 use lockscope::judge::{
     Ask, Ballot, CellId, Finding, Grant, LockId, Operation, Seat, Section, ServerRole, Testimony,
@@ -20,10 +20,6 @@ const CASES: u64 = 300;
 
 fn ids(run: &Run) -> impl Iterator<Item = EventId> + use<> {
     (0..run.record.events.len() as u32).map(EventId)
-}
-
-fn replay(test: &str, seed: u64) -> String {
-    format!("replay with: SEED={seed} cargo test narrate::sentences::{test}")
 }
 
 fn without_edits(mut case: Case) -> Case {
@@ -261,16 +257,15 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
         for id in ids(&run) {
             let sentence = narrate::sentence(&run, id);
             let what = &run.record.event(id).what;
-            let again = replay("every_event", seed);
-            assert!(reads_well(&sentence), "{sentence:?} for {what:?}; {again}");
+            assert!(reads_well(&sentence), "{sentence:?} for {what:?}");
             told.insert(event::kind(run.record.event(id)));
         }
         for (_, finding) in narrate::findings(&run) {
-            assert!(reads_well(&finding), "{finding:?}; {}", replay("every_event", seed));
+            assert!(reads_well(&finding), "{finding:?}");
         }
         let headline = narrate::headline(&run);
         let said = format!("{} {}", headline.word, headline.rest);
-        assert!(reads_well(&said), "{said:?}; {}", replay("every_event", seed));
+        assert!(reads_well(&said), "{said:?}");
         assert!(narrate::log(&run).contains(&said));
     }
     // Stops of two kinds at once are rare in random runs.
@@ -323,7 +318,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
         assert!(reads_well(&sentence), "{sentence:?}");
         told.insert(event::kind(run.record.event(id)));
     }
-    if std::env::var("SEED").is_err() {
+    if !replaying() {
         let missing: Vec<&str> =
             event::KINDS.iter().map(|k| k.0).filter(|k| !told.contains(k)).collect();
         assert!(missing.is_empty(), "no run of this test has {missing:?}");
@@ -337,7 +332,7 @@ fn every_moment_of_any_run_can_be_inspected() {
         for id in ids(&run).step_by(7) {
             let world = run.world_at(id);
             let summary = narrate::summary(&run, &world);
-            assert!(reads_well(&summary), "{summary:?}; {}", replay("every_moment", seed));
+            assert!(reads_well(&summary), "{summary:?}");
             let columns = narrate::knows(&run, &world);
             assert_eq!(columns.len(), run.names().nodes.len());
             let cells = columns.iter().flat_map(|c| &c.lines);
@@ -418,7 +413,7 @@ fn every_diagram_is_valid() {
     for seed in seeds(CASES) {
         let diagram = narrate::mermaid(&random_case(seed).run());
         if let Err(wrong) = grammatical(&diagram) {
-            panic!("{wrong}; {}", replay("every_diagram", seed));
+            panic!("{wrong}");
         }
     }
 }
@@ -569,9 +564,9 @@ fn a_step_that_changes_nothing_about_the_verdict_needs_no_judge_and_gets_the_sam
             let now = run.record.event(last).at;
             let judged = judge(&run.record.events[..=last.0 as usize], &run.compiled.setup, now);
             let whole = narrate::headline_at(&run, &judged, last, now);
-            assert_eq!(*hearing.verdict(&run, last, now), whole, "{}", replay("a_step", seed));
+            assert_eq!(*hearing.verdict(&run, last, now), whole);
             compared += 1;
         }
     }
-    assert!(compared > 100 || std::env::var_os("SEED").is_some(), "{compared}");
+    assert!(compared > 100 || replaying(), "{compared}");
 }

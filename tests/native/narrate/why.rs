@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Case, Draws, race, random_case, seeds};
+use crate::support::{Case, Draws, race, random_case, replaying, seeds};
 use expect_test::{Expect, expect};
 use lockscope::judge::{SessionState, Testimony};
 use lockscope::narrate;
@@ -610,13 +610,12 @@ fn no_session_that_a_client_had_ends_without_what_kept_it_silent() {
             if had >= usize::from(*which) {
                 ends += 1;
                 let id = EventId(index as u32);
-                let about = format!("replay with: SEED={seed} cargo test narrate::why::no_session");
                 let story = narrate::why_text(&run, id);
-                assert!(!why::observed(&run, id).is_empty(), "{about}\n{story}");
+                assert!(!why::observed(&run, id).is_empty(), "{story}");
             }
         }
     }
-    assert!(ends > 0 || std::env::var_os("SEED").is_some());
+    assert!(ends > 0 || replaying());
 }
 
 #[test]
@@ -682,7 +681,7 @@ fn a_node_that_stands_still_or_waits_for_an_answer_always_gets_a_sentence() {
             }
         }
     }
-    assert!(asked > 100 || std::env::var("SEED").is_ok(), "{asked}");
+    assert!(asked > 100 || replaying(), "{asked}");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests of shareable links. Every edit survives the round trip through a link. The page reports
 //! unusable parts of a link and opens the lesson without them.
 
-use crate::support::{Draws, random_edit, released, seeds};
+use crate::support::{Draws, random_edit, released, replaying, seeds};
 use lockscope::lesson::{Lesson, Level};
 use lockscope::run::link::{RULES, VERSION};
 use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
@@ -88,11 +88,11 @@ fn every_list_of_edits_comes_back_as_it_was() {
         }
         let short = shorten(&edits, &nodes);
         let again: Result<Vec<String>, String> = lengthen(&short, &nodes).into_iter().collect();
-        assert_eq!(again.as_ref(), Ok(&edits), "{short}; SEED={seed}");
+        assert_eq!(again.as_ref(), Ok(&edits), "{short}");
         letters += short.len();
         text += edits.iter().map(String::len).sum::<usize>();
     }
-    assert!(letters * 20 < text * 7, "{letters} letters for {text}");
+    assert!(replaying() || letters * 20 < text * 7, "{letters} letters for {text}");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests of a single node's perspective on a run. Equal observations must render equally.
 
-use crate::support::{Case, Draws, busy, race, random_edit, seeds};
+use crate::support::{Case, Draws, busy, race, random_edit, replaying, seeds};
 use lockscope::diagram::{Picture, layout_perspective};
 use lockscope::narrate;
 use lockscope::run::perspective::{Observation, ObservationKind, Perspective, alike};
@@ -142,7 +142,7 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
             differ += usize::from(same < a.seen.len().max(b.seen.len()));
             let (first, second) = (&a.seen[..same], &b.seen[..same]);
             compared += same;
-            let hint = format!("replay with SEED={seed}, lane {lane}");
+            let hint = format!("lane {lane}");
             assert_eq!(shown(&one, a.node, first), shown(&other, b.node, second), "{hint}");
             // Compare the node's inspector text at the last boundary between two instants.
             let whole = (1..same).rev().find(|k| a.seen[*k].local != a.seen[k - 1].local);
@@ -153,10 +153,7 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
             assert_eq!(knows(&one, &a), knows(&other, &b), "{hint}");
         }
     }
-    assert!(
-        std::env::var("SEED").is_ok() || compared > 5_000 && differ > 100,
-        "{compared} {differ}"
-    );
+    assert!(replaying() || compared > 5_000 && differ > 100, "{compared} {differ}");
 }
 
 #[test]

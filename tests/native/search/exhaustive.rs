@@ -222,10 +222,7 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
                 edits.push(format!("{before} {length}us"));
                 edits
             });
-            let hint = format!(
-                "SEED={seed} cargo test search::exhaustive::no_length: {:?} {length}us",
-                proof.edits(index, 0)
-            );
+            let hint = format!("{:?} {length}us", proof.edits(index, 0));
             assert!(cut.get() || known[&place].contains(&orders), "{hint}");
             whole += u32::from(!cut.get());
         }

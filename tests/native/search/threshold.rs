@@ -24,11 +24,7 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
         let pause_start = 4 * delay + 1_000_000;
         let newer_touch = delay + ttl + 2 * delay;
         let expected = (newer_touch - pause_start - delay).div_ceil(1_000);
-        assert_eq!(
-            edge.harmful.0 / 1_000,
-            expected,
-            "SEED={seed} cargo test search::threshold::the_shortest"
-        );
+        assert_eq!(edge.harmful.0 / 1_000, expected);
         assert_eq!(edge.harmful.0 - edge.safe.0, 1_000);
         assert!(edge.runs < 500, "{} runs", edge.runs);
         let swap = edge.swap.expect("two operations changed places");
@@ -41,7 +37,7 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
         let stale = find(Goal::Stale);
         let newer_grant = delay + ttl;
         let expected = (newer_grant - pause_start - delay).div_ceil(1_000);
-        assert_eq!(stale.harmful.0 / 1_000, expected, "SEED={seed} stale");
+        assert_eq!(stale.harmful.0 / 1_000, expected, "stale");
         let swap = stale.swap.expect("a write and a grant changed places");
         assert_eq!(told(&stale.safe_run, swap.first.0), "accept");
         assert_eq!(told(&stale.harmful_run, swap.second.1), "grant");

@@ -253,14 +253,20 @@ impl Iterator for Seeds {
 impl Drop for Seeds {
     fn drop(&mut self) {
         let Some(seed) = self.now.filter(|_| std::thread::panicking()) else { return };
-        let program = std::env::current_exe().unwrap_or_default();
-        let stem = program.file_stem().unwrap_or_default().to_string_lossy();
-        // Cargo appends a hash to the name of the test binary.
-        let file = stem.rsplit_once('-').map_or(&*stem, |(file, _)| file);
-        let test = std::thread::current();
-        let name = test.name().unwrap_or_default();
-        eprintln!("replay with: SEED={seed} cargo test --test {file} {name}");
+        eprintln!("{}", replay_hint(seed));
     }
+}
+
+/// Says how to run the current test again with one seed. Call it on the test's own thread, which
+/// bears the test's full name.
+pub fn replay_hint(seed: u64) -> String {
+    let test = std::thread::current();
+    format!("replay with: SEED={seed} cargo test {}", test.name().unwrap_or_default())
+}
+
+/// Whether `SEED` selects a single case. Checks of what many cases cover together do not apply then.
+pub fn replaying() -> bool {
+    std::env::var_os("SEED").is_some()
 }
 
 /// A scenario with three clients, a heartbeat, a handler, two locks, two resources, retries.

@@ -189,9 +189,7 @@ fn whatever_happens_no_decided_entry_is_lost_and_a_mended_ensemble_goes_on() {
             storm.mend()
         };
         if let Err(wrong) = story() {
-            panic!(
-                "{wrong}; replay with: SEED={seed} cargo test systems::consensus::whatever_happens"
-            );
+            panic!("{wrong}");
         }
         sum.leaders += storm.tally.leaders;
         sum.decided += storm.tally.decided;

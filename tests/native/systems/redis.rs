@@ -1,7 +1,7 @@
 //! Tests of a lock on one simulated Redis: the standard recipe, and the effect of each known
 //! mistake.
 
-use crate::support::{Case, counters};
+use crate::support::{Case, counters, replaying, seeds};
 use lockscope::judge::IntervalKind;
 use lockscope::sim::{Purpose, keyed, up_to};
 
@@ -229,7 +229,7 @@ fn random(seed: u64, files: &str, clocks: bool) -> Case {
 #[test]
 fn the_server_never_has_two_holders_and_with_a_synced_file_and_steady_clocks_keeps_its_word() {
     let (mut broken, mut outlived) = (0, 0);
-    for seed in 0..150 {
+    for seed in seeds(150) {
         for (files, clocks) in [("aof-always", false), ("none", true)] {
             let case = random(seed, files, clocks);
             let run = case.run();
@@ -257,5 +257,5 @@ fn the_server_never_has_two_holders_and_with_a_synced_file_and_steady_clocks_kee
             }
         }
     }
-    assert!(broken > 20 && outlived > 10, "{broken} broken, {outlived} outlived");
+    assert!(replaying() || broken > 20 && outlived > 10, "{broken} broken, {outlived} outlived");
 }

@@ -1,6 +1,6 @@
 //! Tests of Redlock on simulated masters. They examine its safety assumptions one at a time.
 
-use crate::support::{Case, counters, seeds};
+use crate::support::{Case, counters, replaying, seeds};
 use lockscope::judge::{IntervalKind, Testimony};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{Micros, Purpose, keyed, up_to};
@@ -268,7 +268,7 @@ fn there_are_never_two_majorities_and_a_promise_breaks_only_where_something_was_
         broken += run.judgement.verdict.broken_promises;
         double += run.judgement.verdict.double_grant;
     }
-    if std::env::var("SEED").is_err() {
+    if !replaying() {
         assert!(broken > 5, "{broken} promises broken, {double} granted twice");
     }
 }

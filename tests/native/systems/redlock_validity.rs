@@ -1,7 +1,7 @@
 //! Tests of the validity time that each Redlock library computes. A reference model here uses the
 //! same replies, independently of the simulated client.
 
-use crate::support::{Case, Draws, counters, seeds};
+use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Interval, IntervalKind, Testimony, Token};
 use lockscope::run::Run;
 use lockscope::sim::{MessageInfo, Micros, ProcId};
@@ -214,7 +214,7 @@ fn each_library_believes_for_as_long_as_its_own_source_says_and_not_at_all_where
                 }
             }
         }
-        if std::env::var("SEED").is_err() {
+        if !replaying() {
             let fails = failed > 10 || row.left == Left::Whatever;
             assert!(held > 30 && fails, "{}: {held} held, {failed} failed", row.word);
         }
@@ -246,7 +246,7 @@ fn redisson_asks_for_a_limited_time_and_its_keys_live_from_the_last_answer_on() 
             }
         }
     }
-    assert!(std::env::var("SEED").is_ok() || held > 30 && late > 10, "{held} held, {late} late");
+    assert!(replaying() || held > 30 && late > 10, "{held} held, {late} late");
 }
 
 #[test]
