@@ -108,9 +108,7 @@ fn a_holder_that_does_not_heed_a_refused_renewal_acts_on() {
 fn a_lock_is_kept_for_nobody_where_no_program_works_or_waits_under_its_grant() {
     // The client's own orphan blocks it. Either the grant's reply or the release was lost.
     let redis = |program: &str, edit: &str| {
-        let mut case = Case::new(&[]).client("client-a", "0s", program);
-        case.scenario.system = "redis".into();
-        case.scenario.settings = Table::new();
+        let case = Case::new(&[]).client("client-a", "0s", program).system("redis");
         let case = case.set("lock.unknown", "leave").set("request.timeout", "500ms");
         case.set("lock.ttl", "20s").edits(edit).verdict().orphan_us
     };
@@ -127,19 +125,18 @@ fn a_lock_is_kept_for_nobody_where_no_program_works_or_waits_under_its_grant() {
 #[test]
 fn a_client_that_asks_for_its_own_lock_again_waits_for_itself() {
     let twice = |program: &str| {
-        let mut case = Case::new(&[("x", 0)]).client("client-a", "0s", program);
-        case.scenario.system = "redis".into();
-        case.scenario.settings = Table::new();
-        case.task("client-a", "heartbeat", "loop; sleep 3s; renew; end").run()
+        Case::new(&[("x", 0)])
+            .client("client-a", "0s", program)
+            .system("redis")
+            .task("client-a", "heartbeat", "loop; sleep 3s; renew; end")
+            .run()
     };
     let run = twice("acquire; acquire; release");
     let said = headline(&run);
     assert_eq!(said.word, "No progress.");
     assert!(said.rest.contains("Client A waits for itself"), "{}", said.rest);
     // A failed attempt and its cleanup do not affect the lock that the client already holds.
-    let mut case = Case::new(&[("x", 0)]);
-    case.scenario.system = "redlock".into();
-    case.scenario.settings = Table::new();
+    let case = Case::new(&[("x", 0)]).system("redlock");
     let program = "acquire; acquire within 500ms; write x = 1; release";
     let v = case.client("client-a", "0s", program).verdict();
     assert_eq!((v.outlived, v.broken_promises), (0, 0), "{v:?}");

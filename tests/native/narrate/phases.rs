@@ -26,9 +26,7 @@ fn the_lease_race_falls_into_the_parts_of_its_story() {
 
 #[test]
 fn a_change_of_the_servers_that_ends_a_grant_and_makes_the_next_leaves_no_gap() {
-    let mut case = Case::new(&[("x", 0)]);
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = Default::default();
+    let case = Case::new(&[("x", 0)]).system("zookeeper");
     let work = "acquire; read x; work 1s; write x = x + 1; release";
     let case = case.set("zookeeper.servers", "3").client("client-a", "0s", work);
     let run =

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::support::{Case, Draws, race, random_case, replaying, seeds};
+use crate::support::{Case, Draws, nth_event, race, random_case, replaying, seeds, world_at};
 use expect_test::{Expect, expect};
 use lockscope::judge::{SessionState, Testimony};
 use lockscope::narrate;
@@ -13,25 +13,14 @@ use lockscope::sim::{EventId, Micros, What};
 
 const CASES: u64 = 50;
 
-/// The n-th event of a kind at a node.
-fn event(run: &Run, what: &str, node: &str, n: usize) -> EventId {
-    let node = run.names().find(node).expect("the node exists");
-    let events = run.record.events.iter().enumerate();
-    let mut found = events.filter(|(_, e)| event::kind(e) == what && e.node == node);
-    let (index, _) = found.nth(n - 1).unwrap_or_else(|| panic!("no {what} number {n}"));
-    EventId(index as u32)
-}
-
 fn because(run: &Run, what: &str, node: &str, n: usize, expected: Expect) {
-    expected.assert_eq(&narrate::why_text(run, event(run, what, node, n)));
+    expected.assert_eq(&narrate::why_text(run, nth_event(run, what, node, n)));
 }
 
 /// Compares a node's wait explanation with a snapshot. Includes the events that cause and decide
 /// the wait.
 fn waits(run: &Run, node: &str, at: &str, expected: Expect) {
-    let at = Micros::parse(at).expect("a moment");
-    let last = run.record.events.partition_point(|e| e.at <= at) as u32 - 1;
-    let world = run.world_when(EventId(last), at);
+    let world = world_at(run, Micros::parse(at).expect("a moment"));
     let node = run.names().find(node).expect("the node exists");
     let text = match narrate::waits(run, &world, node) {
         Some(missing) => {
@@ -51,9 +40,7 @@ fn waits(run: &Run, node: &str, at: &str, expected: Expect) {
 
 /// Compares the explanation of a client's belief at a moment with a snapshot.
 fn rule(run: &Run, node: &str, at: &str, expected: Expect) {
-    let at = Micros::parse(at).expect("a moment");
-    let last = run.record.events.partition_point(|e| e.at <= at) as u32 - 1;
-    let world = run.world_when(EventId(last), at);
+    let world = world_at(run, Micros::parse(at).expect("a moment"));
     let node = run.names().find(node).expect("the node exists");
     let said = narrate::beliefs(run, &world, node).into_iter().map(|b| b.words + "\n");
     expected.assert_eq(&said.collect::<String>());
@@ -271,7 +258,7 @@ fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
 #[test]
 fn a_restarted_client_may_stand_in_its_own_way() {
     let run = race().edits("at 2s crash client-a; at 3s restart client-a").run();
-    let refused = event(&run, "refuse", "lock-service", 2);
+    let refused = nth_event(&run, "refuse", "lock-service", 2);
     let words = narrate::sentence(&run, refused);
     assert!(words.contains("was granted earlier"), "{words}");
     let missing = narrate::missing(&run, refused).expect("it is a refusal");
@@ -376,7 +363,7 @@ fn an_expiry_that_a_changed_clock_brought_about_names_the_change() {
     );
     // The explanation omits a jump of a clock that the lease does not use.
     let other = wall().set("lease.clock", "mono").edits("at 4s clock lock-service +60s").run();
-    let expiry = narrate::why_text(&other, event(&other, "expire", "lock-service", 1));
+    let expiry = narrate::why_text(&other, nth_event(&other, "expire", "lock-service", 1));
     assert!(!expiry.contains("jumps"), "{expiry}");
 }
 
@@ -409,17 +396,17 @@ fn a_late_write_that_a_restarted_resource_lets_in_names_the_restart_and_the_forg
     // If the resource forgot nothing, the sentence does not mention forgetting.
     let kept = race().set("resource.check", "token").edits("at 12.7s kill resource");
     let kept = kept.edits("at 12.9s restart resource").run();
-    let words = narrate::sentence(&kept, event(&kept, "restart", "resource", 1));
+    let words = narrate::sentence(&kept, nth_event(&kept, "restart", "resource", 1));
     assert_eq!(words, "Resource starts again.");
     // The first restart loses the highest token, so the second has nothing to forget.
     let twice =
         volatile("at 12.8s restart resource; at 12.9s kill resource; at 13s restart resource");
     let twice = twice.run();
-    let words = |n| narrate::sentence(&twice, event(&twice, "restart", "resource", n));
+    let words = |n| narrate::sentence(&twice, nth_event(&twice, "restart", "resource", n));
     assert_eq!(words(1), "Resource starts again. It has forgotten the highest token, 42.");
     assert_eq!(words(2), "Resource starts again.");
-    let late = why::reasons(&twice, event(&twice, "accept", "resource", 2));
-    assert!(late.contains(&event(&twice, "restart", "resource", 1)));
+    let late = why::reasons(&twice, nth_event(&twice, "accept", "resource", 2));
+    assert!(late.contains(&nth_event(&twice, "restart", "resource", 1)));
 }
 
 #[test]
@@ -493,9 +480,7 @@ fn past(run: &Run, id: EventId) -> BTreeSet<EventId> {
 /// Three servers with the third as leader. A client of the first server holds the lock for a long
 /// time.
 fn session(timeout: &str, edits: &str) -> Run {
-    let mut case = Case::new(&[("x", 0)]);
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = Default::default();
+    let case = Case::new(&[("x", 0)]).system("zookeeper");
     let work = "acquire; read x; work 40s; write x = x + 1; release";
     let case = case.set("zookeeper.servers", "3").set("session.timeout", timeout);
     case.client("client-a", "0s", work).edits(edits).run()
@@ -554,9 +539,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
 #[test]
 fn two_sessions_that_end_have_each_their_own_reason() {
     let work = "acquire; read x; work 40s; write x = x + 1; release";
-    let mut case = Case::new(&[("x", 0)]);
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = Default::default();
+    let case = Case::new(&[("x", 0)]).system("zookeeper");
     let case = case.client("client-a", "0s", work).client("client-b", "1s", work);
     let run = case.edits("at 1800ms crash client-a; at 1800ms pause client-b for 20s").run();
     because(
@@ -701,10 +684,10 @@ fn a_story_of_ten_thousand_events_is_told_from_its_first_causes() {
 
 /// Three ZooKeeper servers; the resource asks the first of them, which follows the third.
 fn ensemble() -> Case {
-    let mut case = Case::new(&[("x", 0)]);
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = Default::default();
-    case.set("zookeeper.servers", "3").set("link.delay", "20ms")
+    Case::new(&[("x", 0)])
+        .system("zookeeper")
+        .set("zookeeper.servers", "3")
+        .set("link.delay", "20ms")
 }
 
 #[test]
@@ -819,9 +802,7 @@ fn an_old_look_at_the_queue_leads_back_to_the_end_of_its_session() {
 
 #[test]
 fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
-    let mut redlock = Case::new(&[("x", 0)]);
-    redlock.scenario.system = "redlock".into();
-    redlock.scenario.settings = Default::default();
+    let redlock = Case::new(&[("x", 0)]).system("redlock");
     let redlock = redlock.client("client-a", "0s", "acquire; read x; release");
     let dead = "at 0s power-off redis-c; at 0s power-off redis-d; at 0s power-off redis-e";
     waits(
@@ -834,9 +815,7 @@ fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
     "#]],
     );
     // Each client got two of the four live masters in its first attempt, and leaves its keys there.
-    let mut split = Case::new(&[("x", 0)]).seed(2).until("9s");
-    split.scenario.system = "redlock".into();
-    split.scenario.settings = Default::default();
+    let split = Case::new(&[("x", 0)]).seed(2).until("9s").system("redlock");
     let split = split
         .set("redlock.failed", "leave")
         .set("acquire.retry", "1s")

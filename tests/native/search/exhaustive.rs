@@ -326,9 +326,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
     // Three servers exchange messages throughout the run. An edit that names a message by number
     // disables the periodicity shortcut. The named message is never sent.
     let work = "acquire; read x; work 300ms; write x = x + 1; release";
-    let mut case = Case::new(&[("x", 0)]).client("client-a", "0s", work);
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = Default::default();
+    let case = Case::new(&[("x", 0)]).client("client-a", "0s", work).system("zookeeper");
     let case = case
         .client("client-b", "200ms", work)
         .set("session.timeout", "4s")

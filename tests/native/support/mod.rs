@@ -1,6 +1,7 @@
 //! Shared test helpers: a scenario builder, lesson loaders and random generators.
 
 pub mod ensemble;
+pub mod redis;
 pub mod storage;
 pub mod zookeeper;
 
@@ -9,8 +10,8 @@ use std::path::{Path, PathBuf};
 use lockscope::judge::{Finding, Verdict};
 use lockscope::lesson::{self, Lesson};
 use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, event};
-use lockscope::sim::{EventId, Micros, Purpose, Table, keyed, up_to};
-use lockscope::systems::{COMMON, Registry, SettingKind};
+use lockscope::sim::{EventId, Micros, Purpose, Table, World, keyed, up_to};
+use lockscope::systems::{COMMON, Locks, Registry, SettingKind};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
 /// change.
@@ -91,6 +92,13 @@ impl Case {
         Case { scenario, edits: Vec::new() }
     }
 
+    /// Selects another system, and drops the settings made so far.
+    pub fn system(mut self, name: &str) -> Case {
+        self.scenario.system = name.into();
+        self.scenario.settings = Table::new();
+        self
+    }
+
     pub fn client(mut self, id: &str, start: &str, program: &str) -> Case {
         let start = Some(start.to_string());
         let spec = ClientSpec { start, program: lines(program), ..ClientSpec::default() };
@@ -148,13 +156,11 @@ impl Case {
 
 /// Two clients that increment one cell, using the given system.
 pub fn counters(system: &str, program: &str, second: &str) -> Case {
-    let mut case = Case::new(&[("x", 0)])
+    Case::new(&[("x", 0)])
         .client("client-a", "0s", program)
         .client("client-b", second, program)
-        .invariant("x == done");
-    case.scenario.system = system.into();
-    case.scenario.settings = Table::new();
-    case
+        .invariant("x == done")
+        .system(system)
 }
 
 /// The lease-expiration race of the lesson.
@@ -198,10 +204,42 @@ pub fn overlaps(run: &Run) -> Vec<(u64, u64)> {
 
 /// The moment of the n-th event of a kind at a node.
 pub fn when(run: &Run, what: &str, node: &str, n: usize) -> Micros {
+    run.record.event(nth_event(run, what, node, n)).at
+}
+
+/// The sentences for the events of a kind at a node.
+pub fn sentences(run: &Run, what: &str, node: &str) -> Vec<String> {
+    events(run, what, node).map(|id| lockscope::narrate::sentence(run, id)).collect()
+}
+
+/// The n-th event of a kind at a node.
+pub fn nth_event(run: &Run, what: &str, node: &str, n: usize) -> EventId {
+    events(run, what, node).nth(n - 1).unwrap_or_else(|| panic!("no {what} number {n}"))
+}
+
+fn events(run: &Run, what: &str, node: &str) -> impl Iterator<Item = EventId> {
     let node = run.names().find(node).expect("the node exists");
-    let events = run.record.events.iter();
-    let mut found = events.filter(|e| event::kind(e) == what && e.node == node);
-    found.nth(n - 1).map(|e| e.at).unwrap_or_else(|| panic!("no {what} number {n}"))
+    let all = (0..).map(EventId).zip(&run.record.events);
+    all.filter(move |(_, e)| e.node == node && event::kind(e) == what).map(|(id, _)| id)
+}
+
+pub fn count(run: &Run, what: &str) -> usize {
+    run.record.events.iter().filter(|e| event::kind(e) == what).count()
+}
+
+/// The world after all events up to a moment.
+pub fn world_at(run: &Run, at: Micros) -> World<Locks> {
+    let last = EventId(run.record.events.partition_point(|e| e.at <= at) as u32 - 1);
+    run.world_when(last, at)
+}
+
+/// One of a seed's independent random streams. Each call returns a number from 0 to its argument.
+pub fn stream(seed: u64, owner: u64) -> impl FnMut(u64) -> u64 {
+    let mut count = 0;
+    move |most| {
+        count += 1;
+        up_to(keyed(seed, Purpose::Jitter, owner, count), most)
+    }
 }
 
 /// Random numbers for one case. The n-th draw depends only on the seed and n.
@@ -404,9 +442,7 @@ pub fn random_case(seed: u64) -> Case {
 
 /// The narrator's explanation of why a node is waiting at `at_ms`.
 pub fn waits(run: &Run, node: &str, at_ms: u64) -> String {
-    let at = Micros::from_millis(at_ms);
-    let last = EventId(run.record.events.partition_point(|e| e.at <= at) as u32 - 1);
     let node = run.names().find(node).expect("the node exists");
-    let missing = lockscope::narrate::waits(run, &run.world_when(last, at), node);
+    let missing = lockscope::narrate::waits(run, &world_at(run, Micros::from_millis(at_ms)), node);
     missing.map_or("It goes on.".into(), |missing| missing.words)
 }

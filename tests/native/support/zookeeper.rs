@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockscope::judge::{Testimony, TruthEnd};
 use lockscope::sim::{
     Actor, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, MessageFault, MessageInfo, Micros,
-    Plan, ProcId, ProcPlan, Purpose, Sink, What, World, keyed, up_to,
+    Plan, ProcId, ProcPlan, Sink, What, World,
 };
 use lockscope::systems::consensus::Timing;
 use lockscope::systems::zookeeper::{
@@ -14,8 +14,15 @@ use lockscope::systems::zookeeper::{
 };
 use lockscope::systems::{Body, Fact, Locks, Piece, Settings};
 
+use super::{Case, stream};
+
 /// How long a message takes.
 const LATENCY: Micros = Micros(5);
+
+/// A scenario with one ZooKeeper server, a counter and no clients yet.
+pub fn standalone() -> Case {
+    Case::new(&[("x", 0)]).invariant("x == done").system("zookeeper").set("zookeeper.servers", "1")
+}
 
 pub fn path(text: &str) -> Path {
     Path::new(text)
@@ -54,11 +61,7 @@ pub fn children(reply: Reply) -> Vec<String> {
 
 /// A deterministic random generator. Each call returns a number from 0 to its argument.
 pub fn draws(owner: u64) -> impl FnMut(u64) -> u64 {
-    let mut count = 0;
-    move |most| {
-        count += 1;
-        up_to(keyed(7, Purpose::Jitter, owner, count), most)
-    }
+    stream(7, owner)
 }
 
 /// A reply, watch event or connection close that a client received.

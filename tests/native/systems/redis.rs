@@ -1,9 +1,8 @@
 //! Tests of a lock on one simulated Redis: the standard recipe, and the effect of each known
 //! mistake.
 
-use crate::support::{Case, counters, replaying, seeds};
-use lockscope::judge::IntervalKind;
-use lockscope::sim::{Purpose, keyed, up_to};
+use crate::support::redis::{assert_one_holder, random_fault};
+use crate::support::{Case, counters, replaying, seeds, stream};
 
 const PROGRAM: &str = "acquire; read x; work 1s; write x = x + 1; release";
 const SLEEPER: &str = "pause client-a before write#1 for 12s";
@@ -195,11 +194,7 @@ fn a_try_that_nobody_answered_is_cleaned_up_or_blocks_everybody() {
 
 /// A random fault schedule. `files` sets the persistence mode, and `clocks` allows clock jumps.
 fn random(seed: u64, files: &str, clocks: bool) -> Case {
-    let mut ordinal = 0;
-    let mut draw = |most: u64| {
-        ordinal += 1;
-        up_to(keyed(seed, Purpose::Jitter, 77, ordinal), most)
-    };
+    let mut draw = stream(seed, 77);
     let mut case = redis()
         .client("client-c", "400ms", PROGRAM)
         .set("redis.files", files)
@@ -212,15 +207,7 @@ fn random(seed: u64, files: &str, clocks: bool) -> Case {
     for _ in 0..1 + draw(3) {
         let (at, long) = (draw(8_000), 1 + draw(4_000));
         let client = ["client-a", "client-b", "client-c"][draw(2) as usize];
-        let edit = match draw(if clocks { 6 } else { 5 }) {
-            0 => format!("at {at}ms pause {client} for {long}ms"),
-            1 => format!("at {at}ms cut {client} redis-a for {long}ms"),
-            2 => format!("at {at}ms kill redis-a; at {}ms restart redis-a", at + long),
-            3 => format!("at {at}ms power-off redis-a; at {}ms restart redis-a", at + long),
-            4 => format!("drop redis-a>{client}#{}", 1 + draw(4)),
-            5 => format!("at {at}ms pause redis-a for {long}ms"),
-            _ => format!("at {at}ms clock redis-a +{long}ms"),
-        };
+        let edit = random_fault(&mut draw, (at, long), client, "redis-a", clocks);
         case = case.edits(&edit);
     }
     case
@@ -233,19 +220,7 @@ fn the_server_never_has_two_holders_and_with_a_synced_file_and_steady_clocks_kee
         for (files, clocks) in [("aof-always", false), ("none", true)] {
             let case = random(seed, files, clocks);
             let run = case.run();
-            let truths: Vec<_> = run
-                .judgement
-                .intervals
-                .iter()
-                .filter(|i| i.kind == IntervalKind::Truth)
-                .map(|i| (i.from, i.to))
-                .collect();
-            for (index, one) in truths.iter().enumerate() {
-                for other in &truths[index + 1..] {
-                    let apart = one.1 <= other.0 || other.1 <= one.0;
-                    assert!(apart, "seed {seed}, {files}: {:?}", case.edits);
-                }
-            }
+            assert_one_holder(&run, &case);
             let v = &run.judgement.verdict;
             assert_eq!(v.foreign_release, 0, "seed {seed}, {files}: {:?}", case.edits);
             outlived += v.outlived;

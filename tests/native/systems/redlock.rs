@@ -1,6 +1,7 @@
 //! Tests of Redlock on simulated masters. They examine its safety assumptions one at a time.
 
-use crate::support::{Case, counters, replaying, seeds};
+use crate::support::redis::{assert_one_holder, random_fault};
+use crate::support::{Case, counters, replaying, seeds, stream};
 use lockscope::judge::{IntervalKind, Testimony};
 use lockscope::run::{Run, compile};
 use lockscope::sim::{Micros, Purpose, keyed, up_to};
@@ -201,11 +202,7 @@ fn extensions_are_limited() {
 
 /// A random fault schedule. `clocks` allows clock jumps.
 fn random(seed: u64, clocks: bool) -> Case {
-    let mut ordinal = 0;
-    let mut draw = |most: u64| {
-        ordinal += 1;
-        up_to(keyed(seed, Purpose::Jitter, 91, ordinal), most)
-    };
+    let mut draw = stream(seed, 91);
     let mut case = redlock()
         .client("client-c", "300ms", PROGRAM)
         .set("lock.ttl", "3s")
@@ -218,33 +215,10 @@ fn random(seed: u64, clocks: bool) -> Case {
     for _ in 0..2 + draw(5) {
         let (at, long) = (draw(8_000), 1 + draw(4_000));
         let (master, client) = (masters[draw(4) as usize], clients[draw(2) as usize]);
-        let edit = match draw(if clocks { 6 } else { 5 }) {
-            0 => format!("at {at}ms pause {client} for {long}ms"),
-            1 => format!("at {at}ms cut {client} {master} for {long}ms"),
-            2 => format!("at {at}ms kill {master}; at {}ms restart {master}", at + long),
-            3 => format!("at {at}ms power-off {master}; at {}ms restart {master}", at + long),
-            4 => format!("drop {master}>{client}#{}", 1 + draw(4)),
-            5 => format!("at {at}ms pause {master} for {long}ms"),
-            _ => format!("at {at}ms clock {master} +{long}ms"),
-        };
+        let edit = random_fault(&mut draw, (at, long), client, master, clocks);
         case = case.edits(&edit);
     }
     case
-}
-
-fn apart(run: &Run, case: &Case) {
-    let truths: Vec<_> = run
-        .judgement
-        .intervals
-        .iter()
-        .filter(|i| i.kind == IntervalKind::Truth)
-        .map(|i| (i.from, i.to))
-        .collect();
-    for (index, one) in truths.iter().enumerate() {
-        for other in &truths[index + 1..] {
-            assert!(one.1 <= other.0 || other.1 <= one.0, "two majorities: {:?}", case.edits);
-        }
-    }
 }
 
 #[test]
@@ -257,14 +231,14 @@ fn there_are_never_two_majorities_and_a_promise_breaks_only_where_something_was_
             let case =
                 random(seed, false).set("redis.files", files).set("redis.restart_delay", delay);
             let run = case.run();
-            apart(&run, &case);
+            assert_one_holder(&run, &case);
             let v = &run.judgement.verdict;
             let told = (v.broken_promises, v.double_grant, v.foreign_release);
             assert_eq!(told, (0, 0, 0), "seed {seed}, {files}: {:?}", case.edits);
         }
         let case = random(seed, true);
         let run = case.run();
-        apart(&run, &case);
+        assert_one_holder(&run, &case);
         broken += run.judgement.verdict.broken_promises;
         double += run.judgement.verdict.double_grant;
     }

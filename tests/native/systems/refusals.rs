@@ -10,10 +10,7 @@ use lockscope::sim::{Event, EventId, Micros, Outcome};
 const SYSTEMS: [&str; 4] = ["lease", "redis", "redlock", "zookeeper"];
 
 fn on(system: &str) -> Case {
-    let mut case = Case::new(&[]);
-    case.scenario.system = system.into();
-    case.scenario.settings = Default::default();
-    case
+    Case::new(&[]).system(system)
 }
 
 /// A worker holds the lock. A reaper, which never held it, renews and releases it. The reaper

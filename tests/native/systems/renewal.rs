@@ -1,9 +1,9 @@
 //! Tests of correct and careless renewal and release, and of a client's reaction to a lost lock.
 //! Each kind of failure from the public reports also has a run here.
 
-use crate::support::{Case, lines, race, when};
+use crate::support::{Case, count, lines, race, when};
 use lockscope::judge::Verdict;
-use lockscope::run::{Run, event};
+use lockscope::run::event;
 
 const BEAT: &str = "loop; sleep 3s; renew; end";
 
@@ -14,10 +14,6 @@ fn train() -> Case {
         .client("client-a", "0s", "acquire; read x; work 15s; write x = x - 10; release")
         .task("client-a", "heartbeat", BEAT)
         .client("client-b", "1s", "acquire; read x; work 1s; write x = x - 10; release")
-}
-
-fn count(run: &Run, what: &str) -> usize {
-    run.record.events.iter().filter(|e| event::kind(e) == what).count()
 }
 
 fn counts(v: &Verdict) -> (u64, u64, u64) {

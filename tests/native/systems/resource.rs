@@ -1,8 +1,8 @@
 //! Tests of every resource check, and of the stale writes that each check lets through.
 
-use crate::support::{Case, lines, when};
+use crate::support::{Case, count, lines, when};
 use lockscope::judge::{IntervalKind, Verdict};
-use lockscope::run::{Run, compile, event};
+use lockscope::run::{compile, event};
 use lockscope::systems::Registry;
 
 /// Two clients each subtract 10. A pauses before its write and resumes after B's write.
@@ -26,10 +26,6 @@ fn first_touch(check: &str) -> Case {
 fn claiming(case: Case) -> Case {
     let take = "acquire; claim; read x; work 1s; write x = x - 10; release";
     case.client("client-a", "0s", take).client("client-b", "1s", take)
-}
-
-fn count(run: &Run, what: &str) -> usize {
-    run.record.events.iter().filter(|e| event::kind(e) == what).count()
 }
 
 fn errors(case: &Case) -> String {
@@ -458,14 +454,15 @@ fn a_copy_of_a_write_is_checked_like_any_other_and_leaves_nothing_open() {
 #[test]
 fn a_resource_turns_to_the_next_server_when_one_does_not_answer_or_is_out_of_the_quorum() {
     let case = || {
-        let mut case = Case::new(&[("x", 0)]);
-        case.scenario.system = "zookeeper".into();
-        case.scenario.settings = Default::default();
-        case.set("zookeeper.servers", "3").set("resource.check", "session").client(
-            "client-b",
-            "0s",
-            "sleep 14s; acquire; read x; work 9s; write x = x + 1; release",
-        )
+        Case::new(&[("x", 0)])
+            .system("zookeeper")
+            .set("zookeeper.servers", "3")
+            .set("resource.check", "session")
+            .client(
+                "client-b",
+                "0s",
+                "sleep 14s; acquire; read x; work 9s; write x = x + 1; release",
+            )
     };
     for edits in [
         "at 3s kill zk-a",

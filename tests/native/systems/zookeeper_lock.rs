@@ -1,32 +1,13 @@
 //! Tests of the ZooKeeper lock recipe: its requests, its wake-ups, and the effect of each known
 //! mistake.
 
-use crate::support::{Case, Draws, seeds, waits, when};
+use crate::support::zookeeper::standalone;
+use crate::support::{Case, Draws, seeds, sentences, waits, when};
 use lockscope::judge::{Ask, SessionState, Testimony};
 use lockscope::run::{Run, compile, event};
-use lockscope::sim::{EventId, Micros, Outcome};
+use lockscope::sim::{Micros, Outcome};
 use lockscope::systems::Registry;
 use lockscope::systems::zookeeper::PROFILES;
-
-fn zk() -> Case {
-    let mut case = Case::new(&[("x", 0)]).invariant("x == done");
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = [("zookeeper.servers".to_string(), "1".to_string())].into();
-    case
-}
-
-fn run(case: &Case) -> Run {
-    match compile(&case.scenario, &case.edits, &Registry::standard()) {
-        Ok(compiled) => {
-            let run = Run::of(compiled);
-            if std::env::var_os("SHOW").is_some() {
-                eprintln!("{}", lockscope::narrate::log(&run));
-            }
-            run
-        }
-        Err(errors) => panic!("{errors:#?}"),
-    }
-}
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
 
@@ -35,7 +16,8 @@ const STEPS: &str = "enter; again:; list; if ok goto mine; watch; if refused got
                      mine:; read x; work 1s; write x = x + 1; release";
 
 fn three(program: &str) -> Case {
-    zk().client("client-a", "0s", program)
+    standalone()
+        .client("client-a", "0s", program)
         .client("client-b", "1s", program)
         .client("client-c", "1100ms", program)
 }
@@ -55,17 +37,9 @@ fn named(run: &Run, name: &str, of: &str) -> Vec<Micros> {
     sent.map(|m| run.record.event(m.sent).at).collect()
 }
 
-/// The events of a kind at a node, with their sentences.
-fn told(run: &Run, what: &str, node: &str) -> Vec<String> {
-    let node = run.names().find(node).expect("the node exists");
-    let events = run.record.events.iter().enumerate();
-    let mine = events.filter(|(_, e)| e.node == node && event::kind(e) == what);
-    mine.map(|(i, _)| lockscope::narrate::sentence(run, EventId(i as u32))).collect()
-}
-
 #[test]
 fn three_clients_take_turns_in_the_order_in_which_they_came() {
-    let run = run(&three(WORK));
+    let run = three(WORK).run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.double_grant, v.overlap_us, v.stalled), (3, 0, 0, 0));
     assert_eq!(v.invariant_broken, Some(0));
@@ -85,10 +59,10 @@ fn tokens(run: &Run) -> Vec<i64> {
 
 #[test]
 fn four_words_of_a_program_do_what_acquire_does_message_by_message() {
-    let (whole, steps) = (run(&three(WORK)), run(&three(STEPS)));
+    let (whole, steps) = (three(WORK).run(), three(STEPS).run());
     assert_eq!(wire(&whole), wire(&steps));
     assert_eq!(whole.judgement.verdict, steps.judgement.verdict);
-    let b = told(&steps, "answer", "client-b");
+    let b = sentences(&steps, "answer", "client-b");
     expect_test::expect![[r#"
         [
             "Client B has its place in the queue for the lock.",
@@ -117,13 +91,13 @@ fn a_system_without_steps_says_so_where_they_stand() {
 
 /// A run with `n` contenders. The first holds the lock until all others are waiting.
 fn drain(n: usize, watch: &str) -> Run {
-    let mut case = zk().set("lock.watch", watch).until("400s");
+    let mut case = standalone().set("lock.watch", watch).until("400s");
     for place in 0..n {
         let (start, work) = if place == 0 { (0, "20s") } else { (1_000 + place * 100, "1s") };
         let id = format!("client-{place:02}");
         case = case.client(&id, &format!("{start}ms"), &format!("acquire; work {work}; release"));
     }
-    run(&case)
+    case.run()
 }
 
 /// The number of watch events that each release triggers.
@@ -158,15 +132,15 @@ fn a_release_wakes_one_waiter_or_all_of_them() {
 
 #[test]
 fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
-    let case = zk()
+    let case = standalone()
         .client("client-a", "0s", "acquire; work 30s; release")
         .client("client-b", "1s", WORK)
         .client("client-c", "2s", WORK)
         .edits("at 5s crash client-b");
-    let run = run(&case);
+    let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.double_grant, v.overlap_us), (2, 0, 0), "{v:?}");
-    let c = told(&run, "answer", "client-c");
+    let c = sentences(&run, "answer", "client-c");
     expect_test::expect![[r#"
         [
             "Client C finds others before it in the queue for the lock.",
@@ -183,11 +157,11 @@ fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
 
 #[test]
 fn a_waiter_that_gives_up_wakes_the_one_behind_who_is_not_yet_first() {
-    let case = zk()
+    let case = standalone()
         .client("client-a", "0s", "acquire; work 10s; release")
         .client("client-b", "1s", "acquire within 3s")
         .client("client-c", "2s", WORK);
-    let run = run(&case);
+    let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.overlap_us), (2, 0, 0), "{v:?}");
     assert_eq!(named(&run, "NodeDeleted", "zk-a").len(), 2);
@@ -197,13 +171,13 @@ fn a_waiter_that_gives_up_wakes_the_one_behind_who_is_not_yet_first() {
 #[test]
 fn readers_share_a_lock_and_writers_have_it_alone() {
     let read = "acquire shared; read x; work 2s; release";
-    let case = zk()
+    let case = standalone()
         .client("client-a", "0s", read)
         .client("client-b", "100ms", read)
         .client("client-c", "500ms", WORK)
         .client("client-d", "1s", read)
         .client("client-e", "1100ms", read);
-    let run = run(&case);
+    let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.double_grant, v.overlap_us, v.stalled), (5, 0, 0, 0), "{v:?}");
     let begins: Vec<u64> = ["client-a", "client-b", "client-c", "client-d", "client-e"]
@@ -225,12 +199,12 @@ fn readers_share_a_lock_and_writers_have_it_alone() {
 
 #[test]
 fn a_handle_pings_after_a_third_and_gives_its_connection_up_after_two_thirds_of_the_time_out() {
-    let case = zk()
+    let case = standalone()
         .set("session.timeout", "9s")
         .client("client-a", "0s", "acquire; work 60s; release")
         .until("40s")
         .edits("at 20s cut client-a zk-a");
-    let run = run(&case);
+    let run = case.run();
     let pings: Vec<u64> = named(&run, "ping", "client-a").iter().map(|at| at.0 / 1_000).collect();
     // The client's last request left at 0.2 s. The reply to the ping at 18.2 s arrives 0.1 s later.
     assert_eq!(pings, [3_200, 6_200, 9_200, 12_200, 15_200, 18_200, 21_200, 24_200][..pings.len()]);
@@ -242,7 +216,8 @@ fn a_handle_pings_after_a_third_and_gives_its_connection_up_after_two_thirds_of_
 /// The holder's link is cut until after its session expires.
 fn cut_off(stops: &str) -> Case {
     let careless = "acquire; read x; work 40s; write x = x + 1; release";
-    zk().set("session.timeout", "9s")
+    standalone()
+        .set("session.timeout", "9s")
         .set("lock.disconnected", stops)
         .client("client-a", "0s", careless)
         .client("client-b", "1s", "acquire; read x; work 20s; write x = x + 1; release")
@@ -253,7 +228,7 @@ fn cut_off(stops: &str) -> Case {
 #[test]
 fn a_holder_believes_until_it_is_disconnected_or_until_it_hears_of_the_end_or_for_ever() {
     let believes_until = |case: Case| {
-        let run = run(&case);
+        let run = case.run();
         (when(&run, "doubt", "client-a", 1).0 / 1_000, run.judgement.verdict.overlap_us)
     };
     let figures = [
@@ -288,7 +263,8 @@ fn a_holder_believes_until_it_is_disconnected_or_until_it_hears_of_the_end_or_fo
 
 /// The reply to A's create is lost, along with all later messages on that connection.
 fn lost_answer(name: &str) -> Case {
-    zk().set("lock.name", name)
+    standalone()
+        .set("lock.name", name)
         .client("client-a", "0s", WORK)
         .client("client-b", "1s", WORK)
         .edits("drop zk-a>client-a#2")
@@ -296,8 +272,7 @@ fn lost_answer(name: &str) -> Case {
 
 #[test]
 fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_found_again() {
-    let run_of = |case: &Case| run(case);
-    let found = run_of(&lost_answer("guid"));
+    let found = lost_answer("guid").run();
     let v = &found.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.overlap_us), (2, 0, 0), "{v:?}");
     expect_test::expect![[r#"
@@ -308,14 +283,14 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
             "Client A learns that its release was accepted.",
         ]
     "#]]
-    .assert_debug_eq(&told(&found, "answer", "client-a"));
-    let found = run_of(&lost_answer("session"));
+    .assert_debug_eq(&sentences(&found, "answer", "client-a"));
+    let found = lost_answer("session").run();
     assert_eq!((found.judgement.verdict.grants, found.judgement.verdict.stalled), (2, 0));
     // A waits for its own first znode, and B for both, for as long as A lives.
-    let stuck = run_of(&lost_answer("plain").until("300s"));
+    let stuck = lost_answer("plain").until("300s").run();
     let v = &stuck.judgement.verdict;
     assert_eq!((v.grants, v.stalled), (1, 2), "{v:?}");
-    let freed = run_of(&lost_answer("plain").edits("at 30s crash client-a"));
+    let freed = lost_answer("plain").edits("at 30s crash client-a").run();
     let v = &freed.judgement.verdict;
     assert_eq!((v.grants, v.stalled), (2, 0), "{v:?}");
     let last_word = named(&freed, "ping", "client-a").last().copied().expect("it pings");
@@ -331,7 +306,7 @@ fn a_client_that_connects_again_does_not_overtake_what_its_session_asked_before(
     // C's create is pending at a leader without a majority. C abandons its connection and
     // reconnects to the same server. The server answers the list after the create, so C finds its
     // own znode.
-    let case = zk()
+    let case = standalone()
         .set("session.timeout", "10s")
         .set("session.backoff", "100ms")
         .set("zookeeper.servers", "3")
@@ -340,7 +315,7 @@ fn a_client_that_connects_again_does_not_overtake_what_its_session_asked_before(
         .client("client-b", "500ms", WORK)
         .client("client-c", "0s", WORK);
     let cut = "at 220ms cut {zk-a zk-b}|{zk-c client-a client-b client-c} for 15s";
-    let run = run(&case.edits(cut));
+    let run = case.edits(cut).run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.double_grant, v.stalled), (3, 0, 0));
 }
@@ -348,12 +323,13 @@ fn a_client_that_connects_again_does_not_overtake_what_its_session_asked_before(
 #[test]
 fn a_waiter_looks_again_when_its_connection_was_lost_unless_watches_are_forgotten() {
     let lists = |rewatch| {
-        let case = zk().set("zookeeper.servers", "3").set("lock.rewatch", rewatch);
-        let run = run(&case
+        let case = standalone().set("zookeeper.servers", "3").set("lock.rewatch", rewatch);
+        let run = case
             .client("client-a", "0s", "acquire; work 20s; release")
             .client("client-b", "500ms", "acquire; release")
             .edits("at 2s crash zk-b")
-            .until("15s"));
+            .until("15s")
+            .run();
         let lists = |e: &&_| event::kind(e) == "list";
         let b = run.names().find("client-b").expect("it is there");
         run.record.events.iter().filter(lists).filter(|e| e.node == b).count()
@@ -366,9 +342,10 @@ fn a_client_that_servers_turn_away_does_not_take_its_session_for_over() {
     // Since 3.9.3, a client expires its session after 13.3 s without an accepted connection. A
     // server without a majority accepts connections and then closes them.
     let over = |dead: &str| {
-        let case = zk().set("zookeeper.servers", "3").set("zookeeper.version", "zookeeper-3.9.3");
+        let case =
+            standalone().set("zookeeper.servers", "3").set("zookeeper.version", "zookeeper-3.9.3");
         let case = case.client("client-a", "0s", "acquire; work 60s; release").until("60s");
-        let run = run(&case.edits(dead));
+        let run = case.edits(dead).run();
         let ends = |e: &lockscope::sim::Event<Testimony>| {
             matches!(e.note(), Some(Testimony::Session(SessionState::Over)))
         };
@@ -382,7 +359,8 @@ fn a_client_that_servers_turn_away_does_not_take_its_session_for_over() {
 fn sorting_by_whole_names_gives_a_lock_to_two() {
     // B's session is the older one, and A's znode the older znode (ZOOKEEPER-2931).
     let case = |sort| {
-        zk().set("lock.name", "session")
+        standalone()
+            .set("lock.name", "session")
             .set("lock.sort", sort)
             .client("client-a", "1s", "acquire; read x; work 5s; write x = x + 1; release")
             .client(
@@ -391,10 +369,10 @@ fn sorting_by_whole_names_gives_a_lock_to_two() {
                 "sleep 2s; acquire; read x; work 1s; write x = x + 1; release",
             )
     };
-    let v = run(&case("name")).judgement.verdict;
+    let v = case("name").run().judgement.verdict;
     assert_eq!((v.double_grant, v.corruption), (0, 1), "nobody has granted it twice: {v:?}");
     assert!(v.overlap_us >= 1_000_000);
-    let v = run(&case("number")).judgement.verdict;
+    let v = case("number").run().judgement.verdict;
     assert_eq!((v.double_grant, v.corruption, v.overlap_us), (0, 0, 0), "{v:?}");
 }
 
@@ -402,14 +380,15 @@ fn sorting_by_whole_names_gives_a_lock_to_two() {
 fn a_watch_that_is_forgotten_with_its_connection_wakes_nobody() {
     // B's connection breaks while it waits; its session goes on.
     let case = |rewatch| {
-        zk().set("lock.rewatch", rewatch)
+        standalone()
+            .set("lock.rewatch", rewatch)
             .client("client-a", "0s", "acquire; read x; work 15s; write x = x + 1; release")
             .client("client-b", "1s", WORK)
             .edits("drop zk-a>client-b#5")
     };
-    let v = run(&case("forget")).judgement.verdict;
+    let v = case("forget").run().judgement.verdict;
     assert_eq!((v.grants, v.stalled), (2, 1), "{v:?}");
-    let again = run(&case("again"));
+    let again = case("again").run();
     let v = &again.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.overlap_us), (2, 0, 0), "{v:?}");
     assert_eq!(named(&again, "setWatches", "client-b").len(), 1);
@@ -418,14 +397,15 @@ fn a_watch_that_is_forgotten_with_its_connection_wakes_nobody() {
 #[test]
 fn a_release_that_is_forgotten_with_its_connection_leaves_a_znode_that_nobody_has() {
     let case = |release| {
-        zk().set("lock.release", release)
+        standalone()
+            .set("lock.release", release)
             .client("client-a", "0s", "acquire; read x; write x = x + 1; release; sleep 60s")
             .client("client-b", "1s", WORK)
             .until("100s")
             .edits("drop client-a>zk-a#4")
     };
     let [again, once] = ["again", "once"].map(|release| {
-        let run = run(&case(release));
+        let run = case(release).run();
         (when(&run, "believe", "client-b", 1).0 / 1_000, run.judgement.verdict.stalled)
     });
     expect_test::expect![[r#"
@@ -447,7 +427,8 @@ fn a_release_that_is_forgotten_with_its_connection_leaves_a_znode_that_nobody_ha
 fn adopting_the_znode_of_a_session_that_is_over_holds_what_is_about_to_go() {
     // The reply to A's create is lost. A considers its session expired before the server does.
     let case = |adopt| {
-        zk().set("lock.adopt", adopt)
+        standalone()
+            .set("lock.adopt", adopt)
             .set("zookeeper.version", "zookeeper-3.9.3")
             .set("session.timeout", "4s")
             .set("session.backoff", "0s")
@@ -459,10 +440,10 @@ fn adopting_the_znode_of_a_session_that_is_over_holds_what_is_about_to_go() {
             .client("client-b", "1s", WORK)
             .edits("drop zk-a>client-a#2; at 700ms cut client-a zk-a for 4660ms")
     };
-    let adopted = run(&case("any"));
+    let adopted = case("any").run();
     let v = &adopted.judgement.verdict;
     assert!(v.overlap_us > 0 && v.corruption == 1, "{v:?}");
-    let v = run(&case("own-session")).judgement.verdict;
+    let v = case("own-session").run().judgement.verdict;
     assert_eq!((v.overlap_us, v.corruption, v.stalled), (0, 0, 0), "{v:?}");
 }
 
@@ -476,10 +457,10 @@ fn numbers_begin_anew_with_the_parent_and_transactions_do_not() {
             .set("resource.check", "token")
             .client("client-c", "9s", WORK)
     };
-    let v = run(&case("sequence")).judgement.verdict;
+    let v = case("sequence").run().judgement.verdict;
     assert_eq!((v.token_regress, v.legit_rejected), (Some(1), 1), "{v:?}");
     for token in ["czxid", "mzxid", "pzxid"] {
-        let v = run(&case(token)).judgement.verdict;
+        let v = case(token).run().judgement.verdict;
         assert_eq!((v.token_regress, v.legit_rejected), (Some(0), 0), "{token}: {v:?}");
     }
 }
@@ -488,7 +469,8 @@ fn numbers_begin_anew_with_the_parent_and_transactions_do_not() {
 fn which_value_a_resource_may_compare() {
     // A is paused until its session has expired and B has written.
     let case = |token: &str| {
-        zk().set("lock.token", token)
+        standalone()
+            .set("lock.token", token)
             .set("resource.check", "token")
             .client("client-a", "0s", WORK)
             .client("client-b", "1s", WORK)
@@ -496,7 +478,7 @@ fn which_value_a_resource_may_compare() {
     };
     let words = ["czxid", "sequence", "version", "mzxid", "cversion", "pzxid", "session"];
     let stale = words.map(|token| {
-        let v = run(&case(token)).judgement.verdict;
+        let v = case(token).run().judgement.verdict;
         (token, v.stale_accepted, v.stale_rejected, v.legit_rejected)
     });
     expect_test::expect![[r#"
@@ -555,7 +537,7 @@ fn each_library_is_a_preset_with_a_source() {
     for profile in PROFILES {
         assert!(!profile.place.is_empty());
         let case = three(WORK).set("zookeeper.profile", profile.word);
-        let v = run(&case).judgement.verdict;
+        let v = case.run().judgement.verdict;
         assert_eq!((v.grants, v.overlap_us, v.stalled), (3, 0, 0), "{}", profile.word);
     }
 }
@@ -565,7 +547,7 @@ fn each_library_is_a_preset_with_a_source() {
 fn the_service_gives_the_lock_to_one_at_a_time_under_any_schedule_with_growing_numbers() {
     for seed in seeds(60) {
         let mut draws = Draws::new(seed);
-        let mut case = zk().seed(seed).until("120s").set("link.jitter", "20ms");
+        let mut case = standalone().seed(seed).until("120s").set("link.jitter", "20ms");
         let timeout = draws.pick(&["4s", "6s", "10s"]);
         case = case.set("session.timeout", timeout);
         for (place, id) in ["client-a", "client-b", "client-c", "client-d"].into_iter().enumerate()
@@ -597,7 +579,7 @@ fn the_service_gives_the_lock_to_one_at_a_time_under_any_schedule_with_growing_n
             };
             case = case.edits(&edit);
         }
-        let run = run(&case);
+        let run = case.run();
         let v = &run.judgement.verdict;
         assert_eq!(v.double_grant, 0, "{seed}: {v:?}");
         let tokens = tokens(&run);
@@ -607,7 +589,8 @@ fn the_service_gives_the_lock_to_one_at_a_time_under_any_schedule_with_growing_n
 /// A's server is cut off from the others of the ensemble, but not from A.
 fn cut_off_server(timeout: &str, policy: &str, phase: u64) -> Case {
     let hold = "acquire; work 100s; release";
-    zk().set("zookeeper.servers", "3")
+    standalone()
+        .set("zookeeper.servers", "3")
         .set("session.timeout", timeout)
         .set("lock.disconnected", policy)
         .client("client-a", "0s", hold)
@@ -620,7 +603,7 @@ fn cut_off_server(timeout: &str, policy: &str, phase: u64) -> Case {
 fn longest_overlap(timeout: &str, policy: &str, version: &str) -> u64 {
     let overlap = |phase: u64| {
         let case = cut_off_server(timeout, policy, 20_000 + phase * 100);
-        let run = run(&case.set("zookeeper.version", version));
+        let run = case.set("zookeeper.version", version).run();
         assert_eq!(run.judgement.verdict.double_grant, 0, "{timeout} {policy}");
         run.judgement.verdict.overlap_us / 1_000
     };
@@ -688,18 +671,18 @@ fn a_follower_that_is_cut_off_keeps_its_clients_believing_for_as_long_as_its_syn
 
 #[test]
 fn a_killed_leader_costs_every_client_its_connection_and_nobody_the_session() {
-    let case = zk()
+    let case = standalone()
         .set("zookeeper.servers", "3")
         .client("client-a", "0s", "acquire; read x; work 30s; write x = x + 1; release")
         .client("client-b", "1s", WORK)
         .until("120s")
         .set("lock.disconnected", "wait")
         .edits("at 10s crash zk-c");
-    let run = run(&case);
+    let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.overlap_us, v.false_expiry, v.stalled), (2, 0, 0, 0), "{v:?}");
     for client in ["client-a", "client-b"] {
-        let session = told(&run, "session", client);
+        let session = sentences(&run, "session", client);
         assert_eq!(session.len(), 3, "{session:?}");
         assert!(session[2].contains("goes on"), "{session:?}");
     }
@@ -709,12 +692,12 @@ fn a_killed_leader_costs_every_client_its_connection_and_nobody_the_session() {
 
 #[test]
 fn fifty_contenders_on_five_servers_take_turns() {
-    let mut case = zk().set("zookeeper.servers", "5").until("600s");
+    let mut case = standalone().set("zookeeper.servers", "5").until("600s");
     for place in 0..50 {
         let id = format!("client-{place:02}");
         case = case.client(&id, &format!("{}ms", place * 40), "acquire; work 300ms; release");
     }
-    let run = run(&case);
+    let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.overlap_us, v.stalled), (50, 0, 0), "{v:?}");
 }
@@ -741,20 +724,21 @@ fn wake_ups_are_as_many_as_were_recorded() {
 fn a_number_that_runs_over_is_first_for_a_client_that_reads_it_as_it_is() {
     // ZOOKEEPER-4372, on servers up to 3.5: A is number 2147483647, B is −2147483648.
     let case = |version| {
-        zk().set("zookeeper.version", version)
+        standalone()
+            .set("zookeeper.version", version)
             .set("zookeeper.created", "2147483647")
             .client("client-a", "0s", "acquire; read x; work 5s; write x = x + 1; release")
             .client("client-b", "1s", WORK)
     };
-    let v = run(&case("zookeeper-3.5")).judgement.verdict;
+    let v = case("zookeeper-3.5").run().judgement.verdict;
     assert_eq!((v.double_grant, v.corruption), (0, 1), "nobody has granted it twice: {v:?}");
 }
 
 #[test]
 fn who_waits_is_told_for_whom_it_waits() {
     let case = three(STEPS).client("client-a", "0s", "acquire; work 20s; release");
-    let calm = run(&case);
-    let cut = run(&three(WORK).edits("at 500ms cut client-b zk-a for 20s"));
+    let calm = case.run();
+    let cut = three(WORK).edits("at 500ms cut client-b zk-a for 20s").run();
     let words = [
         waits(&calm, "client-b", 1_120),
         waits(&calm, "client-b", 5_000),
@@ -779,7 +763,7 @@ fn a_program_can_be_stopped_before_a_step() {
     // stall.
     let case = three(STEPS)
         .edits("pause client-b before list#2 for 9s; pause client-c before await#1 for 3s");
-    let run = run(&case);
+    let run = case.run();
     assert!(run.unused_edits.is_empty());
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.overlap_us, v.stalled), (3, 0, 0), "{v:?}");
@@ -789,13 +773,14 @@ fn a_program_can_be_stopped_before_a_step() {
 
 #[test]
 fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
-    let case = zk()
+    let case = standalone()
         .set("lock.disconnected", "ignore")
         .client("client-a", "0s", "acquire; sleep 3s; renew; sleep 27s; renew; sleep 1s")
         .client("client-b", "1s", WORK)
         .edits("at 5s cut client-a zk-a for 20s");
-    let run = run(&case);
-    let renewals = [told(&run, "answer", "client-a"), told(&run, "doubt", "client-a")].concat();
+    let run = case.run();
+    let renewals =
+        [sentences(&run, "answer", "client-a"), sentences(&run, "doubt", "client-a")].concat();
     expect_test::expect![[r#"
         [
             "Client A finds nobody before it in the queue for the lock.",
@@ -810,27 +795,28 @@ fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
 #[test]
 fn a_session_goes_on_at_another_server_and_its_holder_with_it_if_it_waits() {
     let case = |stops| {
-        zk().set("zookeeper.servers", "3")
+        standalone()
+            .set("zookeeper.servers", "3")
             .set("lock.disconnected", stops)
             .client("client-a", "0s", "acquire; read x; work 30s; write x = x + 1; release")
             .client("client-b", "1s", WORK)
             .until("90s")
             .edits("at 10s cut client-a zk-a for 9s")
     };
-    let waits = run(&case("wait"));
+    let waits = case("wait").run();
     let v = &waits.judgement.verdict;
     assert_eq!((v.grants, v.overlap_us, v.stalled, v.broken_promises), (2, 0, 0, 0), "{v:?}");
-    assert!(told(&waits, "doubt", "client-a").len() == 1, "it is the release");
-    let session = told(&waits, "session", "client-a");
+    assert!(sentences(&waits, "doubt", "client-a").len() == 1, "it is the release");
+    let session = sentences(&waits, "session", "client-a");
     assert_eq!(session.len(), 3, "{session:?}");
-    let stops = run(&case("stop"));
+    let stops = case("stop").run();
     assert!(when(&stops, "doubt", "client-a", 1) < when(&stops, "session", "client-a", 3));
 }
 
 #[test]
 fn a_silence_is_told_by_the_clock_that_counts_it() {
     // The leader's clock runs at double speed.
-    let case = zk().client("client-a", "0s", "acquire; work 50s; release");
+    let case = standalone().client("client-a", "0s", "acquire; work 50s; release");
     let edits = "at 1s rate zk-a 2; at 2s pause client-a for 40s";
     let log = lockscope::narrate::log(&case.edits(edits).run());
     let line = log.lines().find(|line| line.contains("has heard nothing")).expect("it ends");
@@ -842,7 +828,7 @@ fn a_silence_is_told_by_the_clock_that_counts_it() {
 #[test]
 fn a_tick_that_is_too_short_and_a_counter_that_is_too_large_are_refused_in_words() {
     let refused = |key: &str, value: &str| {
-        let case = zk().set(key, value).client("client-a", "0s", WORK);
+        let case = standalone().set(key, value).client("client-a", "0s", WORK);
         let errors = compile(&case.scenario, &[], &Registry::standard()).map(|_| ());
         errors.map_err(|errors| errors[0].message.clone())
     };
@@ -862,7 +848,7 @@ fn what_is_answered_by_the_end_of_a_connection_is_what_was_asked() {
         let mut broken = 0;
         for message in 1..=8 {
             let case = three(STEPS).set("lock.watch", watch);
-            let run = run(&case.edits(&format!("drop zk-a>client-b#{message}")));
+            let run = case.edits(&format!("drop zk-a>client-b#{message}")).run();
             let notes = || run.record.events.iter().filter_map(|e| Some((e.node, e.note()?)));
             let mut asked = Vec::new();
             for (node, note) in notes() {

@@ -1,32 +1,21 @@
 //! Tests of client-side rules for ZooKeeper queue entries: read-write lock pairs, remembered names,
 //! and a client's own orphans. The judge must not blame the service for their effects.
 
-use crate::support::{Case, waits, when};
-use lockscope::run::{Run, event};
-use lockscope::sim::{EventId, Micros};
-
-fn zk() -> Case {
-    let mut case = Case::new(&[("x", 0)]).invariant("x == done");
-    case.scenario.system = "zookeeper".into();
-    case.scenario.settings = [("zookeeper.servers".to_string(), "1".to_string())].into();
-    case
-}
+use crate::support::zookeeper::standalone;
+use crate::support::{Case, sentences, waits, when};
+use lockscope::sim::Micros;
 
 const WORK: &str = "acquire; read x; work 1s; write x = x + 1; release";
-
-/// The events of a kind at a node, with their sentences.
-fn told(run: &Run, what: &str, node: &str) -> Vec<String> {
-    let node = run.names().find(node).expect("the node exists");
-    let events = run.record.events.iter().enumerate();
-    let mine = events.filter(|(_, e)| e.node == node && event::kind(e) == what);
-    mine.map(|(i, _)| lockscope::narrate::sentence(run, EventId(i as u32))).collect()
-}
 
 #[test]
 fn a_reader_that_wants_to_write_keeps_its_place_and_waits_for_itself() {
     // Curator's InterProcessReadWriteLock: a reader never gets the write lock.
     let upgrade = |program: &str| {
-        zk().client("client-a", "0s", program).client("client-b", "1s", "acquire; work 2s; release")
+        standalone().client("client-a", "0s", program).client(
+            "client-b",
+            "1s",
+            "acquire; work 2s; release",
+        )
     };
     let run = upgrade("acquire shared; work 3s; acquire; work 1s; release").run();
     let v = &run.judgement.verdict;
@@ -45,11 +34,11 @@ fn a_reader_that_wants_to_write_keeps_its_place_and_waits_for_itself() {
 #[test]
 fn a_writer_reads_as_well_and_has_the_lock_alone_until_it_lets_go() {
     let program = "acquire; work 3s; acquire shared; work 1s; release";
-    let case = zk().client("client-a", "0s", program);
+    let case = standalone().client("client-a", "0s", program);
     let run = case.client("client-b", "1s", "acquire shared; work 2s; release").run();
     let v = &run.judgement.verdict;
     assert_eq!((v.stalled, v.overlap_us, v.double_grant, v.broken_promises), (0, 0, 0, 0), "{v:?}");
-    assert_eq!(told(&run, "doubt", "client-a").len(), 1, "it believes from first to last");
+    assert_eq!(sentences(&run, "doubt", "client-a").len(), 1, "it believes from first to last");
     let (frees, begins) =
         (when(&run, "doubt", "client-a", 1), when(&run, "believe", "client-b", 1));
     assert!(Micros::from_secs(4) < frees && frees < begins, "{frees} {begins}");
@@ -57,12 +46,12 @@ fn a_writer_reads_as_well_and_has_the_lock_alone_until_it_lets_go() {
 
 #[test]
 fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_service() {
-    let by_name = zk()
+    let by_name = standalone()
         .set("lock.name", "session")
         .set("lock.sort", "name")
         .client("client-a", "1s", "acquire; read x; work 5s; write x = x + 1; release")
         .client("client-b", "0s", "sleep 2s; acquire; read x; work 1s; write x = x + 1; release");
-    let runs_over = zk()
+    let runs_over = standalone()
         .set("zookeeper.version", "zookeeper-3.5")
         .set("zookeeper.created", "2147483647")
         .client("client-a", "0s", "acquire; read x; work 5s; write x = x + 1; release")
@@ -84,7 +73,8 @@ fn a_number_below_0_is_shown_and_compared_as_it_is() {
     // The first znode gets the largest sequence number. The next numbers overflow to negative
     // values.
     let case = |check| {
-        zk().set("zookeeper.version", "zookeeper-3.5")
+        standalone()
+            .set("zookeeper.version", "zookeeper-3.5")
             .set("zookeeper.created", "2147483647")
             .set("lock.token", "sequence")
             .set("resource.check", check)
@@ -93,7 +83,7 @@ fn a_number_below_0_is_shown_and_compared_as_it_is() {
     };
     for check in ["token", "token-once"] {
         let run = case(check).client("client-a", "0s", "acquire; release").run();
-        let shown = told(&run, "accept", "resource");
+        let shown = sentences(&run, "accept", "resource");
         let shows = |line: &String, number| line.contains(&format!("token {number}"));
         assert_eq!(shown.len(), 2, "{check}: {shown:?}");
         assert!(shows(&shown[0], "-2147483648") && shows(&shown[1], "-2147483647"), "{shown:?}");
@@ -107,12 +97,12 @@ fn a_number_below_0_is_shown_and_compared_as_it_is() {
 fn a_znode_that_is_found_again_and_not_known_for_ones_own_is_waited_for_for_ever() {
     // WriteLock stores the recovered znode's name without its parent path.
     let stalled = |adopt| {
-        let case = zk().set("zookeeper.profile", "write-lock").set("lock.adopt", adopt);
+        let case = standalone().set("zookeeper.profile", "write-lock").set("lock.adopt", adopt);
         let case = case.client("client-a", "0s", WORK).edits("drop zk-a>client-a#2");
         case.verdict().stalled
     };
     assert_eq!((stalled("as-anothers"), stalled("own-session")), (1, 0));
-    let case = zk().set("zookeeper.profile", "write-lock").client("client-a", "0s", WORK);
+    let case = standalone().set("zookeeper.profile", "write-lock").client("client-a", "0s", WORK);
     assert_eq!(case.edits("drop zk-a>client-a#2").verdict().stalled, 1);
 }
 
@@ -120,7 +110,7 @@ fn a_znode_that_is_found_again_and_not_known_for_ones_own_is_waited_for_for_ever
 fn below_0_a_client_that_compares_numbers_as_text_waits_for_nobody() {
     let together = |profile| {
         let late = |case: Case, id, start| case.client(id, start, "acquire; work 5s; release");
-        let case = zk()
+        let case = standalone()
             .set("zookeeper.profile", profile)
             .set("zookeeper.version", "zookeeper-3.5")
             .set("zookeeper.created", "2147483647");
@@ -134,7 +124,7 @@ fn below_0_a_client_that_compares_numbers_as_text_waits_for_nobody() {
 #[test]
 fn a_create_that_is_tried_again_keeps_its_letters() {
     // The request is lost, so the client finds no znode. It retries the create with the same name.
-    let run = zk()
+    let run = standalone()
         .client("client-a", "0s", &[WORK, "; ", WORK].concat())
         .edits("drop client-a>zk-a#2")
         .run();
@@ -148,7 +138,7 @@ fn a_create_that_is_tried_again_keeps_its_letters() {
 
 #[test]
 fn a_client_that_waits_for_itself_says_so() {
-    let case = zk().set("lock.name", "plain").client("client-a", "0s", WORK);
+    let case = standalone().set("lock.name", "plain").client("client-a", "0s", WORK);
     let run = case.client("client-b", "20s", WORK).edits("drop zk-a>client-a#2").run();
     let words = [waits(&run, "client-a", 40_000), waits(&run, "client-b", 40_000)];
     expect_test::expect![[r#"
@@ -166,7 +156,7 @@ fn a_client_that_waits_for_itself_says_so() {
 
 #[test]
 fn an_orphan_is_one_until_it_ends_even_if_its_client_asks_again() {
-    let run = zk()
+    let run = standalone()
         .client("client-a", "0s", "acquire; work 5s; release")
         .edits("at 2s crash client-a; at 3s restart client-a")
         .run();
@@ -180,7 +170,7 @@ fn an_orphan_is_one_until_it_ends_even_if_its_client_asks_again() {
 fn a_lock_that_stands_for_a_client_that_has_given_it_up_is_an_orphan() {
     // The delete is lost with its connection and never retried. The client stays alive and makes no
     // further request.
-    let run = zk()
+    let run = standalone()
         .set("lock.release", "once")
         .client("client-a", "0s", "acquire; read x; write x = x + 1; release; sleep 40s")
         .edits("drop client-a>zk-a#4")
@@ -193,8 +183,8 @@ fn a_lock_that_stands_for_a_client_that_has_given_it_up_is_an_orphan() {
 fn a_client_that_enters_again_after_an_unanswered_create_asks_for_the_lock_again() {
     let steps = "again:; enter; if ok goto look; sleep 2s; goto again; look:; list; if ok goto mine; watch; await; \
                  goto look; mine:; read x; write x = x + 1; release";
-    let run = zk().client("client-a", "0s", steps).edits("drop zk-a>client-a#2").run();
-    let notes = ["ask", "answer"].map(|what| told(&run, what, "client-a"));
+    let run = standalone().client("client-a", "0s", steps).edits("drop zk-a>client-a#2").run();
+    let notes = ["ask", "answer"].map(|what| sentences(&run, what, "client-a"));
     expect_test::expect![[r#"
         [
             [],
