@@ -223,6 +223,7 @@ fn events(run: &Run, what: &str, node: &str) -> impl Iterator<Item = EventId> {
     all.filter(move |(_, e)| e.node == node && event::kind(e) == what).map(|(id, _)| id)
 }
 
+/// The number of events of a kind.
 pub fn count(run: &Run, what: &str) -> usize {
     run.record.events.iter().filter(|e| event::kind(e) == what).count()
 }

@@ -73,15 +73,15 @@ pub enum Heard {
 }
 
 #[derive(Clone, Debug)]
-struct Caller;
+struct RawClient;
 
 #[derive(Clone, Debug)]
-enum Errand {
+enum RawCommand {
     Say(ProcId, Request),
     HangUp(ProcId),
 }
 
-impl Actor<Locks> for Caller {
+impl Actor<Locks> for RawClient {
     fn boxed(&self) -> Box<dyn Actor<Locks>> {
         Box::new(self.clone())
     }
@@ -93,12 +93,12 @@ impl Actor<Locks> for Caller {
     }
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        match body.get::<Errand>() {
-            Some(Errand::Say(to, request)) => {
+        match body.get::<RawCommand>() {
+            Some(RawCommand::Say(to, request)) => {
                 let packet = Packet::Ask(request.clone().into());
                 cx.ask(*to, Body::new(request.name(), body.request, packet), None);
             }
-            Some(Errand::HangUp(to)) => {
+            Some(RawCommand::HangUp(to)) => {
                 cx.ask(*to, Body::new("close", 0, Packet::Close), None);
                 cx.abandon(*to);
             }
@@ -121,7 +121,7 @@ impl Actor<Locks> for Caller {
 
 /// An event sink that collects deliveries to clients and the servers' testimony.
 #[derive(Default)]
-struct Ears {
+struct ClientSink {
     bodies: Vec<(Body, ConnId)>,
     /// Each client's most recently used connection. Messages on its abandoned connections are
     /// ignored.
@@ -133,7 +133,7 @@ struct Ears {
     said: Vec<(Micros, ProcId, Testimony)>,
 }
 
-impl Sink<Locks> for Ears {
+impl Sink<Locks> for ClientSink {
     fn event(&mut self, event: Event<Testimony>) {
         if self.shown {
             eprintln!("{:?} {:?} {:?}", event.at, event.node, event.what);
@@ -178,7 +178,7 @@ impl Sink<Locks> for Ears {
 
 /// A client's view of its session.
 #[derive(Clone, Copy, Default)]
-struct Known {
+struct SessionView {
     session: Option<(SessionId, Password)>,
     timeout: u64,
     seen: Zxid,
@@ -187,9 +187,9 @@ struct Known {
 
 pub struct Zoo {
     world: World<Locks>,
-    ears: Ears,
+    sink: ClientSink,
     servers: usize,
-    known: Vec<Known>,
+    known: Vec<SessionView>,
     asked: u64,
     asked_at: Micros,
     read: usize,
@@ -229,8 +229,8 @@ impl Zoo {
             more(&mut start);
             proc(Box::new(Server::new(start)))
         };
-        let callers = (0..clients).map(|_| proc(Box::new(Caller)));
-        let procs: Vec<_> = (0..servers).map(server).chain(callers).collect();
+        let raw_clients = (0..clients).map(|_| proc(Box::new(RawClient)));
+        let procs: Vec<_> = (0..servers).map(server).chain(raw_clients).collect();
         let plan = Plan {
             latency: vec![LATENCY; procs.len() * procs.len()],
             procs,
@@ -247,14 +247,14 @@ impl Zoo {
             edits: 1,
             until: Micros(1 << 60),
         };
-        let ears = Ears {
+        let sink = ClientSink {
             servers: servers as u16,
             shown: std::env::var_os("SHOW").is_some(),
-            ..Ears::default()
+            ..ClientSink::default()
         };
-        let known = vec![Known::default(); clients];
+        let known = vec![SessionView::default(); clients];
         let (world, asked, asked_at, read) = (World::new(Rc::new(plan)), 0, Micros::ZERO, 0);
-        let mut zoo = Zoo { world, ears, servers, known, asked, asked_at, read };
+        let mut zoo = Zoo { world, sink, servers, known, asked, asked_at, read };
         zoo.settle();
         zoo
     }
@@ -278,7 +278,7 @@ impl Zoo {
 
     pub fn pass(&mut self, span: Micros) {
         let at = self.now().plus(span);
-        self.world.run_until(at, &mut self.ears);
+        self.world.run_until(at, &mut self.sink);
         self.learn();
     }
 
@@ -289,7 +289,7 @@ impl Zoo {
 
     /// Updates each client's session state from its new messages.
     fn learn(&mut self) {
-        for (_, lane, heard) in &self.ears.heard[self.read..] {
+        for (_, lane, heard) in &self.sink.heard[self.read..] {
             let known = &mut self.known[usize::from(lane.0) - self.servers];
             match heard {
                 Heard::Answer(_, reply, zxid) => {
@@ -304,20 +304,20 @@ impl Zoo {
                 Heard::Event(..) => {}
             }
         }
-        self.read = self.ears.heard.len();
+        self.read = self.sink.heard.len();
     }
 
     pub fn say(&mut self, client: usize, server: usize, request: Request) -> u64 {
         self.asked += 1;
         self.asked_at = self.now();
-        let errand = Errand::Say(ProcId(server as u16), request);
-        let body = Body::new("errand", self.asked, errand);
+        let command = RawCommand::Say(ProcId(server as u16), request);
+        let body = Body::new("errand", self.asked, command);
         self.strike(&Fault::Outside(self.lane(client), body));
         self.asked
     }
 
     pub fn hang_up(&mut self, client: usize, server: usize) {
-        let body = Body::new("errand", 0, Errand::HangUp(ProcId(server as u16)));
+        let body = Body::new("errand", 0, RawCommand::HangUp(ProcId(server as u16)));
         self.strike(&Fault::Outside(self.lane(client), body));
         self.known[client].closed = true;
         self.settle();
@@ -325,7 +325,7 @@ impl Zoo {
 
     /// The reply to this request number, if it has arrived.
     pub fn answer(&self, number: u64) -> Option<(Micros, Reply)> {
-        self.ears.heard.iter().find_map(|(at, _, heard)| match heard {
+        self.sink.heard.iter().find_map(|(at, _, heard)| match heard {
             Heard::Answer(n, reply, _) if *n == number => Some((*at, reply.clone())),
             _ => None,
         })
@@ -341,7 +341,7 @@ impl Zoo {
 
     /// Opens a new session with a timeout in milliseconds.
     pub fn connect(&mut self, client: usize, server: usize, timeout: u64) {
-        self.known[client] = Known { timeout, ..Known::default() };
+        self.known[client] = SessionView { timeout, ..SessionView::default() };
         assert!(self.reconnect(client, server));
     }
 
@@ -366,7 +366,7 @@ impl Zoo {
                 return false;
             }
         }
-        self.known[client] = Known { timeout, ..Known::default() };
+        self.known[client] = SessionView { timeout, ..SessionView::default() };
         self.reconnect(client, server)
     }
 
@@ -388,13 +388,13 @@ impl Zoo {
 
     /// Everything a client has received since the last [`Zoo::forget`].
     pub fn heard(&self, client: usize) -> Vec<Heard> {
-        let own = self.ears.heard.iter().filter(|h| h.1 == self.lane(client));
+        let own = self.sink.heard.iter().filter(|h| h.1 == self.lane(client));
         own.map(|h| h.2.clone()).collect()
     }
 
     /// Clears the record of received messages.
     pub fn forget(&mut self) {
-        self.ears.heard.clear();
+        self.sink.heard.clear();
         self.read = 0;
     }
 
@@ -405,7 +405,7 @@ impl Zoo {
             let is = |h: &&(Micros, ProcId, Heard)| {
                 h.1 == self.lane(client) && matches!(h.2, Heard::Event(..))
             };
-            if let Some(heard) = self.ears.heard.iter().find(is) {
+            if let Some(heard) = self.sink.heard.iter().find(is) {
                 return heard.0;
             }
             self.pass(Micros::from_millis(50));
@@ -415,7 +415,7 @@ impl Zoo {
 
     /// The last time a holder lost a lock through session expiry.
     pub fn expired(&self) -> Option<Micros> {
-        let mut ends = self.ears.said.iter().rev().filter_map(|(at, _, said)| match said {
+        let mut ends = self.sink.said.iter().rev().filter_map(|(at, _, said)| match said {
             Testimony::Free(_, TruthEnd::Expired(end)) => Some((*at, *end)),
             _ => None,
         });
@@ -426,11 +426,11 @@ impl Zoo {
 
     /// The servers' testimony so far.
     pub fn said(&self) -> &[(Micros, ProcId, Testimony)] {
-        &self.ears.said
+        &self.sink.said
     }
 
     pub fn strike(&mut self, fault: &Fault<Locks>) -> bool {
-        self.world.strike(fault, &mut self.ears)
+        self.world.strike(fault, &mut self.sink)
     }
 
     pub fn kill(&mut self, server: usize) {
@@ -475,7 +475,7 @@ impl Zoo {
 
     /// When the leader last heard from the most recently expired session.
     pub fn lapsed(&self) -> Option<Micros> {
-        self.ears.said.iter().rev().find_map(|(_, _, said)| match said {
+        self.sink.said.iter().rev().find_map(|(_, _, said)| match said {
             Testimony::Lapse { heard, .. } => Some(*heard),
             _ => None,
         })

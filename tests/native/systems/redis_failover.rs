@@ -268,7 +268,7 @@ fn of_two_fail_overs_the_later_one_holds_however_late_its_word_is() {
 }
 
 #[test]
-fn a_node_that_missed_the_failover_is_told_by_the_old_master_once_it_follows() {
+fn a_client_that_missed_the_failover_is_told_by_the_old_master_once_it_follows() {
     let run = with_replicas("1")
         .edits("drop redis-b>client-b#1; at 1s fail-over redis-a to redis-b")
         .run();
