@@ -20,7 +20,7 @@ use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, inste
 /// A reference to an event by kind, node and occurrence number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct EventRef {
-    /// One of [`event::KINDS`].
+    /// One of [`event::kinds`].
     pub kind: &'static str,
     /// The node where the event happens, or the client that it concerns. For a lost or held
     /// message, either end matches.
@@ -71,8 +71,8 @@ impl EventRef {
 
     fn scan(s: &mut Scanner<'_>, names: &Names) -> Result<EventRef, LineError> {
         let token = s.take("the kind of an event such as `grant`")?;
-        let Some((kind, _)) = event::KINDS.iter().find(|k| k.0 == token.text) else {
-            let known = instead(token.text, "kinds", event::KINDS.iter().map(|k| k.0));
+        let Some(kind) = event::kinds(names.events).find(|kind| *kind == token.text) else {
+            let known = instead(token.text, "kinds", event::kinds(names.events));
             let message = format!("no kind of event `{}`{known}", token.text);
             return Err(s.wrong(token, message));
         };
@@ -243,7 +243,7 @@ impl AssertionForm {
         let known: Vec<String> = variables(names).map(String::from).collect();
         Expr::parse(s, &known).map(AssertionForm::Holds).map_err(|error| {
             let event = s.peek_text();
-            if event == "no" || event::KINDS.iter().any(|k| k.0 == event) {
+            if event == "no" || event::kinds(names.events).any(|kind| kind == event) {
                 let rest: String = s.line().chars().skip(error.at).collect();
                 return s.expected(&format!("a figure; write `{rest}` as an assertion of its own"));
             }
@@ -370,7 +370,7 @@ fn facts_hold(
                 (given == Some(*token), or_none("token", given))
             }
             EventFact::Value(value) => {
-                let given = value_of(run, found.note());
+                let given = event::value(&run.record, found);
                 (given == Some(*value), or_none("value", given))
             }
         };
@@ -383,20 +383,6 @@ fn facts_hold(
 
 fn or_none(what: &str, given: Option<impl fmt::Display>) -> String {
     given.map_or_else(|| format!("without a {what}"), |g| format!("{what} {g}"))
-}
-
-/// The value that an event reads or writes. A check gives 1 for yes. A vote count gives the
-/// validity time in microseconds.
-fn value_of(run: &Run, note: Option<&Testimony>) -> Option<i64> {
-    match note? {
-        Testimony::Write(_, write) | Testimony::Accept(_, write, ..) => Some(write.value),
-        Testimony::Reject(_, write, _) => write.map(|w| w.0.value),
-        Testimony::Serve(_, _, value) => Some(*value),
-        Testimony::Check(_, holds) => Some(i64::from(*holds)),
-        Testimony::Count(.., left) => Some(left.map_or(0, |left| left.0 as i64)),
-        Testimony::Learn(served) => value_of(run, run.record.events.get(served.0 as usize)?.note()),
-        _ => None,
-    }
 }
 
 fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {

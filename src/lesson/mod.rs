@@ -25,7 +25,9 @@ pub use debate::{Pin, Point, PointRun, Ruling};
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 #[cfg(not(target_arch = "wasm32"))]
-pub use file::{Checked, Draft, Located, ReadError, check, draft, pack, parse, read, schema};
+pub use file::{
+    Checked, Draft, Located, ReadError, check, draft, pack, parse, read, schema, schema_of,
+};
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
     BASE, Beat, Card, CaseReport, Class, Cue, Defence, Evidence, FAULTS, Lesson, RealServer, Teach,

@@ -7,17 +7,17 @@ use crate::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
-    written(names.figures, token.0)
+    written(names.wording.token_format, token.0)
 }
 
 /// Formats the number of a replicated change for display.
 pub fn change(names: &Names, number: i64) -> String {
-    written(names.traffic.figures, number)
+    written(names.wording.change_format, number)
 }
 
 /// Formats the number in a message: a change number in replication messages, otherwise a token.
 pub fn carried(names: &Names, body: &Body) -> Option<String> {
-    let among = names.traffic.round.is_some_and(|round| round.contains(&body.name));
+    let among = names.deployment.replicates(body.name);
     body.token.map(|token| if among { change(names, token.0) } else { figure(names, token) })
 }
 

@@ -162,7 +162,7 @@ impl Narrator<'_> {
         }
         lines.extend(clocks(world, node));
         lines.extend(self.doing(world, node, false));
-        match self.run.names().counted() {
+        match self.run.names().deployment.is_independent() {
             true if self.run.names().node(node).kind == NodeKind::Service => {
                 lines.extend(self.records(world, node));
             }
@@ -236,14 +236,9 @@ impl Narrator<'_> {
         let mut lines: Vec<(String, String)> = Vec::new();
         for fact in world.facts(node).into_iter().filter(|fact| self.holds(world, node, fact)) {
             match (&fact, lines.last_mut()) {
-                (Fact::Row { key, value }, _) => {
-                    let value = match value[..] {
-                        [Piece::Client(client), .., Piece::Token(token)] => {
-                            format!("{}: {}", self.label(client), self.figure(token))
-                        }
-                        _ => self.pieces(value),
-                    };
-                    lines.push((self.pieces(key), value));
+                (Fact::Holder { lock, client, token: Some(token), .. }, _) => {
+                    let holder = format!("{}: {}", self.label(*client), self.figure(*token));
+                    lines.push((self.short_lock(*lock), holder));
                 }
                 (Fact::Ring { until: Some(until), .. }, Some(line)) => {
                     line.1 += &format!(", {} left", span(until.since(world.now())));
@@ -306,7 +301,7 @@ impl Narrator<'_> {
             TaskState::Waiting(waiting) => {
                 let names = self.run.names();
                 let several =
-                    names.group.filter(|_| names.counted() && names.member(waiting.on).is_some());
+                    names.group.filter(|_| names.deployment.is_independent() && names.member(waiting.on).is_some());
                 let on =
                     several.map_or_else(|| self.label(waiting.on), |g| format!("the {}", g.name));
                 let verb = waiting.verb;
@@ -330,7 +325,6 @@ impl Narrator<'_> {
     }
 
     fn pieces(&self, pieces: &[Piece]) -> String {
-        let alone = pieces.len() == 1;
         let words: Vec<String> = pieces
             .iter()
             .map(|piece| match piece {
@@ -338,10 +332,13 @@ impl Narrator<'_> {
                 Piece::Lock(lock) => self.short_lock(*lock),
                 Piece::Client(client) => self.label(*client),
                 Piece::Cell(cell) => one_line(self.run.names().cell(*cell)),
-                Piece::Token(token) if alone => self.with_number(self.figure(*token), token.0),
                 Piece::Token(token) => self.token(*token),
                 Piece::Number(number) => number.to_string(),
                 Piece::Change(number) => change(self.run.names(), number.cast_signed()),
+                Piece::ChangeInFull(number) => {
+                    let number = number.cast_signed();
+                    format!("{} = {}", change(self.run.names(), number), hex(number))
+                }
                 Piece::Span(d) => span(*d),
                 Piece::Moment(at) => moment(*at),
             })
@@ -351,7 +348,7 @@ impl Narrator<'_> {
 
     /// Formats a standalone token. A token shown as a pair also gets its integer value.
     fn with_number(&self, figure: String, number: i64) -> String {
-        match self.run.names().figures {
+        match self.run.names().wording.token_format {
             NumberFormat::Pair => format!("{figure} = {number}"),
             _ => figure,
         }
@@ -375,17 +372,25 @@ impl Narrator<'_> {
 
     pub fn fact(&self, world: &World<Locks>, fact: &Fact) -> (String, String) {
         match fact {
-            Fact::Row { key, value } => {
-                let words = self.pieces(value);
-                let value = match value[..] {
-                    // Show a server's own change number in full, as its real tools print it.
-                    [Piece::Word(_), Piece::Change(number)] => {
-                        format!("{words} = {}", hex(number.cast_signed()))
+            Fact::Row { key, value } => (self.pieces(key), self.pieces(value)),
+            Fact::Holder { lock, client, token, created } => {
+                let what = match *created {
+                    Some((name, number)) => {
+                        self.pieces(&[Piece::Word(name), Piece::Change(number)])
                     }
-                    _ => words,
+                    None => token.map_or_else(|| "it".into(), |token| self.token(token)),
                 };
-                (self.pieces(key), value)
+                (self.short_lock(*lock), format!("{} holds {what}", self.label(*client)))
             }
+            Fact::Closed { lock, until } => {
+                (self.short_lock(*lock), format!("nobody’s until {}", moment(*until)))
+            }
+            Fact::Mark { lock, token, claimed } => {
+                let what = if *claimed { "claimed" } else { "highest seen" };
+                let key = format!("{what} for {}", self.short_lock(*lock));
+                (key, self.with_number(self.figure(*token), token.0))
+            }
+            Fact::Cell { cell, value } => (self.pieces(&[Piece::Cell(*cell)]), value.to_string()),
             Fact::Gauge { label, value, most } => {
                 ((*label).to_string(), format!("{value} of {most}"))
             }
@@ -489,10 +494,7 @@ impl Narrator<'_> {
     fn seen(&self, world: &World<Locks>, node: ProcId) -> Option<String> {
         let facts = world.facts(node);
         let token = facts.iter().find_map(|fact| match fact {
-            Fact::Row { value, .. } => match value[..] {
-                [Piece::Token(token)] => Some(token),
-                _ => None,
-            },
+            Fact::Mark { token, .. } => Some(*token),
             _ => None,
         });
         let who = self.label(node);
@@ -502,12 +504,9 @@ impl Narrator<'_> {
         let cells: Vec<String> = facts
             .iter()
             .filter_map(|fact| match fact {
-                Fact::Row { key, value } => match (&key[..], &value[..]) {
-                    ([Piece::Cell(_)], [Piece::Number(n)]) => {
-                        Some(format!("{} = {n}", self.pieces(key)))
-                    }
-                    _ => None,
-                },
+                Fact::Cell { cell, value } => {
+                    Some(format!("{} = {value}", one_line(self.run.names().cell(*cell))))
+                }
                 _ => None,
             })
             .take(3)

@@ -129,6 +129,7 @@ fn event(run: &Run, at: EventId, local_us: i64) -> Json {
         ("count", count(event.note())),
         ("decides", decides(event.note())),
         ("line", line(run, event.note())),
+        ("own", own(run, event.note())),
         ("sentence", Some(sentence(run, at).into())),
     ])
 }
@@ -139,6 +140,18 @@ fn keeps(run: &Run, note: Option<&Testimony>) -> Option<Json> {
     Some(object([
         ("client", of.map(|of| id(run, of.0)).into()),
         ("until_us", until.map(|until| until.0).into()),
+    ]))
+}
+
+/// The fields of a system's own event. The value is a decimal string, like a token.
+fn own(run: &Run, note: Option<&Testimony>) -> Option<Json> {
+    let Some(Testimony::Own(own)) = note else { return None };
+    Some(object([
+        ("client", own.client.map(|node| id(run, node)).into()),
+        ("other", own.other.map(|node| id(run, node)).into()),
+        ("lock", own.lock.map(|lock| run.names().lock(lock)).into()),
+        ("value", own.value.map(|value| value.to_string()).into()),
+        ("span_us", own.span.map(|span| span.0).into()),
     ]))
 }
 

@@ -8,7 +8,7 @@
 use super::format::{and, capital, count, one_line, span};
 use super::narrator::Narrator;
 use crate::judge::{
-    Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd,
+    Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
 };
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
@@ -124,7 +124,7 @@ impl<'r> MermaidWriter<'r> {
             narrator,
             lines: Vec::new(),
             late: late.collect(),
-            thing: (if by_time { "Lease" } else { "Lock" }).to_ascii_lowercase(),
+            thing: if by_time { narrator.run.names().wording.timed_grant } else { "lock" }.into(),
             granted: Default::default(),
         };
         for (index, message) in run.record.messages.iter().enumerate() {
@@ -225,6 +225,7 @@ impl<'r> MermaidWriter<'r> {
             | Testimony::Evict(_) => {
                 self.plain(id, &[node]);
             }
+            Testimony::Own(own) if own.spec.weight > Weight::Detail => self.plain(id, &[node]),
             Testimony::Believe(..) => self.overlap(id),
             Testimony::Decide(_, ballot) => {
                 let [yes, _, of] = ballot.counts();
@@ -305,8 +306,8 @@ impl<'r> MermaidWriter<'r> {
     /// client. One note summarises the replication of each change.
     fn chatter(&self, msg: MsgId, lost: bool) -> bool {
         let (run, info) = (self.narrator.run, self.narrator.run.record.message(msg));
-        let traffic = &run.names().traffic;
-        if !run.names().led() {
+        let deployment = &run.names().deployment;
+        if !deployment.is_consensus() {
             return false;
         }
         let events = &run.record.events;
@@ -316,8 +317,8 @@ impl<'r> MermaidWriter<'r> {
             let asked = sent.causes.iter().next().and_then(|c| run.record.event(c).message());
             asked.map(|asked| run.record.message(asked).body.name)
         };
-        let beat = |name: &str| traffic.beats.contains(&name);
-        let round = traffic.round.is_some_and(|round| round.contains(&info.body.name));
+        let beat = |name: &str| deployment.beats().contains(&name);
+        let round = deployment.replicates(info.body.name);
         match lost {
             true => ended(),
             false => round || beat(info.body.name) || answered().is_some_and(beat),

@@ -38,7 +38,7 @@ pub use perspective::{
     worth_telling,
 };
 pub use phases::{Phase, phases};
-pub use sentence::{sentence, sentence_then};
+pub use sentence::{fill, sentence, sentence_then};
 pub use threshold::turned;
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};

@@ -69,7 +69,7 @@ impl<'r> Narrator<'r> {
 
     /// A token with the system's term for it: `generation 41`.
     pub fn token(&self, token: Token) -> String {
-        format!("{} {}", self.run.names().token_word, self.figure(token))
+        format!("{} {}", self.run.names().wording.token, self.figure(token))
     }
 
     /// `41`: a token alone.
@@ -183,7 +183,7 @@ impl<'r> Narrator<'r> {
 
     /// The term for the number that an operation carries. An unordered value is not called a token.
     pub fn number_word(&self) -> &'static str {
-        let word = self.run.names().token_word;
+        let word = self.run.names().wording.token;
         if word == UNORDERED { word } else { "token" }
     }
 

@@ -4,6 +4,7 @@
 use super::format::{capital, carried, moment, one_line, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
+use super::sentence::fill;
 use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
 use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
@@ -138,7 +139,8 @@ impl Narrator<'_> {
                 let token = self.bracket(*grant, id);
                 match why {
                     TruthEnd::Expired(_) => {
-                        format!("{me} ends the lease of {who}{token}: its time is over.")
+                        let what = self.run.names().wording.timed_grant;
+                        format!("{me} ends the {what} of {who}{token}: its time is over.")
                     }
                     TruthEnd::Released => format!("{me} frees the lock: {who} has released it."),
                     _ => format!("{me} ends the grant of {who}{token}."),
@@ -208,6 +210,7 @@ impl Narrator<'_> {
             };
         };
         Some(match note {
+            Testimony::Own(own) => fill(self.run, event.node, own, own.spec.mark?.label),
             Testimony::Believe(_, grant, _) => {
                 format!("thinks: {}", figures(self.token_at(*grant, id)))
             }

@@ -60,14 +60,14 @@ impl Narrator<'_> {
         let names = self.run.names();
         let group = names.group.filter(|_| names.member(waiting.on).is_some())?;
         // A release goes to each server separately and needs no majority.
-        if names.counted() && waiting.verb == "release" {
+        if names.deployment.is_independent() && waiting.verb == "release" {
             return None;
         }
         let servers = self.servers();
         let up = |server: &ProcId| !world.is_down(*server) && world.halt(*server).is_none();
         let meet = |a: ProcId, b: ProcId| a == b || !(world.is_cut(a, b) || world.is_cut(b, a));
         let around = |node| servers.iter().filter(|s| up(s) && meet(node, **s)).count();
-        let there = match names.counted() {
+        let there = match names.deployment.is_independent() {
             true => around(node),
             false => servers.iter().filter(|s| up(s)).map(|s| around(*s)).max().unwrap_or(0),
         };
@@ -75,12 +75,12 @@ impl Narrator<'_> {
         if there >= need {
             return None;
         }
-        let mut why = self.silenced(world, names.counted().then_some(node));
-        if !names.counted() && servers.iter().filter(|s| up(s)).count() >= need {
+        let mut why = self.silenced(world, names.deployment.is_independent().then_some(node));
+        if !names.deployment.is_independent() && servers.iter().filter(|s| up(s)).count() >= need {
             let which = if why.is_empty() { "them" } else { "the others" };
             why.push(format!("the ways between {which} are cut"));
         }
-        let needs = match names.counted() {
+        let needs = match names.deployment.is_independent() {
             true => format!("{need} of the {all} {} must say yes", group.name),
             false => {
                 format!("nothing is decided unless {need} of the {all} servers reach one another")
@@ -142,7 +142,7 @@ impl Narrator<'_> {
     /// Describes a split vote: the servers that each client has when none has a majority.
     pub fn shared_out(&self, lock: LockId, last: EventId) -> Option<String> {
         let names = self.run.names();
-        let group = names.group.filter(|_| names.counted())?;
+        let group = names.group.filter(|_| names.deployment.is_independent())?;
         let servers = self.servers();
         let mut kept: Table<ProcId, Vec<String>> = Table::new();
         for server in &servers {
@@ -160,7 +160,7 @@ impl Narrator<'_> {
 
     /// The first voting server whose reply has not reached the client.
     pub fn silent(&self, node: ProcId, waiting: &Waiting, last: EventId) -> Waiting {
-        if !self.run.names().counted() || waiting.verb == "acquire" {
+        if !self.run.names().deployment.is_independent() || waiting.verb == "acquire" {
             return *waiting;
         }
         let mut each = self.servers().into_iter().map(|on| Waiting { on, ..*waiting });

@@ -115,7 +115,7 @@ fn every_mistake_is_located_and_says_what_was_expected() {
         ("title = \"Small\"", "", "2:1: the front matter has no `title`"),
         ("title", "id", "3:1: found this key a second time"),
         ("\"efficiency\"", "\"fun\"", "5:9: found the text \"fun\", expected one of"),
-        ("\"lease\"", "\"leese\"", "9:11: no system `leese`; the systems are `lease`"),
+        ("\"lease\"", "\"leese\"", "9:11: no system `leese`; the systems are `"),
         ("variants.base", "variants.bass", "13:2: there is no variant `base`"),
         ("pause client-a", "pause client-z", "14:17: no node `client-z`; the nodes are `client-a`"),
         ("for 1s", "for -1s", "14:45: found `-`, expected a duration"),

@@ -14,6 +14,7 @@ mod systems {
     mod consensus;
     mod consensus_orders;
     mod evidence;
+    mod interface;
     mod pretend_system;
     mod redis;
     mod redis_failover;

@@ -8,6 +8,7 @@ mod grants;
 mod history;
 mod ids;
 mod judge;
+mod own_event;
 mod progress;
 mod read_sets;
 mod sections;
@@ -19,6 +20,7 @@ mod verdict;
 pub use history::{Effect, Harm, History};
 pub use ids::{CellId, Cells, Grant, LockId, Section, Token};
 pub use judge::{Judge, Setup, judge};
+pub use own_event::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent};
 pub use spans::{Span, total, union, without};
 pub use terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,

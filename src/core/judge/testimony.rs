@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::ids::{Grant, LockId, Section, Token};
+use super::own_event::OwnEvent;
 use super::terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
     SessionState, TruthEnd, Weight, Write,
@@ -140,6 +141,8 @@ pub enum Testimony {
     /// A resource checks a token sent by hand, and accepts it or rejects it for this reason. The
     /// token belongs to no section and writes nothing.
     Hand(LockId, Token, Option<Rejection>),
+    /// An event that the system defines for itself. The judge ignores it.
+    Own(OwnEvent),
 }
 
 /// Everything that other rooms ask about a statement, except its sentence and its mark.
@@ -147,6 +150,7 @@ impl Testimony {
     /// The event kind. Logs, assertions, JSON and run hashes contain it, so it must never change.
     pub fn kind(&self) -> &'static str {
         match self {
+            Testimony::Own(own) => own.spec.kind,
             Testimony::Grant { .. } => "grant",
             Testimony::Mint(..) => "mint",
             Testimony::Extend(..) => "extend",
@@ -200,6 +204,7 @@ impl Testimony {
     /// The client that a statement of another node names.
     pub fn client(&self) -> Option<ProcId> {
         match self {
+            Testimony::Own(own) => own.client,
             Testimony::Grant { client, .. } => Some(*client),
             Testimony::Refuse(_, client, ..)
             | Testimony::Decline(_, client, _)
@@ -215,6 +220,7 @@ impl Testimony {
     /// The lock that the statement names.
     pub fn lock(&self) -> Option<LockId> {
         match self {
+            Testimony::Own(own) => own.lock,
             Testimony::Grant { lock, .. }
             | Testimony::Refuse(lock, ..)
             | Testimony::Queue(lock, ..)
@@ -240,6 +246,7 @@ impl Testimony {
     /// The token that the statement names. A client's request leaves that to its message.
     pub fn token(&self) -> Option<Token> {
         match self {
+            Testimony::Own(own) => own.token,
             Testimony::Grant { token, .. } => *token,
             Testimony::Mint(_, token)
             | Testimony::Hand(_, token, _)
@@ -266,6 +273,7 @@ impl Testimony {
     /// time in microseconds.
     pub fn value(&self) -> Option<i64> {
         match self {
+            Testimony::Own(own) => own.value,
             Testimony::Write(_, write) | Testimony::Accept(_, write, ..) => Some(write.value),
             Testimony::Reject(_, write, _) => write.map(|w| w.0.value),
             Testimony::Serve(_, _, value) => Some(*value),
@@ -300,6 +308,7 @@ impl Testimony {
     /// The statement's importance for a learner.
     pub fn weight(&self) -> Weight {
         match self {
+            Testimony::Own(own) => own.spec.weight,
             Testimony::Grant { .. }
             | Testimony::Accept(..)
             | Testimony::Reject(..)
@@ -364,6 +373,10 @@ impl Testimony {
         let at = |op: &Operation| [i64::from(op.cell.0), i64::from(op.section.number)];
         let outcome = |o: Outcome| o as i64;
         match self {
+            Testimony::Own(own) => {
+                let other = own.other.map_or(-1, |other| i64::from(other.0));
+                [other, own.value.unwrap_or(0), own.span.map_or(-1, |span| span.0 as i64)]
+            }
             Testimony::Answer(_, ask, o) => [*ask as i64, outcome(*o), 0],
             Testimony::Told(section, o) => [i64::from(section.number), outcome(*o), 0],
             Testimony::Ask { ask, first, .. } => [*ask as i64, i64::from(*first), 0],

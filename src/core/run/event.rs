@@ -1,13 +1,12 @@
-//! The closed list of event kinds, and accessors for an event's client, lock, grant, token and
+//! The common event kinds, and accessors for an event's client, lock, grant, token and
 //! weight.
 
-use super::run::Run;
 pub use crate::judge::Weight;
-use crate::judge::{Grant, LockId, Testimony, Token};
+use crate::judge::{EventSpec, Grant, LockId, Testimony, Token};
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
 
-/// Every kind with one sentence, in the order of the documentation.
+/// Every common kind with one sentence, in the order of the documentation.
 pub const KINDS: &[(&str, &str)] = &[
     ("start", "A process starts."),
     ("acquire", "A client asks for a lock."),
@@ -120,6 +119,11 @@ pub const KINDS: &[(&str, &str)] = &[
     ),
 ];
 
+/// The kinds that a run can have: the common ones, then the system's own.
+pub fn kinds(own: &'static [EventSpec]) -> impl Iterator<Item = &'static str> + Clone {
+    KINDS.iter().map(|kind| kind.0).chain(own.iter().map(|spec| spec.kind))
+}
+
 /// The kind of an event.
 pub fn kind(event: &Event<Testimony>) -> &'static str {
     if let Some(note) = event.note() {
@@ -196,13 +200,6 @@ pub fn token(record: &Record<Locks>, event: &Event<Testimony>) -> Option<Token> 
     }
     let note = event.note()?;
     note.token().or_else(|| token_of(record, note.earlier_grant()?))
-}
-
-/// The token that a read presents to the resource, if the client has one and the setting requires
-/// it.
-pub fn read_token(run: &Run, event: &Event<Testimony>) -> Option<Token> {
-    let Some(Testimony::Read(op)) = event.note() else { return None };
-    op.token.filter(|_| run.setting_at("resource.reads", event.at) == "token")
 }
 
 /// A grant's token, issued with the grant or later.

@@ -1,8 +1,8 @@
 //! Name tables for a run's nodes, locks, cells and messages.
 
-use crate::judge::{CellId, LockId};
+use crate::judge::{CellId, EventSpec, LockId};
 use crate::sim::{MessageInfo, ProcId};
-use crate::systems::{Body, Group, NumberFormat, Rules, Traffic};
+use crate::systems::{Body, Deployment, Group, Rules, Wording};
 
 /// The role of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -61,14 +61,14 @@ pub struct Names {
     pub programs: Vec<Vec<Vec<String>>>,
     /// Locals of each node.
     pub locals: Vec<Vec<String>>,
-    /// The established term for this system's token.
-    pub token_word: &'static str,
-    /// How tokens are written.
-    pub figures: NumberFormat,
+    /// The system's words.
+    pub wording: Wording,
     /// The servers' group name, if no server grants a lock alone.
     pub group: Option<Group>,
-    /// The classification of the system's messages.
-    pub traffic: Traffic,
+    /// How the servers work together.
+    pub deployment: Deployment,
+    /// The system's own kinds of events.
+    pub events: &'static [EventSpec],
     /// The system's rules, grouped by kind of node.
     pub rules: &'static [Rules],
 }
@@ -84,23 +84,6 @@ impl Names {
         let (group, node) = (self.group?, self.nodes.get(usize::from(proc.0))?);
         let short = || node.label.strip_prefix(group.each).unwrap_or(&node.label);
         (node.kind == NodeKind::Service).then(short)
-    }
-
-    /// The system's word for a leader's term.
-    pub fn term(&self) -> &'static str {
-        if self.traffic.term.is_empty() { "term" } else { self.traffic.term }
-    }
-
-    /// Whether the servers form a consensus group with a leader. Each server then answers for the
-    /// whole group.
-    pub fn led(&self) -> bool {
-        self.traffic.round.is_some()
-    }
-
-    /// Whether the servers vote independently. No server grants alone, and clients count the
-    /// replies.
-    pub fn counted(&self) -> bool {
-        self.group.is_some() && !self.led()
     }
 
     /// The lane of the node with this id.

@@ -151,7 +151,7 @@ impl Run {
     /// gateway compares them anyway.
     pub fn compares_tokens(&self, id: EventId) -> bool {
         let check = self.setting("resource.check", id);
-        self.names().token_word != UNORDERED
+        self.names().wording.token != UNORDERED
             || check.starts_with("token")
             || matches!(&*check, "claim" | "last-claim" | "gateway")
     }

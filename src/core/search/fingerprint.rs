@@ -27,8 +27,8 @@ impl Mix {
         self.0 = (self.0 ^ word).wrapping_mul(0x0100_0000_01B3).rotate_left(29);
     }
 
-    /// Adds a string. The first eight bytes and the length are enough to distinguish all event
-    /// kinds.
+    /// Adds a string. The first eight bytes and the length are enough to distinguish all common
+    /// event kinds.
     pub fn word(&mut self, text: &str) {
         let bytes = text.bytes().take(8).fold(0, |sum, byte| sum << 8 | u64::from(byte));
         self.add(bytes ^ (text.len() as u64) << 56);
@@ -95,37 +95,19 @@ impl Fingerprint {
     }
 }
 
-/// Whether this statement's order relative to other nodes can affect the verdict.
-fn is_weighed(note: &Testimony) -> bool {
-    use Testimony::{
-        Accept, Begin, Believe, Close, Doubt, Free, Grant, Job, Learn, Reject, Void, Write,
-    };
-    matches!(
-        note,
-        Grant { .. }
-            | Free(..)
-            | Believe(..)
-            | Doubt(..)
-            | Begin(_)
-            | Job { .. }
-            | Close(..)
-            | Write(..)
-            | Accept(..)
-            | Reject(..)
-            | Void(..)
-            | Learn(_)
-    )
-}
-
 impl Sink<Locks> for Fingerprint {
     fn event(&mut self, event: Event<Testimony>) {
         let mut word = START;
-        word.word(event::kind(&event));
+        match event.note() {
+            // A system's own kinds may differ only after their first eight bytes.
+            Some(Testimony::Own(own)) => own.spec.kind.bytes().for_each(|b| word.add(b.into())),
+            _ => word.word(event::kind(&event)),
+        }
         word.add(event.message().map_or(0, |m| self.address(m)));
         if let Some(lane) = self.lanes.get_mut(usize::from(event.node.0)) {
             lane.add(word.0);
         }
-        if event.note().is_some_and(is_weighed) || matches!(event.what, What::Lose(_)) {
+        if event.note().is_some_and(Testimony::is_weighed) || matches!(event.what, What::Lose(_)) {
             word.add(u64::from(event.node.0));
             self.weighed.add(word.0);
             self.weighings += 1;

@@ -15,8 +15,10 @@ pub enum Piece {
     Cell(CellId),
     Token(Token),
     Number(i64),
-    /// The number of a change, see [`Traffic::change`].
+    /// The number of a change, see [`super::Wording::change`].
     Change(u64),
+    /// The same, followed by the hexadecimal form that real tools print.
+    ChangeInFull(u64),
     Span(Micros),
     Moment(Micros),
 }
@@ -26,8 +28,22 @@ pub enum Piece {
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
 pub enum Fact {
-    /// A table row.
+    /// A table row. It is only displayed. State that pictures or sentences use has its own variant.
     Row { key: Vec<Piece>, value: Vec<Piece> },
+    /// A server records this client as a holder. A server with a replicated log can give `created`
+    /// instead of a token: the name and number of the change that made the record.
+    Holder {
+        lock: LockId,
+        client: ProcId,
+        token: Option<Token>,
+        created: Option<(&'static str, u64)>,
+    },
+    /// A server grants a free lock to nobody until this moment.
+    Closed { lock: LockId, until: Micros },
+    /// The token that a resource compares with: the claimed one, or else the highest it has seen.
+    Mark { lock: LockId, token: Token, claimed: bool },
+    /// The value of a resource's cell.
+    Cell { cell: CellId, value: i64 },
     /// A number between 0 and a maximum.
     Gauge { label: &'static str, value: u64, most: u64 },
     /// A countdown in true time: the deadline and the whole duration. `until` is `None` while the
@@ -50,9 +66,17 @@ pub enum Fact {
     Clock { ahead_us: i64 },
 }
 
-/// The label for a lock that a server grants to nobody until some moment. That moment follows the
-/// label.
-pub const CLOSED: &str = "nobody’s until";
-
 /// The key of the rows that show the state that survives a server's crash.
 pub const ON_DISK: &str = "on disk";
+
+impl Fact {
+    /// The row for a lock that has no holder.
+    pub fn free(lock: LockId) -> Fact {
+        Fact::Row { key: vec![Piece::Lock(lock)], value: vec![Piece::Word("free")] }
+    }
+
+    /// A holder with its token.
+    pub fn holder(lock: LockId, client: ProcId, token: Option<Token>) -> Fact {
+        Fact::Holder { lock, client, token, created: None }
+    }
+}

@@ -1,8 +1,23 @@
 //! The simulated systems: lock services, their client libraries and the protected resource.
 //!
-//! A new system adds its own files and one line in [`Registry::standard`]. A system shows its state
-//! as [`Fact`]s and reports events as [`Testimony`]. Both sets are closed, so the diagram,
-//! inspector and judge need not know any system.
+//! A system is one folder here and one entry in [`Registry::standard`]. It shows its state as
+//! [`Fact`]s and reports events as [`Testimony`](crate::judge::Testimony). So the judge, the
+//! narrator and the diagram need not know any system.
+//!
+//! Every system's folder uses these file names, as far as it needs them. `lease/` is the smallest.
+//!
+//! | file | content |
+//! |---|---|
+//! | `system.rs` | its [`System`] implementation |
+//! | `settings.rs`, `presets.rs` | its [`Setting`]s, and bundles of them for real libraries |
+//! | `protocol.rs` | requests and replies |
+//! | `server.rs` | the server process |
+//! | `client.rs` | its [`LockClient`] |
+//! | `observer.rs` | who truly holds the lock, if no single server knows |
+//! | `events.rs` | its own [events](crate::judge::EventSpec), with their sentences and marks |
+//! | `facts.rs` | the server's state for inspectors and pictures |
+//! | `wording.rs` | its [`Wording`], and the full text of its messages |
+//! | `rules.rs` | the [`Rules`] that it follows, with their evidence |
 
 mod admin;
 mod client;
@@ -27,16 +42,16 @@ pub use client::{
     Client, ClientCx, ClientState, LockCall, LockClient, LockStep, Op, Requests, asks,
     link_origins, link_writes, parse_word,
 };
-pub use deployment::{Group, Traffic};
+pub use deployment::{Deployment, Group};
 pub use domain::Locks;
-pub use facts::{CLOSED, Fact, ON_DISK, Piece};
+pub use facts::{Fact, ON_DISK, Piece};
 pub use message::{Body, Content, Inquiry, Spell};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};
-pub use system::System;
+pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;
-pub use wording::{NumberFormat, UNORDERED};
+pub use wording::{NumberFormat, UNORDERED, Wording};
 
 /// The available systems.
 #[derive(Clone)]
@@ -45,7 +60,7 @@ pub struct Registry {
 }
 
 impl Registry {
-    /// All built-in systems.
+    /// All built-in systems. Append new ones, because the schema lists them in this order.
     pub fn standard() -> Registry {
         Registry {
             systems: vec![&lease::Lease, &redis::Redis, &redis::Redlock, &zookeeper::ZooKeeper],

@@ -32,6 +32,9 @@ pub struct Setting {
     pub kind: SettingKind,
     /// The default, as written in a scenario.
     pub default: &'static str,
+    /// Whether the value holds for a whole run. Otherwise an edit can change it at any time, and
+    /// every process hears of that in `on_settings`.
+    pub fixed: bool,
     /// A one-sentence description.
     pub about: &'static str,
 }
@@ -57,36 +60,42 @@ pub const COMMON: &[Setting] = &[
         key: "link.delay",
         kind: SettingKind::Span,
         default: "50ms",
+        fixed: true,
         about: "How long a message travels at least, one way.",
     },
     Setting {
         key: "link.jitter",
         kind: SettingKind::Span,
         default: "0s",
+        fixed: true,
         about: "The most that a message takes beyond that, drawn from the seed for each message.",
     },
     Setting {
         key: "request.timeout",
         kind: SettingKind::Span,
         default: "2s",
+        fixed: false,
         about: "How long a client waits for an answer to anything but a queued acquire.",
     },
     Setting {
         key: "acquire.wait",
         kind: SettingKind::Choice(&["queue", "retry"]),
         default: "queue",
+        fixed: false,
         about: "What a client does while another holds the lock: wait at the service, or ask again.",
     },
     Setting {
         key: "acquire.retry",
         kind: SettingKind::Span,
         default: "1s",
+        fixed: false,
         about: "How long a refused client waits before it asks again.",
     },
     Setting {
         key: "renew.failure",
         kind: SettingKind::Choice(&["carry-on", "stop", "stop-and-undo"]),
         default: "carry-on",
+        fixed: false,
         about: "What a client does when it learns that a lock is gone, by a refusal, a notice or its \
                 own deadline: its program goes on; its program ends; its program ends and its \
                 handler `on.undo` runs.",
@@ -95,18 +104,21 @@ pub const COMMON: &[Setting] = &[
         key: "client.clock",
         kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
+        fixed: true,
         about: "Which of its clocks a client reads for its own deadline.",
     },
     Setting {
         key: "client.margin",
         kind: SettingKind::Span,
         default: "0s",
+        fixed: false,
         about: "How much before the end of its lease a client's own deadline is.",
     },
     Setting {
         key: "deadline.rule",
         kind: SettingKind::Choice(&["checked", "timer"]),
         default: "checked",
+        fixed: false,
         about: "Whether a client looks at its own deadline only where its program says `check`, or a \
                 timer ends its belief there.",
     },
@@ -114,6 +126,7 @@ pub const COMMON: &[Setting] = &[
         key: "resume.order",
         kind: SettingKind::Choice(&["program-first", "timers-first"]),
         default: "program-first",
+        fixed: true,
         about: "What a process does first when a pause ends.",
     },
     Setting {
@@ -131,6 +144,7 @@ pub const COMMON: &[Setting] = &[
             "gateway",
         ]),
         default: "none",
+        fixed: false,
         about: "What the resource checks: nothing; token >= the highest seen; token > the highest \
                 seen; token >= the highest seen, but it writes `resource.gap` later; the same with a \
                 mark that a restart forgets; that the token was claimed; that it was claimed last; that \
@@ -142,6 +156,7 @@ pub const COMMON: &[Setting] = &[
         key: "resource.gap",
         kind: SettingKind::Span,
         default: "100ms",
+        fixed: false,
         about: "How long after its check a write is applied, with `token-racy`, or passed on, with \
                 `gateway`.",
     },
@@ -149,6 +164,7 @@ pub const COMMON: &[Setting] = &[
         key: "gateway.order",
         kind: SettingKind::Choice(&["concurrent", "serial"]),
         default: "concurrent",
+        fixed: false,
         about: "Whether a gateway goes on while an operation is on its way, or waits for its answer \
                 and at most `request.timeout`.",
     },
@@ -156,12 +172,14 @@ pub const COMMON: &[Setting] = &[
         key: "gateway.bypass",
         kind: SettingKind::Client,
         default: "none",
+        fixed: false,
         about: "Which client goes around the gateway, to the resource itself.",
     },
     Setting {
         key: "resource.marks",
         kind: SettingKind::Choice(&["per-lock", "shared"]),
         default: "per-lock",
+        fixed: false,
         about: "Whether a resource keeps the highest token of each lock, or one for all of them, as a \
                 table does that has a single column for it.",
     },
@@ -169,6 +187,7 @@ pub const COMMON: &[Setting] = &[
         key: "resource.reads",
         kind: SettingKind::Choice(&["plain", "token"]),
         default: "plain",
+        fixed: false,
         about: "Whether reads carry the token too, and raise the resource's mark.",
     },
 ];
@@ -305,6 +324,14 @@ impl Settings {
     /// All specs, in the order of the documentation.
     pub fn specs(&self) -> &[Setting] {
         &self.specs
+    }
+
+    /// Whether a setting, or `KEY.LOCK`, cannot change during a run.
+    pub fn is_fixed(&self, key: &str) -> bool {
+        let names = |spec: &Setting| {
+            key.strip_prefix(spec.key).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        };
+        self.specs.iter().any(|spec| spec.fixed && names(spec))
     }
 
     /// A value as written in a scenario.

@@ -2,11 +2,12 @@
 
 use super::LockClient;
 use super::admin::AdminCommand;
-use super::deployment::{Group, Traffic};
+use super::deployment::Deployment;
 use super::domain::Locks;
 use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
-use super::wording::NumberFormat;
+use super::wording::Wording;
+use crate::judge::EventSpec;
 use crate::sim::{Actor, ProcId};
 
 /// A named lock service: its servers and its client library.
@@ -15,33 +16,32 @@ pub trait System: Sync {
     fn name(&self) -> &'static str;
     /// One sentence for the schema.
     fn about(&self) -> &'static str;
-    /// The system's name for its token: `generation`, `zxid`, `revision`.
-    fn token_word(&self) -> &'static str;
-    /// The token's name under these settings. Some settings change the kind of token.
-    fn token_word_under(&self, _settings: &Settings) -> &'static str {
-        self.token_word()
+    /// The system's words under these settings.
+    fn wording(&self, _settings: &Settings) -> Wording {
+        Wording::default()
     }
-    /// The display format of tokens under these settings.
-    fn figures_under(&self, _settings: &Settings) -> NumberFormat {
-        NumberFormat::Decimal
+    /// How the servers work together under these settings.
+    fn deployment(&self, _settings: &Settings) -> Deployment {
+        Deployment::Primary
     }
-    /// The system's own settings, in addition to [`COMMON`].
+    /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];
     /// Named bundles of settings.
     fn presets(&self) -> &'static [Preset] {
         &[]
     }
-    /// The rules that the system follows, with their evidence, grouped by kind of node.
+    /// The rules that the system follows, with their evidence, grouped by kind of node. A test
+    /// demands a rule for every reply and statement of a server in a lesson.
     fn rules(&self) -> &'static [Rules] {
         &[]
     }
-    /// The group that the servers form, if any.
-    fn group(&self) -> Option<Group> {
-        None
+    /// The system's own kinds of events. Processes report them as [`crate::judge::Testimony::Own`].
+    fn events(&self) -> &'static [EventSpec] {
+        &[]
     }
-    /// Describes the system's messages for the diagram.
-    fn traffic(&self) -> Traffic {
-        Traffic::default()
+    /// Typical uses. The schema lists them, and the tests run, narrate and draw each one.
+    fn examples(&self) -> &'static [Example] {
+        &[]
     }
     /// The reason why the system has no shared locks, or `None` if it has them.
     fn exclusive(&self) -> Option<&'static str> {
@@ -59,18 +59,61 @@ pub trait System: Sync {
             AdminCommand::Evict(_) => "its servers throw out nothing that they were told",
         })
     }
-    /// Creates the servers as (id, label, actor). The first server takes lane `first`, after all
-    /// clients.
-    fn servers(
-        &self,
-        settings: &Settings,
-        locks: usize,
-        first: ProcId,
-    ) -> Vec<(String, String, Box<dyn Actor<Locks>>)>;
+    /// Creates the servers. The first server takes lane `first`, after all clients.
+    fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec>;
     /// The servers that a resource can ask who holds a lock, in the order to try them.
     fn witnesses(&self, servers: &[ProcId]) -> Vec<ProcId> {
         servers.first().copied().into_iter().collect()
     }
     /// Creates the client library that talks to these servers.
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient>;
+}
+
+/// One server of a system.
+pub struct ServerSpec {
+    /// The id in edits and assertions: `zk-a`.
+    pub id: String,
+    /// The label on its lane and in sentences: `ZooKeeper A`.
+    pub label: String,
+    /// The server's process.
+    pub actor: Box<dyn Actor<Locks>>,
+}
+
+impl ServerSpec {
+    /// A server with this id and label.
+    pub fn new(id: &str, label: &str, actor: Box<dyn Actor<Locks>>) -> ServerSpec {
+        ServerSpec { id: id.into(), label: label.into(), actor }
+    }
+
+    /// One of several servers. Its id and label end with a letter: `a` for index 0.
+    pub fn lettered(
+        id: &str,
+        label: &str,
+        index: usize,
+        actor: Box<dyn Actor<Locks>>,
+    ) -> ServerSpec {
+        let letter = char::from(b'a' + (index % 26) as u8);
+        let label = format!("{label} {}", letter.to_ascii_uppercase());
+        ServerSpec { id: format!("{id}-{letter}"), label, actor }
+    }
+}
+
+/// A small scenario: `client-a` and `client-b` run the same program, with one lock and a cell `x`.
+#[derive(Clone, Copy, Debug)]
+pub struct Example {
+    /// The settings that differ from the defaults.
+    pub settings: &'static [(&'static str, &'static str)],
+    /// The lines of the program.
+    pub program: &'static [&'static str],
+    /// The faults.
+    pub edits: &'static [&'static str],
+}
+
+impl Example {
+    /// Each client increments the cell under the lock, and nothing goes wrong.
+    pub const COUNTER: Example = Example {
+        settings: &[],
+        program: &["acquire", "read x", "work 3s", "write x = x + 1", "release"],
+        edits: &[],
+    };
 }

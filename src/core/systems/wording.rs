@@ -1,5 +1,38 @@
 //! A system's own words and number formats.
 
+/// The words that sentences and pictures use for a system. Start from [`Wording::default`].
+#[derive(Clone, Copy, Debug)]
+pub struct Wording {
+    /// The token's name: `generation`, `czxid`, `revision`, or [`UNORDERED`].
+    pub token: &'static str,
+    /// The display format of tokens.
+    pub token_format: NumberFormat,
+    /// What expires if a grant has a duration of its own.
+    pub timed_grant: &'static str,
+    /// What expires otherwise: `session`, `key`.
+    pub untimed_grant: &'static str,
+    /// The name for a change's number in a replicated log: `zxid`, `index`.
+    pub change: &'static str,
+    /// The display format of that number.
+    pub change_format: NumberFormat,
+    /// The name for one leader's tenure: `epoch`, `term`.
+    pub term: &'static str,
+}
+
+impl Default for Wording {
+    fn default() -> Wording {
+        Wording {
+            token: "token",
+            token_format: NumberFormat::Decimal,
+            timed_grant: "lease",
+            untimed_grant: "session",
+            change: "index",
+            change_format: NumberFormat::Decimal,
+            term: "term",
+        }
+    }
+}
+
 /// The display format of a number.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum NumberFormat {

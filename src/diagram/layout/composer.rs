@@ -142,7 +142,7 @@ impl<'r> Composer<'r> {
     pub(super) fn labels_cross_lanes(&self) -> bool {
         let close = |pair: &[Lane]| !pair[1].grouped && pair[1].x - pair[0].x < ROOMY;
         let narrow = self.tight || self.picture.lanes.windows(2).any(close);
-        self.run.names().led() && narrow && !self.scene.crowd
+        self.run.names().deployment.is_consensus() && narrow && !self.scene.crowd
     }
 
     /// Adds a wrapped form to a label if the lanes are compressed.

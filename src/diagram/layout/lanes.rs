@@ -109,7 +109,7 @@ fn spread(run: &Run, scene: &Scene, axis: i32, width: i32, tight: bool) -> Sprea
     let close = close.max(least);
     let others = first + right + first_to_last(nearest, close);
     let several = if tight { 2 } else { SEVERAL };
-    if others > width && names.led() && crowd == 0 && clients >= several {
+    if others > width && names.deployment.is_consensus() && crowd == 0 && clients >= several {
         let (first, right) = (first - 8, right.min(ELBOW_RIGHT));
         let (more, pairs) = (offsets.pitch * most, clients - 1);
         let spacing = ELBOW_GROUP + more;

@@ -60,7 +60,7 @@ impl Composer<'_> {
             let common = matches!(note, Some(Testimony::Grant { .. } | Testimony::Free(..)));
             let mut words = sign.words.clone();
             for first in words.iter_mut().filter_map(|lines| lines.first_mut()) {
-                if !(common && self.run.names().led()) {
+                if !(common && self.run.names().deployment.is_consensus()) {
                     *first = format!("{name}: {first}");
                 }
             }

@@ -235,7 +235,7 @@ impl LaneStatuses<'_> {
     }
 
     fn service(&mut self, id: EventId, node: ProcId) {
-        if self.run.names().member(node).is_some() && !self.run.names().led() {
+        if self.run.names().member(node).is_some() && !self.run.names().deployment.is_consensus() {
             // A server of a majority lock shows only its own record. No single server owns the
             // grant.
             return;

@@ -72,7 +72,7 @@ pub(super) fn bars(run: &Run) -> Vec<Bar> {
 
 /// The remainders of broken promises, for systems that have no validity bar to show them.
 pub(super) fn broken_promises(run: &Run, bars: &[Bar]) -> Vec<Bar> {
-    if run.names().counted() {
+    if run.names().deployment.is_independent() {
         return Vec::new();
     }
     let intervals = &run.judgement.intervals;

@@ -24,7 +24,7 @@ pub(super) struct Broadcast {
 pub(super) fn broadcasts(run: &Run) -> Vec<Broadcast> {
     let names = run.names();
     let mut broadcasts: Vec<Broadcast> = Vec::new();
-    if !names.counted() {
+    if !names.deployment.is_independent() {
         return broadcasts;
     }
     let mut last: Table<ProcId, usize> = Table::new();

@@ -77,7 +77,7 @@ impl<'r> TravelTimes<'r> {
 /// Finds the heartbeats and heartbeat replies to hide. The diagram has room only for disturbed
 /// ones.
 pub(crate) fn heartbeats(run: &Run, slow: Micros) -> Set<MsgId> {
-    let names = run.names().traffic.beats;
+    let names = run.names().deployment.beats();
     let mut beats = Set::new();
     if names.is_empty() {
         return beats;
@@ -111,7 +111,7 @@ pub(super) fn lost_after_exit(run: &Run) -> Set<MsgId> {
             ends.insert(event.node, EventId(index as u32));
         }
     }
-    let messages = run.record.messages.iter().enumerate().filter(|_| run.names().led());
+    let messages = run.record.messages.iter().enumerate().filter(|_| run.names().deployment.is_consensus());
     let late = messages.filter(|(_, info)| {
         let ended = ends.get(&info.to).zip(info.lost);
         info.delivered.is_none() && ended.is_some_and(|(end, lost)| *end < lost)
@@ -126,7 +126,7 @@ pub(super) fn rounds(
 ) -> (Vec<ReplicationRound>, Vec<Decision>, Set<MsgId>) {
     let (mut rounds, mut decisions, mut messages) =
         (Vec::<ReplicationRound>::new(), Vec::new(), Set::new());
-    let Some(names) = run.names().traffic.round.filter(|_| run.names().led()) else {
+    let Some(names) = run.names().deployment.round() else {
         return (rounds, decisions, messages);
     };
     let ways = TravelTimes::of(run, slow);
@@ -208,7 +208,7 @@ pub(super) fn hide_behind_held(
     slow: Micros,
     flights: &mut Vec<Flight>,
 ) -> Vec<(EventId, EventId)> {
-    let member = |node: ProcId| run.names().led() && run.names().member(node).is_some();
+    let member = |node: ProcId| run.names().deployment.is_consensus() && run.names().member(node).is_some();
     let mut held: Table<(ProcId, ProcId), EventId> = Table::new();
     let mut waits = Vec::new();
     flights.retain(|flight| {

@@ -37,7 +37,7 @@ pub(crate) struct MessageBundle {
 pub(super) fn bundle_messages(run: &Run, flights: &mut Vec<Flight>) -> Vec<MessageBundle> {
     let names = run.names();
     let mut all: Vec<MessageBundle> = Vec::new();
-    if !names.led() {
+    if !names.deployment.is_consensus() {
         return all;
     }
     let crowd = is_crowd(run);

@@ -44,7 +44,7 @@ pub(super) fn folds(
         let beat = |id: &&MsgId| {
             let info = run.record.message(**id);
             let at = run.record.event(info.sent).at;
-            run.names().traffic.beats.contains(&info.body.name) && from < at && at < to
+            run.names().deployment.beats().contains(&info.body.name) && from < at && at < to
         };
         let beats = beats.iter().filter(beat).count() as u32;
         let count = |what| inside().filter(|e| e.routine == what).count() as u32;

@@ -119,7 +119,7 @@ pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> 
         (None, true) => "lock".into(),
         (None, false) => format!("lease {token}"),
     };
-    if run.names().led() {
+    if run.names().deployment.is_consensus() {
         let client = event::grantee(&run.record, grant);
         let holder = client.map_or_else(String::new, |client| short(run, client));
         return match why {
@@ -135,7 +135,7 @@ pub(super) fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> 
             _ => format!("{holder}’s place is gone"),
         };
     }
-    if run.names().counted() {
+    if run.names().deployment.is_independent() {
         return match why {
             TruthEnd::Forgotten => "majority lost".into(),
             TruthEnd::Removed(by) => format!("{} ends majority", short(run, by)),

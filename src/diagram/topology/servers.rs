@@ -8,7 +8,7 @@ use crate::diagram::text_width::{SIZE, fit, width as width_of};
 use crate::judge::{Ballot, ServerRole, Testimony};
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, What};
-use crate::systems::{Fact, Piece};
+use crate::systems::Fact;
 
 /// The height of a server's card in a row, and of the name above them.
 const CARD: i32 = 64;
@@ -51,7 +51,7 @@ impl TopologyBuilder<'_> {
                 let plate = Area { left, top: area.top + 4, right, bottom: area.top + 22 };
                 self.push(event, Role::Ink, Shape::Plaque { area: plate, text: words });
                 let at = Point { x: middle, y: area.top - 5 };
-                let word = self.run.names().term();
+                let word = self.run.names().wording.term;
                 if term > 0 {
                     self.words(event, Role::Muted, &format!("{word} {term}"), at, Anchor::Middle);
                 }
@@ -59,10 +59,7 @@ impl TopologyBuilder<'_> {
             _ => self.push(event, Role::Ink, strong(name.to_string(), at, Anchor::Middle)),
         }
         let holder = self.world.facts(node).into_iter().find_map(|fact| match fact {
-            Fact::Row { value, .. } => value.iter().find_map(|piece| match piece {
-                Piece::Client(client) => Some(*client),
-                _ => None,
-            }),
+            Fact::Holder { client, .. } => Some(client),
             _ => None,
         });
         let foot = Point { x: middle, y: area.bottom - 14 };

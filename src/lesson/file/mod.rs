@@ -23,5 +23,5 @@ mod variants;
 
 pub use check::{Checked, check, pack};
 pub use read::{Draft, ReadError, draft, parse, read};
-pub use schema::schema;
+pub use schema::{schema, schema_of};
 pub use source::Located;

@@ -12,27 +12,24 @@ use super::scenario::MOST_COPIES;
 use super::toml_reader::{MOST_CHARS, MOST_ITEMS};
 use super::variants::MOST_VARIANTS;
 use crate::input::MOST_BYTES;
+use crate::judge::EventSpec;
 use crate::lesson::figures::FIGURES;
 use crate::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
 use crate::search::MOST_WORK;
 use crate::sim::{MOST_AT_ONCE, MOST_EVENTS, MOST_LINES, MOST_STEPS, Outcome};
 use crate::systems::{
-    COMMON, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, TranscriptSteps,
+    COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,
+    System, TranscriptSteps,
 };
 
 /// The whole grammar as JSON, indented.
 pub fn schema() -> String {
-    let registry = Registry::standard();
-    let systems = registry.iter().map(|s| {
-        json!({
-            "name": s.name(),
-            "about": s.about(),
-            "token": s.token_word(),
-            "settings": settings(s.settings()),
-            "presets": presets(s.presets()),
-            "rules": rules(s.rules()),
-        })
-    });
+    schema_of(&Registry::standard())
+}
+
+/// Like [`schema`], for the systems of this registry.
+pub fn schema_of(registry: &Registry) -> String {
+    let systems = registry.iter().map(system);
     let figures = |verdict: bool| -> Value {
         let of = FIGURES.iter().filter(|f| f.verdict == verdict);
         of.map(|f| json!({ "key": f.key, "about": f.about })).collect()
@@ -72,6 +69,25 @@ pub fn schema() -> String {
     format!("{schema:#}")
 }
 
+fn system(system: &dyn System) -> Value {
+    let defaults = Settings::defaults(system.settings(), system.presets());
+    let kind = |spec: &EventSpec| json!({ "kind": spec.kind, "about": spec.about });
+    let example = |example: &Example| {
+        let settings: Value = example.settings.iter().copied().collect();
+        json!({ "settings": settings, "program": example.program, "edits": example.edits })
+    };
+    json!({
+        "name": system.name(),
+        "about": system.about(),
+        "token": system.wording(&defaults).token,
+        "settings": settings(system.settings()),
+        "presets": presets(system.presets()),
+        "event_kinds": system.events().iter().map(kind).collect::<Value>(),
+        "examples": system.examples().iter().map(example).collect::<Value>(),
+        "rules": rules(system.rules()),
+    })
+}
+
 /// The presets as JSON: named groups of settings, each with its source.
 fn presets(presets: &[Preset]) -> Value {
     let preset = |p: &Preset| {
@@ -99,6 +115,7 @@ fn settings(specs: &[Setting]) -> Value {
         };
         let mut setting =
             json!({ "key": s.key, "takes": takes, "default": s.default, "about": s.about });
+        setting["fixed"] = json!(s.fixed);
         if let Some(words) = choices {
             setting["choices"] = json!(words);
         }
@@ -186,25 +203,28 @@ fn limits() -> Value {
 mod tests {
     use super::*;
     use crate::lesson::assertion::Assertion;
-    use crate::run::{ClientSpec, Compiled, Scenario, ScenarioError, compile};
+    use crate::run::{Compiled, Scenario, ScenarioError, compile};
 
+    /// Compiles under the first system that accepts these lines, with the settings of its example.
     fn with(program: &[&str], edits: &[&str]) -> Result<Compiled, Vec<ScenarioError>> {
-        let mut scenario: Scenario = serde_json::from_str(
-            r#"{"system": "lease", "cells": {"balance": 100}, "clients": {"client-b": {"program": []}}}"#,
-        )
-        .unwrap();
-        if edits.iter().any(|edit| edit.contains("redis-")) {
-            scenario.system = "redis".into();
-            scenario.settings.insert("redis.replicas".into(), "1".into());
-        }
-        if program.iter().any(|line| ["enter", "list", "watch", "await"].contains(line)) {
-            // Only locks with a client-managed queue support these steps.
-            scenario.system = "zookeeper".into();
-        }
-        let program = program.iter().map(|l| l.to_string()).collect();
-        scenario.clients.insert("client-a".into(), ClientSpec { program, ..ClientSpec::default() });
+        let (registry, mut errors) = (Registry::standard(), Vec::new());
         let edits: Vec<String> = edits.iter().map(|e| e.to_string()).collect();
-        compile(&scenario, &edits, &Registry::standard())
+        let clients = json!({ "client-a": { "program": program }, "client-b": { "program": [] } });
+        for (system, example) in
+            registry.iter().flat_map(|s| s.examples().iter().map(move |example| (s, example)))
+        {
+            let scenario =
+                json!({ "system": system.name(), "cells": { "balance": 100 }, "clients": clients });
+            let mut scenario: Scenario = serde_json::from_value(scenario).unwrap();
+            for (key, value) in example.settings {
+                scenario.settings.insert(key.to_string(), value.to_string());
+            }
+            match compile(&scenario, &edits, &registry) {
+                Ok(compiled) => return Ok(compiled),
+                Err(more) => errors.extend(more),
+            }
+        }
+        Err(errors)
     }
 
     #[test]
@@ -242,7 +262,10 @@ mod tests {
         let schema: Value = serde_json::from_str(&schema()).unwrap();
         assert_eq!(schema["event_kinds"].as_array().unwrap().len(), event::KINDS.len());
         assert_eq!(schema["settings"].as_array().unwrap().len(), COMMON.len());
-        assert_eq!(schema["systems"][0]["name"], "lease");
+        assert_eq!(
+            schema["systems"].as_array().unwrap().len(),
+            Registry::standard().iter().count()
+        );
         assert_eq!(schema["limits"]["edits"], MOST_EDITS);
     }
 }

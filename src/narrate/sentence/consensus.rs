@@ -14,7 +14,7 @@ impl Narrator<'_> {
         let me = self.label(node);
         match note {
             Testimony::Stand(ServerRole::Leads(term)) => {
-                let word = self.run.names().term();
+                let word = self.run.names().wording.term;
                 format!("{me} leads from now on, in {word} {term}.")
             }
             Testimony::Stand(ServerRole::Follows(leader)) => {

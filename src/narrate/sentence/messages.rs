@@ -21,8 +21,8 @@ impl Narrator<'_> {
     fn written(&self, msg: MsgId) -> String {
         let body = &self.run.record.message(msg).body;
         let names = self.run.names();
-        let changes = names.traffic.round.is_some_and(|round| round.contains(&body.name));
-        let word = if changes { names.traffic.change } else { "token" };
+        let changes = names.deployment.replicates(body.name);
+        let word = if changes { names.wording.change } else { "token" };
         body.in_full(&names.locks).unwrap_or_else(|| match carried(names, body) {
             Some(token) => format!("{} ({word} {token})", body.name),
             None => body.name.into(),

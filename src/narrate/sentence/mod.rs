@@ -4,12 +4,15 @@ mod client;
 mod consensus;
 mod faults;
 mod messages;
+mod own_event;
 mod refusal;
 mod resource;
 mod service;
 mod votes;
 
 use client::{close, session};
+
+pub use own_event::fill;
 
 use crate::judge::Testimony;
 use crate::narrate::format::{capital, one_line};
@@ -86,6 +89,7 @@ impl Narrator<'_> {
                 format!("{me} takes up the job {}.", one_line(name.map_or("?", String::as_str)))
             }
             Testimony::Close(section, why) => close(&me, section.number, *why),
+            Testimony::Own(own) => fill(self.run, node, own, own.spec.says),
             _ => self.at_resource(id, &me, note),
         }
     }

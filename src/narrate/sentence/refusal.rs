@@ -7,7 +7,7 @@ use crate::narrate::narrator::Narrator;
 use crate::narrate::why_not::{Missing, waits};
 use crate::run::{NodeKind, why as causes};
 use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};
-use crate::systems::{CLOSED, Fact, Locks, Piece};
+use crate::systems::{Fact, Locks};
 
 impl Narrator<'_> {
     /// `Lock service refuses the lock to Client B: Client A holds it (generation 41).`
@@ -33,7 +33,7 @@ impl Narrator<'_> {
             (_, Reason::Nothing) => {
                 let what =
                     if ask == Ask::Renew { "asks for no more time" } else { "releases nothing" };
-                match self.run.names().counted() {
+                match self.run.names().deployment.is_independent() {
                     true => format!("{who} {what}: it was granted nothing that its library takes."),
                     false => format!("{who} {what}: it has no place in the queue for {name}."),
                 }
@@ -107,10 +107,7 @@ impl Narrator<'_> {
     fn closed_until(&self, world: &World<Locks>, lock: LockId) -> Option<Micros> {
         let services = self.run.names().of_kind(NodeKind::Service);
         services.flat_map(|service| world.facts(service)).find_map(|fact| match fact {
-            Fact::Row { key, value } if key == [Piece::Lock(lock)] => match value[..] {
-                [Piece::Word(CLOSED), Piece::Moment(until)] => Some(until),
-                _ => None,
-            },
+            Fact::Closed { lock: of, until } if of == lock => Some(until),
             _ => None,
         })
     }
@@ -258,7 +255,7 @@ impl Narrator<'_> {
             {
                 format!("{me} learns that it had no lock to release.")
             }
-            Outcome::Refused if ask == Ask::Release && self.run.names().counted() => {
+            Outcome::Refused if ask == Ask::Release && self.run.names().deployment.is_independent() => {
                 format!("{me} learns that too few of the servers had {lock} as its own.")
             }
             Outcome::Ok if ask == Ask::Acquire => {
@@ -294,13 +291,13 @@ impl Narrator<'_> {
     ) -> Option<String> {
         let (me, name) = (self.label(node), self.lock(lock));
         let how = match outcome {
-            Outcome::Refused if self.run.names().counted() => {
+            Outcome::Refused if self.run.names().deployment.is_independent() => {
                 "too few of the servers said yes to its last try".into()
             }
-            Outcome::Timeout if self.run.names().counted() => {
+            Outcome::Timeout if self.run.names().deployment.is_independent() => {
                 "too few of the servers answered its last try".into()
             }
-            Outcome::Lost if self.run.names().counted() => "its last try took too long".into(),
+            Outcome::Lost if self.run.names().deployment.is_independent() => "its last try took too long".into(),
             Outcome::Refused => format!("its last request for {name} was refused"),
             Outcome::Timeout if causes::put_off(self.run, id).is_some() => {
                 return Some(format!("{me} waits no longer for {name}: its time is over."));

@@ -4,7 +4,6 @@ use super::client::UNKNOWN;
 use crate::judge::{BeliefEnd, Operation, Rejection, Testimony, Token};
 use crate::narrate::format::one_line;
 use crate::narrate::narrator::Narrator;
-use crate::run::event;
 use crate::sim::{EventId, Outcome};
 
 impl Narrator<'_> {
@@ -12,7 +11,7 @@ impl Narrator<'_> {
         let names = self.run.names();
         let cell = |op: &Operation| one_line(names.cell(op.cell));
         match note {
-            Testimony::Read(op) => match event::read_token(self.run, self.run.record.event(id)) {
+            Testimony::Read(op) => match self.run.read_token(self.run.record.event(id)) {
                 Some(token) => {
                     let token = self.figure(token);
                     format!("{me} sends a read of {} with token {token}.", cell(op))

@@ -101,19 +101,14 @@ impl Narrator<'_> {
             }
             TruthEnd::Expired(moment) => {
                 let by_time = self.term(grant).is_some();
-                // Redis has no sessions: a key can be set first and get its expiry later.
-                let keys = matches!(&*self.run.compiled.scenario.system, "redis" | "redlock");
-                let what = match (by_time, keys) {
-                    (true, _) => "lease of",
-                    (false, true) => "key of",
-                    (false, false) => "session of",
-                };
+                let wording = &self.run.names().wording;
+                let what = if by_time { wording.timed_grant } else { wording.untimed_grant };
                 let at = self.run.record.event(id).at;
                 if moment < at {
                     let ago = self.ago(moment, at);
-                    format!("{me} sees that the {what} {who}{token}{of_lock} expired {ago}.")
+                    format!("{me} sees that the {what} of {who}{token}{of_lock} expired {ago}.")
                 } else {
-                    format!("The {what} {who}{token}{of_lock} expires.")
+                    format!("The {what} of {who}{token}{of_lock} expires.")
                 }
             }
             TruthEnd::Removed(by) if by == client => {

@@ -466,7 +466,7 @@ impl Zoo {
         }
         match self.facts(server).first() {
             Some(Fact::Row { key, value }) => match (&key[..], &value[..]) {
-                ([Piece::Word(role)], [_, Piece::Change(zxid)]) => Some((role, *zxid)),
+                ([Piece::Word(role)], [_, Piece::ChangeInFull(zxid)]) => Some((role, *zxid)),
                 other => panic!("{other:?}"),
             },
             other => panic!("{other:?}"),

@@ -112,8 +112,7 @@ impl Builder<'_> {
         if !self.errors.is_empty() {
             return None;
         }
-        names.token_word = system.token_word_under(&settings);
-        names.figures = system.figures_under(&settings);
+        names.wording = system.wording(&settings);
         let settings = Rc::new(settings);
         let setup = setup(&initial, invariant, &vocabulary, &programs);
         names.jobs = vocabulary.jobs.clone();

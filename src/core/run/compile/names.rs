@@ -4,7 +4,7 @@ use super::builder::Builder;
 use crate::judge::{CellId, LockId};
 use crate::run::names::{Names, Node, NodeKind};
 use crate::sim::{ProcId, list};
-use crate::systems::{Settings, System, Vocabulary};
+use crate::systems::{ServerSpec, Settings, System, Vocabulary};
 
 /// How many nodes a scenario may have, clients and servers alike.
 pub const MOST_NODES: usize = 64;
@@ -27,9 +27,8 @@ impl Builder<'_> {
     ) -> (Names, Vocabulary) {
         let s = self.scenario;
         let mut names = Names {
-            token_word: system.token_word(),
-            group: system.group(),
-            traffic: system.traffic(),
+            deployment: system.deployment(settings),
+            events: system.events(),
             rules: system.rules(),
             ..Names::default()
         };
@@ -47,13 +46,12 @@ impl Builder<'_> {
             self.wrong(&["locks"], 0, "expected at least one lock");
         }
         let first = ProcId(names.nodes.len() as u16);
-        for (id, label, _) in system.servers(settings, s.locks.len(), first) {
+        for ServerSpec { id, label, .. } in system.servers(settings, s.locks.len(), first) {
             names.nodes.push(Node { id, label, kind: NodeKind::Service });
         }
-        if names.led() && names.of_kind(NodeKind::Service).nth(1).is_none() {
-            // A single server needs no group name.
-            names.group = None;
-        }
+        // A single server needs no group name.
+        let several = names.of_kind(NodeKind::Service).nth(1).is_some();
+        names.group = names.deployment.group().filter(|_| several);
         if s.gateway {
             let (id, label) = ("gateway".to_string(), "Gateway".to_string());
             names.nodes.push(Node { id, label, kind: NodeKind::Gateway });

@@ -21,7 +21,7 @@ impl Builder<'_> {
         let mut servers: Table<String, _> = system
             .servers(settings, names.locks.len(), services.first().copied().unwrap_or(ProcId(0)))
             .into_iter()
-            .map(|(id, _, actor)| (id, actor))
+            .map(|server| (server.id, server.actor))
             .collect();
         let mut procs = Vec::new();
         for (index, node) in names.nodes.iter().enumerate() {

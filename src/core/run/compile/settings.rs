@@ -7,27 +7,6 @@ use crate::run::scenario::Scenario;
 use crate::sim::{Micros, ProcId, list, sort_by_key};
 use crate::systems::{SettingKind, Settings, SettingsError, System};
 
-/// Settings that shape the whole run and cannot change in the middle of it.
-const FIXED: [&str; 17] = [
-    "client.clock",
-    "lease.clock",
-    "link.delay",
-    "link.jitter",
-    "resume.order",
-    "lock.first_token",
-    "redis.version",
-    "redis.files",
-    "redis.restart_delay",
-    "redis.replicas",
-    "redlock.masters",
-    "zookeeper.servers",
-    "zookeeper.tick",
-    "zookeeper.sync_limit",
-    "zookeeper.init_limit",
-    "zookeeper.version",
-    "zookeeper.created",
-];
-
 /// The default settings of a scenario.
 pub(super) fn defaults(system: &dyn System, scenario: &Scenario) -> Settings {
     Settings::defaults(system.settings(), system.presets()).with_locks(&scenario.locks)
@@ -79,10 +58,7 @@ impl Builder<'_> {
                 self.wrong(&path, place_of(text, value), message);
             }
             if let Some(at) = at {
-                let whole = |k: &&str| {
-                    key.strip_prefix(k).is_some_and(|r| r.is_empty() || r.starts_with('.'))
-                };
-                if FIXED.iter().any(whole) {
+                if settings.is_fixed(key) {
                     let message = format!("`{key}` holds for a whole run; write it without `at`");
                     self.wrong(&path, place_of(text, key), message);
                 }

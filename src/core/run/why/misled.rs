@@ -30,7 +30,7 @@ pub fn lag(run: &Run, id: EventId) -> Option<Lag> {
         i.kind == IntervalKind::Truth && Some(i.grant) == op.grant && open
     };
     let grant = run.judgement.intervals.iter().find(stood)?.grant;
-    if !run.names().led() {
+    if !run.names().deployment.is_consensus() {
         return None;
     }
     let under_way = |of: &Option<EventId>| of.is_none_or(|event| event > said.sent);

@@ -3,7 +3,7 @@
 use super::server::Server;
 use crate::judge::LockId;
 use crate::sim::{Clocks, Micros};
-use crate::systems::{CLOSED, Fact, Piece};
+use crate::systems::Fact;
 
 impl Server {
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
@@ -12,16 +12,13 @@ impl Server {
             let lock = LockId(index as u16);
             if state.holders.is_empty() {
                 let until = state.closed_until.and_then(|t| clocks.get(self.clock).when(now, t));
-                let value = match until.filter(|until| *until > now) {
-                    Some(until) => vec![Piece::Word(CLOSED), Piece::Moment(until)],
-                    None => vec![Piece::Word("free")],
-                };
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+                facts.push(match until.filter(|until| *until > now) {
+                    Some(until) => Fact::Closed { lock, until },
+                    None => Fact::free(lock),
+                });
             }
             for holder in &state.holders {
-                let mut value = vec![Piece::Client(holder.owner.0), Piece::Word("holds")];
-                value.push(holder.token.map_or(Piece::Word("it"), Piece::Token));
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+                facts.push(Fact::holder(lock, holder.owner.0, holder.token));
                 let until = clocks.get(self.clock).when(now, holder.deadline);
                 facts.push(Fact::Ring { lock, until, span: self.ttl });
             }

@@ -5,8 +5,10 @@ use super::protocol::TokenRule;
 use super::rules::RULES;
 use super::server::Server;
 use super::settings::SETTINGS;
-use crate::sim::{Actor, ProcId};
-use crate::systems::{LockClient, Locks, Rules, Setting, Settings, System, UNORDERED};
+use crate::sim::ProcId;
+use crate::systems::{
+    Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
+};
 
 /// The lease service as a system.
 #[derive(Clone, Copy, Debug)]
@@ -21,17 +23,14 @@ impl System for Lease {
         "One lock service that grants leases with a growing generation, as node `lock-service`."
     }
 
-    fn token_word(&self) -> &'static str {
-        "generation"
-    }
-
-    fn token_word_under(&self, settings: &Settings) -> &'static str {
-        match TokenRule::of(settings) {
-            TokenRule::Generation | TokenRule::ReadLate => self.token_word(),
+    fn wording(&self, settings: &Settings) -> Wording {
+        let token = match TokenRule::of(settings) {
+            TokenRule::Generation | TokenRule::ReadLate => "generation",
             TokenRule::Timestamp => "timestamp",
             TokenRule::Random => UNORDERED,
             TokenRule::SetThenIncr => "counter",
-        }
+        };
+        Wording { token, ..Wording::default() }
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -42,14 +41,13 @@ impl System for Lease {
         &[RULES]
     }
 
-    fn servers(
-        &self,
-        settings: &Settings,
-        locks: usize,
-        _first: ProcId,
-    ) -> Vec<(String, String, Box<dyn Actor<Locks>>)> {
+    fn examples(&self) -> &'static [Example] {
+        &[Example { edits: &["at 1s pause client-a for 15s"], ..Example::COUNTER }]
+    }
+
+    fn servers(&self, settings: &Settings, locks: usize, _first: ProcId) -> Vec<ServerSpec> {
         let service = Server::new(settings, locks);
-        vec![("lock-service".into(), "Lock service".into(), Box::new(service))]
+        vec![ServerSpec::new("lock-service", "Lock service", Box::new(service))]
     }
 
     fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {

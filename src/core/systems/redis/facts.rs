@@ -61,13 +61,10 @@ impl Witness {
             let live =
                 |held: &&HeldKey| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
             let Some(held) = seat.held.as_ref().filter(live) else {
-                let value = vec![Piece::Word("free")];
-                facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+                facts.push(Fact::free(lock));
                 continue;
             };
-            let mut value = vec![Piece::Client(held.client), Piece::Word("holds")];
-            value.push(held.token.map_or(Piece::Word("it"), Piece::Token));
-            facts.push(Fact::Row { key: vec![Piece::Lock(lock)], value });
+            facts.push(Fact::holder(lock, held.client, held.token));
             if let Some(end) = held.expires {
                 facts.push(Fact::Ring { lock, until: wall.when(now, gone_at(end)), span: ttl });
             }

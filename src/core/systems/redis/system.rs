@@ -14,9 +14,11 @@ use super::rules::{REDLOCK_RULES, SERVER_RULES};
 use super::server::Server;
 use super::settings::{REDLOCK_SETTINGS, SETTINGS};
 use super::version::Version;
-use crate::sim::{Actor, ProcId};
+use super::wording::wording;
+use crate::sim::ProcId;
 use crate::systems::{
-    AdminCommand, Group, LockClient, Locks, Preset, Rules, Setting, Settings, System, UNORDERED,
+    AdminCommand, Deployment, Example, Group, LockClient, Preset, Rules, ServerSpec, Setting,
+    Settings, System, UNORDERED, Wording,
 };
 
 /// One Redis server, as node `redis-a`, and its replicas.
@@ -33,15 +35,9 @@ impl System for Redis {
          replicas of it."
     }
 
-    fn token_word(&self) -> &'static str {
-        UNORDERED
-    }
-
-    fn token_word_under(&self, settings: &Settings) -> &'static str {
-        match settings.word("lock.acquire") {
-            "script" | "set-then-incr" => "counter",
-            _ => self.token_word(),
-        }
+    fn wording(&self, settings: &Settings) -> Wording {
+        let counts = matches!(settings.word("lock.acquire"), "script" | "set-then-incr");
+        wording(if counts { "counter" } else { UNORDERED })
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -50,6 +46,14 @@ impl System for Redis {
 
     fn rules(&self) -> &'static [Rules] {
         &[SERVER_RULES]
+    }
+
+    fn examples(&self) -> &'static [Example] {
+        &[Example {
+            settings: &[("redis.replicas", "1")],
+            edits: &["at 1s fail-over redis-a to redis-b"],
+            ..Example::COUNTER
+        }]
     }
 
     fn exclusive(&self) -> Option<&'static str> {
@@ -62,19 +66,21 @@ impl System for Redis {
         (lead && alone).then_some("there is no replica; `redis.replicas` says how many there are")
     }
 
-    fn servers(
-        &self,
-        settings: &Settings,
-        locks: usize,
-        first: ProcId,
-    ) -> Vec<(String, String, Box<dyn Actor<Locks>>)> {
+    fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec> {
         let server = || Server::new(start(settings)).with_locks(locks, 1, settings);
         let replicas: u16 = settings.word("redis.replicas").parse().unwrap_or(0);
         if replicas == 0 {
-            return vec![("redis-a".into(), "Redis".into(), Box::new(server()))];
+            return vec![ServerSpec::new("redis-a", "Redis", Box::new(server()))];
         }
         let lanes: Rc<[ProcId]> = (first.0..=first.0 + replicas).map(ProcId).collect();
-        let one = |place| named(place, Box::new(server().among(lanes.clone(), place)));
+        let one = |place| {
+            ServerSpec::lettered(
+                "redis",
+                "Redis",
+                place,
+                Box::new(server().among(lanes.clone(), place)),
+            )
+        };
         (0..lanes.len()).map(one).collect()
     }
 
@@ -96,8 +102,8 @@ impl System for Redlock {
         "Independent Redis masters that know nothing of each other, of which a majority grants a lock."
     }
 
-    fn token_word(&self) -> &'static str {
-        UNORDERED
+    fn wording(&self, _settings: &Settings) -> Wording {
+        wording(UNORDERED)
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -112,6 +118,10 @@ impl System for Redlock {
         &[REDLOCK_RULES, SERVER_RULES]
     }
 
+    fn examples(&self) -> &'static [Example] {
+        &[Example { edits: &["at 1s clock redis-c +20s"], ..Example::COUNTER }]
+    }
+
     fn exclusive(&self) -> Option<&'static str> {
         Some(EXCLUSIVE)
     }
@@ -121,20 +131,20 @@ impl System for Redlock {
         lead.then_some("its masters know nothing of each other, and none has a replica")
     }
 
-    fn group(&self) -> Option<Group> {
-        Some(Group { name: "Redis masters", each: "Redis " })
+    fn deployment(&self, _settings: &Settings) -> Deployment {
+        Deployment::Independent(Group { name: "Redis masters", each: "Redis " })
     }
 
-    fn servers(
-        &self,
-        settings: &Settings,
-        locks: usize,
-        _first: ProcId,
-    ) -> Vec<(String, String, Box<dyn Actor<Locks>>)> {
+    fn servers(&self, settings: &Settings, locks: usize, _first: ProcId) -> Vec<ServerSpec> {
         let count: usize = settings.word("redlock.masters").parse().unwrap_or(5);
         let master = |place| {
             let server = Server::new(start(settings));
-            named(place, Box::new(server.with_locks(locks, count, settings)))
+            ServerSpec::lettered(
+                "redis",
+                "Redis",
+                place,
+                Box::new(server.with_locks(locks, count, settings)),
+            )
         };
         (0..count).map(master).collect()
     }
@@ -146,13 +156,6 @@ impl System for Redlock {
 
 /// The reason why Redis has no shared locks.
 const EXCLUSIVE: &str = "a lock on Redis is one key, which one client has";
-
-/// Gives the server at this index its id and label: `redis-a`, `Redis A`.
-fn named(place: usize, server: Box<dyn Actor<Locks>>) -> (String, String, Box<dyn Actor<Locks>>) {
-    let letter = char::from(b'a' + (place % 26) as u8);
-    let label = format!("Redis {}", letter.to_ascii_uppercase());
-    (format!("redis-{letter}"), label, server)
-}
 
 fn start(settings: &Settings) -> Start {
     let version = match settings.word("redis.version") {

@@ -1,10 +1,10 @@
-//! Formats Redis lock commands as a user would type them.
+//! Redis's words in sentences and pictures, and the full text of its requests.
 
 use super::protocol::{Command, Lifetime, Packet, SetCommand, SetCondition, SetReply};
 use super::string::Text;
 use super::testimony::LockKeys;
 use crate::judge::{LockId, Token};
-use crate::systems::Body;
+use crate::systems::{Body, Wording};
 
 /// The full text of a client's command, or `None` if locks do not use it. Keys are named after
 /// their locks.
@@ -65,4 +65,10 @@ pub(super) fn request(command: Command, number: u64, value: i64) -> Body {
     Body::new(command.name(), number, Packet::Ask(command.into()))
         .with_token(Some(Token(value)))
         .spelled(spell)
+}
+
+/// Redis's words, with this name for the token. Redis has no sessions: a key can be set first and
+/// get its expiry later.
+pub(super) fn wording(token: &'static str) -> Wording {
+    Wording { token, untimed_grant: "key", ..Wording::default() }
 }

@@ -215,11 +215,7 @@ impl Guard {
             facts.push(Fact::Row { key: word(key), value: word("none yet") });
         }
         for (lock, token) in self.marks() {
-            let key = if claims { "claimed for" } else { "highest seen for" };
-            facts.push(Fact::Row {
-                key: vec![Piece::Word(key), Piece::Lock(*lock)],
-                value: vec![Piece::Token(*token)],
-            });
+            facts.push(Fact::Mark { lock: *lock, token: *token, claimed: claims });
         }
     }
 }

@@ -303,10 +303,8 @@ impl Actor<Locks> for Resource {
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
-        let cells = self.data.read().iter().map(|(id, cell)| Fact::Row {
-            key: vec![Piece::Cell(*id)],
-            value: vec![Piece::Number(cell.value)],
-        });
+        let cells =
+            self.data.read().iter().map(|(id, cell)| Fact::Cell { cell: *id, value: cell.value });
         let mut facts: Vec<Fact> = cells.collect();
         self.guard.facts(&mut facts);
         for (_, what, _) in &self.parked {

@@ -35,7 +35,7 @@ impl Server {
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
         let line = |key, what, number: Zxid| Fact::Row {
             key: vec![Piece::Word(key)],
-            value: vec![Piece::Word(what), Piece::Change(number.0)],
+            value: vec![Piece::Word(what), Piece::ChangeInFull(number.0)],
         };
         let logged = zxid(self.member.last());
         // The initial leader was elected before the run.
@@ -81,10 +81,8 @@ impl Server {
         clocks: &Clocks,
     ) {
         let (queue, holding) = observer::queue(&self.tree, parent);
-        let key = vec![Piece::Lock(lock)];
         if queue.is_empty() {
-            let value = vec![Piece::Word("free")];
-            facts.push(Fact::Row { key: key.clone(), value });
+            facts.push(Fact::free(lock));
         }
         for (place, (path, node)) in queue.iter().enumerate() {
             let (name, holds) = (path.name().into(), place < holding);
@@ -95,9 +93,8 @@ impl Server {
         }
         for (_, node) in queue.iter().take(holding) {
             let Some(client) = self.client(node.owner) else { continue };
-            let made = Piece::Change(node.czxid.0);
-            let value = vec![Piece::Client(client), Piece::Word("holds czxid"), made];
-            facts.push(Fact::Row { key: key.clone(), value });
+            let created = Some(("czxid", node.czxid.0));
+            facts.push(Fact::Holder { lock, client, token: None, created });
             let ZnodeOwner::Session(session) = node.owner else { continue };
             let mut sessions = self.lead.iter().flat_map(|lead| lead.sessions.iter());
             if let Some((_, end, span, _)) = sessions.find(|s| s.0 == session) {

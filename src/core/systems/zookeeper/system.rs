@@ -8,11 +8,12 @@ use super::presets::PROFILES;
 use super::rules::RULES;
 use super::server::{Server, Start};
 use super::settings::SETTINGS;
-use crate::sim::{Actor, ProcId};
+use super::wording::wording;
+use crate::sim::ProcId;
 use crate::systems::consensus::Timing;
 use crate::systems::{
-    AdminCommand, Group, LockClient, Locks, NumberFormat, Preset, Rules, Setting, Settings, System,
-    Traffic,
+    AdminCommand, Deployment, Example, Group, LockClient, Preset, Rules, ServerSpec, Setting,
+    Settings, System, Wording,
 };
 
 /// An ensemble of ZooKeeper servers, as nodes `zk-a` to `zk-e`.
@@ -29,24 +30,8 @@ impl System for ZooKeeper {
          and the lock recipe."
     }
 
-    fn token_word(&self) -> &'static str {
-        "czxid"
-    }
-
-    fn token_word_under(&self, settings: &Settings) -> &'static str {
-        match settings.word("lock.token") {
-            "sequence" => "number",
-            "" => self.token_word(),
-            word => word,
-        }
-    }
-
-    fn figures_under(&self, settings: &Settings) -> NumberFormat {
-        match settings.word("lock.token") {
-            "sequence" | "version" | "cversion" => NumberFormat::Decimal,
-            "session" => NumberFormat::Hex,
-            _ => NumberFormat::Pair,
-        }
+    fn wording(&self, settings: &Settings) -> Wording {
+        wording(settings)
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -61,19 +46,16 @@ impl System for ZooKeeper {
         const { &[RULES] }
     }
 
-    fn group(&self) -> Option<Group> {
-        Some(Group { name: "ZooKeeper ensemble", each: "ZooKeeper " })
+    fn deployment(&self, _settings: &Settings) -> Deployment {
+        Deployment::Consensus {
+            group: Group { name: "ZooKeeper ensemble", each: "ZooKeeper " },
+            beats: &["ping"],
+            round: ["proposal", "ack", "commit"],
+        }
     }
 
-    fn traffic(&self) -> Traffic {
-        let round = Some(["proposal", "ack", "commit"]);
-        Traffic {
-            beats: &["ping"],
-            round,
-            change: "zxid",
-            figures: NumberFormat::Pair,
-            term: "epoch",
-        }
+    fn examples(&self) -> &'static [Example] {
+        &[Example { edits: &["at 2s kill zk-c"], ..Example::COUNTER }]
     }
 
     fn stepless(&self) -> Option<&'static str> {
@@ -89,12 +71,7 @@ impl System for ZooKeeper {
         })
     }
 
-    fn servers(
-        &self,
-        settings: &Settings,
-        _locks: usize,
-        first: ProcId,
-    ) -> Vec<(String, String, Box<dyn Actor<Locks>>)> {
+    fn servers(&self, settings: &Settings, _locks: usize, first: ProcId) -> Vec<ServerSpec> {
         let number = |key| settings.word(key).parse::<u32>().unwrap_or(1);
         let count = number("zookeeper.servers") as u16;
         let servers: Rc<[ProcId]> = (first.0..first.0 + count).map(ProcId).collect();
@@ -121,10 +98,8 @@ impl System for ZooKeeper {
                 locks: locks.clone(),
                 installed: installed.clone(),
             };
-            let letter = char::from(b'a' + place);
-            let label = format!("ZooKeeper {}", letter.to_ascii_uppercase());
-            let server: Box<dyn Actor<Locks>> = Box::new(Server::new(start).under(settings));
-            (format!("zk-{letter}"), label, server)
+            let server = Box::new(Server::new(start).under(settings));
+            ServerSpec::lettered("zk", "ZooKeeper", place.into(), server)
         };
         (0..count as u8).map(server).collect()
     }

@@ -1,7 +1,7 @@
-//! Formats ZooKeeper requests as readable text.
+//! ZooKeeper's words in sentences and pictures, and the full text of its requests.
 
 use super::protocol::{CreateMode, Packet, Request};
-use crate::systems::Body;
+use crate::systems::{Body, NumberFormat, Settings, Wording};
 
 /// The full text of a request. `None` if its name is enough.
 pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
@@ -25,4 +25,23 @@ pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+/// ZooKeeper's words. The settings choose which number serves as the token.
+pub(super) fn wording(settings: &Settings) -> Wording {
+    let (token, token_format) = match settings.word("lock.token") {
+        "sequence" => ("number", NumberFormat::Decimal),
+        word @ ("version" | "cversion") => (word, NumberFormat::Decimal),
+        "session" => ("session", NumberFormat::Hex),
+        word => (word, NumberFormat::Pair),
+    };
+    Wording {
+        token,
+        token_format,
+
+        change: "zxid",
+        change_format: NumberFormat::Pair,
+        term: "epoch",
+        ..Wording::default()
+    }
 }

@@ -5,7 +5,8 @@ use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
 use crate::diagram::scene::labels::{ending, refusal, short, value};
 use crate::judge::{
-    Ask, BeliefEnd, Operation, ServerRole, SessionState, Testimony, Token, TruthEnd, Write,
+    Ask, BeliefEnd, MarkIcon, MarkTone, Operation, OwnEvent, ServerRole, SessionState, Testimony,
+    Token, TruthEnd, Write,
 };
 use crate::narrate;
 use crate::run::{Run, event};
@@ -63,6 +64,7 @@ pub(super) fn of_testimony(
             let role = if findings.broken.contains(&id) { Role::Danger } else { Role::Ink };
             make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
         }
+        Testimony::Own(own) => of_own(run, id, event, own),
         Testimony::Lead(_) => make(SignKind::Notice, Role::Ink, &["leads now"]),
         Testimony::Evict(_) => make(SignKind::Notice, Role::Ink, &["evicted"]),
         Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
@@ -96,7 +98,7 @@ fn of_consensus(
         Testimony::Stand(ServerRole::Leads(term)) => make(
             SignKind::Notice,
             Role::Ink,
-            &["leads,", &format!("{} {term}", run.names().term())],
+            &["leads,", &format!("{} {term}", run.names().wording.term)],
         ),
         Testimony::Stand(ServerRole::Follows(_)) => make(SignKind::Notice, Role::Muted, &[]),
         Testimony::Stand(ServerRole::Seeks) => {
@@ -199,4 +201,28 @@ fn token_of(run: &Run, op: &Operation) -> Option<Token> {
 fn late(run: &Run, token: Option<Token>) -> String {
     let figure = |t| narrate::figure(run.names(), t);
     token.map_or_else(|| "stale write".into(), |t| format!("stale {}", figure(t)))
+}
+
+/// The sign that a system declares for one of its own events.
+fn of_own(run: &Run, id: EventId, event: &Event<Testimony>, own: &OwnEvent) -> Option<Sign> {
+    let mark = own.spec.mark?;
+    let kind = match mark.icon {
+        MarkIcon::Notice => SignKind::Notice,
+        MarkIcon::Hourglass => SignKind::Expired,
+        MarkIcon::Clock => SignKind::Clock,
+        MarkIcon::LabelOnly => SignKind::Bare,
+    };
+    let role = match mark.tone {
+        MarkTone::Neutral => Role::Ink,
+        MarkTone::Muted => Role::Muted,
+        MarkTone::Hold => Role::Hold,
+        MarkTone::Stale => Role::Stale,
+        MarkTone::Danger => Role::Danger,
+        MarkTone::Fenced => Role::Fenced,
+    };
+    // A narrow lane may break the label after its first word.
+    let lines = mark.label.splitn(2, ' ').filter(|line| !line.is_empty());
+    let lines: Vec<String> = lines.map(|line| narrate::fill(run, event.node, own, line)).collect();
+    let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
+    Some(Sign::new(id, event, kind, role, &lines))
 }

@@ -1,0 +1,104 @@
+//! Events that only one system has, described as data.
+//!
+//! A system declares each kind once, as an [`EventSpec`]. The log, explanations, exports, lesson
+//! assertions and the diagram all read that declaration. The judge ignores these events. If an event
+//! also begins or ends a grant, the system reports that in a second statement.
+
+use super::ids::{LockId, Token};
+use super::terms::Weight;
+use crate::sim::{Micros, ProcId};
+
+/// A kind of event that a system defines for itself.
+#[derive(PartialEq, Eq, Debug)]
+pub struct EventSpec {
+    /// The name in assertions, JSON and run hashes: `rollback`. It must differ from all common
+    /// kinds, and must never change.
+    pub kind: &'static str,
+    /// One sentence for `lockscope schema`.
+    pub about: &'static str,
+    /// The importance for a learner. The log and Mermaid omit details.
+    pub weight: Weight,
+    /// The sentence: `{node} rolls back the transaction of {client}.`
+    ///
+    /// `{node}` is the reporting node. `{client}`, `{other}`, `{lock}`, `{token}`, `{value}` and
+    /// `{span}` are the fields of [`OwnEvent`]. The node's own perspective shows this sentence too,
+    /// so it must say only what the node knows.
+    pub says: &'static str,
+    /// The mark on the node's lane in the diagram.
+    pub mark: Option<EventMark>,
+}
+
+impl EventSpec {
+    /// An event of this kind with no fields set: `OwnEvent { client, ..ROLLBACK.event() }`.
+    pub const fn event(&'static self) -> OwnEvent {
+        OwnEvent {
+            spec: self,
+            client: None,
+            other: None,
+            lock: None,
+            token: None,
+            value: None,
+            span: None,
+        }
+    }
+}
+
+/// One occurrence of a system's own event. Set every field that its sentence or its mark names.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct OwnEvent {
+    /// The event's kind.
+    pub spec: &'static EventSpec,
+    /// The client concerned. Assertions find the event by this client or by the reporting node.
+    pub client: Option<ProcId>,
+    /// A further node, such as the client that blocks this one.
+    pub other: Option<ProcId>,
+    /// The lock concerned. It reads `the lock` if the scenario has only one.
+    pub lock: Option<LockId>,
+    /// A token. It reads as a number in the system's format. Assertions test it with `token`.
+    pub token: Option<Token>,
+    /// Any number. Assertions test it with `value`.
+    pub value: Option<i64>,
+    /// A duration.
+    pub span: Option<Micros>,
+}
+
+/// How the diagram marks an event.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct EventMark {
+    /// The icon.
+    pub icon: MarkIcon,
+    /// The meaning that selects the colour.
+    pub tone: MarkTone,
+    /// At most three words, with the placeholders of [`EventSpec::says`].
+    pub label: &'static str,
+}
+
+/// The icons that a system can choose from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MarkIcon {
+    /// The general sign for a notable event.
+    Notice,
+    /// Something expired.
+    Hourglass,
+    /// Something happened to a clock.
+    Clock,
+    /// No icon. The diagram drops the label if it does not fit.
+    LabelOnly,
+}
+
+/// The meaning of a mark. A system names no colour, so each hue keeps one meaning in all lessons.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MarkTone {
+    /// Neither good nor bad.
+    Neutral,
+    /// Of secondary interest.
+    Muted,
+    /// A lock is held, or an operation succeeds.
+    Hold,
+    /// Something is outdated or late.
+    Stale,
+    /// Something does harm.
+    Danger,
+    /// An operation is safely rejected.
+    Fenced,
+}
