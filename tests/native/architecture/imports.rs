@@ -1,0 +1,85 @@
+//! The graph of imports between files. A re-exported name counts for the file that defines it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::source::{RustPath, Source};
+
+/// The files that each file uses.
+pub type Graph<'a> = BTreeMap<&'a str, BTreeSet<&'a str>>;
+
+/// The graph of one crate's files.
+pub fn graph(sources: &[Source]) -> Graph<'_> {
+    let modules = Modules(sources.iter().map(|source| (module_of(source), source)).collect());
+    let mut graph = Graph::new();
+    for source in sources {
+        let from = module_of(source);
+        let paths = source.imports.iter().chain(&source.paths).filter(|path| path.len() > 1);
+        let targets = paths.filter_map(|path| modules.resolve(from.clone(), path));
+        let files = targets.map(|module| modules.0[&module].file.as_str());
+        graph.insert(&source.file, files.filter(|file| *file != source.file).collect());
+    }
+    graph
+}
+
+/// The files that lie on a circle of imports, or between two circles.
+pub fn circles(mut graph: Graph<'_>) -> Graph<'_> {
+    loop {
+        let before = graph.clone();
+        let used: BTreeSet<_> = before.values().flatten().collect();
+        graph.retain(|file, uses| {
+            uses.retain(|other| before.contains_key(other));
+            used.contains(file) && !uses.is_empty()
+        });
+        if graph == before {
+            return graph;
+        }
+    }
+}
+
+/// The library re-exports the rooms of `src/core`, so both packages count as one crate.
+fn module_of(source: &Source) -> RustPath {
+    let (_, path) = source.file.split_once("src/").expect("the file is below src");
+    let names = path.trim_start_matches("core/").trim_end_matches(".rs").split('/');
+    names.filter(|name| !["mod", "lib", "main"].contains(name)).map(String::from).collect()
+}
+
+struct Modules<'a>(BTreeMap<RustPath, &'a Source>);
+
+impl Modules<'_> {
+    /// The module that defines the item at `path`, as written in `module`. `None` for other crates.
+    fn resolve(&self, mut module: RustPath, path: &[String]) -> Option<RustPath> {
+        for (index, name) in path.iter().enumerate() {
+            let source = self.0.get(&module)?;
+            let child = [&module[..], &path[index..=index]].concat();
+            let mut uses = source.exports.iter().chain(&source.imports);
+            if name == "crate" {
+                module.clear();
+            } else if name == "super" {
+                module.pop();
+            } else if self.0.contains_key(&child) {
+                module = child;
+            } else if let Some(used) = uses.find(|u| u.last() == Some(name) && u[0] != *name) {
+                return self.resolve(module, &[used, &path[index + 1..]].concat());
+            } else if name != "self" {
+                return (index > 0).then_some(module);
+            }
+        }
+        self.0.contains_key(&module).then_some(module)
+    }
+}
+
+#[test]
+fn a_circle_is_found_through_re_exports_and_macros_but_not_through_comments() {
+    let circle_with = |text: &str| {
+        let sources = [
+            Source::parse("src/lib.rs", "mod a; mod b;"),
+            Source::parse("src/a/mod.rs", "mod x; pub use x::{X, Y};"),
+            Source::parse("src/a/x.rs", text),
+            Source::parse("src/b.rs", "use crate::a; pub fn f(_: a::Y) {}"),
+        ];
+        circles(graph(&sources)).into_keys().collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(circle_with("use super::super::{b::f};"), "src/a/x.rs src/b.rs");
+    assert_eq!(circle_with("fn g() { html! { crate::b::f() } }"), "src/a/x.rs src/b.rs");
+    assert_eq!(circle_with("/// See [`crate::b::f`].\npub struct X;"), "");
+}

@@ -1,0 +1,138 @@
+//! The invariants of ARCHITECTURE.md that show in the source text.
+
+mod imports;
+mod source;
+
+use lockscope::systems::Registry;
+use source::{files, sources};
+
+/// Each folder's parts from the bottom up. A part may use only the parts before it.
+const LAYERS: [(&str, &str); 4] = [
+    ("src", "core json input narrate diagram lesson conformance documents ui cli lib main"),
+    ("src/core", "sim judge systems run search lib"),
+    (
+        "src/diagram",
+        "palette text_width picture hit_test scene layout paint topology perspective mod",
+    ),
+    ("src/ui", "strings state browser view mod"),
+];
+
+#[test]
+fn no_files_import_each_other_in_a_circle() {
+    for folder in ["src", "xtask/src"] {
+        let sources = sources(folder);
+        let circles = imports::circles(imports::graph(&sources));
+        assert!(circles.is_empty(), "move the shared definitions down: {circles:#?}");
+    }
+}
+
+#[test]
+fn rooms_and_their_folders_depend_one_way() {
+    let sources = sources("src");
+    let graph = imports::graph(&sources);
+    let mut upwards = Vec::new();
+    for (folder, parts) in LAYERS {
+        let layer = |file: &str| {
+            let part = file.strip_prefix(folder)?.split(['/', '.']).nth(1)?;
+            let layer = parts.split(' ').position(|known| known == part);
+            Some(layer.unwrap_or_else(|| panic!("give {folder}/{part} a place in LAYERS")))
+        };
+        for (file, uses) in graph.iter().filter(|(file, _)| layer(file).is_some()) {
+            let above = uses.iter().filter(|used| layer(used) > layer(file));
+            upwards.extend(above.map(|used| format!("{file} uses {used}")));
+        }
+    }
+    assert!(upwards.is_empty(), "{upwards:#?}");
+}
+
+#[test]
+fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
+    let banned =
+        ["f32", "f64", "HashMap", "HashSet", "SystemTime", "Instant", "thread_rng", "RandomState"];
+    for source in sources("src/core") {
+        assert_eq!(source.mentions(&banned), None, "{}", source.file);
+    }
+}
+
+#[test]
+fn only_the_browser_layer_and_the_views_touch_the_web() {
+    let web = ["yew", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers"];
+    for source in sources_outside(&["src/ui/browser/", "src/ui/view/"]) {
+        assert_eq!(source.mentions(&web), None, "{}", source.file);
+    }
+}
+
+#[test]
+fn only_its_own_folders_name_a_system() {
+    // Links abbreviate some settings, and that list can only grow.
+    let own = ["src/core/systems/", "src/conformance/", "src/core/run/edit_codec.rs"];
+    let mut found = Vec::new();
+    for source in sources_outside(&own) {
+        for name in Registry::standard().iter().map(|system| system.name()) {
+            let strings = source.strings.iter().filter(|text| text.split('.').next() == Some(name));
+            let paths = source.imports.iter().chain(&source.paths);
+            let modules =
+                paths.filter(|path| path.windows(2).any(|pair| pair == ["systems", name]));
+            if strings.count() + modules.count() > 0 {
+                found.push(format!("{} names {name}", source.file));
+            }
+        }
+    }
+    assert!(found.is_empty(), "ask the trait `System` instead: {found:#?}");
+}
+
+#[test]
+fn no_event_makes_a_string() {
+    // These files parse or print text before and after a run.
+    let text = ["expr.rs", "program.rs", "scanner.rs", "time.rs"];
+    for source in sources("src/core/sim") {
+        if !text.iter().any(|name| source.file.ends_with(name)) {
+            assert_eq!(source.mentions(&["format", "to_string"]), None, "{}", source.file);
+            assert!(
+                !source.paths.iter().any(|path| path == &["String", "from"]),
+                "{}",
+                source.file
+            );
+        }
+    }
+}
+
+/// Cargo silently skips a file that no `mod` line names.
+#[test]
+fn every_test_file_is_compiled() {
+    let sources = sources("tests/native");
+    let pairs = sources.iter().flat_map(|source| source.paths.windows(2));
+    let mut declared: Vec<&str> =
+        pairs.filter(|p| p[0] == ["mod"]).map(|p| p[1][0].as_str()).collect();
+    declared.push("main");
+    for source in &sources {
+        let name = source.file.trim_end_matches(".rs").trim_end_matches("/mod").rsplit('/').next();
+        let index = declared.iter().position(|module| Some(*module) == name);
+        declared.swap_remove(index.unwrap_or_else(|| panic!("declare {} in main.rs", source.file)));
+    }
+}
+
+#[test]
+fn the_repository_speaks_of_itself_alone() {
+    // Written in pieces, so that this file does not contain what it forbids.
+    let banned = [
+        concat!("../sha", "red"),
+        concat!("/wo", "rk/"),
+        concat!("/tm", "p/"),
+        concat!("crates", ".io"),
+        concat!("registry.npm", "js"),
+        concat!("py", "pi"),
+    ];
+    let endings = [".rs", ".md", ".toml", ".mjs", ".js", ".css", ".html", ".json", "run"];
+    for (file, text) in files(".") {
+        if endings.iter().any(|ending| file.ends_with(ending)) {
+            assert_eq!(banned.iter().find(|word| text.contains(*word)), None, "{file}");
+        }
+    }
+}
+
+fn sources_outside(places: &[&str]) -> Vec<source::Source> {
+    let mut sources = sources("src");
+    sources.retain(|source| !places.iter().any(|place| source.file.starts_with(place)));
+    sources
+}
