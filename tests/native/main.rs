@@ -54,6 +54,7 @@ mod diagram {
 mod lesson {
     mod claims;
     mod files;
+    mod manual;
 }
 mod conformance {
     mod real_server;

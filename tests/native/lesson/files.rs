@@ -1,9 +1,9 @@
-//! Tests of every lesson and case, and of the authors' manual. Each lesson is run and its
-//! assertions are checked.
+//! Tests of every lesson and case. Each lesson is run and its assertions are checked.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::manual::examples;
 use crate::support::{cases, lessons, released};
 use lockscope::judge::Testimony;
 use lockscope::lesson::{self, BASE, Block, Class, Inline, Lesson, Level, MarkKind, Thumbnail};
@@ -14,10 +14,6 @@ const ROUNDS: usize = 400;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
-}
-
-fn manual() -> String {
-    fs::read_to_string(folder().join("README.md")).expect("the manual is there")
 }
 
 fn race() -> Lesson {
@@ -188,9 +184,7 @@ fn a_thumbnail_is_of_the_run_that_happens() {
 /// One client entry can stand for fifty clients. A variant may set its own count.
 #[test]
 fn copies_of_a_client_are_clients_and_a_variant_may_have_more_of_them() {
-    let manual = manual();
-    let example = manual.split("````markdown\n").nth(1).unwrap_or("");
-    let example = example.split("````").next().unwrap_or("");
+    let example = examples()[0];
     let first = example.find("[scenario.clients.client-a]").expect("it has clients");
     let variants = example.find("[variants.base]").expect("it has a base");
     let line = |program: &str| {
@@ -226,9 +220,7 @@ fn copies_of_a_client_are_clients_and_a_variant_may_have_more_of_them() {
 /// Mutates a lesson with small typos. None may make the parser panic.
 #[test]
 fn a_spoilt_lesson_is_an_error_and_never_a_panic() {
-    let manual = manual();
-    let example = manual.split("````markdown\n").nth(3).unwrap_or("").split("````").next();
-    let original: Vec<char> = example.unwrap_or("").chars().collect();
+    let original: Vec<char> = examples()[2].chars().collect();
     let bits = "\"'{}[]#=.-+<>*`\\\n\u{e9}9 ".chars().collect::<Vec<_>>();
     let mut state = 7_u64;
     let mut random = |below: usize| {
@@ -259,9 +251,7 @@ fn a_spoilt_lesson_is_an_error_and_never_a_panic() {
 
 /// The error messages for the manual's first example after these replacements.
 fn altered(changes: &[(&str, &str)]) -> Vec<String> {
-    let manual = manual();
-    let example = manual.split("````markdown\n").nth(1).and_then(|e| e.split("````").next());
-    let mut text = example.unwrap_or("").to_string();
+    let mut text = examples()[0].to_string();
     for (from, to) in changes {
         assert!(text.contains(from), "{from}");
         text = text.replace(from, to);
@@ -299,63 +289,4 @@ fn a_run_that_words_link_to_may_say_what_it_shows_and_where() {
 fn a_front_matter_ends_once() {
     let said = altered(&[("[teach]", "+++\n\n[teach]")]);
     assert!(said.iter().any(|e| e.contains("third line `+++`")), "{said:?}");
-}
-
-#[test]
-fn the_examples_of_the_manual_are_lessons_that_hold() {
-    let manual = manual();
-    let blocks: Vec<&str> = manual.split("````markdown\n").skip(1).collect();
-    assert_eq!(blocks.len(), 3);
-    for block in blocks {
-        let text = block.split("````").next().unwrap_or("");
-        let lesson = match lesson::parse(text) {
-            Ok(lesson) => lesson,
-            Err(errors) => panic!("{errors:?}"),
-        };
-        let checked = lesson::check(&lesson);
-        assert_eq!(checked.failed, [], "{}", lesson.id);
-        assert!(checked.passed > 5, "{}", lesson.id);
-    }
-}
-
-/// The manual and the schema must be enough to write a lesson.
-#[test]
-fn the_manual_names_everything_that_the_schema_lists() {
-    let manual = manual();
-    let schema: serde_json::Value = serde_json::from_str(&lesson::schema()).expect("it is JSON");
-    let named = |word: &str| {
-        let inside = |c: char| c.is_alphanumeric() || c == '_' || c == '.' || c == '-';
-        manual.split(|c| !inside(c)).any(|w| w == word || w.trim_end_matches('.') == word)
-    };
-    let lists = [
-        ("settings", "key"),
-        ("event_kinds", "kind"),
-        ("verdict", "key"),
-        ("metrics", "key"),
-        ("outcomes", "outcome"),
-    ];
-    for (list, key) in lists {
-        for entry in schema[list].as_array().expect(list) {
-            let word = entry[key].as_str().expect("a word");
-            assert!(named(word), "{list}: {word}");
-        }
-    }
-    for system in schema["systems"].as_array().expect("systems") {
-        for setting in system["settings"].as_array().expect("settings") {
-            let word = setting["key"].as_str().expect("a word");
-            assert!(named(word), "{word}");
-        }
-    }
-    for list in ["program", "edits"] {
-        for entry in schema[list].as_array().expect(list) {
-            let form = entry["form"].as_str().expect("a form");
-            let word = form.split([' ', ':']).find(|w| !w.is_empty()).unwrap_or("");
-            assert!(word == "at" || named(word) || word == "#", "{list}: {form}");
-        }
-    }
-    for key in schema["front_matter"].as_array().expect("keys") {
-        let path = key["key"].as_str().expect("a key");
-        let word = path.rsplit('.').next().unwrap_or("").trim_end_matches("[]");
-        assert!(word == "ID" || word == "NAME" || named(word) || word == "lost", "{path}");
-    }
 }

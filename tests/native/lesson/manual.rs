@@ -1,0 +1,105 @@
+//! Writes the tables of `lessons/README.md` from the schema, and runs the manual's examples.
+//!
+//! `UPDATE_EXPECT=1 cargo test manual` rewrites the tables.
+
+use expect_test::expect_file;
+use lockscope::lesson;
+use serde_json::Value;
+
+const MANUAL: &str = include_str!("../../../lessons/README.md");
+const BEGIN: &str = "<!-- generated: ";
+const END: &str = "<!-- end -->";
+
+/// The whole lessons that the manual shows.
+pub fn examples() -> Vec<&'static str> {
+    MANUAL.split("````markdown\n").skip(1).filter_map(|rest| rest.split("````").next()).collect()
+}
+
+#[test]
+fn the_tables_of_the_manual_match_the_schema() {
+    let schema: Value = serde_json::from_str(&lesson::schema()).expect("the schema is JSON");
+    let mut text = MANUAL.to_string();
+    for (name, table) in tables(&schema) {
+        let begin = format!("{BEGIN}{name} -->");
+        let (before, rest) = text.split_once(&begin).expect(&begin);
+        let (_, after) = rest.split_once(END).expect(END);
+        text = format!("{before}{begin}\n\n{table}\n{END}{after}");
+    }
+    expect_file!["../../../lessons/README.md"].assert_eq(&text);
+}
+
+#[test]
+fn the_examples_of_the_manual_are_lessons_that_hold() {
+    assert_eq!(examples().len(), 3);
+    for text in examples() {
+        let lesson = lesson::parse(text).expect("the example parses");
+        let checked = lesson::check(&lesson);
+        assert_eq!(checked.failed, [], "{}", lesson.id);
+        assert!(checked.passed > 5, "{}", lesson.id);
+    }
+}
+
+fn tables(schema: &Value) -> Vec<(&'static str, String)> {
+    let of = |list, columns: &[&str]| (list, table(&schema[list], columns));
+    let settings = ["key", "takes", "default", "about"];
+    let systems = entries(&schema["systems"]).map(|system| {
+        let (name, about) = (code(&system["name"]), plain(&system["about"]));
+        format!("#### {name}\n\n{about}\n\n{}", table(&system["settings"], &settings))
+    });
+    let limits = schema["limits"].as_object().into_iter().flatten();
+    let limits = limits.map(|(name, most)| row([name.replace('_', " "), plain(most)]));
+    vec![
+        ("limits", header(&["limit", "at most"]) + &limits.collect::<String>()),
+        ("systems", systems.collect::<Vec<_>>().join("\n")),
+        of("front_matter", &settings),
+        of("settings", &settings),
+        of("program", &["form", "outcomes", "about"]),
+        of("outcomes", &["outcome", "about"]),
+        of("edits", &["form", "example", "about"]),
+        of("assertions", &["form", "example", "about"]),
+        of("event_kinds", &["kind", "about"]),
+        of("verdict", &["key", "about"]),
+        of("metrics", &["key", "about"]),
+    ]
+}
+
+fn table(list: &Value, columns: &[&str]) -> String {
+    let rows = entries(list).map(|entry| row(columns.iter().map(|column| cell(entry, column))));
+    header(columns) + &rows.collect::<String>()
+}
+
+fn header(columns: &[&str]) -> String {
+    row(columns.iter().map(ToString::to_string)) + &row(columns.iter().map(|_| "---".into()))
+}
+
+fn row(cells: impl IntoIterator<Item = String>) -> String {
+    let cells: Vec<String> = cells.into_iter().map(|cell| cell.replace('|', "\\|")).collect();
+    format!("| {} |\n", cells.join(" | "))
+}
+
+fn cell(entry: &Value, column: &str) -> String {
+    let value = &entry[column];
+    match column {
+        "takes" if entry["choices"].is_array() => code(&entry["choices"]),
+        "default" if entry["required"] == true => "required".into(),
+        "about" if entry["fixed"] == true => plain(value) + " Fixed for the whole run.",
+        "takes" | "default" | "about" => plain(value),
+        _ => code(value),
+    }
+}
+
+fn entries(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().expect("the schema has this list").iter()
+}
+
+fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), String::from)
+}
+
+fn code(value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::Array(values) => values.iter().map(code).collect::<Vec<_>>().join(", "),
+        _ => format!("`{}`", plain(value)),
+    }
+}
