@@ -7,12 +7,11 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::hint::black_box;
-use std::rc::Rc;
 use std::time::Instant;
 
 use lockscope::run::{ClientSpec, Compiled, Run, Scenario, compile};
 use lockscope::search::{ExhaustiveSearch, SearchGoal};
-use lockscope::sim::{EventId, Record, World};
+use lockscope::sim::{EventId, Record};
 use lockscope::systems::{Locks, Registry};
 
 const ROUNDS: usize = 9;
@@ -77,7 +76,7 @@ fn main() {
     let compiled = scenario(5_000);
     let mut events = 0;
     let kernel = best(|| {
-        let mut world = World::new(compiled.plan.clone());
+        let mut world = compiled.world();
         let mut record: Record<Locks> = Record::default();
         world.run(&mut record);
         events = record.events.len();
@@ -117,11 +116,10 @@ fn seek(wanted: usize) {
 /// Measures simulating and judging many short runs of one plan.
 fn judged() {
     let compiled = scenario(1);
-    let plan = compiled.plan.clone();
     const RUNS: usize = 2_000;
     let time = best(|| {
         for _ in 0..RUNS {
-            let mut world = World::new(Rc::clone(&plan));
+            let mut world = compiled.world();
             let mut record = Record::default();
             world.run(&mut record);
             let end = world.now();

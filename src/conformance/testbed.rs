@@ -133,8 +133,9 @@ impl Testbed {
             raw_clients.map(|name| (name, Box::new(RawClient) as _)).collect();
         let raw = count..count + raw_clients.len();
         let all = servers.into_iter().chain(raw_clients).chain(library_clients);
-        let (names, procs): (Vec<String>, Vec<_>) =
-            all.map(|(name, actor)| (name, proc(actor))).unzip();
+        let (names, actors): (Vec<String>, Vec<_>) = all.unzip();
+        let clocks = Clocks { wall: Clock::new(Local(EPOCH), Ratio::ONE), ..Clocks::TRUE };
+        let procs = vec![ProcPlan { clocks, ..ProcPlan::default() }; actors.len()];
         let clients = (0..procs.len()).map(|place| raw.contains(&place)).collect();
         let plan = Plan {
             latency: vec![LATENCY; procs.len() * procs.len()],
@@ -146,11 +147,11 @@ impl Testbed {
             faults: Vec::new(),
             stops: Vec::new(),
             message_faults: Vec::new(),
-            edits: 1,
+            edits: Vec::new(),
             until: FOREVER,
         };
         let sink = ClientSink { clients, ..ClientSink::default() };
-        let world = World::new(Rc::new(plan));
+        let world = World::new(Rc::new(plan), actors);
         let mut testbed =
             Testbed { world, sink, names, servers: count, requests: 0, stopped: Set::new() };
         testbed.settle();
@@ -285,18 +286,6 @@ impl Testbed {
     /// Delivers the messages in flight and those they trigger.
     pub fn settle(&mut self) {
         self.pass(Micros(LATENCY.0 * 4));
-    }
-}
-
-fn proc(actor: Box<dyn Actor<Locks>>) -> ProcPlan<Locks> {
-    let wall = Clock::new(Local(EPOCH), Ratio::ONE);
-    ProcPlan {
-        actor,
-        tasks: Rc::new(Vec::new()),
-        locals: 0,
-        counters: 0,
-        start: Micros::ZERO,
-        clocks: Clocks { wall, ..Clocks::TRUE },
     }
 }
 

@@ -14,7 +14,7 @@ use std::fmt;
 
 use super::figures::{FIGURES, figures};
 use crate::judge::Testimony;
-use crate::run::{EditKind, Names, Run, event};
+use crate::run::{Names, Run, event};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
 
 /// A reference to an event by kind, node and occurrence number.
@@ -176,7 +176,7 @@ impl Assertion {
             AssertionForm::Happen(events) => happen(events, run),
             AssertionForm::Setting(key, value) => set(key, value, run),
             AssertionForm::AtMost(most) => {
-                let given = run.compiled.edits.iter().filter(|edit| edit.is_fault()).count();
+                let given = run.compiled.edits.iter().filter(|edit| edit.fault.is_fault).count();
                 if given <= *most { Ok(()) } else { Err(format!("{given} faults")) }
             }
         }
@@ -394,8 +394,8 @@ fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {
     if then != value {
         return Err(format!("{key} is {then}"));
     }
-    let later = run.compiled.edits.iter().find_map(|edit| match &edit.action {
-        EditKind::Set(other, new, Some(at)) if other == key && new != value => Some((new, at)),
+    let later = run.compiled.edits.iter().find_map(|edit| match edit.setting()? {
+        (other, new, Some(at)) if other == key && new != value => Some((new, at)),
         _ => None,
     });
     later.map_or(Ok(()), |(new, at)| Err(format!("{key} becomes {new} at {at}")))

@@ -30,8 +30,8 @@ pub use file::{
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
-    BASE, Beat, Card, CaseReport, Class, Cue, Defence, Evidence, FAULTS, Lesson, RealServer, Teach,
-    Typed, Variant,
+    BASE, Beat, Card, CaseReport, Class, Cue, Defence, Evidence, Lesson, RealServer, Teach, Typed,
+    Variant,
 };
 pub use packed::unpack;
 pub use position::{SourcePosition, SourceText};

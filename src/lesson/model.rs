@@ -14,10 +14,6 @@ use crate::systems::{Basis, Registry};
 /// The variant that is run by default; every lesson has it.
 pub const BASE: &str = "base";
 
-/// The fault kinds that a lesson can offer, named by their edit keywords.
-pub const FAULTS: [&str; 10] =
-    ["pause", "suspend", "freeze", "cut", "crash", "clock", "delay", "drop", "duplicate", "send"];
-
 /// A lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Lesson {
@@ -34,7 +30,7 @@ pub struct Lesson {
     pub class: Class,
     /// The curriculum items that the lesson covers: `A4`, `B15.1`.
     pub covers: Vec<String>,
-    /// The fault kinds offered to the learner: at most four of [`FAULTS`].
+    /// The fault kinds offered to the learner: at most four of [`crate::run::fault_offers`].
     pub faults: Vec<String>,
     /// The opening sentence: a concrete incident.
     pub hook: String,

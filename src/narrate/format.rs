@@ -169,6 +169,20 @@ pub(super) fn one_line(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
+/// Replaces each `{placeholder}` in a template. A placeholder without a value stays visible, so that
+/// tests find it.
+pub(super) fn fill_template(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
+    let (mut text, mut rest) = (String::new(), template);
+    while let Some((before, inside)) = rest.split_once('{')
+        && let Some((name, after)) = inside.split_once('}')
+    {
+        text += before;
+        text += &value(name).unwrap_or_else(|| format!("{{{name}}}"));
+        rest = after;
+    }
+    text + rest
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

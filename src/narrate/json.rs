@@ -4,7 +4,7 @@ use super::sentence::sentence;
 use crate::json::Json;
 use crate::judge::{Seat, Testimony};
 use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, event};
-use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What, World};
+use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What};
 
 /// Exports the run. New keys may be added, but existing keys must keep their meaning.
 pub fn json(run: &Run) -> Json {
@@ -90,7 +90,7 @@ fn unused(run: &Run) -> impl Iterator<Item = Json> {
 /// The node's wall clock reading at each event, found by simulating the run again.
 fn wall_clocks(run: &Run) -> Vec<i64> {
     let events = &run.record.events;
-    let mut world = World::new(run.compiled.plan.clone());
+    let mut world = run.compiled.world();
     let mut shown = Vec::with_capacity(events.len());
     loop {
         let goes_on = world.step(&mut Discard);

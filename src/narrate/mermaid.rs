@@ -173,7 +173,7 @@ impl<'r> MermaidWriter<'r> {
             What::Cut(to) | What::Heal(to) => self.plain(id, &[node, *to]),
             What::PauseTask(..)
             | What::ResumeTask(_)
-            | What::ClockStep(_)
+            | What::Fault(..)
             | What::ClockRate(_)
             | What::Limit(_) => self.plain(id, &[node]),
             What::Set(_) => {

@@ -6,6 +6,7 @@
 
 mod comparison;
 mod context;
+mod edit;
 mod exhaustive;
 mod findings;
 mod format;
@@ -25,6 +26,7 @@ mod why;
 mod why_not;
 
 pub use comparison::{differing, parting};
+pub use edit::edit_text;
 pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
 pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};

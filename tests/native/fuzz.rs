@@ -14,7 +14,7 @@ use crate::support::storage::Browser;
 use crate::support::{Draws, RELEASED, busy, lines, race, random_edit};
 use lockscope::json::Json;
 use lockscope::lesson::{self, Assertion, Lesson};
-use lockscope::run::{Run, ScenarioError, compile, lengthen, parse_edit, shorten};
+use lockscope::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
 use lockscope::ui::state::address::Route;
@@ -93,23 +93,7 @@ const STRANGE: &[&str] = &[
     "to",
     "before",
     "within",
-    "pause",
-    "suspend",
-    "freeze",
-    "cut",
-    "heal",
     "crash",
-    "kill",
-    "power-off",
-    "shut-down",
-    "restart",
-    "clock",
-    "rate",
-    "duplicate",
-    "drop",
-    "delay",
-    "set",
-    "send",
     "client-a",
     "client-z",
     "lock-service",
@@ -154,6 +138,12 @@ const STRANGE: &[&str] = &[
     "balance",
 ];
 
+/// One of [`STRANGE`], or the keyword of an edit.
+fn fragment(draws: &mut Draws) -> &'static str {
+    let keywords = FAULTS.iter().map(|fault| fault.word);
+    draws.pick(&keywords.chain(STRANGE.iter().copied()).collect::<Vec<_>>())
+}
+
 /// Splits a text wherever a parser might see a token boundary.
 fn tokens(text: &str) -> Vec<&str> {
     let mut found = Vec::new();
@@ -196,8 +186,8 @@ fn mutated_once(draws: &mut Draws, text: &str, other: &str) -> String {
     let short = (from + draws.up_to(6) as usize).min(to);
     match draws.up_to(9) {
         0 => parts.swap(a, b),
-        1 => parts[a] = draws.pick(STRANGE).into(),
-        2 => parts.insert(a, draws.pick(STRANGE).into()),
+        1 => parts[a] = fragment(draws).into(),
+        2 => parts.insert(a, fragment(draws).into()),
         3 => drop(parts.drain(from..short)),
         4 => parts.truncate(a + 1),
         5 => {

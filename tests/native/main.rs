@@ -29,6 +29,7 @@ mod systems {
     mod zookeeper_places;
 }
 mod run {
+    mod fault_table;
     mod language;
     mod links;
     mod perspective;

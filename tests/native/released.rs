@@ -93,12 +93,13 @@ fn an_edit_is_read_printed_and_shortened_as_ever() {
     let (nodes, rows) = table.split_once('\n').expect("the nodes stand in the first line");
     let nodes: Vec<&str> = nodes.split(' ').collect();
     let ids: Vec<String> = nodes.iter().map(|n| n.to_string()).collect();
-    let mut edits = Vec::new();
+    let (mut edits, mut faults) = (Vec::new(), Vec::new());
     for row in rows.lines() {
         let [edit, printed, short] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{row}: expected an edit, its printed form and its short one")
         };
         let read = parse_edit(edit, &nodes).unwrap_or_else(|e| panic!("{edit}: {e:?}"));
+        faults.push(read.fault);
         assert_eq!(read.to_string(), printed, "{edit}");
         assert_eq!(parse_edit(printed, &nodes), Ok(read), "{edit}");
         assert_eq!(lengthen(short, &ids), [Ok(edit.to_string())]);
@@ -107,10 +108,9 @@ fn an_edit_is_read_printed_and_shortened_as_ever() {
         assert!(today.len() <= short.len(), "{edit}: {today}");
         edits.push(edit);
     }
-    let grammar = json(&lesson::schema());
-    for form in grammar["edits"].as_array().expect("it lists the kinds of edits") {
-        let example = form["example"].as_str().expect("each has an example");
-        assert!(edits.contains(&example), "there is no `{example}` in edits.tsv");
+    // A new fault enters the file with its release. From then on, the file has all its forms.
+    for (_, example, _) in faults.iter().flat_map(|fault| fault.docs) {
+        assert!(edits.contains(example), "there is no `{example}` in edits.tsv");
     }
 }
 

@@ -1,13 +1,14 @@
 //! The common event kinds, and accessors for an event's client, lock, grant, token and
 //! weight.
 
+use super::fault_table::FAULTS;
 pub use crate::judge::Weight;
 use crate::judge::{EventSpec, Grant, LockId, Testimony, Token};
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
 
-/// Every common kind with one sentence, in the order of the documentation.
-pub const KINDS: &[(&str, &str)] = &[
+/// The built-in kinds with one sentence each, in the order of the documentation.
+const KINDS: &[(&str, &str)] = &[
     ("start", "A process starts."),
     ("acquire", "A client asks for a lock."),
     ("renew", "A client asks for more time."),
@@ -119,9 +120,21 @@ pub const KINDS: &[(&str, &str)] = &[
     ),
 ];
 
+/// The kinds that all systems share, with one sentence each: the built-in ones, then the generic
+/// events of faults.
+pub fn common_kinds() -> Vec<(&'static str, &'static str)> {
+    let mut kinds = KINDS.to_vec();
+    for fault in FAULTS {
+        if fault.event.is_some() && kinds.iter().all(|kind| kind.0 != fault.word) {
+            kinds.push((fault.word, fault.docs.first().map_or("", |(_, _, about)| about)));
+        }
+    }
+    kinds
+}
+
 /// The kinds that a run can have: the common ones, then the system's own.
 pub fn kinds(own: &'static [EventSpec]) -> impl Iterator<Item = &'static str> + Clone {
-    KINDS.iter().map(|kind| kind.0).chain(own.iter().map(|spec| spec.kind))
+    common_kinds().into_iter().map(|kind| kind.0).chain(own.iter().map(|spec| spec.kind))
 }
 
 /// The kind of an event.
@@ -150,7 +163,8 @@ pub fn kind(event: &Event<Testimony>) -> &'static str {
         What::Restart => "restart",
         What::Cut(_) => "cut",
         What::Heal(_) => "heal",
-        What::ClockStep(_) | What::ClockRate(_) => "clock",
+        What::Fault(word, _) => word,
+        What::ClockRate(_) => "clock",
         What::Set(_) => "set",
         What::Outside(_) => "hand",
         What::Limit(_) => "limit",

@@ -19,7 +19,7 @@ pub struct RuleRef {
 
 /// The rules behind an event, in the system's order. A reply without its own rules inherits those
 /// of the decision or forwarded message that caused it.
-pub fn grounds(run: &Run, id: EventId) -> Vec<RuleRef> {
+pub fn rules_behind(run: &Run, id: EventId) -> Vec<RuleRef> {
     let own = rules_of(run, id);
     if !own.is_empty() {
         return own;
@@ -34,7 +34,7 @@ pub fn grounds(run: &Run, id: EventId) -> Vec<RuleRef> {
     sent.causes
         .iter()
         .filter(at_once)
-        .map(|id| grounds(run, id))
+        .map(|id| rules_behind(run, id))
         .find(|g| !g.is_empty())
         .unwrap_or(own)
 }

@@ -8,6 +8,8 @@ mod edit;
 mod edit_codec;
 pub mod event;
 mod evidence;
+mod fault_spec;
+mod fault_table;
 mod fnv;
 pub mod link;
 mod names;
@@ -22,11 +24,13 @@ pub use compile::{
 };
 pub use divergence::Divergence;
 pub use edit::{
-    Edit, EditError, EditKind, EditNumber, MOST_EDITS, MOST_STEP, StopTarget, Ways, When,
+    Edit, EditArgument, EditError, EditNumber, EditTarget, MOST_EDITS, MOST_STEP, Ways, When,
     parse_edit,
 };
 pub use edit_codec::{lengthen, shorten};
-pub use evidence::{RuleRef, grounds};
+pub use evidence::{RuleRef, rules_behind};
+pub use fault_spec::{EditForm, FaultEvent, FaultIcon, FaultSpec, MenuButton, MenuSlot, SyntaxDoc};
+pub use fault_table::{FAULTS, fault_offers};
 pub use link::Link;
 pub use names::{Names, Node, NodeKind};
 pub use run::{Firsts, KEYFRAME_EVERY, Run};

@@ -8,7 +8,7 @@
 use super::event;
 use super::run::Run;
 use crate::judge::Testimony;
-use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, ProcId, What, World};
+use crate::sim::{ClockKind, Discard, Event, EventId, Local, MsgId, ProcId, What};
 
 /// One event that a node has seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,7 +52,7 @@ impl Perspective {
     pub fn of(run: &Run, node: ProcId) -> Perspective {
         let mut sink =
             PerspectiveSink { run, node, seen: Vec::new(), unread: Vec::new(), alive: true };
-        let mut world = World::new(run.compiled.plan.clone());
+        let mut world = run.compiled.world();
         loop {
             let first = world.events();
             let stood = world.halt(node).is_some();

@@ -15,8 +15,8 @@ use super::fingerprint::Fingerprint;
 use super::reorderings::{PausedWorld, Sweep};
 use super::threshold::Compile;
 use crate::judge::Verdict;
-use crate::run::{Compiled, EditKind, Names, Scenario, ScenarioError};
-use crate::sim::{Discard, Execution, Micros, Set, World, sort};
+use crate::run::{Compiled, Edit, Names, Scenario, ScenarioError};
+use crate::sim::{Discard, Execution, Micros, Set, sort};
 
 /// The resource checks to compare. The search adds the scenario's own check if it is not listed.
 pub const CHECKS: [&str; 3] = ["none", "token", "version"];
@@ -204,7 +204,7 @@ impl ExhaustiveSearch {
             most: MOST_WORK,
             exhausted: false,
             period: None,
-            left_out: given.edits.iter().filter(|e| stops(&e.action)).count(),
+            left_out: given.edits.iter().filter(|e| e.is_stop()).count(),
             scenario: given.scenario.clone(),
             names: given.names.clone(),
             seed: given.scenario.seed,
@@ -423,30 +423,22 @@ impl CheckResult {
 
 /// Runs and judges the scenario without a pause.
 fn heard(compiled: &Compiled) -> (Fingerprint, Micros) {
-    let mut world = World::new(compiled.plan.clone());
+    let mut world = compiled.world();
     let mut sink = Fingerprint::new(compiled.plan.procs.len(), Some(&compiled.setup));
     world.run(&mut sink);
     (sink, world.now())
 }
 
-/// Whether an edit stops a process.
-fn stops(action: &EditKind) -> bool {
-    matches!(action, EditKind::Halt(..))
-}
-
 /// The edits that stay: all but those that stop a process or set what the search sets.
 fn kept(compiled: &Compiled) -> Vec<String> {
-    let sets = |action: &EditKind| match action {
-        EditKind::Set(key, ..) => [CHECK, ORDER].contains(&key.as_str()),
-        _ => false,
-    };
-    let stay = compiled.edits.iter().filter(|e| !stops(&e.action) && !sets(&e.action));
+    let sets = |edit: &Edit| edit.setting().is_some_and(|(key, ..)| [CHECK, ORDER].contains(&key));
+    let stay = compiled.edits.iter().filter(|e| !e.is_stop() && !sets(e));
     stay.map(ToString::to_string).collect()
 }
 
 /// The instructions that main programs execute in the run without a pause, in order.
 fn executed(compiled: &Compiled) -> Vec<Execution> {
-    let mut world = World::new(compiled.plan.clone());
+    let mut world = compiled.world();
     world.log_executions();
     world.run(&mut Discard);
     world.executions().to_vec()

@@ -10,4 +10,6 @@ mod threshold;
 pub use exhaustive::{
     Baseline, CHECKS, CheckResult, ExhaustiveSearch, MOST_WORK, Schedule, SearchGoal,
 };
-pub use threshold::{Compile, Goal, NoThreshold, Swap, Threshold, knife_edge, knife_edge_between};
+pub use threshold::{
+    Compile, Goal, NoThreshold, Swap, Threshold, find_threshold, find_threshold_between,
+};

@@ -54,11 +54,11 @@ impl PausedWorld {
             number,
             halt: Some(Halt::Pause),
             span: FOREVER,
-            edit: plan.edits,
+            edit: plan.edits.len(),
         });
-        plan.edits += 1;
+        plan.edits.push(Halt::Pause.word());
         let nodes = plan.procs.len();
-        let mut world = World::new(Rc::new(plan));
+        let mut world = World::new(Rc::new(plan), compiled.actors.to_vec());
         let mut sink = Fingerprint::new(nodes, setup);
         while world.halt(who).map(|h| h.1) != Some(FOREVER) {
             if !world.step(&mut sink) {

@@ -96,7 +96,7 @@ pub enum NoThreshold {
 ///
 /// # Errors
 /// The reason why no threshold was found.
-pub fn knife_edge(
+pub fn find_threshold(
     compile: &Compile<'_>,
     edits: &[String],
     index: usize,
@@ -122,7 +122,7 @@ pub fn knife_edge(
 ///
 /// # Errors
 /// The reason why no threshold was found.
-pub fn knife_edge_between(
+pub fn find_threshold_between(
     compile: &Compile<'_>,
     edits: &[String],
     index: usize,

@@ -36,7 +36,7 @@ impl<D: Domain> World<D> {
     /// Injects a fault now. Returns false if the fault does not apply. A cut lasts until it is
     /// healed. A cut with a duration must be planned before the run.
     pub fn strike(&mut self, fault: &Fault<D>, sink: &mut dyn Sink<D>) -> bool {
-        !matches!(fault, Fault::Cut(_, Some(_))) && self.fault(fault, 0, 0, sink)
+        !matches!(fault, Fault::Cut(_, Some(_))) && self.apply_fault(fault, 0, 0, sink)
     }
 
     /// Resumes a stopped process now.
@@ -110,7 +110,7 @@ impl<D: Domain> Kernel<D> {
             Due::ResumeTask(p, task) => (Some(p), (u32::MAX - 4, u32::from(task))),
             Due::Reset(p, ..) => (Some(p), (u32::MAX - 1, 0)),
             Due::Fault(index) => (None, (u32::MAX - 2, index)),
-            Due::Heal(index) => (None, (u32::MAX - 3, index)),
+            Due::FaultEnd(index) => (None, (u32::MAX - 3, index)),
             Due::Leave(p) => (Some(p), (u32::MAX - 5, 0)),
         };
         Pending { at, whom: whom.map(ProcId), what, message }

@@ -1,7 +1,6 @@
 //! Delivers messages, connection resets and timers to processes, and defers them during a stop.
 
 use super::domain::{ConnId, Domain, EventId, ProcId, TimerId};
-use super::kernel::Due;
 use super::network::{Arrival, InFlight, Slot};
 use super::process::{Deferred, InboxEntry, TaskState, TimerKey};
 use super::record::{Causes, Sink, What};
@@ -38,9 +37,7 @@ impl<D: Domain> World<D> {
             let answers = (proc.alive && !proc.exited) || refuses;
             let lost = self.kernel.emit(to, What::Lose(id), Causes::one(sent), sink);
             if answers {
-                let at = self.kernel.now.plus(self.kernel.network.latency(to, from));
-                self.kernel.resets_left += 1;
-                self.kernel.schedule(at, Due::Reset(from.0, conn, lost.0));
+                self.kernel.send_reset(to, conn, lost);
             }
             let proc = &self.kernel.procs[usize::from(to.0)];
             if !proc.alive || proc.exited {

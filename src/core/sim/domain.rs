@@ -63,7 +63,7 @@ pub enum CrashKind {
 ///
 /// Overlapping stops of one kind merge. Stops of different kinds are independent, and the process
 /// resumes when the last one ends. A clock stays stopped while any active stop affects it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Halt {
     /// All clocks run on: garbage collection, `SIGSTOP`, a starved processor.
     Pause,

@@ -25,7 +25,7 @@ pub(super) enum Due {
     ResumeTask(u16, u16),
     Reset(u16, ConnId, u32),
     Fault(u32),
-    Heal(u32),
+    FaultEnd(u32),
     Leave(u16),
 }
 
@@ -58,6 +58,14 @@ impl<D: Domain> Kernel<D> {
     pub(super) fn schedule(&mut self, at: Micros, due: Due) {
         self.created += 1;
         self.queue.push(Reverse((at, self.created, due)));
+    }
+
+    /// Sends a reset from `from` to the other end of a connection. It arrives after one latency.
+    pub(super) fn send_reset(&mut self, from: ProcId, conn: ConnId, cause: EventId) {
+        let peer = self.network.other_end(conn, from);
+        let at = self.now.plus(self.network.latency(from, peer));
+        self.resets_left += 1;
+        self.schedule(at, Due::Reset(peer.0, conn, cause.0));
     }
 
     /// Whether a queue entry still has an effect. Cancelled entries stay in the queue.

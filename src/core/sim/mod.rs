@@ -20,6 +20,7 @@ mod plan;
 mod process;
 mod program;
 mod record;
+mod resume;
 mod rng;
 mod scanner;
 mod time;

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::actor::Actor;
 use super::domain::{CrashKind, Domain, Halt, ProcId};
 use super::network::MessageFault;
 use super::program::Task;
@@ -37,8 +36,6 @@ pub enum Fault<D: Domain> {
 /// The initial configuration of a process.
 #[derive(Clone, Debug)]
 pub struct ProcPlan<D: Domain> {
-    /// The actor that the process runs.
-    pub actor: Box<dyn Actor<D>>,
     /// The tasks, `main` first. Empty for a server.
     pub tasks: Rc<Vec<Task<D::Op>>>,
     /// The number of locals that the programs use.
@@ -49,6 +46,14 @@ pub struct ProcPlan<D: Domain> {
     pub start: Micros,
     /// The initial clocks.
     pub clocks: Clocks,
+}
+
+/// A process without a program, which starts at once with true clocks.
+impl<D: Domain> Default for ProcPlan<D> {
+    fn default() -> Self {
+        let (tasks, start, clocks) = (Rc::default(), Micros::ZERO, Clocks::TRUE);
+        ProcPlan { tasks, locals: 0, counters: 0, start, clocks }
+    }
 }
 
 /// A stop that triggers before a task's `number`-th execution of `word`.
@@ -70,7 +75,7 @@ pub struct Stop {
     pub edit: usize,
 }
 
-/// Everything that determines a run.
+/// Everything that determines a run, apart from the actors.
 #[derive(Clone, Debug)]
 pub struct Plan<D: Domain> {
     /// The processes, by lane.
@@ -91,8 +96,8 @@ pub struct Plan<D: Domain> {
     pub stops: Vec<Stop>,
     /// Faults of single messages: (from, to, number).
     pub message_faults: Vec<(ProcId, ProcId, u32, MessageFault, usize)>,
-    /// How many edits there are.
-    pub edits: usize,
+    /// The keyword of each edit. It becomes the kind of the edit's generic event.
+    pub edits: Vec<&'static str>,
     /// The time limit of the run.
     pub until: Micros,
 }

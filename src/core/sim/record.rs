@@ -88,8 +88,9 @@ pub enum What<N> {
     Cut(ProcId),
     /// The link from this event's node to the given node heals.
     Heal(ProcId),
-    /// A clock is stepped by that many microseconds.
-    ClockStep(i64),
+    /// The generic event of a fault that has no event of its own. The fields are the keyword and
+    /// the index of its edit.
+    Fault(&'static str, usize),
     /// A clock runs at another rate.
     ClockRate(Ratio),
     /// A setting changed from here on. The index identifies the edit.

@@ -8,7 +8,7 @@ use super::actor::{Actor, Cx};
 use super::domain::{CrashKind, Domain, EventId, Halt, ProcId, TimerId};
 use super::kernel::{Due, Kernel};
 use super::network::Network;
-use super::plan::{Fault, Plan};
+use super::plan::Plan;
 use super::process::{Process, TaskState};
 use super::program::{Pc, Trigger};
 use super::record::{Causes, Limit, Sink, What};
@@ -28,8 +28,8 @@ pub struct World<D: Domain> {
 }
 
 impl<D: Domain> World<D> {
-    /// The world before anything happens.
-    pub fn new(plan: Rc<Plan<D>>) -> World<D> {
+    /// The world before anything happens. `actors` has one actor for each process of the plan.
+    pub fn new(plan: Rc<Plan<D>>, actors: Vec<Box<dyn Actor<D>>>) -> World<D> {
         let procs: Vec<Process<D::Body>> = plan.procs.iter().map(Process::new).collect();
         let network = Network::new(procs.len(), plan.latency.clone());
         let mut kernel = Kernel {
@@ -40,7 +40,7 @@ impl<D: Domain> World<D> {
             settings: plan.settings.clone(),
             next_event: 0,
             next_message: 0,
-            used: vec![None; plan.edits],
+            used: vec![None; plan.edits.len()],
             faults_left: plan.faults.len() as u32,
             resets_left: 0,
             programs_left: plan.procs.iter().filter(|p| !p.tasks.is_empty()).count() as u32,
@@ -58,7 +58,7 @@ impl<D: Domain> World<D> {
         for (index, proc) in plan.procs.iter().enumerate() {
             kernel.schedule(proc.start, Due::Start(index as u16));
         }
-        World { kernel, actors: plan.procs.iter().map(|p| p.actor.clone()).collect() }
+        World { kernel, actors }
     }
 
     /// Handles the next queue entry. Returns false when the run is over.
@@ -236,21 +236,17 @@ impl<D: Domain> World<D> {
                 let plan = self.kernel.plan.clone();
                 let (_, fault, edit) = &plan.faults[index as usize];
                 let first = EventId(self.kernel.next_event);
-                if self.fault(fault, index, *edit, sink) {
+                if self.apply_fault(fault, index, *edit, sink) {
                     self.kernel.used[*edit].get_or_insert(first);
                 }
             }
             Due::Leave(p) => {
                 self.crash(ProcId(p), CrashKind::Clean, sink);
             }
-            Due::Heal(index) => {
-                let plan = self.kernel.plan.clone();
+            Due::FaultEnd(index) => {
                 self.kernel.faults_left -= 1;
-                if let Fault::Cut(ways, _) = &plan.faults[index as usize].1 {
-                    for way in ways {
-                        self.kernel.heal(*way, false, sink);
-                    }
-                }
+                let plan = self.kernel.plan.clone();
+                self.end_fault(&plan.faults[index as usize].1, sink);
             }
         }
     }

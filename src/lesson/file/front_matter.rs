@@ -3,10 +3,11 @@
 use toml::Spanned;
 use toml::de::DeTable;
 
+use super::grammar::fault_words;
 use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
 use super::variants::default_base;
-use crate::lesson::model::{Class, FAULTS, Lesson};
+use crate::lesson::model::{Class, Lesson};
 
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
@@ -103,10 +104,11 @@ impl FrontMatterReader<'_, '_> {
     fn faults(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         let faults = self.list(value, "a list of kinds of fault", |reader, value| {
             let text = reader.words(value)?;
-            if FAULTS.contains(&text.as_str()) {
+            let known = fault_words();
+            if known.contains(&text.as_str()) {
                 return Some(text);
             }
-            reader.unexpected(value, &one_of(&FAULTS));
+            reader.unexpected(value, &one_of(&known));
             None
         })?;
         if faults.len() > MOST_FAULTS {

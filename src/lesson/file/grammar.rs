@@ -1,5 +1,7 @@
 //! Reference tables for the syntax of programs, edits and assertions. The examples are tested.
 
+use crate::run::{FAULTS, fault_offers};
+
 /// One syntax form, with an example and its meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Form {
@@ -148,124 +150,15 @@ pub const WORDS: &[Form] = &[
 ];
 
 /// Edits.
-pub const EDITS: &[Form] = &[
-    form(
-        "at TIME pause NODE for DURATION",
-        "at 3s pause client-a for 12s",
-        "The process stops; its clocks run on. Pauses that overlap unite.",
-    ),
-    form(
-        "pause NODE at TIME for DURATION",
-        "pause client-a at 3s for 12s",
-        "The same in another order.",
-    ),
-    form(
-        "pause CLIENT before WORD#N for DURATION",
-        "pause client-a before write#1 for 12s",
-        "It stops just before its main program executes that word for the N-th time.",
-    ),
-    form(
-        "at TIME suspend NODE for DURATION",
-        "at 3s suspend client-a for 12s",
-        "Its host sleeps: it stops, and its monotonic clock stands still.",
-    ),
-    form(
-        "at TIME freeze NODE for DURATION",
-        "at 3s freeze client-a for 12s",
-        "A virtual machine is stopped: it stops, and all its clocks stand still and stay behind. \
-         `suspend` and `freeze` also take `before WORD#N`.",
-    ),
-    form(
-        "at TIME pause CLIENT.TASK for DURATION",
-        "at 3s pause client-b.main for 9s",
-        "One task stops; the others go on. Also `before WORD#N`.",
-    ),
-    form(
-        "at TIME cut NODE NODE [for DURATION]",
-        "at 5s cut client-a lock-service for 6s",
-        "Both ways between two nodes are cut, for that long or until healed. Messages are held.",
-    ),
-    form(
-        "at TIME cut NODE>NODE [for DURATION]",
-        "at 5s cut client-a>lock-service",
-        "One way only.",
-    ),
-    form(
-        "at TIME cut {NODE NODE}|{NODE NODE} [for DURATION]",
-        "at 5s cut {client-a client-b}|{lock-service} for 2s",
-        "Every way between the two groups.",
-    ),
-    form(
-        "at TIME heal NODE NODE",
-        "at 9s heal client-a lock-service",
-        "What was cut is whole again, in the same three forms. Held messages go on.",
-    ),
-    form(
-        "at TIME fail-over SERVER to SERVER",
-        "at 4s fail-over redis-a to redis-b",
-        "A replica takes the place of its master, with what it has until then.",
-    ),
-    form(
-        "at TIME evict SERVER LOCK",
-        "at 4s evict redis-a lock",
-        "The server throws the lock's key out, as it does where memory is short.",
-    ),
-    form(
-        "at TIME kill NODE",
-        "at 2s kill client-a",
-        "The process dies with all it had in memory; `crash` is another word for it.",
-    ),
-    form(
-        "at TIME power-off NODE",
-        "at 2s power-off resource",
-        "Its machine loses power: what was not synced to the disk is gone too, and its peers are \
-         told nothing.",
-    ),
-    form(
-        "at TIME shut-down NODE",
-        "at 2s shut-down resource",
-        "An orderly end: all that was written is synced first.",
-    ),
-    form(
-        "at TIME restart NODE",
-        "at 6s restart client-a",
-        "A dead process starts from its first line.",
-    ),
-    form(
-        "drop NODE>NODE#N",
-        "drop client-a>resource#1",
-        "The N-th message of that pair is lost, and all behind it on its stream.",
-    ),
-    form(
-        "delay NODE>NODE#N by DURATION",
-        "delay client-a>resource#1 by 4s",
-        "The N-th message of that pair is held, and all behind it on its stream.",
-    ),
-    form(
-        "duplicate NODE>NODE#N [by DURATION]",
-        "duplicate client-a>resource#1 by 4s",
-        "A copy of the N-th message arrives too, on a connection of its own, one latency or that \
-         much later.",
-    ),
-    form(
-        "at TIME clock NODE +DURATION",
-        "at 4s clock lock-service +8s",
-        "Its wall clock is set forward; with `-`, back. A year at most.",
-    ),
-    form(
-        "at TIME rate NODE RATIO",
-        "at 4s rate client-a 4/5",
-        "All its clocks run at that speed from then on: from `1/1000` to `1000`.",
-    ),
-    form(
-        "send RESOURCE TOKEN",
-        "send resource 42",
-        "Somebody sends a token by hand at the start: the resource compares it and writes nothing.",
-    ),
-    form("at TIME send RESOURCE TOKEN", "at 3s send resource 42", "The same at a moment."),
-    form("set SETTING VALUE", "set resource.check token", "A setting, for the whole run."),
-    form("at TIME set SETTING VALUE", "at 6s set lease.ttl 20s", "A setting, from then on."),
-];
+pub fn edits() -> Vec<Form> {
+    let docs = FAULTS.iter().flat_map(|fault| fault.docs);
+    docs.map(|(syntax, example, about)| form(syntax, example, about)).collect()
+}
+
+/// The words that the `faults` key takes.
+pub fn fault_words() -> Vec<&'static str> {
+    fault_offers(|_| true).into_iter().map(|(word, _)| word).collect()
+}
 
 /// Assertions.
 pub const ASSERTIONS: &[Form] = &[

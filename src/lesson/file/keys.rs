@@ -5,7 +5,7 @@
 pub struct Key {
     /// The dotted path. `[]` stands for each list item, and `NAME` for any name.
     pub path: &'static str,
-    /// The type of the value.
+    /// The type of the value. The schema replaces `{faults}` with the words of the fault table.
     pub takes: &'static str,
     /// The default value, or `None` if the key is required.
     pub default: Option<&'static str>,
@@ -31,7 +31,7 @@ pub const KEYS: &[Key] = &[
     key("covers", "list of atoms such as A4", Some("[]"), "Parts of the curriculum."),
     key(
         "faults",
-        "list of at most four out of pause, suspend, freeze, cut, crash, clock, delay, drop, duplicate, send",
+        "list of at most four out of {faults}",
         Some("[]"),
         "The kinds of fault that the page offers.",
     ),

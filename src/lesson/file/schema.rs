@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::debate::{MOST_PINNED, MOST_POINTS};
 use super::front_matter::{MOST_FAULTS, MOST_MINUTES};
-use super::grammar::{ASSERTIONS, EDITS, Form, WORDS};
+use super::grammar::{ASSERTIONS, Form, WORDS, edits, fault_words};
 use super::keys::{KEYS, Key};
 use super::markdown::{DEEPEST, MOST_BEATS};
 use super::questions::MOST_CARDS;
@@ -34,7 +34,9 @@ pub fn schema_of(registry: &Registry) -> String {
         let of = FIGURES.iter().filter(|f| f.verdict == verdict);
         of.map(|f| json!({ "key": f.key, "about": f.about })).collect()
     };
-    let kinds = event::KINDS.iter().map(|(kind, about)| json!({ "kind": kind, "about": about }));
+    let kinds = event::common_kinds()
+        .into_iter()
+        .map(|(kind, about)| json!({ "kind": kind, "about": about }));
     let schema = json!({
         "schema": 1,
         "systems": systems.collect::<Value>(),
@@ -43,7 +45,7 @@ pub fn schema_of(registry: &Registry) -> String {
         "front_matter": keys(),
         "program": forms(WORDS),
         "outcomes": outcomes(),
-        "edits": forms(EDITS),
+        "edits": forms(&edits()),
         "assertions": forms(ASSERTIONS),
         "event": {
             "form": "KIND NODE[#N]",
@@ -150,7 +152,7 @@ fn keys() -> Value {
     let key = |k: &Key| {
         json!({
             "key": k.path,
-            "takes": k.takes,
+            "takes": k.takes.replace("{faults}", &fault_words().join(", ")),
             "required": k.default.is_none(),
             "default": k.default,
             "about": k.about,
@@ -247,7 +249,7 @@ mod tests {
             }
             assert!(with(&lines, &[]).is_ok(), "{}", word.form);
         }
-        for edit in EDITS {
+        for edit in edits() {
             let compiled = with(&program, &[edit.example]);
             assert!(compiled.is_ok(), "{}: {:?}", edit.form, compiled.err());
         }
@@ -260,7 +262,7 @@ mod tests {
     #[test]
     fn the_schema_is_json_that_lists_everything() {
         let schema: Value = serde_json::from_str(&schema()).unwrap();
-        assert_eq!(schema["event_kinds"].as_array().unwrap().len(), event::KINDS.len());
+        assert_eq!(schema["event_kinds"].as_array().unwrap().len(), event::common_kinds().len());
         assert_eq!(schema["settings"].as_array().unwrap().len(), COMMON.len());
         assert_eq!(
             schema["systems"].as_array().unwrap().len(),

@@ -2,11 +2,12 @@
 //! such as a task that starts or sleeps, are here too.
 
 use crate::judge::{IntervalKind, LockId, Testimony, TruthEnd};
+use crate::narrate::edit::edit_text;
 use crate::narrate::format::{and, one_line, span, thousands};
 use crate::narrate::narrator::Narrator;
-use crate::run::EditKind;
+use crate::run::{Edit, EditArgument};
 use crate::sim::{
-    CrashKind, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Micros, ProcId, What,
+    CrashKind, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What,
 };
 
 impl Narrator<'_> {
@@ -25,22 +26,7 @@ impl Narrator<'_> {
             What::Hold(msg) => {
                 format!("{} is held up where the link is cut.", self.message(*msg))
             }
-            What::Reset(peer) => {
-                // Do not say that the node knows: a stopped process learns of the reset later.
-                let (whose, label) = (self.whose(node), self.label(*peer));
-                let lost =
-                    self.run.record.event(id).causes.iter().next().filter(|cause| {
-                        matches!(self.run.record.event(*cause).what, What::Lose(_))
-                    });
-                match lost {
-                    Some(lost) if self.down_at(*peer, lost) => {
-                        format!("{whose} connection to {label} is refused: {label} is down.")
-                    }
-                    _ => format!(
-                        "{whose} connection to {label} is gone: {label} died or started anew."
-                    ),
-                }
-            }
+            What::Reset(peer) => self.connection_reset(id, node, *peer),
             What::Work(d) => format!("{me} works for {}.", span(*d)),
             What::Sleep(d) => format!("{me} sleeps for {}.", span(*d)),
             What::Handle(task) => format!("{me} runs its handler `{}`.", self.task(node, *task)),
@@ -69,10 +55,8 @@ impl Narrator<'_> {
             What::Restart => format!("{me} starts again.{}", self.forgotten(id)),
             What::Cut(to) => format!("The way from {me} to {} is cut.", self.label(*to)),
             What::Heal(to) => format!("The way from {me} to {} is whole again.", self.label(*to)),
-            What::ClockStep(us) => {
-                let way = if *us < 0 { "back" } else { "forward" };
-                let by = span(Micros(us.unsigned_abs()));
-                format!("The wall clock of {me} jumps {way} by {by}.")
+            What::Fault(word, index) => {
+                self.generic_fault(*index).unwrap_or_else(|| format!("{me} suffers `{word}`."))
             }
             What::ClockRate(rate) => format!("The clocks of {me} run at {rate} of true speed."),
             What::Set(index) => self.set(*index),
@@ -106,31 +90,50 @@ impl Narrator<'_> {
         one_line(tasks.and_then(|t| t.get(task)).map_or("?", String::as_str))
     }
 
+    /// The sentence does not say that the node knows: a stopped process learns of the reset later.
+    fn connection_reset(&self, id: EventId, node: ProcId, peer: ProcId) -> String {
+        let (whose, label) = (self.whose(node), self.label(peer));
+        let cause = self.run.record.event(id).causes.iter().next();
+        let fate = match cause.map(|cause| (cause, &self.run.record.event(cause).what)) {
+            Some((lost, What::Lose(_))) if self.down_at(peer, lost) => {
+                format!("refused: {label} is down")
+            }
+            Some((_, What::Fault(..))) => "gone".into(),
+            _ => format!("gone: {label} died or started anew"),
+        };
+        format!("{whose} connection to {label} is {fate}.")
+    }
+
+    /// The sentence that the fault table has for an edit's generic event.
+    fn generic_fault(&self, index: usize) -> Option<String> {
+        let edit = self.run.compiled.edits.get(index)?;
+        Some(one_line(&edit_text(self.run.names(), edit, edit.fault.event.as_ref()?.sentence)))
+    }
+
     fn set(&self, index: usize) -> String {
-        match self.run.compiled.edits.get(index).map(|e| &e.action) {
-            Some(EditKind::Set(key, value, _)) => format!("The setting {key} becomes {value}."),
-            _ => "A setting changes.".into(),
+        match self.run.compiled.edits.get(index).and_then(Edit::setting) {
+            Some((key, value, _)) => format!("The setting {key} becomes {value}."),
+            None => "A setting changes.".into(),
         }
     }
 
     fn by_hand(&self, index: usize, me: &str) -> String {
-        let edit = self.run.compiled.edits.get(index).map(|e| &e.action);
-        if let Some(EditKind::FailOver(from, ..)) = edit {
-            let names = self.run.names();
-            let after = names.find(from).map_or_else(|| from.clone(), |p| self.label(p));
-            return format!("The order to take the place of {after} reaches {me}.");
+        let names = self.run.names();
+        match self.run.compiled.edits.get(index).map(|e| (e.target.node(), &e.argument)) {
+            Some((from, EditArgument::Successor(_))) => {
+                let after = names.find(from).map_or_else(|| from.into(), |p| self.label(p));
+                format!("The order to take the place of {after} reaches {me}.")
+            }
+            Some((_, EditArgument::Lock(lock))) => {
+                let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
+                let lock = self.lock(LockId(lock as u16));
+                format!("{me} finds its memory short, and picks {lock} to throw out.")
+            }
+            Some((_, EditArgument::Token(token))) => {
+                format!("The token {token} that somebody sends by hand reaches {me}.")
+            }
+            _ => format!("A token that somebody sends by hand reaches {me}."),
         }
-        if let Some(EditKind::Evict(_, lock, _)) = edit {
-            let locks = &self.run.names().locks;
-            let lock = locks.iter().position(|l| l == lock).unwrap_or(0);
-            let lock = self.lock(LockId(lock as u16));
-            return format!("{me} finds its memory short, and picks {lock} to throw out.");
-        }
-        let token = match edit {
-            Some(EditKind::Send(_, token, _)) => format!("The token {token}"),
-            _ => "A token".into(),
-        };
-        format!("{token} that somebody sends by hand reaches {me}.")
     }
 
     /// Describes a resumed client's belief in a grant that has ended.

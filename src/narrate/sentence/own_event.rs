@@ -1,13 +1,12 @@
 //! Fills in the sentence and the label of an event that a system defines for itself.
 
 use crate::judge::OwnEvent;
-use crate::narrate::format::span;
+use crate::narrate::format::{fill_template, span};
 use crate::narrate::narrator::Narrator;
 use crate::run::Run;
 use crate::sim::ProcId;
 
-/// Replaces the placeholders in a sentence or label of `event`, which `node` reported. A
-/// placeholder without a value stays visible, so that tests find it.
+/// Replaces the placeholders in a sentence or label of `event`, which `node` reported.
 pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String {
     let narrator = Narrator::of(run);
     let field = |name: &str| {
@@ -22,13 +21,5 @@ pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String
             _ => return None,
         })
     };
-    let (mut text, mut rest) = (String::new(), template);
-    while let Some((before, inside)) = rest.split_once('{')
-        && let Some((name, after)) = inside.split_once('}')
-    {
-        text += before;
-        text += &field(name).unwrap_or_else(|| format!("{{{name}}}"));
-        rest = after;
-    }
-    text + rest
+    fill_template(template, &field)
 }

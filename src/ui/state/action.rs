@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::answer::{CommittedAnswer, ResourceOutcome};
-use super::faults::Fault;
+use super::faults::Injection;
 use super::model::{Number, View};
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
@@ -34,7 +34,7 @@ pub enum Action {
     StopAtBeats(bool),
     Program(ProcId),
     Defend(usize),
-    Break(Fault),
+    Break(Injection),
     Add(String),
     Remove(usize),
     /// Starts dragging an edge of a pause.

@@ -8,7 +8,7 @@ use super::shown_run::{ShownRun, picture, picture_frozen, simulated};
 use super::{Action, State};
 use crate::diagram::{Frozen, Point};
 use crate::narrate;
-use crate::run::{EditKind, EditNumber, StopTarget};
+use crate::run::EditNumber;
 use crate::sim::{EventId, Micros, ProcId, What};
 use crate::ui::strings;
 
@@ -48,12 +48,10 @@ impl Drag {
 impl ShownRun {
     /// The first event, start time, node and duration of an edit's pause in this run.
     fn pause(&self, edit: usize) -> Option<(EventId, Micros, ProcId, Micros)> {
-        let EditKind::Halt(_, _, span) = &self.run.compiled.edits.get(edit)?.action else {
-            return None;
-        };
+        let span = self.run.compiled.edits.get(edit).filter(|edit| edit.is_stop())?.lasts?;
         let id = (*self.run.edit_events.get(edit)?)?;
         let event = self.run.record.events.get(id.0 as usize)?;
-        Some((id, event.at, event.node, *span))
+        Some((id, event.at, event.node, span))
     }
 
     /// An edit's current time values. A triggered pause reports its trigger's time, if the trigger
@@ -299,32 +297,10 @@ impl State {
             return String::new();
         };
         let names = self.show.run.names();
-        let label =
-            |id: &String| names.find(id).map_or(id.clone(), |p| names.node(p).label.clone());
-        let thing = match &edit.action {
-            EditKind::Halt(whom, ..) => {
-                let node = names.find(whom.node());
-                let label = node.map_or(whom.node(), |p| &names.node(p).label);
-                match whom {
-                    StopTarget::Process(how, _) => strings::a_stop_of(*how, label),
-                    StopTarget::Task(_, task) => strings::a_pause_of(&format!("{task}, {label}")),
-                }
-            }
-            EditKind::Crash(node, ..) => strings::a_crash_of(&label(node)),
-            EditKind::Clock(node, ..) | EditKind::Rate(node, ..) => {
-                strings::a_clock_of(&label(node))
-            }
-            EditKind::Duplicate(from, to, n, _) => strings::a_copy_of(&label(from), &label(to), *n),
-            EditKind::Restart(node, _) => strings::a_restart_of(&label(node)),
-            EditKind::Cut(..) => strings::A_CUT.into(),
-            EditKind::Heal(..) => strings::A_HEALING.into(),
-            EditKind::Delay(from, to, n, _) => strings::a_delay_of(&label(from), &label(to), *n),
-            EditKind::Set(key, ..) if number.span == EditNumber::Value => return key.clone(),
-            EditKind::Set(key, ..) => strings::a_change_of(key),
-            EditKind::Send(..) => strings::A_TOKEN.into(),
-            _ => String::new(),
-        };
-        strings::number(number.span, &thing)
+        match (number.span, edit.setting()) {
+            (EditNumber::Value, Some((key, ..))) => key.into(),
+            (which, _) => strings::number(which, &narrate::edit_text(names, edit, edit.fault.noun)),
+        }
     }
 }
 

@@ -34,7 +34,6 @@ pub mod tasks;
 mod threshold;
 
 pub use action::Action;
-pub use faults::Fault;
 pub use history::MOST_UNDO;
 pub use model::{SPEEDS, State};
 pub use open::Destination;

@@ -8,6 +8,7 @@ use super::model::{Comparison, ThresholdResult};
 use super::playhead::Playhead;
 use super::shown_run::picture;
 use super::{Action, State};
+use crate::narrate::edit_text;
 use crate::run::MOST_EDITS;
 use crate::sim::Micros;
 use crate::ui::strings;
@@ -144,11 +145,11 @@ impl State {
                 };
                 self.edit(self.variant, edits, None, words);
             }
-            Action::Break(fault) => {
-                let (edit, at) = self.edit_for(&fault);
+            Action::Break(injection) => {
+                let edit = self.edit_for(&injection);
                 edits.push(edit.to_string());
-                let words = self.words_for(&fault);
-                self.edit(self.variant, edits, at, words);
+                let words = edit_text(self.show.run.names(), &edit, injection.button.done);
+                self.edit(self.variant, edits, edit.at(), words);
             }
             Action::Add(text) => {
                 let text = text.trim().to_string();

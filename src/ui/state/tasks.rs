@@ -6,7 +6,7 @@ use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::judge::Finding;
 use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
-use crate::run::{Edit, EditKind, NodeKind, Run};
+use crate::run::{EditForm, NodeKind, Run};
 use crate::sim::Micros;
 use crate::ui::strings;
 
@@ -208,20 +208,17 @@ impl State {
     /// Sends a token to the resource at the playhead, spaced apart from other sent tokens.
     pub(crate) fn send(&mut self, token: i64) {
         let Some(resource) = self.target() else { return };
-        let sent = self.show.run.compiled.edits.iter().filter_map(|edit| match &edit.action {
-            EditKind::Send(_, _, at) => Some(at.unwrap_or_default()),
-            _ => None,
-        });
-        let mut sent: Vec<Micros> = sent.collect();
+        let sends =
+            self.show.run.compiled.edits.iter().filter(|e| matches!(e.fault.form, EditForm::Token));
+        let mut sent: Vec<Micros> = sends.map(|edit| edit.at().unwrap_or_default()).collect();
         crate::sim::sort(&mut sent);
         // No event is visible at time zero, so send just after it at the earliest.
         let now = self.moment().max(EARLIEST);
         let near = |at: Micros, other: Micros| at < other.plus(APART) && other <= at.plus(APART);
         let later = |at, other: Micros| if near(at, other) { other.plus(APART) } else { at };
         let at = sent.into_iter().fold(now, later);
-        let edit = Edit { action: EditKind::Send(resource, token, Some(at)) };
         let mut edits = self.edits.clone();
-        edits.push(edit.to_string());
+        edits.push(format!("at {at} send {resource} {token}"));
         self.edit(self.variant, edits, Some(at), strings::sent(token));
     }
 }

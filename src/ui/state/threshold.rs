@@ -5,7 +5,7 @@ use super::model::ThresholdResult;
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate;
 use crate::run::{self, Run};
-use crate::search::{Goal, NoThreshold, Threshold, knife_edge, knife_edge_between};
+use crate::search::{Goal, NoThreshold, Threshold, find_threshold, find_threshold_between};
 use crate::sim::{EventId, Micros};
 use crate::systems::Registry;
 
@@ -21,7 +21,7 @@ impl ThresholdResult {
         let scenario = state.lesson.scenario_of(variant);
         let registry = Registry::standard();
         let compile = |edits: &[String]| run::compile(&scenario, edits, &registry);
-        let seek = |goal| knife_edge(&compile, &state.edits, edit, goal);
+        let seek = |goal| find_threshold(&compile, &state.edits, edit, goal);
         let (mut edge, mut no_harm) = match seek(Goal::Harm) {
             Ok(edge) => (Some(edge), None),
             Err(why) => (None, Some(why)),
@@ -38,7 +38,7 @@ impl ThresholdResult {
             if let Some(window) = window.filter(|w| w.0 < w.1)
                 && edge.as_ref().is_some_and(|e| Goal::Harm.is_met(&e.safe_run))
                 && let Ok(found) =
-                    knife_edge_between(&compile, &state.edits, edit, Goal::Harm, window)
+                    find_threshold_between(&compile, &state.edits, edit, Goal::Harm, window)
             {
                 (edge, no_harm) = (Some(found), None);
             }

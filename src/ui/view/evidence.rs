@@ -3,14 +3,14 @@
 use yew::Html;
 
 use crate::documents::evidence_of;
-use crate::run::{RuleRef, Run, grounds};
+use crate::run::{RuleRef, Run, rules_behind};
 use crate::sim::EventId;
 use crate::ui::browser::html::html;
 use crate::ui::strings;
 
 /// Lists the rules behind an event, each with a badge that links to its evidence.
 pub fn behind(run: &Run, event: EventId) -> Html {
-    html! { <ul class="grounds" aria-label={strings::GROUNDS}>{ for grounds(run, event).iter().map(rule) }</ul> }
+    html! { <ul class="grounds" aria-label={strings::GROUNDS}>{ for rules_behind(run, event).iter().map(rule) }</ul> }
 }
 
 /// A rule with its badge.
@@ -31,7 +31,7 @@ fn badge(ground: &RuleRef) -> Html {
 
 /// Renders only the badges, for tight spaces.
 pub fn badges(run: &Run, event: EventId) -> Html {
-    let mut kinds: Vec<RuleRef> = grounds(run, event);
+    let mut kinds: Vec<RuleRef> = rules_behind(run, event);
     kinds.truncate(2);
     html! { <span class="badges">{ for kinds.iter().map(badge) }</span> }
 }

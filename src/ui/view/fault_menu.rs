@@ -1,4 +1,5 @@
-//! The fault menu: injects process, clock, network and message faults at the playhead.
+//! The fault menu: injects process, clock, network and message faults at the playhead. The fault
+//! table supplies the buttons.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
@@ -6,14 +7,13 @@ use yew::{Callback, Html, Properties, component, props, use_state_eq};
 
 use super::dialogs::{dialog, whole};
 use super::widgets::{Choice, ChoiceProps};
-use crate::lesson::FAULTS;
 use crate::narrate;
-use crate::run::NodeKind;
-use crate::sim::{Halt, Micros, ProcId, Ratio};
+use crate::run::{EditForm, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers};
+use crate::sim::{Micros, ProcId, Ratio};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
-use crate::ui::state::faults::{Fault, OCCASIONS};
+use crate::ui::state::faults::{Injection, MenuChoice, OCCASIONS};
 use crate::ui::state::keyboard::Act;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
@@ -47,15 +47,7 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let more = use_state_eq(|| false);
     let nodes = state.nodes();
     let me = *node;
-    let offers = |fault: &str| *more || state.offers(fault);
-
-    let act = |which: Option<Act>,
-               word: &'static str,
-               why_not: WhyNot,
-               fault: Box<dyn Fn(Micros) -> Fault>| {
-        let ready = which.is_some() && which == props.act && why_not.is_none();
-        act_button(props, &length, wrong.setter(), (word, why_not, ready), fault)
-    };
+    let menu = Menu { props, me, length: &length, wrong: wrong.setter(), more: *more };
     let oninput = typed(length.setter());
     let moment = state.moment();
     let later = moment != state.head.at;
@@ -73,9 +65,9 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
                 </label>
             </div>
             <div role="alert">if *wrong { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>
-            { break_process(state, me, &word, &task, (&offers, &act)) }
-            { break_clock(me, &rate, (&offers, &act)) }
-            { break_ways(state, me, &nodes, (&peer, &side), (&offers, &act)) }
+            { break_process(&menu, &word, &task) }
+            { break_clock(&menu, &rate) }
+            { break_ways(&menu, &nodes, &peer, &side) }
             </form>
             { offered(state, &more) }
             <p class="quiet">{ strings::past_stays(later.then(|| narrate::moment(state.head.at))) }</p>
@@ -86,16 +78,16 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
 
 /// Lists the lesson's faults, with a button that reveals the rest.
 fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
-    let all = FAULTS.iter().filter(|fault| **fault != "send");
-    if all.clone().all(|fault| state.offers(fault)) {
+    let all = fault_offers(|fault| !fault.buttons.is_empty());
+    let names: Vec<&str> = all.iter().filter(|o| state.offers(o.0)).map(|o| o.1).collect();
+    if names.len() == all.len() {
         return html! {};
     }
-    let names = all.filter(|fault| state.offers(fault)).map(|fault| strings::fault(fault));
     let (setter, next) = (more.setter(), !**more);
     let onclick = Callback::from(move |_: MouseEvent| setter.set(next));
     html! {
         <p class="offered">
-            <span class="quiet">{ strings::offered(&names.collect::<Vec<_>>().join(", ")) }</span>{ " " }
+            <span class="quiet">{ strings::offered(&names.join(", ")) }</span>{ " " }
             <button type="button" class="link" aria-expanded={more.to_string()} {onclick}>
                 { if **more { strings::FEWER_FAULTS } else { strings::MORE_FAULTS } }
             </button>
@@ -106,23 +98,79 @@ fn offered(state: &State, more: &yew::UseStateHandle<bool>) -> Html {
 /// The reason why a fault is unavailable, or `None` if it is available.
 type WhyNot = Option<String>;
 
+/// What all buttons of the menu share.
+struct Menu<'a> {
+    props: &'a FaultMenuProps,
+    me: ProcId,
+    /// The typed duration.
+    length: &'a str,
+    /// Shows the error for an invalid duration.
+    wrong: yew::UseStateSetter<bool>,
+    /// Whether the menu also shows the faults that the lesson does not offer.
+    more: bool,
+}
+
+impl Menu<'_> {
+    /// The offered buttons of a slot, in the order of the fault table.
+    fn buttons(
+        &self,
+        slot: MenuSlot,
+        choice: &MenuChoice,
+        why_not: &dyn Fn(&FaultSpec) -> WhyNot,
+    ) -> Vec<Html> {
+        let mut shortcut = shortcut(slot);
+        let mut buttons = Vec::new();
+        for fault in FAULTS {
+            for button in fault.buttons.iter().filter(|button| button.slot == slot) {
+                let asked_for = shortcut.take().is_some_and(|act| Some(act) == self.props.act);
+                if self.more || fault.offered_as.is_none_or(|o| self.props.state.offers(o.0)) {
+                    let why_not = why_not(fault);
+                    let ready = asked_for && why_not.is_none();
+                    buttons.push(act_button(self, fault, button, choice.clone(), why_not, ready));
+                }
+            }
+        }
+        buttons
+    }
+
+    /// Like `buttons`, for a slot whose buttons are never disabled.
+    fn enabled(&self, slot: MenuSlot, choice: &MenuChoice) -> Vec<Html> {
+        self.buttons(slot, choice, &|_| None)
+    }
+}
+
+/// The keyboard shortcut that selects the first button of a slot.
+fn shortcut(slot: MenuSlot) -> Option<Act> {
+    match slot {
+        MenuSlot::Stop => Some(Act::Pause),
+        MenuSlot::Crash | MenuSlot::Down => Some(Act::Crash),
+        MenuSlot::ClockForward => Some(Act::Clock),
+        MenuSlot::Link | MenuSlot::CutLink => Some(Act::Cut),
+        _ => None,
+    }
+}
+
 /// A button that injects a fault of the typed duration. Enter presses the `ready` button. A
 /// disabled button shows the reason.
 fn act_button(
-    props: &FaultMenuProps,
-    length: &str,
-    wrong: yew::UseStateSetter<bool>,
-    (word, why_not, ready): (&'static str, WhyNot, bool),
-    fault: Box<dyn Fn(Micros) -> Fault>,
+    menu: &Menu<'_>,
+    fault: &'static FaultSpec,
+    button: &'static MenuButton,
+    choice: MenuChoice,
+    why_not: WhyNot,
+    ready: bool,
 ) -> Html {
-    let (to, length, on_close) = (props.to.clone(), length.to_string(), props.on_close.clone());
+    let (props, node, wrong) = (menu.props, menu.me, menu.wrong.clone());
+    let (to, length, on_close) =
+        (props.to.clone(), menu.length.to_string(), props.on_close.clone());
     let able = why_not.is_none();
     let onclick = Callback::from(move |event: MouseEvent| {
         event.prevent_default();
         match span(&length) {
             _ if !able => {}
             Some(span) => {
-                to.dispatch(Action::Break(fault(span)));
+                let choice = choice.clone();
+                to.dispatch(Action::Break(Injection { fault, button, node, choice, span }));
                 on_close.emit(());
             }
             None => wrong.set(true),
@@ -135,20 +183,12 @@ fn act_button(
     html! {
         <span class="act">
             <button type={kind} {class} aria-disabled={(!able).then_some("true")} {autofocus} {onclick}>
-                { word }
+                { button.label }
                 <>if let Some(why) = why_not { <span class="why-not">{ why }</span> }</>
             </button>
         </span>
     }
 }
-
-/// Builds a fault button from its shortcut, label, reason for being disabled, and fault
-/// constructor.
-type Button<'a> =
-    dyn Fn(Option<Act>, &'static str, WhyNot, Box<dyn Fn(Micros) -> Fault>) -> Html + 'a;
-
-/// A filter for the visible fault kinds, and the builder of their buttons.
-type Offer<'a> = (&'a dyn Fn(&str) -> bool, &'a Button<'a>);
 
 /// A labelled group of fault buttons.
 fn group(word: &'static str, acts: Vec<Html>) -> Html {
@@ -163,14 +203,30 @@ fn group(word: &'static str, acts: Vec<Html>) -> Html {
     }
 }
 
-/// The controls that stop or kill a process.
+/// A dropdown beside the buttons that apply its value.
+fn row(
+    label: &'static str,
+    options: Vec<(String, String)>,
+    value: String,
+    on_choice: Callback<String>,
+    buttons: Vec<Html>,
+) -> Html {
+    if buttons.is_empty() {
+        return html! {};
+    }
+    let class = "stack";
+    let choice =
+        part::<Choice>(label, props!(ChoiceProps { class, label, options, value, on_choice }));
+    html! { <div class="row">{ choice }<>{ for buttons }</></div> }
+}
+
+/// The controls that stop, kill or otherwise disturb a process.
 fn break_process(
-    state: &State,
-    me: ProcId,
+    menu: &Menu<'_>,
     word: &yew::UseStateHandle<String>,
     task: &yew::UseStateHandle<usize>,
-    (offers, act): Offer<'_>,
 ) -> Html {
+    let (state, me) = (&menu.props.state, menu.me);
     let world = state.show.world(state.head);
     let down = world.is_down(me);
     // A crashed or finished process cannot be stopped.
@@ -179,118 +235,72 @@ fn break_process(
         (_, true) => Some(strings::PROGRAM_OVER.to_string()),
         _ => None,
     };
-    // A stop during an equal or stronger stop would change nothing.
-    let within = |least: &[Halt]| {
-        let halt = world.halt(me).filter(|h| least.contains(&h.0));
-        gone.clone().or(halt.map(|h| strings::stopped_until(&narrate::moment(h.1))))
+    let why_not = |fault: &FaultSpec| match (fault.form, world.halt(me)) {
+        // A stop during an equal or stronger stop would change nothing.
+        (EditForm::Stop(how), Some((active, until))) if gone.is_none() && active >= how => {
+            Some(strings::stopped_until(&narrate::moment(until)))
+        }
+        _ => gone.clone(),
     };
-    let mut stops = Vec::new();
-    if offers("pause") {
-        let any = [Halt::Pause, Halt::Suspend, Halt::Freeze];
-        let pause = Box::new(move |d| Fault::Pause(me, d));
-        stops.push(act(Some(Act::Pause), strings::PAUSE_NOW, within(&any), pause));
-    }
-    if offers("suspend") {
-        let suspend = Box::new(move |d| Fault::Suspend(me, d));
-        stops.push(act(None, strings::SUSPEND, within(&[Halt::Suspend, Halt::Freeze]), suspend));
-    }
-    if offers("freeze") {
-        let freeze = Box::new(move |d| Fault::Freeze(me, d));
-        stops.push(act(None, strings::FREEZE, within(&[Halt::Freeze]), freeze));
-    }
-    let there = OCCASIONS.iter().copied().filter(|w| state.next_time(me, w).is_some());
-    let there: Vec<&'static str> = there.collect();
-    let chosen = there.iter().copied().find(|w| *w == **word).or(there.first().copied());
-    let pauses = offers("pause") && gone.is_none();
-    let waits = chosen.filter(|_| pauses).map(|chosen| {
-        let setter = word.setter();
-        let on_choice = Callback::from(move |value: String| setter.set(value));
-        let options: Vec<_> = there.iter().map(|w| (w.to_string(), w.to_string())).collect();
-        let before = Box::new(move |d| Fault::PauseBefore(me, chosen, d));
-        let button = act(None, strings::PAUSE_BEFORE, None, before);
-        row(strings::ITS_NEXT, options, chosen.to_string(), on_choice, button)
-    });
+    let buttons = |slot| menu.buttons(slot, &MenuChoice::None, &why_not);
+    let crashes = if down {
+        menu.enabled(MenuSlot::Down, &MenuChoice::None)
+    } else {
+        buttons(MenuSlot::Crash)
+    };
     html! {
         <>
-            { group(strings::STOP_IT, stops) }
-            <>{ for waits }</>
-            <>{ for one_task(state, me, task, act).filter(|_| pauses) }</>
-            { group(strings::LET_IT_DIE, deaths(me, down, &gone, (offers, act))) }
+            { group(strings::STOP_IT, buttons(MenuSlot::Stop)) }
+            <>{ for before_instruction(menu, word).filter(|_| gone.is_none()) }</>
+            <>{ for one_task(menu, task).filter(|_| gone.is_none()) }</>
+            { group(strings::LET_IT_DIE, crashes) }
+            { group(strings::OTHER_FAULTS, buttons(MenuSlot::Process)) }
         </>
     }
 }
 
-/// The crash buttons, or the restart button if the process is down.
-fn deaths(me: ProcId, down: bool, gone: &WhyNot, (offers, act): Offer<'_>) -> Vec<Html> {
-    if !offers("crash") {
-        return Vec::new();
-    }
-    if down {
-        let restart = Box::new(move |_| Fault::Restart(me));
-        return vec![act(Some(Act::Crash), strings::RESTART, None, restart)];
-    }
-    let crash = Box::new(move |_| Fault::Crash(me));
-    vec![
-        act(Some(Act::Crash), strings::CRASH, gone.clone(), crash),
-        act(None, strings::POWER_OFF, gone.clone(), Box::new(move |_| Fault::PowerOff(me))),
-        act(None, strings::SHUT_DOWN, gone.clone(), Box::new(move |_| Fault::ShutDown(me))),
-    ]
-}
-
-/// A dropdown beside the button that applies its value.
-fn row(
-    label: &'static str,
-    options: Vec<(String, String)>,
-    value: String,
-    on_choice: Callback<String>,
-    button: Html,
-) -> Html {
-    let class = "stack";
-    let choice =
-        part::<Choice>(label, props!(ChoiceProps { class, label, options, value, on_choice }));
-    html! { <div class="row">{ choice }{ button }</div> }
+/// The controls that pause a client before one of its coming instructions.
+fn before_instruction(menu: &Menu<'_>, word: &yew::UseStateHandle<String>) -> Option<Html> {
+    let comes = |w: &&str| menu.props.state.next_time(menu.me, w).is_some();
+    let coming: Vec<&'static str> = OCCASIONS.iter().copied().filter(comes).collect();
+    let chosen = coming.iter().copied().find(|w| *w == **word).or(coming.first().copied())?;
+    let setter = word.setter();
+    let on_choice = Callback::from(move |value: String| setter.set(value));
+    let options = coming.iter().map(|w| (w.to_string(), w.to_string())).collect();
+    let buttons = menu.enabled(MenuSlot::Instruction, &MenuChoice::Instruction(chosen));
+    Some(row(strings::ITS_NEXT, options, chosen.to_string(), on_choice, buttons))
 }
 
 /// The controls that pause one of several tasks.
-fn one_task(
-    state: &State,
-    me: ProcId,
-    task: &yew::UseStateHandle<usize>,
-    act: &Button<'_>,
-) -> Option<Html> {
-    let tasks = state.show.run.names().tasks.get(usize::from(me.0)).filter(|t| t.len() > 1)?;
+fn one_task(menu: &Menu<'_>, task: &yew::UseStateHandle<usize>) -> Option<Html> {
+    let names = menu.props.state.show.run.names();
+    let tasks = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1)?;
     let chosen = if **task < tasks.len() { **task } else { 0 };
-    let setter = task.setter();
-    let on_choice = Callback::from(move |value: String| setter.set(value.parse().unwrap_or(0)));
     let options = tasks.iter().enumerate().map(|(i, name)| (i.to_string(), name.clone())).collect();
-    let pause = Box::new(move |d| Fault::PauseTask(me, chosen, d));
-    let button = act(None, strings::PAUSE_TASK, None, pause);
-    Some(row(strings::ONE_TASK, options, chosen.to_string(), on_choice, button))
+    let buttons = menu.enabled(MenuSlot::Task, &MenuChoice::Task(tasks[chosen].clone()));
+    Some(row(strings::ONE_TASK, options, chosen.to_string(), store_index(task), buttons))
 }
 
 /// The controls that set a clock or change its rate.
-fn break_clock(me: ProcId, rate: &yew::UseStateHandle<usize>, (offers, act): Offer<'_>) -> Html {
-    if !offers("clock") {
-        return html! {};
-    }
-    let forward = Box::new(move |d| Fault::Clock(me, true, d));
-    let back = Box::new(move |d| Fault::Clock(me, false, d));
-    let steps = vec![
-        act(Some(Act::Clock), strings::CLOCK_FORWARD, None, forward),
-        act(None, strings::CLOCK_BACK, None, back),
-    ];
-    let setter = rate.setter();
-    let on_choice = Callback::from(move |value: String| setter.set(value.parse().unwrap_or(0)));
+fn break_clock(menu: &Menu<'_>, rate: &yew::UseStateHandle<usize>) -> Html {
+    let mut steps = menu.enabled(MenuSlot::ClockForward, &MenuChoice::None);
+    steps.append(&mut menu.enabled(MenuSlot::ClockBack, &MenuChoice::None));
     let name = |r: &Ratio| if r.den == 1 { format!("×{}", r.num) } else { format!("×{r}") };
     let options = RATES.iter().enumerate().map(|(i, r)| (i.to_string(), name(r))).collect();
     let chosen = RATES.get(**rate).copied().unwrap_or(Ratio::ONE);
-    let button = act(None, strings::SET_RATE, None, Box::new(move |_| Fault::Rate(me, chosen)));
+    let buttons = menu.enabled(MenuSlot::ClockRate, &MenuChoice::Rate(chosen));
     html! {
         <>
             { group(strings::ITS_CLOCKS, steps) }
-            { row(strings::SPEED_OF_CLOCKS, options, rate.to_string(), on_choice, button) }
+            { row(strings::SPEED_OF_CLOCKS, options, rate.to_string(), store_index(rate), buttons) }
         </>
     }
+}
+
+/// Stores the choice of a dropdown whose values are indices.
+fn store_index(index: &yew::UseStateHandle<usize>) -> Callback<String> {
+    let setter = index.setter();
+    Callback::from(move |value: String| setter.set(value.parse().unwrap_or(0)))
 }
 
 /// The clock rates in the menu. The learner can type other rates as an edit.
@@ -305,52 +315,34 @@ const RATES: [Ratio; 6] = [
 
 /// The controls that cut links and drop, delay or duplicate messages.
 fn break_ways(
-    state: &State,
-    me: ProcId,
+    menu: &Menu<'_>,
     nodes: &[(ProcId, String, NodeKind)],
-    (peer, side): (&yew::UseStateHandle<ProcId>, &yew::UseStateHandle<Vec<ProcId>>),
-    (offers, act): Offer<'_>,
+    peer: &yew::UseStateHandle<ProcId>,
+    side: &yew::UseStateHandle<Vec<ProcId>>,
 ) -> Html {
-    let (cut, lose, drag) = (offers("cut"), offers("drop"), offers("delay"));
-    let twice = offers("duplicate");
+    let (state, me) = (&menu.props.state, menu.me);
     let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
-    let Some(other) = other(&peers, **peer).filter(|_| cut || lose || drag || twice) else {
+    let Some(other) = other(&peers, **peer) else { return html! {} };
+    let choice = MenuChoice::Peer(other);
+    let severed = state.show.world(state.head).is_cut(me, other);
+    let mut buttons = menu.enabled(link_slot(severed), &choice);
+    let offers_links = !buttons.is_empty();
+    if !severed {
+        buttons.append(&mut menu.enabled(MenuSlot::OneWay, &choice));
+    }
+    let silent = state.next_message(me, other).is_none().then(|| strings::NO_MESSAGE.to_string());
+    buttons.append(&mut menu.buttons(MenuSlot::Message, &choice, &|_| silent.clone()));
+    if buttons.is_empty() {
         return html! {};
+    }
+    let (shown, acts) = if offers_links && **peer == EVERYBODY {
+        (EVERYBODY, sides(menu, &peers, side))
+    } else {
+        (other, html! { <div class="acts">{ for buttons }</div> })
     };
-    let world = state.show.world(state.head);
-    let grouped = cut && **peer == EVERYBODY;
-    let severed = !grouped && world.is_cut(me, other);
-    let others = peers.clone();
-    if cut && peers.len() > 1 {
+    if offers_links && peers.len() > 1 {
         peers.push((EVERYBODY, strings::TWO_SIDES.into(), NodeKind::Client));
     }
-    let shown = if grouped { EVERYBODY } else { other };
-    let none = state.next_message(me, other).is_none();
-    let next = || none.then(|| strings::NO_MESSAGE.to_string());
-    let acts = if grouped {
-        html! { { sides(state, me, &others, side, act) } }
-    } else {
-        html! {
-            <div class="acts">
-                if cut && severed {
-                    { act(Some(Act::Cut), strings::HEAL, None, Box::new(move |_| Fault::Heal(me, Some(other)))) }
-                }
-                if cut && !severed {
-                    { act(Some(Act::Cut), strings::CUT, None, Box::new(move |d| Fault::Cut(me, Some(other), d))) }
-                    { act(None, strings::CUT_ONE_WAY, None, Box::new(move |d| Fault::CutOneWay(me, other, d))) }
-                }
-                if drag {
-                    { act(None, strings::DELAY, next(), Box::new(move |d| Fault::Delay(me, other, d))) }
-                }
-                if lose {
-                    { act(None, strings::LOSE, next(), Box::new(move |_| Fault::Lose(me, other))) }
-                }
-                if twice {
-                    { act(None, strings::DUPLICATE, next(), Box::new(move |d| Fault::Duplicate(me, other, d))) }
-                }
-            </div>
-        }
-    };
     html! {
         <>
             { choose(strings::WAY_TO, false, &peers, shown, peer.setter()) }
@@ -359,14 +351,17 @@ fn break_ways(
     }
 }
 
+fn link_slot(severed: bool) -> MenuSlot {
+    if severed { MenuSlot::CutLink } else { MenuSlot::Link }
+}
+
 /// The controls for a partition: this node and the ticked nodes against all others.
 fn sides(
-    state: &State,
-    me: ProcId,
+    menu: &Menu<'_>,
     others: &[(ProcId, String, NodeKind)],
     side: &yew::UseStateHandle<Vec<ProcId>>,
-    act: &Button<'_>,
 ) -> Html {
+    let (state, me) = (&menu.props.state, menu.me);
     let with = |node: &ProcId| side.contains(node);
     let boxes = others.iter().map(|(node, label, _)| {
         let (setter, node, now) = (side.setter(), *node, side.to_vec());
@@ -390,18 +385,15 @@ fn sides(
     let world = state.show.world(state.head);
     let severed = nobody.is_none() && near.iter().all(|a| far.iter().all(|b| world.is_cut(*a, *b)));
     let label = &state.show.run.names().node(me).label;
-    let (word, fault): (_, Box<dyn Fn(Micros) -> Fault>) = if severed {
-        (strings::HEAL, Box::new(move |_| Fault::HealSides(near.clone(), far.clone())))
-    } else {
-        (strings::CUT, Box::new(move |d| Fault::CutSides(near.clone(), far.clone(), d)))
-    };
+    let buttons =
+        menu.buttons(link_slot(severed), &MenuChoice::Sides(near, far), &|_| nobody.clone());
     html! {
         <>
             <fieldset class="sides">
                 <legend>{ strings::together_with(label) }</legend>
                 <div>{ for boxes }</div>
             </fieldset>
-            <div class="acts">{ act(Some(Act::Cut), word, nobody, fault) }</div>
+            <div class="acts">{ for buttons }</div>
         </>
     }
 }

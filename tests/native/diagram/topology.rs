@@ -258,7 +258,7 @@ fn no_word_is_crossed_by_the_edge_of_a_box() {
 #[test]
 fn before_anything_has_happened_there_are_nodes_and_ways_and_nothing_else() {
     let run = Case { edits: vec![], ..race() }.run();
-    let world = lockscope::sim::World::new(run.compiled.plan.clone());
+    let world = run.compiled.world();
     let plane = topology(&run, &[], &world, None, 500);
     let flights = plane.marks.iter().filter(|m| matches!(m.shape, Shape::Message { .. }));
     assert_eq!((plane.spots.len(), flights.count()), (4, 0));

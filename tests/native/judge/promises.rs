@@ -6,7 +6,7 @@
 
 use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
-use lockscope::run::{NodeKind, Run, compile};
+use lockscope::run::{EditArgument, NodeKind, Run, compile};
 use lockscope::sim::{CrashKind, MsgId, ProcId, What};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
@@ -138,7 +138,10 @@ fn causes(run: &Run) -> Vec<Cause> {
     let mut found = Vec::new();
     for event in &run.record.events {
         found.extend(match &event.what {
-            What::ClockStep(by) if is_server(event.node) && *by > 0 => Some(Cause::Step),
+            What::Fault("clock", edit) if is_server(event.node) => {
+                matches!(run.compiled.edits[*edit].argument, EditArgument::Step(1..))
+                    .then_some(Cause::Step)
+            }
             What::ClockRate(rate) if is_server(event.node) && rate.num > rate.den => {
                 Some(Cause::Fast)
             }

@@ -232,7 +232,6 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
             silent: Micros::ZERO,
             span: Micros::from_secs(1),
         }),
-        What::ClockStep(-8_000_000),
         What::ClockRate(Ratio { num: 4, den: 5 }),
         What::Limit(Limit::Steps),
         What::Limit(Limit::Events),
@@ -320,7 +319,7 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
     }
     if !replaying() {
         let missing: Vec<&str> =
-            event::KINDS.iter().map(|k| k.0).filter(|k| !told.contains(k)).collect();
+            event::common_kinds().into_iter().map(|k| k.0).filter(|k| !told.contains(k)).collect();
         assert!(missing.is_empty(), "no run of this test has {missing:?}");
     }
 }
@@ -471,15 +470,9 @@ fn the_json_holds_the_whole_run_and_its_hash() {
 
 #[test]
 fn a_nodes_local_time_is_what_its_wall_clock_shows() {
-    let mut compiled = race().run().compiled;
-    let mut plan = (*compiled.plan).clone();
-    plan.faults.push((
-        Micros::from_secs(3),
-        lockscope::sim::Fault::ClockStep(ProcId(2), 8_000_000),
-        0,
-    ));
-    compiled.plan = std::rc::Rc::new(plan);
-    let json = read(&narrate::json(&Run::of(compiled)));
+    let mut case = race();
+    case.edits.push("at 3s clock lock-service +8s".into());
+    let json = read(&narrate::json(&case.run()));
     for event in json["events"].as_array().expect("a list") {
         let at = event["t_us"].as_i64().expect("a number");
         let ahead = if event["node"] == "lock-service" && at >= 3_000_000 { 8_000_000 } else { 0 };

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::support::{Draws, random_case, random_edit, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{EditKind, Run, StopTarget, event, parse_edit};
+use lockscope::run::{EditForm, EditTarget, Run, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
 
@@ -57,10 +57,10 @@ fn seeking_shows_what_a_replay_shows() {
     for seed in seeds(CASES / 5) {
         let run = random_case(seed).run();
         let nodes = run.names().nodes.len();
-        let mut world = World::new(run.compiled.plan.clone());
+        let mut world = run.compiled.world();
         let mut record = Record::default();
         let mut last = 0;
-        let mut earlier = World::new(run.compiled.plan.clone());
+        let mut earlier = run.compiled.world();
         while world.step(&mut record) {
             // A step without events only moves the clock; seeking goes to events.
             if std::mem::replace(&mut last, world.events()) == world.events() {
@@ -137,27 +137,24 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
             let Some(id) = run.edit_events[index] else { continue };
             let event = run.record.event(id);
             let is = |kinds: &[&str]| kinds.contains(&event::kind(event));
-            let right = match &edit.action {
-                EditKind::Halt(whom, _, span) => {
-                    let who = run.names().find(whom.node()) == Some(event.node);
-                    who && match (whom, &event.what) {
-                        (StopTarget::Process(how, _), What::Halt(halt, d)) => {
-                            (how, span) == (halt, d)
+            let right = match (edit.fault.form, edit.fault.word) {
+                (_, word) if edit.fault.event.is_some() => event.what == What::Fault(word, index),
+                (EditForm::Stop(how), _) => {
+                    let who = run.names().find(edit.target.node()) == Some(event.node);
+                    who && match (&edit.target, &event.what) {
+                        (EditTarget::Node(_), What::Halt(halt, d)) => {
+                            (how, edit.lasts) == (*halt, Some(*d))
                         }
-                        (StopTarget::Task(..), What::PauseTask(_, d)) => span == d,
+                        (EditTarget::Task(..), What::PauseTask(_, d)) => edit.lasts == Some(*d),
                         _ => false,
                     }
                 }
-                EditKind::Clock(..) | EditKind::Rate(..) => is(&["clock"]),
-                EditKind::Cut(..) => is(&["cut"]),
-                EditKind::Heal(..) => is(&["heal"]),
-                EditKind::Crash(..) => is(&["crash"]),
-                EditKind::Restart(..) => is(&["restart", "start"]),
-                EditKind::Drop(..) | EditKind::Delay(..) | EditKind::Duplicate(..) => {
-                    matches!(event.what, What::Send(..))
-                }
-                EditKind::Set(..) => is(&["set"]),
-                EditKind::Send(..) | EditKind::FailOver(..) | EditKind::Evict(..) => is(&["hand"]),
+                (form, _) if form.names_message() => matches!(event.what, What::Send(..)),
+                (EditForm::Token | EditForm::FailOver | EditForm::Evict, _) => is(&["hand"]),
+                (_, "rate") => is(&["clock"]),
+                (_, "kill" | "power-off" | "shut-down") => is(&["crash"]),
+                (_, "restart") => is(&["restart", "start"]),
+                (_, word) => is(&[word]),
             };
             assert!(right, "{edit}: {event:?}; {}", replay("an_edit_knows", seed));
         }
@@ -258,7 +255,7 @@ fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
         // service, only a release breaks a promise. That release is careless, or it is the client's
         // own old release arriving after its new grant. A double grant requires a broken promise.
         let touched = run.compiled.edits.iter().any(|e| {
-            matches!(&e.action, EditKind::Clock(n, ..) | EditKind::Rate(n, ..) if n == "lock-service")
+            ["clock", "rate"].contains(&e.fault.word) && e.target.node() == "lock-service"
         });
         for finding in &run.judgement.findings {
             if let (Finding::Broken { event, .. }, false) = (finding, touched) {

@@ -333,7 +333,7 @@ fn state(world: &World<Locks>, nodes: usize) -> String {
 /// Seeking gives the same state as a replay from the start.
 fn seeking_is_replaying(run: &Run, draws: &mut Draws) -> Checked {
     let nodes = run.names().nodes.len();
-    let (mut world, mut record) = (World::new(run.compiled.plan.clone()), Record::default());
+    let (mut world, mut record) = (run.compiled.world(), Record::default());
     let mut last = 0;
     while world.step(&mut record) {
         // A step without events only moves the clock; seeking goes to events.
@@ -434,7 +434,7 @@ fn whatever_is_done_to_a_run_the_same_things_hold() {
 fn scripts_are_of_all_kinds() {
     // A `limit` event occurs only in a run that is cut off.
     let never = ["limit"];
-    let mut missing: Vec<&str> = event::KINDS.iter().map(|k| k.0).collect();
+    let mut missing: Vec<&str> = event::common_kinds().into_iter().map(|k| k.0).collect();
     missing.retain(|word| !never.contains(word));
     for seed in 0..4 * SCRIPTS {
         let run = script(seed).run();

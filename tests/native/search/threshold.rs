@@ -3,7 +3,7 @@
 
 use crate::support::{Draws, race, released, seeds};
 use lockscope::run::{Run, compile, event};
-use lockscope::search::{Goal, NoThreshold, knife_edge};
+use lockscope::search::{Goal, NoThreshold, find_threshold};
 use lockscope::systems::Registry;
 
 #[test]
@@ -17,7 +17,8 @@ fn the_shortest_harmful_pause_is_the_one_that_arithmetic_predicts() {
             .set("lease.ttl", &format!("{ttl}us"))
             .set("link.delay", &format!("{delay}us"));
         let compiled = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
-        let find = |goal| knife_edge(&compiled, &case.edits, 0, goal).expect("there is an edge");
+        let find =
+            |goal| find_threshold(&compiled, &case.edits, 0, goal).expect("there is an edge");
         let edge = find(Goal::Harm);
         // A pauses after its grant, its read and its work. B's read is the newer holder's first
         // access.
@@ -49,7 +50,7 @@ fn there_is_no_edge_behind_a_check_and_none_without_a_pause() {
     // Reads carry the newer token, so no stale write fits between B's read and write.
     let case = race().edits("set resource.check token").edits("set resource.reads token");
     let compiled = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
-    let find = |index, goal| knife_edge(&compiled, &case.edits, index, goal);
+    let find = |index, goal| find_threshold(&compiled, &case.edits, index, goal);
     assert!(matches!(find(0, Goal::Harm), Err(NoThreshold::Never(_))));
     assert_eq!(find(1, Goal::Harm).unwrap_err(), NoThreshold::NoLength);
     // A stale write still occurs with the check. The resource rejects it once it has seen the newer
@@ -75,7 +76,7 @@ fn a_length_that_does_harm_on_screen_is_never_denied() {
             let compiled = |edits: &[String]| compile(&scenario, edits, &Registry::standard());
             let run = Run::of(compiled(&edits).expect("it compiles"));
             for index in 0..edits.len() {
-                let found = knife_edge(&compiled, &edits, index, Goal::Harm);
+                let found = find_threshold(&compiled, &edits, index, Goal::Harm);
                 let denied = matches!(found, Err(NoThreshold::Never(_)));
                 assert!(!denied || !run.judgement.verdict.harmed(), "{name} {}", variant.name);
                 harmful += usize::from(found.is_ok());

@@ -9,9 +9,13 @@ use std::path::{Path, PathBuf};
 
 use lockscope::judge::{Finding, Verdict};
 use lockscope::lesson::{self, Lesson};
-use lockscope::run::{ClientSpec, ResourceSpec, Run, Scenario, compile, event};
-use lockscope::sim::{EventId, Micros, Purpose, Table, World, keyed, up_to};
+use lockscope::run::{
+    ClientSpec, EditForm, FAULTS, FaultSpec, ResourceSpec, Run, Scenario, compile, event,
+};
+use lockscope::sim::{EventId, Halt, Micros, ProcId, Purpose, Table, World, keyed, up_to};
 use lockscope::systems::{COMMON, Locks, Registry, SettingKind};
+use lockscope::ui::state::Action;
+use lockscope::ui::state::faults::{Injection, MenuChoice};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
 /// change.
@@ -384,47 +388,61 @@ fn others(these: &[&str]) -> String {
     rest.join(" ")
 }
 
+/// A random edit for a busy scenario. It comes from the fault table, so the random tests cover a new
+/// fault at once.
 pub fn random_edit(draws: &mut Draws) -> String {
-    let node = |d: &mut Draws| d.pick(&NODES).to_string();
-    let at = draws.up_to(8_000);
-    let span = draws.up_to(4_000);
-    let n = 1 + draws.up_to(4);
-    let (a, mut b) = (node(draws), node(draws));
+    // A row weighs as much as it has ways of writing it.
+    let rows: Vec<_> = FAULTS.iter().flat_map(|row| row.docs.iter().map(move |_| row)).collect();
+    let FaultSpec { word, form, .. } = *draws.pick(&rows);
+    let (at, span, n) = (draws.up_to(8_000), draws.up_to(4_000), 1 + draws.up_to(4));
+    let (a, mut b) = (draws.pick(&NODES), draws.pick(&NODES));
     while b == a {
-        b = node(draws);
+        b = draws.pick(&NODES);
     }
-    match draws.up_to(26) {
-        0 | 1 => format!("at {at}ms pause {a} for {span}ms"),
-        2 => format!("pause client-a before write#{n} for {span}ms"),
-        3 => format!("at {at}ms cut {a} {b} for {span}ms"),
-        4 => format!("at {at}ms cut {a}>{b}"),
-        5 => format!("at {at}ms heal {a} {b}"),
-        6 => format!("at {at}ms crash {a}"),
-        7 => format!("at {at}ms restart {a}"),
-        8 => format!("drop {a}>{b}#{n}"),
-        9 => format!("delay {a}>{b}#{n} by {span}ms"),
-        10 => format!("at {at}ms send {} {n}", draws.pick(&["resource", "ledger"])),
-        11 => format!("send resource {n}"),
-        12 => format!("at {at}ms suspend {a} for {span}ms"),
-        13 => format!("at {at}ms freeze {a} for {span}ms"),
-        14 => format!("freeze client-b before read#{n} for {span}ms"),
-        15 => {
-            format!("at {at}ms pause client-a.{} for {span}ms", draws.pick(&["main", "heartbeat"]))
+    let timed = format!("at {at}ms {word}");
+    let head = match (form, draws.up_to(5)) {
+        (EditForm::Stop(Halt::Pause), 0) => {
+            format!("{timed} client-a.{}", draws.pick(&["main", "heartbeat"]))
         }
-        16 => format!("pause client-a.heartbeat before renew#{n} for {span}ms"),
-        17 => format!("at {at}ms clock {a} {}{span}ms", draws.pick(&["+", "-"])),
-        18 => format!("at {at}ms rate {a} {}", draws.pick(&["4/5", "3/2", "1/7", "3"])),
-        19 => format!("at {at}ms {} {a}", draws.pick(&["kill", "power-off", "shut-down"])),
-        20 => format!("duplicate {a}>{b}#{n}"),
-        21 => format!("duplicate {a}>{b}#{n} by {span}ms"),
-        22 => format!("at {at}ms set gateway.bypass {}", draws.pick(&["none", "client-a"])),
-        23 => format!("at {at}ms cut {{{a} {b}}}|{{{}}} for {span}ms", others(&[&a, &b])),
-        24 => format!("at {at}ms heal {{{a}}}|{{{}}}", others(&[&a])),
-        25 => {
-            format!("suspend client-c before {}#{n} for {span}ms", draws.pick(&["acquire", "read"]))
+        (EditForm::Stop(Halt::Pause), 1) => format!("{word} client-a.heartbeat before renew#{n}"),
+        (EditForm::Stop(_), 0..=2) => {
+            let instruction = draws.pick(&["acquire", "read", "write"]);
+            format!("{word} {} before {instruction}#{n}", draws.pick(&NODES[..3]))
         }
-        _ => format!("at {at}ms set resource.check {}", draws.pick(checks())),
+        (EditForm::Stop(_) | EditForm::Node(_) | EditForm::NodeFor(_), _) => format!("{timed} {a}"),
+        (EditForm::NodeStep(_), _) => format!("{timed} {a} {}{span}ms", draws.pick(&["+", "-"])),
+        (EditForm::NodeRate(_), _) => {
+            format!("{timed} {a} {}", draws.pick(&["4/5", "3/2", "1/7", "3"]))
+        }
+        (EditForm::Links(_) | EditForm::LinksFor(_), variant) => match variant {
+            0 => format!("{timed} {{{a}}}|{{{}}}", others(&[a])),
+            1 => format!("{timed} {{{a} {b}}}|{{{}}}", others(&[a, b])),
+            2 | 3 => format!("{timed} {a}>{b}"),
+            _ => format!("{timed} {a} {b}"),
+        },
+        (EditForm::Message(_) | EditForm::MessageBy(_) | EditForm::MessageMaybeBy(_), _) => {
+            format!("{word} {a}>{b}#{n}")
+        }
+        (EditForm::Token, 0..=2) => format!("{word} resource {n}"),
+        (EditForm::Token, _) => format!("{timed} {} {n}", draws.pick(&["resource", "ledger"])),
+        (EditForm::Setting, 0..=2) => format!("{timed} resource.check {}", draws.pick(checks())),
+        (EditForm::Setting, _) => {
+            format!("{timed} gateway.bypass {}", draws.pick(&["none", "client-a"]))
+        }
+        // The lock service of a busy scenario takes no admin commands.
+        (EditForm::FailOver | EditForm::Evict, _) => return random_edit(draws),
+    };
+    match form.duration_word().filter(|_| form.needs_duration() || draws.up_to(2) > 0) {
+        Some(word) => format!("{head} {word} {span}ms"),
+        None => head,
     }
+}
+
+/// A click on the button with this label in the fault menu.
+pub fn inject(label: &str, node: ProcId, choice: MenuChoice, span: Micros) -> Action {
+    let mut buttons = FAULTS.iter().flat_map(|row| row.buttons.iter().map(move |b| (row, b)));
+    let (fault, button) = buttons.find(|b| b.1.label == label).expect("the menu has it");
+    Action::Break(Injection { fault, button, node, choice, span })
 }
 
 /// A random case whose edits all compile (a client may lack a `write` line to pause before).

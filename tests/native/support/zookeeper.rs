@@ -227,10 +227,11 @@ impl Zoo {
                 installed: [].into(),
             };
             more(&mut start);
-            proc(Box::new(Server::new(start)))
+            Box::new(Server::new(start)) as Box<dyn Actor<Locks>>
         };
-        let raw_clients = (0..clients).map(|_| proc(Box::new(RawClient)));
-        let procs: Vec<_> = (0..servers).map(server).chain(raw_clients).collect();
+        let raw_clients = (0..clients).map(|_| Box::new(RawClient) as _);
+        let actors: Vec<_> = (0..servers).map(server).chain(raw_clients).collect();
+        let procs = vec![ProcPlan::default(); actors.len()];
         let plan = Plan {
             latency: vec![LATENCY; procs.len() * procs.len()],
             procs,
@@ -244,7 +245,7 @@ impl Zoo {
                 .map(|(a, b, n)| (ProcId(a as u16), ProcId(b as u16), n, MessageFault::Drop, 0))
                 .into_iter()
                 .collect(),
-            edits: 1,
+            edits: vec!["drop"],
             until: Micros(1 << 60),
         };
         let sink = ClientSink {
@@ -253,7 +254,8 @@ impl Zoo {
             ..ClientSink::default()
         };
         let known = vec![SessionView::default(); clients];
-        let (world, asked, asked_at, read) = (World::new(Rc::new(plan)), 0, Micros::ZERO, 0);
+        let (world, asked, asked_at, read) =
+            (World::new(Rc::new(plan), actors), 0, Micros::ZERO, 0);
         let mut zoo = Zoo { world, sink, servers, known, asked, asked_at, read };
         zoo.settle();
         zoo
@@ -494,9 +496,4 @@ impl Zoo {
     pub fn facts(&self, server: usize) -> Vec<Fact> {
         self.world.facts(ProcId(server as u16))
     }
-}
-
-fn proc(actor: Box<dyn Actor<Locks>>) -> ProcPlan<Locks> {
-    let (tasks, start, clocks) = (Rc::new(Vec::new()), Micros::ZERO, Clocks::TRUE);
-    ProcPlan { actor, tasks, locals: 0, counters: 0, start, clocks }
 }

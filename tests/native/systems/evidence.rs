@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::support;
 use lockscope::run::event::kind;
-use lockscope::run::{NodeKind, Run, grounds};
+use lockscope::run::{NodeKind, Run, rules_behind};
 use lockscope::sim::{Event, EventId, What};
 use lockscope::systems::{Basis, RESOURCE_RULES, Registry, Rule, SettingKind};
 use lockscope::{conformance, narrate};
@@ -57,7 +57,7 @@ fn is_decided(run: &Run, event: &Event<lockscope::judge::Testimony>) -> bool {
 fn bare(run: &Run, under: &str, bare: &mut BTreeMap<String, BTreeSet<String>>) {
     for (index, event) in run.record.events.iter().enumerate() {
         let id = EventId(index as u32);
-        if is_decided(run, event) && grounds(run, id).is_empty() {
+        if is_decided(run, event) && rules_behind(run, id).is_empty() {
             let message = event.message().map(|m| run.record.message(m).body.name);
             let said = narrate::sentence(run, id);
             let what = format!("{} {}: {said}", kind(event), message.unwrap_or_default());

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::support::{after, race};
-use crate::support::released;
+use crate::support::{inject, released};
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::Against;
 use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::model::{Comparison, Number};
 use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::{Action, Destination, State};
@@ -24,8 +24,8 @@ fn names(state: &State) -> Vec<String> {
 #[test]
 fn an_edit_keeps_the_old_future_as_a_branch() {
     let state = race().after(Action::Seek(Micros::from_secs(5)));
-    let pause = Fault::Pause(ProcId(1), Micros::from_secs(4));
-    let broken = state.after(Action::Break(pause));
+    let pause = inject("Pause now", ProcId(1), MenuChoice::None, Micros::from_secs(4));
+    let broken = state.after(pause);
     assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
     let old = broken.kept.branches.list()[0].clone();
     assert_eq!((old.course, old.at), (state.course(), state.head.at));
@@ -51,7 +51,8 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
     let full = full.expect("it runs");
     assert_eq!(full.edits.len(), MOST_EDITS);
     assert!(strings::EDITS_FULL.contains(&MOST_EDITS.to_string()));
-    for action in [Action::Defend(0), Action::Break(Fault::Crash(ProcId(0))), Action::Send(7)] {
+    let kill = inject("Kill", ProcId(0), MenuChoice::None, Micros::ZERO);
+    for action in [Action::Defend(0), kill, Action::Send(7)] {
         let tried = full.after(action);
         assert_eq!((tried.notice, tried.edits.len()), (Some(strings::EDITS_FULL), MOST_EDITS));
         assert_eq!(tried.spoken.1, Announcement::Done(strings::EDITS_FULL.into()));

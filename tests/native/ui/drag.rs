@@ -1,13 +1,14 @@
 //! Tests of dragging, nudging and typing the times in edits. Each change updates the run at once,
 //! is one undo step, and keeps the playhead.
 
+use crate::support::inject;
 use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::drag::{DragHandle, in_seconds, seconds};
-use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::model::{Number, ThresholdResult};
 use lockscope::ui::state::{Action, Destination, State};
 
@@ -239,18 +240,27 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
     let mut tried = 0;
     for step in open.show.stops.clone() {
         let state = open.after(Action::GoTo(Some(step)));
+        let before = |word| {
+            state.next_time(a, word)?;
+            Some(inject("Pause just before that", a, MenuChoice::Instruction(word), span))
+        };
+        let message = |label| {
+            state.next_message(a, resource)?;
+            Some(inject(label, a, MenuChoice::Peer(resource), span))
+        };
+        let alone = MenuChoice::Sides(vec![a], vec![ProcId(1), service, resource]);
         let faults = [
-            Some(Fault::Pause(a, span)),
-            state.next_time(a, "write").map(|_| Fault::PauseBefore(a, "write", span)),
-            state.next_time(a, "release").map(|_| Fault::PauseBefore(a, "release", span)),
-            Some(Fault::Cut(a, Some(service), span)),
-            Some(Fault::Cut(a, None, span)),
-            Some(Fault::CutOneWay(resource, a, span)),
-            state.next_message(a, resource).map(|_| Fault::Lose(a, resource)),
-            state.next_message(a, resource).map(|_| Fault::Delay(a, resource, span)),
+            Some(inject("Pause now", a, MenuChoice::None, span)),
+            before("write"),
+            before("release"),
+            Some(inject("Cut", a, MenuChoice::Peer(service), span)),
+            Some(inject("Cut", a, alone, span)),
+            Some(inject("Cut this direction only", resource, MenuChoice::Peer(a), span)),
+            message("Lose the next message"),
+            message("Delay the next message"),
         ];
         for fault in faults.into_iter().flatten() {
-            let broken = state.after(Action::Break(fault.clone()));
+            let broken = state.after(fault.clone());
             assert_eq!(broken.wrong, None, "{fault:?}");
             let done = (step + 1) as usize;
             let past = |s: &State| s.show.run.record.events[..done].to_vec();

@@ -5,15 +5,17 @@ use std::fs;
 use std::path::Path;
 
 use super::support::{opened, race};
-use crate::support::{lessons, released};
+use crate::support::{inject, lessons, released};
 use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
+use lockscope::run::{FAULTS, MenuSlot};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::HandCountChange;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::CommittedAnswer;
+use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::{Action, Fault, State};
+use lockscope::ui::state::{Action, State};
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -173,28 +175,19 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
         .after(Action::Step(StepSize::Event, true))
         .after(Action::Step(StepSize::Event, true));
     let (a, b, span) = (ProcId(0), ProcId(2), Micros::from_millis(12_345));
-    let faults = [
-        Fault::Pause(b, span),
-        Fault::PauseBefore(a, "write", span),
-        Fault::Crash(b),
-        Fault::Suspend(b, span),
-        Fault::Freeze(b, span),
-        Fault::PauseTask(a, 0, span),
-        Fault::PowerOff(b),
-        Fault::ShutDown(b),
-        Fault::Clock(b, true, span),
-        Fault::Clock(a, false, span),
-        Fault::Rate(b, lockscope::sim::Ratio { num: 4, den: 5 }),
-        Fault::Duplicate(a, b, span),
-        Fault::Restart(b),
-        Fault::Cut(a, Some(b), span),
-        Fault::Cut(a, None, span),
-        Fault::CutOneWay(a, b, span),
-        Fault::Lose(a, b),
-        Fault::Delay(a, b, span),
-        Fault::Heal(a, Some(b)),
-    ];
-    let mut actions: Vec<Action> = faults.map(Action::Break).into();
+    let clicks = FAULTS.iter().flat_map(|fault| fault.buttons).map(|button| {
+        let choice = match button.slot {
+            MenuSlot::Instruction => MenuChoice::Instruction("write"),
+            MenuSlot::Task => MenuChoice::Task("main".into()),
+            MenuSlot::ClockRate => MenuChoice::Rate(lockscope::sim::Ratio { num: 4, den: 5 }),
+            MenuSlot::Link | MenuSlot::OneWay | MenuSlot::CutLink | MenuSlot::Message => {
+                MenuChoice::Peer(b)
+            }
+            _ => MenuChoice::None,
+        };
+        inject(button.label, a, choice, span)
+    });
+    let mut actions: Vec<Action> = clicks.collect();
     actions.extend([
         Action::Defend(0),
         Action::Add("at 3s crash client-b".into()),
@@ -207,6 +200,8 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
         let Announcement::Done(words) = &after.spoken.1 else { panic!("{action:?} says nothing") };
         let count = words.split_whitespace().count();
         assert!(count <= 12, "{count} words: {words}");
+        assert_eq!(after.wrong, None, "{action:?}");
+        assert!(!words.contains('{'), "an unknown placeholder: {words}");
     }
 }
 

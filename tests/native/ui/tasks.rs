@@ -2,14 +2,14 @@
 //! hand.
 
 use super::support::{after, open, opened, spoilt};
-use crate::support::{lessons, released};
+use crate::support::{inject, lessons, released};
 use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::SelectAction;
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
-use lockscope::ui::state::faults::Fault;
+use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::tasks::StepStatus;
@@ -220,8 +220,9 @@ fn the_longest_edit_that_the_page_itself_makes_survives_the_address() {
     let place = Destination { variant: Some("fifty".into()), ..Destination::default() };
     let state = State::open(released("13-herd"), &place).expect("it runs");
     let clients: Vec<ProcId> = (0..50).map(ProcId).collect();
-    let cut = Fault::CutSides(clients, vec![ProcId(50)], Micros::from_secs(1));
-    let broken = state.after(Action::Break(cut));
+    let sides = MenuChoice::Sides(clients, vec![ProcId(50)]);
+    let cut = inject("Cut", ProcId(0), sides, Micros::from_secs(1));
+    let broken = state.after(cut);
     assert!(broken.edits.last().expect("it was made").len() > 500);
     let Route::Lesson { place, .. } = Route::parse(&Route::of(&broken)) else { panic!("a lesson") };
     let again = State::open(released("13-herd"), &place).expect("it runs");
@@ -421,8 +422,8 @@ fn a_client_whose_program_is_over_can_be_broken_no_more() {
     for client in [ProcId(0), ProcId(1)] {
         assert!(!going.show.world(going.head).has_ended(client));
         assert!(ended.show.world(ended.head).has_ended(client));
-        let pause = Fault::Pause(client, Micros::from_secs(1));
-        let broken = ended.after(Action::Break(pause));
+        let pause = inject("Pause now", client, MenuChoice::None, Micros::from_secs(1));
+        let broken = ended.after(pause);
         assert_eq!(broken.show.run.unused_edits, [ended.edits.len()], "it would change nothing");
     }
 }

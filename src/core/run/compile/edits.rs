@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use super::builder::{Builder, place_of};
 use crate::judge::{LockId, Token};
-use crate::run::edit::{Edit, EditKind, MOST_EDITS, StopTarget, When, parse_edit};
+use crate::run::edit::{Edit, EditArgument, EditTarget, MOST_EDITS, Ways, When, parse_edit};
+use crate::run::fault_spec::EditForm;
 use crate::run::names::{Names, NodeKind};
-use crate::sim::{Fault, MessageFault, Micros, Plan, ProcId, Stop, list};
+use crate::sim::{Fault, Micros, Plan, ProcId, Stop, list};
 use crate::systems::{AdminCommand, Locks, Settings, by_hand};
 
 impl Builder<'_> {
@@ -27,8 +28,12 @@ impl Builder<'_> {
         for (index, text) in texts.iter().enumerate() {
             match parse_edit(text, &ids) {
                 Ok(edit) => {
-                    self.check_edit(&edit, index, text, names);
-                    if let Err((at, message)) = self.check_order(&edit, text, names, cannot) {
+                    let checked = match edit.fault.form {
+                        EditForm::Stop(_) => check_stop(&edit, text, names),
+                        EditForm::Token => check_token(&edit, text, names),
+                        _ => self.check_admin_command(&edit, text, names, cannot),
+                    };
+                    if let Err((at, message)) = checked {
                         self.wrong(&["edits", &index.to_string()], at, message);
                     }
                     edits.push(edit);
@@ -39,57 +44,15 @@ impl Builder<'_> {
         edits
     }
 
-    /// Checks an edit beyond its syntax. For example, stopping a task or stopping before an
-    /// instruction needs a program.
-    fn check_edit(&mut self, edit: &Edit, index: usize, text: &str, names: &Names) {
-        let index = index.to_string();
-        if let EditKind::Halt(whom, when, _) = &edit.action {
-            let (node, task) = (whom.node(), whom.task());
-            let lane = names.find(node).map_or(usize::MAX, |p| usize::from(p.0));
-            let found = names.task(node, task);
-            let lines = found.and_then(|t| names.programs.get(lane)?.get(t));
-            match (when, whom) {
-                (_, StopTarget::Task(..)) if found.is_none() => {
-                    let tasks = names.tasks.get(lane).map_or(&[][..], |t| t);
-                    let known = list(tasks.iter().map(|t| t.as_str()));
-                    let message = match tasks {
-                        [] => format!("`{node}` runs no program and has no tasks"),
-                        _ => format!("`{node}` has no task `{task}`; its tasks are {known}"),
-                    };
-                    self.wrong(&["edits", &index], place_of(text, task), message);
-                }
-                (When::Before(word, _), _) => {
-                    let first_word = |l: &String| l.split_whitespace().next() == Some(word);
-                    if !lines.is_some_and(|lines| lines.iter().any(first_word)) {
-                        let message =
-                            format!("the {task} program of `{node}` has no line `{word}`");
-                        self.wrong(&["edits", &index], 0, message);
-                    }
-                }
-                (When::At(_), _) => {}
-            }
-        }
-        if let EditKind::Send(node, ..) = &edit.action {
-            let lane = names.find(node).map(|p| names.node(p).kind);
-            let checks = |kind| matches!(kind, NodeKind::Resource | NodeKind::Gateway);
-            if !lane.is_some_and(checks) {
-                let known = names.nodes.iter().filter(|n| n.kind == NodeKind::Resource);
-                let known = list(known.map(|n| n.id.as_str()));
-                let message = format!("`{node}` checks no token; the resources are {known}");
-                self.wrong(&["edits", &index], place_of(text, node), message);
-            }
-        }
-    }
-
     /// Checks an admin command: the servers must support it, and its lock must exist.
-    fn check_order(
+    fn check_admin_command(
         &self,
         edit: &Edit,
         text: &str,
         names: &Names,
         cannot: &Cannot<'_>,
-    ) -> Result<(), (usize, String)> {
-        let Some((order, nodes)) = order(edit, names, 1) else { return Ok(()) };
+    ) -> Checked {
+        let Some((command, nodes)) = admin_command(edit, names, 1) else { return Ok(()) };
         let servers = names.of_kind(NodeKind::Service);
         let known = list(servers.map(|p| names.node(p).id.as_str()));
         let is_server =
@@ -98,12 +61,12 @@ impl Builder<'_> {
             let message = format!("`{other}` is no server of the lock service; those are {known}");
             return Err((place_of(text, other), message));
         }
-        if let Some(why) = cannot(order) {
-            let (word, system) = (order.word(), &self.scenario.system);
+        if let Some(why) = cannot(command) {
+            let (word, system) = (edit.fault.word, &self.scenario.system);
             return Err((place_of(text, word), format!("no `{word}` under `{system}`: {why}")));
         }
-        match &edit.action {
-            EditKind::Evict(_, lock, _) if !names.locks.contains(lock) => {
+        match &edit.argument {
+            EditArgument::Lock(lock) if !names.locks.contains(lock) => {
                 let locks = list(names.locks.iter().map(String::as_str));
                 Err((place_of(text, lock), format!("no lock `{lock}`; the locks are {locks}")))
             }
@@ -115,28 +78,40 @@ impl Builder<'_> {
 /// Returns the reason why the servers cannot execute an admin command.
 type Cannot<'a> = dyn Fn(AdminCommand) -> Option<&'static str> + 'a;
 
-/// An edit's admin command and the nodes that it names, with the recipient last. `number` is the
-/// command's sequence number in the run.
-fn order<'e>(edit: &'e Edit, names: &Names, number: u32) -> Option<(AdminCommand, Vec<&'e str>)> {
-    let id = |name: &str| names.find(name).unwrap_or(ProcId(0));
-    match &edit.action {
-        EditKind::FailOver(from, to, _) => {
-            Some((AdminCommand::Lead { after: id(from), number }, vec![from, to]))
-        }
-        EditKind::Evict(node, lock, _) => {
-            let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
-            Some((AdminCommand::Evict(LockId(lock as u16)), vec![node]))
-        }
-        _ => None,
+/// The result of checking an edit. An error has an offset in the edit's text, and a message.
+type Checked = Result<(), (usize, String)>;
+
+/// Checks that the task and the instruction of a stop exist.
+fn check_stop(edit: &Edit, text: &str, names: &Names) -> Checked {
+    let (node, task) = (edit.target.node(), edit.target.task());
+    let (lane, found) = (usize::from(lane(names, node).0), task_index(edit, names));
+    if found.is_none() && matches!(edit.target, EditTarget::Task(..)) {
+        let tasks = names.tasks.get(lane).map_or(&[][..], |t| t);
+        let known = list(tasks.iter().map(String::as_str));
+        let message = match tasks {
+            [] => format!("`{node}` runs no program and has no tasks"),
+            _ => format!("`{node}` has no task `{task}`; its tasks are {known}"),
+        };
+        return Err((place_of(text, task), message));
     }
+    let When::Before(word, _) = &edit.when else { return Ok(()) };
+    let lines = found.and_then(|task| names.programs.get(lane)?.get(task));
+    let begins = |line: &String| line.split_whitespace().next() == Some(word);
+    if lines.is_some_and(|lines| lines.iter().any(begins)) {
+        return Ok(());
+    }
+    Err((0, format!("the {task} program of `{node}` has no line `{word}`")))
 }
 
-/// The sequence number of a fail-over command, in time order and from 1.
-fn rank(edits: &[Edit], index: usize, at: Micros) -> u32 {
-    let earlier = edits.iter().enumerate().filter(|(other, edit)| {
-        matches!(&edit.action, EditKind::FailOver(_, _, when) if (*when, *other) <= (at, index))
-    });
-    earlier.count() as u32
+/// Checks that a token goes to a node that compares tokens.
+fn check_token(edit: &Edit, text: &str, names: &Names) -> Checked {
+    let node = edit.target.node();
+    if matches!(names.node(lane(names, node)).kind, NodeKind::Resource | NodeKind::Gateway) {
+        return Ok(());
+    }
+    let known = names.nodes.iter().filter(|n| n.kind == NodeKind::Resource);
+    let known = list(known.map(|n| n.id.as_str()));
+    Err((place_of(text, node), format!("`{node}` checks no token; the resources are {known}")))
 }
 
 /// Adds the edits to the plan. Their names are already validated.
@@ -146,60 +121,95 @@ pub(super) fn place_edits(
     edits: &[Edit],
     settings: Vec<(Micros, usize, Settings)>,
 ) {
-    let id = |name: &str| names.find(name).unwrap_or(ProcId(0));
-    let both = |pairs: Vec<(&str, &str)>| pairs.into_iter().map(|(a, b)| (id(a), id(b))).collect();
     for (index, edit) in edits.iter().enumerate() {
-        let mut fault = |at: &Micros, fault| plan.faults.push((*at, fault, index));
-        match &edit.action {
-            EditKind::Halt(StopTarget::Process(how, node), When::At(at), span) => {
-                fault(at, Fault::Halt(id(node), *how, *span));
-            }
-            EditKind::Halt(StopTarget::Task(node, task), When::At(at), span) => {
-                let task = names.task(node, task).unwrap_or(0);
-                fault(at, Fault::PauseTask(id(node), task, *span));
-            }
-            EditKind::Halt(whom, When::Before(word, number), span) => {
-                let halt = if let StopTarget::Process(how, _) = whom { Some(*how) } else { None };
-                let task = names.task(whom.node(), whom.task()).unwrap_or(0);
-                let (proc, word, number) = (id(whom.node()), word.clone(), *number);
-                let (span, edit) = (*span, index);
-                plan.stops.push(Stop { proc, task, word, number, halt, span, edit });
-            }
-            EditKind::Cut(ways, at, span) => fault(at, Fault::Cut(both(ways.pairs()), *span)),
-            EditKind::Heal(ways, at) => fault(at, Fault::Heal(both(ways.pairs()))),
-            EditKind::Crash(node, how, at) => fault(at, Fault::Crash(id(node), *how)),
-            EditKind::Clock(node, by, at) => fault(at, Fault::ClockStep(id(node), *by)),
-            EditKind::Rate(node, rate, at) => fault(at, Fault::ClockRate(id(node), *rate)),
-            EditKind::Restart(node, at) => fault(at, Fault::Restart(id(node))),
-            EditKind::Drop(from, to, n) => {
-                plan.message_faults.push((id(from), id(to), *n, MessageFault::Drop, index));
-            }
-            EditKind::Delay(from, to, n, span) => {
-                plan.message_faults.push((id(from), id(to), *n, MessageFault::Delay(*span), index));
-            }
-            EditKind::Duplicate(from, to, n, later) => {
-                let copy = MessageFault::Duplicate(*later);
-                plan.message_faults.push((id(from), id(to), *n, copy, index));
-            }
-            EditKind::Send(node, token, at) => {
-                let node = id(node);
-                // One lock guards all cells of a resource. A resource without cells uses the first
-                // lock.
-                let cell = names.homes.iter().position(|home| *home == node);
-                let lock = cell.and_then(|c| names.guards.get(c)).copied().unwrap_or(LockId(0));
-                let body = by_hand(lock, Token(*token));
-                fault(&at.unwrap_or_default(), Fault::Outside(node, body));
-            }
-            EditKind::FailOver(_, _, at) | EditKind::Evict(_, _, at) => {
-                if let Some((order, nodes)) = order(edit, names, rank(edits, index, *at)) {
-                    let to = nodes.last().map_or(ProcId(0), |node| id(node));
-                    fault(at, Fault::Outside(to, order.body()));
-                }
-            }
-            EditKind::Set(..) => {}
+        let (proc, span) = (lane(names, edit.target.node()), edit.lasts.unwrap_or_default());
+        if let (EditForm::Stop(how), When::Before(word, number)) = (edit.fault.form, &edit.when) {
+            let halt = matches!(edit.target, EditTarget::Node(_)).then_some(how);
+            let (task, word, number) =
+                (task_index(edit, names).unwrap_or(0), word.clone(), *number);
+            plan.stops.push(Stop { proc, task, word, number, halt, span, edit: index });
+        } else if let EditTarget::Message(_, to, number) = &edit.target {
+            let fault = match edit.fault.form {
+                EditForm::Message(fault) => fault,
+                EditForm::MessageBy(make) => make(span),
+                EditForm::MessageMaybeBy(make) => make(edit.lasts),
+                _ => continue,
+            };
+            plan.message_faults.push((proc, lane(names, to), *number, fault, index));
+        } else if let Some(fault) = scheduled_fault(edits, index, names) {
+            plan.faults.push((edit.at().unwrap_or_default(), fault, index));
         }
     }
     for (at, index, settings) in settings {
         plan.faults.push((at, Fault::Set(Rc::new(settings)), index));
     }
+}
+
+/// The fault that an edit schedules. `None` for a setting, which depends on the earlier settings.
+fn scheduled_fault(edits: &[Edit], index: usize, names: &Names) -> Option<Fault<Locks>> {
+    let edit = &edits[index];
+    let node = lane(names, edit.target.node());
+    let directions =
+        |ways: &Ways| ways.pairs().iter().map(|(a, b)| (lane(names, a), lane(names, b))).collect();
+    Some(match (edit.fault.form, &edit.target, &edit.argument) {
+        (EditForm::Node(make), ..) => make(node),
+        (EditForm::NodeFor(make), ..) => make(node, edit.lasts?),
+        (EditForm::NodeStep(make), _, EditArgument::Step(by)) => make(node, *by),
+        (EditForm::NodeRate(make), _, EditArgument::Rate(rate)) => make(node, *rate),
+        (EditForm::Links(make), EditTarget::Links(ways), _) => make(directions(ways)),
+        (EditForm::LinksFor(make), EditTarget::Links(ways), _) => {
+            make(directions(ways), edit.lasts)
+        }
+        (EditForm::Stop(_), EditTarget::Task(..), _) => {
+            Fault::PauseTask(node, task_index(edit, names)?, edit.lasts?)
+        }
+        (EditForm::Stop(how), ..) => Fault::Halt(node, how, edit.lasts?),
+        (EditForm::Token, _, EditArgument::Token(token)) => {
+            // One lock guards all cells of a resource. A resource without cells uses the first lock.
+            let cell = names.homes.iter().position(|home| *home == node);
+            let lock = cell.and_then(|c| names.guards.get(c)).copied().unwrap_or(LockId(0));
+            Fault::Outside(node, by_hand(lock, Token(*token)))
+        }
+        (EditForm::FailOver | EditForm::Evict, ..) => {
+            let (command, [_, recipient]) = admin_command(edit, names, rank(edits, index))?;
+            Fault::Outside(lane(names, recipient), command.body())
+        }
+        _ => return None,
+    })
+}
+
+/// An edit's admin command, with the ids of its target and its recipient. `number` is the command's
+/// sequence number in the run.
+fn admin_command<'e>(
+    edit: &'e Edit,
+    names: &Names,
+    number: u32,
+) -> Option<(AdminCommand, [&'e str; 2])> {
+    let node = edit.target.node();
+    match &edit.argument {
+        EditArgument::Successor(to) => {
+            Some((AdminCommand::Lead { after: lane(names, node), number }, [node, to]))
+        }
+        EditArgument::Lock(lock) => {
+            let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
+            Some((AdminCommand::Evict(LockId(lock as u16)), [node, node]))
+        }
+        _ => None,
+    }
+}
+
+/// An edit's sequence number among the edits of its kind, in time order and from 1.
+fn rank(edits: &[Edit], index: usize) -> u32 {
+    let key = |i: usize| (edits[i].at(), i);
+    let alike = (0..edits.len()).filter(|i| edits[*i].fault == edits[index].fault);
+    alike.filter(|i| key(*i) <= key(index)).count() as u32
+}
+
+/// The lane of a node. The parser has already rejected unknown ids.
+fn lane(names: &Names, id: &str) -> ProcId {
+    names.find(id).unwrap_or(ProcId(0))
+}
+
+fn task_index(edit: &Edit, names: &Names) -> Option<usize> {
+    names.task(edit.target.node(), edit.target.task())
 }

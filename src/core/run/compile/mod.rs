@@ -19,6 +19,7 @@ use crate::systems::{Locks, Registry, Settings};
 use builder::Builder;
 use edits::place_edits;
 use judge_setup::setup;
+use processes::Actors;
 use settings::defaults;
 
 pub use builder::{ErrorPath, ScenarioError};
@@ -33,6 +34,8 @@ pub struct Compiled {
     pub edits: Vec<Edit>,
     /// The plan for the simulator.
     pub plan: Rc<Plan<Locks>>,
+    /// The actor of each process, in its initial state.
+    pub(crate) actors: Rc<Actors>,
     /// The name tables.
     pub names: Rc<Names>,
     /// The judge's configuration.
@@ -44,7 +47,7 @@ pub struct Compiled {
 impl Compiled {
     /// The world before anything happens.
     pub fn world(&self) -> World<Locks> {
-        World::new(self.plan.clone())
+        World::new(self.plan.clone(), self.actors.to_vec())
     }
 }
 
@@ -116,7 +119,8 @@ impl Builder<'_> {
         let settings = Rc::new(settings);
         let setup = setup(&initial, invariant, &vocabulary, &programs);
         names.jobs = vocabulary.jobs.clone();
-        let procs = self.procs(system, &settings, &names, &vocabulary, &programs, &initial);
+        let (procs, actors) =
+            self.procs(system, &settings, &names, &vocabulary, &programs, &initial);
         let mut plan = Plan {
             latency: vec![settings.span("link.delay"); procs.len() * procs.len()],
             procs,
@@ -127,7 +131,7 @@ impl Builder<'_> {
             faults: Vec::new(),
             stops: Vec::new(),
             message_faults: Vec::new(),
-            edits: edits.len(),
+            edits: edits.iter().map(|edit| edit.fault.word).collect(),
             until,
         };
         place_edits(&mut plan, &names, &edits, settings_then);
@@ -135,6 +139,7 @@ impl Builder<'_> {
             scenario: Rc::new(self.scenario.clone()),
             edits,
             plan: Rc::new(plan),
+            actors: Rc::new(actors),
             names: Rc::new(names),
             setup,
             settings,

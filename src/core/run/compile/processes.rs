@@ -7,6 +7,9 @@ use crate::run::names::{Names, NodeKind};
 use crate::sim::{self, Clocks, Micros, ProcId, ProcPlan, Table};
 use crate::systems::{Client, Gateway, Locks, Resource, Settings, System, Vocabulary};
 
+/// The actor of each process.
+pub(super) type Actors = Vec<Box<dyn sim::Actor<Locks>>>;
+
 impl Builder<'_> {
     pub(super) fn procs(
         &mut self,
@@ -16,14 +19,14 @@ impl Builder<'_> {
         vocabulary: &Vocabulary,
         programs: &Programs,
         initial: &[(CellId, i64)],
-    ) -> Vec<ProcPlan<Locks>> {
+    ) -> (Vec<ProcPlan<Locks>>, Actors) {
         let services: Vec<ProcId> = names.of_kind(NodeKind::Service).collect();
         let mut servers: Table<String, _> = system
             .servers(settings, names.locks.len(), services.first().copied().unwrap_or(ProcId(0)))
             .into_iter()
             .map(|server| (server.id, server.actor))
             .collect();
-        let mut procs = Vec::new();
+        let (mut procs, mut actors) = (Vec::new(), Vec::new());
         for (index, node) in names.nodes.iter().enumerate() {
             let mut start = Micros::ZERO;
             let actor: Box<dyn sim::Actor<Locks>> = match node.kind {
@@ -48,8 +51,8 @@ impl Builder<'_> {
                 NodeKind::Gateway => Box::new(Gateway::new(settings, names.homes.clone())),
             };
             let (tasks, locals) = &programs[index];
+            actors.push(actor);
             procs.push(ProcPlan {
-                actor,
                 tasks: tasks.clone(),
                 locals: locals.locals.len(),
                 counters: locals.counters,
@@ -57,6 +60,6 @@ impl Builder<'_> {
                 clocks: Clocks::TRUE,
             });
         }
-        procs
+        (procs, actors)
     }
 }

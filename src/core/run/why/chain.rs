@@ -94,7 +94,7 @@ fn went_wrong(what: &What<Testimony>) -> bool {
             | What::Hold(_)
             | What::Lose(_)
             | What::Reset(_)
-            | What::ClockStep(_)
+            | What::Fault(..)
             | What::ClockRate(_)
             | What::Set(_)
             | What::Outside(_)

@@ -5,8 +5,8 @@ use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{EditKind, NodeKind, Run};
-use crate::sim::{CrashKind, Event, EventId, Limit, Micros, ProcId, What};
+use crate::run::{Edit, FaultIcon, NodeKind, Run};
+use crate::sim::{CrashKind, Event, EventId, Limit, ProcId, What};
 
 /// The sign of an event without testimony, if it has one.
 pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
@@ -21,10 +21,14 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
             make(SignKind::Crash, Role::Ink, &[word])
         }
         What::Restart => make(SignKind::Restart, Role::Ink, &["restart"]),
-        What::ClockStep(by) => {
-            let sign = if by < 0 { '−' } else { '+' };
-            let words = format!("wall clock {sign}{}", narrate::span(Micros(by.unsigned_abs())));
-            make(SignKind::Clock, Role::Stale, &[&words])
+        What::Fault(_, index) => {
+            let edit = run.compiled.edits.get(index)?;
+            let texts = edit.fault.event.as_ref()?;
+            let kind = match texts.icon {
+                FaultIcon::Notice => SignKind::Notice,
+                FaultIcon::Clock => SignKind::Clock,
+            };
+            make(kind, Role::Stale, &[&narrate::edit_text(run.names(), edit, texts.label)])
         }
         What::ClockRate(rate) => make(SignKind::Clock, Role::Stale, &[&format!("clocks ×{rate}")]),
         What::PauseTask(task, span) => {
@@ -35,11 +39,9 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
             make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), "goes on"])
         }
         What::Set(_) => {
-            let set = run.compiled.edits.iter().find_map(|e| match &e.action {
-                EditKind::Set(key, value, Some(at)) if *at == event.at => Some([key, value]),
-                _ => None,
-            });
-            let [key, value] = set.map_or(["a setting", "changes"], |s| s.map(String::as_str));
+            let mut changes = run.compiled.edits.iter().filter_map(Edit::setting);
+            let (key, value, _) =
+                changes.find(|c| c.2 == Some(event.at)).unwrap_or(("a setting", "changes", None));
             // A setting belongs to no process. Show the change on the lane that it affects.
             let felt =
                 if key.starts_with("resource.") { NodeKind::Resource } else { NodeKind::Service };

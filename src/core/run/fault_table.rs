@@ -1,0 +1,413 @@
+//! The fault table: one row for each kind of edit.
+//!
+//! The parser, the compiler, the fault menu, the schema and the random tests all read this table.
+//! A new fault needs three changes:
+//!
+//! 1. A variant of [`Fault`], in `sim/plan.rs`.
+//! 2. Its effect, in `sim/faults.rs`. The effect calls `announce` to emit the generic event.
+//! 3. A row at the end of this table, with the texts of that event.
+//!
+//! `clock` is an example of all three. `fault_spec.rs` explains the columns and the placeholders.
+
+use super::fault_spec::{
+    EditForm, FaultEvent, FaultIcon, FaultSpec, MenuButton, MenuSlot, SyntaxDoc,
+};
+use crate::sim::{CrashKind, Fault, Halt, MessageFault};
+
+const CUT: (&str, &str) = ("cut", "a cut");
+const CRASH: (&str, &str) = ("crash", "a death");
+const CLOCK: (&str, &str) = ("clock", "a clock that is wrong");
+
+/// Every kind of edit. The menu and the schema keep this order.
+pub static FAULTS: &[FaultSpec] = &[
+    FaultSpec {
+        word: "pause",
+        form: EditForm::Stop(Halt::Pause),
+        is_fault: true,
+        offered_as: Some(("pause", "a pause")),
+        buttons: &[
+            MenuButton {
+                slot: MenuSlot::Stop,
+                label: "Pause now",
+                done: "Paused {node} for {span}. Undo brings the old run back.",
+            },
+            MenuButton {
+                slot: MenuSlot::Instruction,
+                label: "Pause just before that",
+                done: "{node} will pause before its next {instruction} for {span}.",
+            },
+            MenuButton {
+                slot: MenuSlot::Task,
+                label: "Pause that task",
+                done: "Paused {task} of {node} for {span}.",
+            },
+        ],
+        noun: "the pause of {target}",
+        event: None,
+        docs: native_only(&[
+            (
+                "at TIME pause NODE for DURATION",
+                "at 3s pause client-a for 12s",
+                "The process stops; its clocks run on. Pauses that overlap unite.",
+            ),
+            (
+                "pause NODE at TIME for DURATION",
+                "pause client-a at 3s for 12s",
+                "The same in another order.",
+            ),
+            (
+                "pause CLIENT before WORD#N for DURATION",
+                "pause client-a before write#1 for 12s",
+                "It stops just before its main program executes that word for the N-th time.",
+            ),
+            (
+                "at TIME pause CLIENT.TASK for DURATION",
+                "at 3s pause client-b.main for 9s",
+                "One task stops; the others go on. Also `before WORD#N`.",
+            ),
+        ]),
+    },
+    FaultSpec {
+        word: "suspend",
+        form: EditForm::Stop(Halt::Suspend),
+        is_fault: true,
+        offered_as: Some(("suspend", "a host that sleeps")),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Stop,
+            label: "Let its host sleep",
+            done: "{node} sleeps for {span}. Undo takes it back.",
+        }],
+        noun: "the sleep of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME suspend NODE for DURATION",
+            "at 3s suspend client-a for 12s",
+            "Its host sleeps: it stops, and its monotonic clock stands still.",
+        )]),
+    },
+    FaultSpec {
+        word: "freeze",
+        form: EditForm::Stop(Halt::Freeze),
+        is_fault: true,
+        offered_as: Some(("freeze", "a machine that freezes")),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Stop,
+            label: "Freeze its machine",
+            done: "{node} is frozen for {span}. Undo takes it back.",
+        }],
+        noun: "the freeze of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME freeze NODE for DURATION",
+            "at 3s freeze client-a for 12s",
+            "A virtual machine is stopped: it stops, and all its clocks stand still and stay \
+             behind. `suspend` and `freeze` also take `before WORD#N`.",
+        )]),
+    },
+    FaultSpec {
+        word: "cut",
+        form: EditForm::LinksFor(Fault::Cut),
+        is_fault: true,
+        offered_as: Some(CUT),
+        buttons: &[
+            MenuButton {
+                slot: MenuSlot::Link,
+                label: "Cut",
+                done: "Cut {node} from {peer} for {span}.",
+            },
+            MenuButton {
+                slot: MenuSlot::OneWay,
+                label: "Cut this direction only",
+                done: "Cut {node} to {peer}, one way, for {span}.",
+            },
+        ],
+        noun: "the cut",
+        event: None,
+        docs: native_only(&[
+            (
+                "at TIME cut NODE NODE [for DURATION]",
+                "at 5s cut client-a lock-service for 6s",
+                "Both ways between two nodes are cut, for that long or until healed. Messages \
+                 are held.",
+            ),
+            (
+                "at TIME cut NODE>NODE [for DURATION]",
+                "at 5s cut client-a>lock-service",
+                "One way only.",
+            ),
+            (
+                "at TIME cut {NODE NODE}|{NODE NODE} [for DURATION]",
+                "at 5s cut {client-a client-b}|{lock-service} for 2s",
+                "Every way between the two groups.",
+            ),
+        ]),
+    },
+    FaultSpec {
+        word: "heal",
+        form: EditForm::Links(Fault::Heal),
+        is_fault: false,
+        offered_as: Some(CUT),
+        buttons: &[MenuButton {
+            slot: MenuSlot::CutLink,
+            label: "Heal",
+            done: "Healed the way between {node} and {peer}.",
+        }],
+        noun: "the healing",
+        event: None,
+        docs: native_only(&[(
+            "at TIME heal NODE NODE",
+            "at 9s heal client-a lock-service",
+            "What was cut is whole again, in the same three forms. Held messages go on.",
+        )]),
+    },
+    FaultSpec {
+        word: "kill",
+        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Kill)),
+        is_fault: true,
+        offered_as: Some(CRASH),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Crash,
+            label: "Kill",
+            done: "{node} crashes. Undo brings the old run back.",
+        }],
+        noun: "the crash of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME kill NODE",
+            "at 2s kill client-a",
+            "The process dies with all it had in memory; `crash` is another word for it.",
+        )]),
+    },
+    FaultSpec {
+        word: "power-off",
+        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Power)),
+        is_fault: true,
+        offered_as: Some(CRASH),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Crash,
+            label: "Cut its power",
+            done: "{node} loses its power. Undo takes it back.",
+        }],
+        noun: "the crash of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME power-off NODE",
+            "at 2s power-off resource",
+            "Its machine loses power: what was not synced to the disk is gone too, and its peers \
+             are told nothing.",
+        )]),
+    },
+    FaultSpec {
+        word: "shut-down",
+        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Clean)),
+        is_fault: true,
+        offered_as: Some(CRASH),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Crash,
+            label: "Shut down",
+            done: "{node} is shut down. Undo takes it back.",
+        }],
+        noun: "the crash of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME shut-down NODE",
+            "at 2s shut-down resource",
+            "An orderly end: all that was written is synced first.",
+        )]),
+    },
+    FaultSpec {
+        word: "restart",
+        form: EditForm::Node(Fault::Restart),
+        is_fault: false,
+        offered_as: Some(CRASH),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Down,
+            label: "Restart",
+            done: "{node} starts again.",
+        }],
+        noun: "the restart of {node}",
+        event: None,
+        docs: native_only(&[(
+            "at TIME restart NODE",
+            "at 6s restart client-a",
+            "A dead process starts from its first line.",
+        )]),
+    },
+    FaultSpec {
+        word: "clock",
+        form: EditForm::NodeStep(Fault::ClockStep),
+        is_fault: true,
+        offered_as: Some(CLOCK),
+        buttons: &[
+            MenuButton {
+                slot: MenuSlot::ClockForward,
+                label: "Set forward",
+                done: "Wall clock of {node} set forward by {span}.",
+            },
+            MenuButton {
+                slot: MenuSlot::ClockBack,
+                label: "Set back",
+                done: "Wall clock of {node} set back by {span}.",
+            },
+        ],
+        noun: "the change of {node}’s clock",
+        event: Some(FaultEvent {
+            sentence: "The wall clock of {node} jumps {way} by {span}.",
+            icon: FaultIcon::Clock,
+            label: "wall clock {sign}{span}",
+        }),
+        docs: native_only(&[(
+            "at TIME clock NODE +DURATION",
+            "at 4s clock lock-service +8s",
+            "Its wall clock is set forward; with `-`, back. A year at most.",
+        )]),
+    },
+    FaultSpec {
+        word: "rate",
+        form: EditForm::NodeRate(Fault::ClockRate),
+        is_fault: true,
+        offered_as: Some(CLOCK),
+        buttons: &[MenuButton {
+            slot: MenuSlot::ClockRate,
+            label: "Let them run so",
+            done: "Clocks of {node} run at {rate} of true speed.",
+        }],
+        noun: "the change of {node}’s clock",
+        event: None,
+        docs: native_only(&[(
+            "at TIME rate NODE RATIO",
+            "at 4s rate client-a 4/5",
+            "All its clocks run at that speed from then on: from `1/1000` to `1000`.",
+        )]),
+    },
+    FaultSpec {
+        word: "delay",
+        form: EditForm::MessageBy(MessageFault::Delay),
+        is_fault: true,
+        offered_as: Some(("delay", "a message delayed")),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Message,
+            label: "Delay the next message",
+            done: "Next message {node} to {peer}: held for {span}.",
+        }],
+        noun: "the delay of message {number} from {node} to {peer}",
+        event: None,
+        docs: native_only(&[(
+            "delay NODE>NODE#N by DURATION",
+            "delay client-a>resource#1 by 4s",
+            "The N-th message of that pair is held, and all behind it on its stream.",
+        )]),
+    },
+    FaultSpec {
+        word: "drop",
+        form: EditForm::Message(MessageFault::Drop),
+        is_fault: true,
+        offered_as: Some(("drop", "a message lost")),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Message,
+            label: "Lose the next message",
+            done: "Next message {node} to {peer}: will be lost.",
+        }],
+        noun: "",
+        event: None,
+        docs: native_only(&[(
+            "drop NODE>NODE#N",
+            "drop client-a>resource#1",
+            "The N-th message of that pair is lost, and all behind it on its stream.",
+        )]),
+    },
+    FaultSpec {
+        word: "duplicate",
+        form: EditForm::MessageMaybeBy(MessageFault::Duplicate),
+        is_fault: true,
+        offered_as: Some(("duplicate", "a message twice")),
+        buttons: &[MenuButton {
+            slot: MenuSlot::Message,
+            label: "Let a copy of the next message arrive too",
+            done: "Next message {node} to {peer}: copied, {span} later.",
+        }],
+        noun: "the copy of message {number} from {node} to {peer}",
+        event: None,
+        docs: native_only(&[(
+            "duplicate NODE>NODE#N [by DURATION]",
+            "duplicate client-a>resource#1 by 4s",
+            "A copy of the N-th message arrives too, on a connection of its own, one latency or \
+             that much later.",
+        )]),
+    },
+    FaultSpec {
+        word: "fail-over",
+        form: EditForm::FailOver,
+        is_fault: true,
+        offered_as: None,
+        buttons: &[],
+        noun: "",
+        event: None,
+        docs: native_only(&[(
+            "at TIME fail-over SERVER to SERVER",
+            "at 4s fail-over redis-a to redis-b",
+            "A replica takes the place of its master, with what it has until then.",
+        )]),
+    },
+    FaultSpec {
+        word: "evict",
+        form: EditForm::Evict,
+        is_fault: true,
+        offered_as: None,
+        buttons: &[],
+        noun: "",
+        event: None,
+        docs: native_only(&[(
+            "at TIME evict SERVER LOCK",
+            "at 4s evict redis-a lock",
+            "The server throws the lock's key out, as it does where memory is short.",
+        )]),
+    },
+    FaultSpec {
+        word: "set",
+        form: EditForm::Setting,
+        is_fault: false,
+        offered_as: None,
+        buttons: &[],
+        noun: "the change of {target}",
+        event: None,
+        docs: native_only(&[
+            ("set SETTING VALUE", "set resource.check token", "A setting, for the whole run."),
+            ("at TIME set SETTING VALUE", "at 6s set lease.ttl 20s", "A setting, from then on."),
+        ]),
+    },
+    FaultSpec {
+        word: "send",
+        form: EditForm::Token,
+        is_fault: false,
+        offered_as: Some(("send", "a token sent by hand")),
+        buttons: &[],
+        noun: "the token sent by hand",
+        event: None,
+        docs: native_only(&[
+            (
+                "send RESOURCE TOKEN",
+                "send resource 42",
+                "Somebody sends a token by hand at the start: the resource compares it and \
+                 writes nothing.",
+            ),
+            ("at TIME send RESOURCE TOKEN", "at 3s send resource 42", "The same at a moment."),
+        ]),
+    },
+];
+
+/// Leaves the reference out of the browser's download. The page never shows it.
+const fn native_only(docs: &'static [SyntaxDoc]) -> &'static [SyntaxDoc] {
+    if cfg!(target_arch = "wasm32") { &[] } else { docs }
+}
+
+/// The distinct values of [`FaultSpec::offered_as`] among the rows that `wanted` selects.
+pub fn fault_offers(wanted: fn(&FaultSpec) -> bool) -> Vec<(&'static str, &'static str)> {
+    let mut offers: Vec<(&str, &str)> = Vec::new();
+    for offer in FAULTS.iter().filter(|fault| wanted(fault)).filter_map(|fault| fault.offered_as) {
+        if offers.iter().all(|known| known.0 != offer.0) {
+            offers.push(offer);
+        }
+    }
+    offers
+}

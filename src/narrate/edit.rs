@@ -1,0 +1,49 @@
+//! An edit in words: fills the templates of the fault table.
+
+use super::format::{fill_template, span};
+use crate::run::{Edit, EditArgument, EditTarget, Names, Ways, When};
+use crate::sim::Micros;
+
+/// Replaces each placeholder in a template of the fault table with that part of the edit.
+pub fn edit_text(names: &Names, edit: &Edit, template: &str) -> String {
+    fill_template(template, &|placeholder| value(names, edit, placeholder))
+}
+
+fn value(names: &Names, edit: &Edit, placeholder: &str) -> Option<String> {
+    let [near, far] = ends(&edit.target);
+    Some(match (placeholder, &edit.target, &edit.argument, &edit.when) {
+        ("target", EditTarget::Setting(key), ..) => key.clone(),
+        ("target", EditTarget::Task(_, task), ..) => format!("{task}, {}", labels(names, near)),
+        ("target" | "node", ..) => labels(names, near),
+        ("peer", ..) if !far.is_empty() => labels(names, far),
+        ("task", EditTarget::Task(node, task), ..) => {
+            let tasks = names.tasks.get(usize::from(names.find(node)?.0))?;
+            tasks.get(names.task(node, task)?)?.clone()
+        }
+        ("number", EditTarget::Message(.., number), ..) => number.to_string(),
+        ("instruction", .., When::Before(word, _)) => word.clone(),
+        ("rate", _, EditArgument::Rate(rate), _) => rate.to_string(),
+        ("way", _, EditArgument::Step(by), _) => if *by < 0 { "back" } else { "forward" }.into(),
+        ("sign", _, EditArgument::Step(by), _) => if *by < 0 { "−" } else { "+" }.into(),
+        ("span", _, EditArgument::Step(by), _) => span(Micros(by.unsigned_abs())),
+        ("span", ..) => span(edit.lasts?),
+        _ => return None,
+    })
+}
+
+/// The ids of the nodes at the near end and at the far end of a target.
+fn ends(target: &EditTarget) -> [&[String]; 2] {
+    let one = std::slice::from_ref;
+    match target {
+        EditTarget::Node(node) | EditTarget::Task(node, _) => [one(node), &[]],
+        EditTarget::Links(Ways::Between(a, b) | Ways::OneWay(a, b))
+        | EditTarget::Message(a, b, _) => [one(a), one(b)],
+        EditTarget::Links(Ways::Groups(a, b)) => [a, b],
+        EditTarget::Setting(_) => [&[], &[]],
+    }
+}
+
+fn labels(names: &Names, ids: &[String]) -> String {
+    let label = |id: &String| names.find(id).map_or(id, |p| &names.node(p).label).clone();
+    ids.iter().map(label).collect::<Vec<_>>().join(" and ")
+}
