@@ -35,7 +35,7 @@ pub trait System: Sync {
     fn rules(&self) -> &'static [Rules] {
         &[]
     }
-    /// The system's own kinds of events. Processes report them as [`crate::judge::Testimony::Own`].
+    /// The system's own kinds of events, which processes report as `Testimony::Own`.
     fn events(&self) -> &'static [EventSpec] {
         &[]
     }

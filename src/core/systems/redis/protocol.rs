@@ -1,7 +1,6 @@
 //! The commands, replies and errors of the simulated Redis, as closed sets.
 //!
-//! The conformance code (`replay`) parses commands from text and reports those that are not
-//! modelled.
+//! The conformance code parses commands from text and reports those that are not modelled.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Asynchronous replication: the messages between master and replicas, and each link's state.
+//! The data of replication: its messages, each link's state and the failover group.
 
 use std::rc::Rc;
 

@@ -36,7 +36,7 @@ impl LockKeys {
 #[derive(Clone, Debug)]
 pub(super) struct HeldKey {
     pub(super) client: ProcId,
-    pub(super) value: Text,
+    value: Text,
     pub(super) expires: Option<i64>,
     pub(super) token: Option<Token>,
 }
@@ -47,9 +47,9 @@ pub(super) struct LockKeyState {
     pub(super) keys: LockKeys,
     pub(super) held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
-    pub(super) said: Option<(Text, Option<Micros>)>,
+    said: Option<(Text, Option<Micros>)>,
     /// The client that first set each value.
-    pub(super) owners: Vec<(Text, ProcId)>,
+    owners: Vec<(Text, ProcId)>,
 }
 
 /// Tracks the lock keys of one server.

@@ -1,6 +1,7 @@
 //! The ZooKeeper client: a session, and the lock recipe on top of it.
 
 pub(super) mod lock;
+mod lock_replies;
 mod lock_steps;
 mod options;
 mod queue;

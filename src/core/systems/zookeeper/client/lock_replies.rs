@@ -1,0 +1,316 @@
+//! Handles the reply to each step of the lock recipe, and chooses the next step.
+
+use super::lock::ZooKeeperClient;
+use super::options::{Adopting, TokenOf, Watching};
+use super::queue::before;
+use super::state::{
+    LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
+};
+use crate::judge::{Ask, Grant, LockId, Mode, Testimony, Token, TruthEnd};
+use crate::sim::{Cx, Micros, Outcome};
+use crate::systems::zookeeper::observer::QueueObserver;
+use crate::systems::zookeeper::path::{Path, number_of};
+use crate::systems::zookeeper::protocol::{Code, CreateMode, Reply, Request, SessionId, Stat};
+use crate::systems::{ClientCx, Locks, asks};
+use std::rc::Rc;
+
+impl ZooKeeperClient {
+    /// Handles a reply.
+    pub(super) fn answered(&mut self, cx: &mut ClientCx, open: PendingRequest, reply: &Reply) {
+        match (open.aim, reply) {
+            (RequestPurpose::Clean(_), _) => self.tidy(cx, open.lock),
+            (RequestPurpose::FindToClean, Reply::Children(names, _)) => {
+                if let Some(path) = self.found(open.lock, names) {
+                    self.clean(cx, open.lock, path);
+                }
+            }
+            (RequestPurpose::Create, Reply::Created(path, books)) => {
+                self.created(cx, (open.attempt, open.lock), path, *books);
+            }
+            (aim, reply) => {
+                if let Some(attempt) = self.attempt(open.attempt) {
+                    self.answer(cx, attempt, aim, reply);
+                }
+            }
+        }
+    }
+
+    /// Handles a reply for an instruction that is still waiting.
+    fn answer(
+        &mut self,
+        cx: &mut ClientCx,
+        attempt: LockAttempt,
+        aim: RequestPurpose,
+        reply: &Reply,
+    ) {
+        let lock = attempt.lock;
+        match (aim, reply) {
+            (RequestPurpose::Create, Reply::Error(Code::NoNode)) => {
+                let path = self.parent(lock);
+                let mode = CreateMode::Persistent;
+                let request = Request::Create { path, data: "".into(), mode, stat: false };
+                let open =
+                    PendingRequest { attempt: attempt.id, lock, aim: RequestPurpose::Parent };
+                self.ask(cx, open, request, None);
+            }
+            (RequestPurpose::Create, _) => {
+                self.told(cx, lock, Outcome::Refused);
+                self.finish(cx, attempt.id, Outcome::Refused);
+            }
+            (RequestPurpose::Parent, _) => {
+                self.create(cx, attempt.id, asks(lock, Ask::Acquire, false, None))
+            }
+            (RequestPurpose::Find, reply) => self.looked(cx, attempt, reply),
+            (RequestPurpose::Owner(path), Reply::Stat(stat)) => {
+                self.adopt(cx, attempt, path, *stat)
+            }
+            (RequestPurpose::Owner(_), _) => self.anew(cx, attempt),
+            (RequestPurpose::Books, Reply::Stat(stat)) => {
+                cx.note(Testimony::Answer(lock, Ask::Token, Outcome::Ok));
+                if let Some(znode) = &mut self.place(lock).znode {
+                    znode.books = Some(*stat);
+                }
+                self.hold(cx, attempt);
+            }
+            (RequestPurpose::Books, _) => {
+                cx.note(Testimony::Answer(lock, Ask::Token, Outcome::Refused));
+                self.gone(cx, attempt);
+            }
+            (RequestPurpose::List, Reply::Children(names, books)) => {
+                self.place(lock).parent = *books;
+                self.listed(cx, attempt, names);
+            }
+            (RequestPurpose::List, _) => self.gone(cx, attempt),
+            (RequestPurpose::Watch | RequestPurpose::WatchAll, reply) => {
+                self.set(cx, attempt, reply)
+            }
+            (RequestPurpose::Renew, Reply::Stat(stat)) if stat.owner == self.handle.session() => {
+                cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Ok));
+                self.finish(cx, attempt.id, Outcome::Ok);
+            }
+            (RequestPurpose::Renew, _) => {
+                self.place(lock).znode = None;
+                cx.refused(attempt.task, lock, Ask::Renew);
+                self.finish(cx, attempt.id, Outcome::Refused);
+            }
+            (RequestPurpose::Delete, reply) => {
+                let done = if *reply == Reply::Done { Outcome::Ok } else { Outcome::Refused };
+                self.released(cx, attempt, done);
+            }
+            (RequestPurpose::Clean(_) | RequestPurpose::FindToClean | RequestPurpose::Tidy, _) => {}
+        }
+    }
+
+    fn created(
+        &mut self,
+        cx: &mut ClientCx,
+        (id, lock): (u64, LockId),
+        path: &Path,
+        books: Option<Stat>,
+    ) {
+        let Some(attempt) = self.attempt(id) else {
+            // The program has abandoned the attempt.
+            return self.clean(cx, lock, path.clone());
+        };
+        let Some(session) = self.handle.session() else { return };
+        self.own(attempt.lock, OwnZnode { path: path.clone(), session, books, strange: false });
+        self.entered(cx, attempt);
+    }
+
+    fn own(&mut self, lock: LockId, znode: OwnZnode) {
+        let place = self.place(lock);
+        place.unsure = false;
+        place.znode = Some(znode);
+    }
+
+    /// The znode with this client's prefix, if any.
+    fn found(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<Path> {
+        let stem = self.place(lock).stem.clone();
+        let name = names.iter().find(|name| name.starts_with(stem.name()))?;
+        Some(self.parent(lock).child(name))
+    }
+
+    fn looked(&mut self, cx: &mut ClientCx, attempt: LockAttempt, reply: &Reply) {
+        let names = if let Reply::Children(names, _) = reply { &names[..] } else { &[] };
+        let found = self.found(attempt.lock, names);
+        let outcome = if found.is_some() { Outcome::Ok } else { Outcome::Refused };
+        cx.note(Testimony::Answer(attempt.lock, Ask::Find, outcome));
+        let (lock, id) = (attempt.lock, attempt.id);
+        match found {
+            None => self.anew(cx, attempt),
+            Some(path) if self.options.adopting != Adopting::OwnSession => {
+                if let Some(session) = self.handle.session() {
+                    let strange = self.options.adopting == Adopting::AsAnothers;
+                    self.own(lock, OwnZnode { path, session, books: None, strange });
+                    self.entered(cx, attempt);
+                }
+            }
+            Some(path) => {
+                let open =
+                    PendingRequest { attempt: id, lock, aim: RequestPurpose::Owner(path.clone()) };
+                self.ask(cx, open, Request::Exists { path, watch: false }, None);
+            }
+        }
+    }
+
+    /// Retries the create, because the unanswered one left no znode.
+    fn anew(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
+        self.place(attempt.lock).unsure = false;
+        self.create(cx, attempt.id, asks(attempt.lock, Ask::Acquire, false, None));
+    }
+
+    /// Adopts a found znode if the current session owns it. A znode of an ended session is about to
+    /// vanish, so the client deletes it (CURATOR-498).
+    fn adopt(&mut self, cx: &mut ClientCx, attempt: LockAttempt, path: Path, books: Stat) {
+        match self.handle.session() {
+            Some(session) if books.owner == Some(session) => {
+                self.own(
+                    attempt.lock,
+                    OwnZnode { path, session, books: Some(books), strange: false },
+                );
+                self.entered(cx, attempt);
+            }
+            _ => {
+                self.clean(cx, attempt.lock, path);
+                self.anew(cx, attempt);
+            }
+        }
+    }
+
+    fn listed(&mut self, cx: &mut ClientCx, attempt: LockAttempt, names: &[Rc<str>]) {
+        let lock = attempt.lock;
+        let Some(line) = self.line(lock, names) else {
+            self.place(lock).znode = None;
+            cx.note(Testimony::Answer(lock, Ask::List, Outcome::Lost));
+            return self.gone(cx, attempt);
+        };
+        if line.is_empty() {
+            cx.note(Testimony::Answer(lock, Ask::List, Outcome::Ok));
+            return self.hold(cx, attempt);
+        }
+        cx.note(Testimony::Answer(lock, Ask::List, Outcome::Refused));
+        match attempt.word {
+            LockInstruction::Acquire => self.watch(cx, attempt.id),
+            _ => self.finish(cx, attempt.id, Outcome::Refused),
+        }
+    }
+
+    /// Returns the znodes that block this client, and stores the one to watch.
+    fn line(&mut self, lock: LockId, names: &[Rc<str>]) -> Option<Vec<Path>> {
+        let (parent, options) = (self.parent(lock), self.options);
+        let place = self.place(lock);
+        let (mine, strange) = place.znode.as_ref().map(|own| (own.path.clone(), own.strange))?;
+        let mut line = before(names, mine.name(), options.sorting)?;
+        line.extend(strange.then_some(mine.name()));
+        let owns = |kept: &RetainedPlace| kept.held && kept.mode == Mode::Exclusive;
+        if place.mode == Mode::Shared && place.kept.iter().any(owns) {
+            // An exclusive holder may also read (Curator's `InterProcessReadWriteLock`). But a
+            // writer waits for every reader, including itself.
+            line.clear();
+        }
+        let path = |name: &&str| parent.child(name);
+        place.before = match options.watching {
+            Watching::Predecessor => line.last().map(path),
+            Watching::Lowest => line.first().map(path),
+            Watching::Parent => line.first().map(|_| parent.clone()),
+        };
+        Some(line.iter().map(path).collect())
+    }
+
+    /// Handles a watch reply: either the watch is set, or its target is already gone.
+    fn set(&mut self, cx: &mut ClientCx, attempt: LockAttempt, reply: &Reply) {
+        let lock = attempt.lock;
+        // The reply to a parent watch lists the current children.
+        let first = match reply {
+            Reply::Children(names, _) => self.line(lock, names).is_none_or(|line| line.is_empty()),
+            _ => false,
+        };
+        let set = !first && !matches!(reply, Reply::Error(_));
+        let outcome = if set { Outcome::Ok } else { Outcome::Refused };
+        if set {
+            let path = self.place(lock).before.clone();
+            let owner = if let Reply::Stat(stat) = reply { stat.owner } else { None };
+            let of = owner.and_then(|session| cx.observer::<QueueObserver>().client(session));
+            let place = self.place(lock);
+            (place.watching, place.fired) = (path.map(|path| (path, of)), false);
+        }
+        cx.note(Testimony::Answer(lock, self.options.watching.asked(), outcome));
+        match (attempt.word, set) {
+            (LockInstruction::Acquire, true) => self.await_it(cx, attempt.id),
+            (LockInstruction::Acquire, false) => self.list(cx, attempt.id),
+            _ => self.finish(cx, attempt.id, outcome),
+        }
+    }
+
+    /// Starts the client's belief that it holds the lock, once no znode blocks it.
+    fn hold(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
+        let (lock, session) = (attempt.lock, self.handle.session());
+        let rule = self.options.token;
+        let place = self.place(lock);
+        let (mode, parent) = (place.mode, place.parent);
+        let Some(znode) = place.znode.clone() else { return self.gone(cx, attempt) };
+        let own = matches!(rule, TokenOf::Czxid | TokenOf::Version | TokenOf::Mzxid);
+        if own && znode.books.is_none() {
+            let request = Request::Exists { path: znode.path, watch: false };
+            let note = asks(lock, Ask::Token, true, None);
+            let open = PendingRequest { attempt: attempt.id, lock, aim: RequestPurpose::Books };
+            return self.ask(cx, open, request, note);
+        }
+        if !cx.waits(attempt.task) {
+            // The task that asked was stopped: no code of the client consumes the grant.
+            self.told(cx, lock, Outcome::Closed);
+            return self.finish(cx, attempt.id, Outcome::Closed);
+        }
+        let owns = |kept: &RetainedPlace| kept.held && kept.mode == Mode::Exclusive;
+        if self.place(lock).kept.iter().any(owns) && cx.state.believes(lock) {
+            // The client already holds the lock exclusively and keeps it that way.
+            self.told(cx, lock, Outcome::Ok);
+            return self.finish(cx, attempt.id, Outcome::Ok);
+        }
+        let token = shown(rule, &znode, parent, session);
+        // Look up the grant that the client consumes, for testimony only.
+        let grant = match cx.observer::<QueueObserver>().grant_of(lock, &znode.path) {
+            Some((grant, shown)) => {
+                if let (None, Some(token)) = (shown, token) {
+                    // A value that the client reads itself is the grant's token from here on.
+                    cx.note(Testimony::Mint(grant, token));
+                }
+                grant
+            }
+            None => worthless(cx, lock, mode, token),
+        };
+        self.told(cx, lock, Outcome::Ok);
+        cx.believe((attempt.task, lock), mode, grant, token, None);
+        self.finish(cx, attempt.id, Outcome::Ok);
+    }
+}
+
+/// The token that the client sends to the resource.
+fn shown(
+    rule: TokenOf,
+    znode: &OwnZnode,
+    parent: Option<Stat>,
+    session: Option<SessionId>,
+) -> Option<Token> {
+    let count = |number: i32| Token(number.into());
+    Some(match rule {
+        TokenOf::Czxid => znode.books?.czxid.token(),
+        TokenOf::Mzxid => znode.books?.mzxid.token(),
+        TokenOf::Version => count(znode.books?.version),
+        TokenOf::Sequence => count(number_of(znode.path.name())?),
+        TokenOf::Cversion => count(parent?.cversion),
+        TokenOf::Pzxid => parent?.pzxid.token(),
+        TokenOf::Session => session?.token(),
+    })
+}
+
+/// Records a grant that the client assumes but the service never gave it. The grant promises
+/// nothing and is no double grant: the client's own rule was wrong.
+fn worthless(cx: &mut Cx<'_, Locks>, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
+    let (term, expires) = (Some(Micros::ZERO), Some(cx.now()));
+    let (client, asked, woken) = (cx.me(), true, false);
+    let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
+    let grant = Grant(cx.note(grant));
+    cx.note(Testimony::Free(grant, TruthEnd::Forgotten));
+    grant
+}
