@@ -21,18 +21,24 @@ pub fn graph(sources: &[Source]) -> Graph<'_> {
     graph
 }
 
-/// The files that lie on a circle of imports, or between two circles.
-pub fn circles(mut graph: Graph<'_>) -> Graph<'_> {
+/// The files of one circle of imports, in order.
+pub fn circle(mut graph: Graph<'_>) -> Option<Vec<&str>> {
+    // A depth-first walk that removes each file from which no circle can be reached.
+    let mut path = Vec::new();
     loop {
-        let before = graph.clone();
-        let used: BTreeSet<_> = before.values().flatten().collect();
-        graph.retain(|file, uses| {
-            uses.retain(|other| before.contains_key(other));
-            used.contains(file) && !uses.is_empty()
-        });
-        if graph == before {
-            return graph;
+        let Some(file) = path.last().copied() else {
+            path.push(*graph.keys().next()?);
+            continue;
+        };
+        let Some(next) = graph.get_mut(file).and_then(BTreeSet::pop_first) else {
+            graph.remove(file);
+            path.pop();
+            continue;
+        };
+        if let Some(start) = path.iter().position(|seen| *seen == next) {
+            return Some(path.split_off(start));
         }
+        path.push(next);
     }
 }
 
@@ -77,7 +83,7 @@ fn a_circle_is_found_through_re_exports_and_macros_but_not_through_comments() {
             Source::parse("src/a/x.rs", text),
             Source::parse("src/b.rs", "use crate::a; pub fn f(_: a::Y) {}"),
         ];
-        circles(graph(&sources)).into_keys().collect::<Vec<_>>().join(" ")
+        circle(graph(&sources)).unwrap_or_default().join(" ")
     };
     assert_eq!(circle_with("use super::super::{b::f};"), "src/a/x.rs src/b.rs");
     assert_eq!(circle_with("fn g() { html! { crate::b::f() } }"), "src/a/x.rs src/b.rs");

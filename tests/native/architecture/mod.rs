@@ -21,8 +21,8 @@ const LAYERS: [(&str, &str); 4] = [
 fn no_files_import_each_other_in_a_circle() {
     for folder in ["src", "xtask/src"] {
         let sources = sources(folder);
-        let circles = imports::circles(imports::graph(&sources));
-        assert!(circles.is_empty(), "move the shared definitions down: {circles:#?}");
+        let circle = imports::circle(imports::graph(&sources));
+        assert_eq!(circle, None, "move the shared definitions to a file of their own");
     }
 }
 

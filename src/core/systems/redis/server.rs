@@ -76,14 +76,14 @@ pub(super) struct Timers {
 
 /// Timer keys. The keys for connections' waits start at `WAIT`.
 pub(super) mod alarm {
-    pub(in super::super) const END: u64 = 0;
-    pub(in super::super) const SWEEP: u64 = 1;
-    pub(in super::super) const PAUSE: u64 = 2;
-    pub(in super::super) const SYNC: u64 = 3;
-    pub(in super::super) const SAVE: u64 = 4;
-    pub(in super::super) const BEAT: u64 = 5;
-    pub(in super::super) const JOIN: u64 = 6;
-    pub(in super::super) const WAIT: u64 = 1 << 32;
+    pub const END: u64 = 0;
+    pub const SWEEP: u64 = 1;
+    pub const PAUSE: u64 = 2;
+    pub const SYNC: u64 = 3;
+    pub const SAVE: u64 = 4;
+    pub const BEAT: u64 = 5;
+    pub const JOIN: u64 = 6;
+    pub const WAIT: u64 = 1 << 32;
 }
 
 /// The server's decision about an incoming command.
