@@ -1,7 +1,7 @@
 // With a keyboard and nothing else everything can be done: each control is reached with Tab, and pressed with a key.
 
 import { test } from "node:test";
-import { DEEDS, keys } from "./deeds.mjs";
+import { DEEDS, keys } from "./actions.mjs";
 import { page } from "./lib.mjs";
 
 for (const [name, where, deed] of DEEDS) {

@@ -1,7 +1,7 @@
 // With a finger on a phone and nothing else everything can be done.
 
 import { test } from "node:test";
-import { DEEDS, finger } from "./deeds.mjs";
+import { DEEDS, finger } from "./actions.mjs";
 import { page } from "./lib.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };

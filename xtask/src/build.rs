@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use crate::wasm::Profile;
 use crate::workspace::{about, dist, root, seconds, tested};
-use crate::{Failure, lessons, needs, page, sizes, wasm};
+use crate::{Failure, index_page, lessons, prerequisites, sizes, wasm};
 
 /// The files of the page by their path below its root, `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -25,13 +25,13 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
 /// they hold whatever becomes of today's lessons.
 pub fn build(profile: Profile, folder: &Path) -> Result<(), String> {
     let start = Instant::now();
-    needs::wasm_target()?;
+    prerequisites::wasm_target()?;
     let mut files = Files::new();
     let program = wasm::program(profile, &mut files)?;
     let with = |lessons: &str| -> Result<Files, String> {
         let mut files = files.clone();
         let lessons = lessons::pack_lessons(&root().join(lessons), &mut files)?;
-        page::shell(&program, &lessons, &mut files)?;
+        index_page::shell(&program, &lessons, &mut files)?;
         Ok(files)
     };
     let files = with("lessons")?;

@@ -7,7 +7,7 @@ use lockscope::conformance;
 use lockscope::documents::{self, Recording, Shell};
 
 use crate::build::Files;
-use crate::page::versioned;
+use crate::index_page::versioned;
 use crate::workspace::{about, root};
 
 /// Puts `evidence/index.html` and a page for each transcript of `tests/golden/` into `files`, which

@@ -7,7 +7,7 @@ use lockscope::documents::{self, Shell};
 use lockscope::lesson::{self, Lesson, ReadError};
 
 use crate::build::{Files, content_hash};
-use crate::page::versioned;
+use crate::index_page::versioned;
 use crate::workspace::about;
 
 /// Puts one file per lesson of a folder (`lessons/ID.json`, fetched when it is opened) into `files`.

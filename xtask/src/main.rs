@@ -1,15 +1,15 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
 //! One file per subcommand ([`build`], [`serve`], [`test`]), and one per thing they share:
-//! [`wasm`] compiles the program, [`page`], [`lessons`] and [`evidence`] make the other files of `dist/`,
-//! [`sizes`] weighs them, [`http`] serves them, [`needs`] installs what is missing.
+//! [`wasm`] compiles the program, [`index_page`], [`lessons`] and [`evidence`] make the other files of `dist/`,
+//! [`sizes`] weighs them, [`http`] serves them, [`prerequisites`] installs what is missing.
 
 mod build;
 mod evidence;
 mod http;
+mod index_page;
 mod lessons;
-mod needs;
-mod page;
+mod prerequisites;
 mod serve;
 mod sizes;
 mod test;

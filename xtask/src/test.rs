@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use crate::wasm::Profile;
 use crate::workspace::{cargo, dist, program, root, run, run_lines, seconds, shown};
-use crate::{Failure, build, needs};
+use crate::{Failure, build, prerequisites};
 
 /// How many checks a stage made, and how they went.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,19 +33,19 @@ const STAGES: [Stage; 7] = [
         name: "format",
         about: "the code is formatted",
         check: || one(run(cargo().args(["fmt", "--all", "--check"]))),
-        needs: needs::lint_tools,
+        needs: prerequisites::lint_tools,
     },
     Stage {
         name: "clippy",
         about: "no lint complains, natively",
         check: || clippy(&["--workspace", "--all-targets"]),
-        needs: needs::lint_tools,
+        needs: prerequisites::lint_tools,
     },
     Stage {
         name: "clippy-wasm",
         about: "no lint complains, for the browser",
-        check: || clippy(&["--package", "lockscope", "--target", needs::WASM_TARGET]),
-        needs: || needs::lint_tools().and_then(|()| needs::wasm_target()),
+        check: || clippy(&["--package", "lockscope", "--target", prerequisites::WASM_TARGET]),
+        needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
     },
     Stage {
         name: "native",
@@ -63,13 +63,13 @@ const STAGES: [Stage; 7] = [
         name: "build",
         about: "the page builds",
         check: || one(build::build(Profile::Release, &dist())),
-        needs: needs::wasm_target,
+        needs: prerequisites::wasm_target,
     },
     Stage {
         name: "browser",
         about: "the built page works in a browser",
         check: browser,
-        needs: needs::browser_tests,
+        needs: prerequisites::browser_tests,
     },
 ];
 
@@ -193,7 +193,7 @@ fn browser() -> Finding {
     // A test that hangs is a failure with a name, not a silent end of the whole run.
     command.args(["--test", "--test-reporter=spec", "--test-timeout=900000"]);
     command.current_dir(root().join("tests/browser"));
-    if let Ok(chromium) = needs::chromium() {
+    if let Ok(chromium) = prerequisites::chromium() {
         command.env("CHROMIUM", chromium);
     }
     counted(&mut command, node_count)

@@ -8,7 +8,7 @@ use std::time::Instant;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::build::{Files, content_hash, read_folder};
-use crate::needs;
+use crate::prerequisites;
 use crate::workspace::{about, cargo, program as run_program, root, run_lines, seconds, shown};
 
 /// How much work goes into a fast and small program.
@@ -62,7 +62,11 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
 fn compile(profile: Profile) -> Result<PathBuf, String> {
     let mut command = cargo();
     command.args(["build", "--package", "lockscope", "--bin", "lockscope"]);
-    command.args(["--target", needs::WASM_TARGET, "--message-format=json-render-diagnostics"]);
+    command.args([
+        "--target",
+        prerequisites::WASM_TARGET,
+        "--message-format=json-render-diagnostics",
+    ]);
     if profile == Profile::Release {
         command.arg("--release");
         hide_local_paths(&mut command);
@@ -91,7 +95,7 @@ fn hide_local_paths(command: &mut Command) {
         flags.push(format!("--remap-path-prefix={}=cargo", home.display()));
     }
     let flags = serde_json::Value::from(flags);
-    command.args(["--config", &format!("target.{}.rustflags={flags}", needs::WASM_TARGET)]);
+    command.args(["--config", &format!("target.{}.rustflags={flags}", prerequisites::WASM_TARGET)]);
 }
 
 /// The wasm file that a line of cargo's messages announces, if it does.
@@ -138,7 +142,7 @@ fn bind(profile: Profile, compiled: &Path) -> Result<Files, String> {
 /// Lets `wasm-opt` shrink the module, if Node.js is there to run it.
 fn optimise(wasm: Vec<u8>, compiled: &Path) -> Result<Vec<u8>, String> {
     let start = Instant::now();
-    let script = match needs::wasm_opt() {
+    let script = match prerequisites::wasm_opt() {
         Ok(script) => script,
         Err(reason) => {
             println!("The program stays a little larger than it could be: {reason}");

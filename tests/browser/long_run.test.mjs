@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { inSight } from "./deeds.mjs";
+import { inSight } from "./actions.mjs";
 import { SUB_PATH, TESTED, page, passes, running, serveDist, shot } from "./lib.mjs";
 
 /** How many elements the page has at most, whatever the run. */

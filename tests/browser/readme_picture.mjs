@@ -1,6 +1,6 @@
 // Takes the README's picture of the page.
 //
-//     cargo xtask build && node tests/browser/picture.mjs
+//     cargo xtask build && node tests/browser/readme_picture.mjs
 
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
