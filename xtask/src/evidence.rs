@@ -6,8 +6,7 @@ use std::path::PathBuf;
 use lockscope::conformance;
 use lockscope::documents::{self, Recording, Shell};
 
-use crate::build::Files;
-use crate::index_page::versioned;
+use crate::files::{Files, versioned};
 use crate::workspace::{about, root};
 
 /// Puts `evidence/index.html` and a page for each transcript of `tests/golden/` into `files`, which

@@ -5,7 +5,7 @@ use std::fs;
 use lockscope::documents;
 use lockscope::lesson::Lesson;
 
-use crate::build::{Files, content_hash, read_folder};
+use crate::files::{Files, content_hash, read_folder, versioned};
 use crate::wasm::Program;
 use crate::workspace::{about, root};
 use crate::{evidence, lessons};
@@ -62,18 +62,10 @@ fn value(name: &str, program: &Program, files: &Files) -> Result<String, String>
     }
 }
 
-/// Files of static/ keep their names; the query tells caches that the content changed.
-pub fn versioned(name: &str, files: &Files) -> Result<String, String> {
-    match files.get(name) {
-        Some(bytes) => Ok(format!("{name}?v={}", content_hash([&bytes[..]]))),
-        None => Err(format!("index.html: nothing is known of \"{{{{{name}}}}}\".")),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::fill;
-    use crate::build::Files;
+    use crate::files::Files;
     use crate::wasm::Program;
 
     fn filled(template: &str) -> Result<String, String> {

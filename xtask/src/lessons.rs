@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 use lockscope::documents::{self, Shell};
 use lockscope::lesson::{self, Lesson, ReadError};
 
-use crate::build::{Files, content_hash};
-use crate::index_page::versioned;
+use crate::files::{Files, content_hash, versioned};
 use crate::workspace::about;
 
 /// Puts one file per lesson of a folder (`lessons/ID.json`, fetched when it is opened) into `files`.

@@ -6,6 +6,7 @@
 
 mod build;
 mod evidence;
+mod files;
 mod http;
 mod index_page;
 mod lessons;

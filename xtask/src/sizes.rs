@@ -6,7 +6,7 @@ use std::io::Write as _;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use crate::build::Files;
+use crate::files::Files;
 
 /// The budget of a first load, gzip: of the start page, and of a lesson that is opened directly.
 const FIRST_LOAD_MAX_BYTES: usize = 350_000;

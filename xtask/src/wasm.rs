@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::build::{Files, content_hash, read_folder};
+use crate::files::{Files, content_hash, read_folder};
 use crate::prerequisites;
 use crate::workspace::{about, cargo, program as run_program, root, run_lines, seconds, shown};
 

@@ -1,0 +1,70 @@
+//! The files of the built page, held in memory: reading, writing and content hashes.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use crate::workspace::about;
+
+/// The files of the page by their path below its root, `/` between folders.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+/// Replaces the contents of `folder` with `files`.
+pub fn write_folder(folder: &Path, files: &Files) -> Result<(), String> {
+    if folder.exists() {
+        fs::remove_dir_all(folder).map_err(about(folder))?;
+    }
+    for (name, bytes) in files {
+        let path = folder.join(name);
+        let parent = path.parent().unwrap_or(folder);
+        fs::create_dir_all(parent).map_err(about(parent))?;
+        fs::write(&path, bytes).map_err(about(&path))?;
+    }
+    Ok(())
+}
+
+/// Reads a folder with all below it into `files`, under the paths they have in it.
+pub fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), String> {
+    for entry in fs::read_dir(folder).map_err(about(folder))? {
+        let path = entry.map_err(about(folder))?.path();
+        let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
+            return Err(format!("{}: the name of this file is not UTF-8.", path.display()));
+        };
+        if path.is_dir() {
+            read_folder(&path, &format!("{prefix}{name}/"), files)?;
+        } else {
+            let bytes = fs::read(&path).map_err(about(&path))?;
+            files.insert(format!("{prefix}{name}"), bytes);
+        }
+    }
+    Ok(())
+}
+
+/// A short name for some bytes, so that a cache never mixes two builds (64-bit FNV-1a).
+pub fn content_hash<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
+    let mut hash: u64 = 0xcbf2_9ce4_8422_2325;
+    for byte in parts.into_iter().flatten() {
+        hash = (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
+    }
+    format!("{hash:016x}")
+}
+
+/// Files of static/ keep their names; the query tells caches that the content changed.
+pub fn versioned(name: &str, files: &Files) -> Result<String, String> {
+    match files.get(name) {
+        Some(bytes) => Ok(format!("{name}?v={}", content_hash([&bytes[..]]))),
+        None => Err(format!("index.html: nothing is known of \"{{{{{name}}}}}\".")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::content_hash;
+
+    #[test]
+    fn the_hash_is_the_published_one() {
+        // Reference values of FNV-1a: the empty string and "foobar".
+        assert_eq!(content_hash([]), "cbf29ce484222325");
+        assert_eq!(content_hash([&b"foo"[..], b"bar"]), "85944171f73967e8");
+    }
+}
