@@ -1,5 +1,5 @@
-// The page for everyone: axe-core on home and on every lesson at its first, middle and last beat, in light and dark, on
-// wide and narrow screens and on a projector; focus, zoom, touch, forced colours.
+// Accessibility. axe-core checks the start page and every lesson at its first, middle and last beat.
+// It covers light and dark, wide and narrow screens, and a projector. Other tests cover focus, zoom and forced colours.
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { DIST, accessible, page, serveDist, shot } from "./lib.mjs";
 
-// Every lesson of today, whichever those are.
+// These tests open the current lessons, not the released ones.
 const today = await serveDist({ site: DIST });
 after(() => today.close());
 const { url } = today;
@@ -26,13 +26,13 @@ async function lesson(open, id, options, query = "") {
   return tab;
 }
 
-/** Turns to the first, a middle and the last beat, and does something at each. */
+/** Calls `visit` at the first, a middle and the last beat. */
 async function atBeats(tab, visit) {
   await visit("first");
   const next = tab.locator(".story .turns button").last();
   const place = await tab.locator(".story .turns .quiet").innerText();
   const all = Number(place.match(/of (\d+)/)[1]);
-  // Questions on the way are stops of their own.
+  // A question takes a turn but is not a beat.
   let told = 0;
   for (let turns = 0; turns < 3 * all && told < all; turns++) {
     await next.click();
@@ -101,7 +101,7 @@ test("every dialog has no accessibility findings, and Esc gives the focus back",
 test("the focus goes from the skip link to words, prediction, transport and log, and meets no trap", page(async ({ open }) => {
   const tab = await lesson(open, "lease-expiration", {});
   for (let i = 0; i < 60 && !(await tab.locator("#predict").isVisible()); i++) await tab.keyboard.press("ArrowRight");
-  // Where a page begins: nothing comes before the link that skips its head.
+  // The skip link must be the first focusable element.
   await tab.evaluate(() => document.querySelector("#app :is(a, button, input, select, [tabindex='0'])").focus());
   assert.ok(await tab.locator(".skip").evaluate((skip) => skip === document.activeElement));
   await tab.keyboard.press("Enter");

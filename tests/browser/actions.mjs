@@ -1,7 +1,7 @@
-// All that a learner does with a run, as deeds that name what a person meets: by its role and its name.
+// Every action that a learner can take on a run. Actions find controls by role and name.
 //
-// A deed has hands, and knows nothing of what they are: `keys` has a keyboard and no pointer, `finger` has a touch
-// screen and no keyboard. `keyboard.test.mjs` and `touch.test.mjs` do the same deeds.
+// An action works with any input device: `keys` has only a keyboard, `finger` only a touch screen.
+// `keyboard.test.mjs` and `touch.test.mjs` run the same actions.
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -9,40 +9,40 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { passes } from "./lib.mjs";
 
-// ---- Hands ---------------------------------------------------------------------------------------------------------
+// ---- Input ---------------------------------------------------------------------------------------------------------
 
-/** How long something may take to appear that one has just asked for. */
+/** How long a requested element may take to appear, in milliseconds. */
 const SOON = 500;
 
 const comes = (target, timeout = SOON) => target.first().waitFor({ timeout }).then(() => true, () => false);
 const button = (within, name) => within.getByRole("button", { name, exact: typeof name === "string" });
 
-/** What both hands share: turning to the tab that has what is wanted, where there are tabs. */
-async function bring(hands, target) {
+/** Makes the target visible. On a narrow screen it looks through the tabs. */
+async function bring(device, target) {
   if (await comes(target)) return;
-  const tabs = hands.tab.getByRole("tab");
+  const tabs = device.tab.getByRole("tab");
   for (let n = 0; n < (await tabs.count()); n += 1) {
-    await hands.turn(n);
+    await device.turn(n);
     if (await comes(target)) return;
   }
   assert.ok(await comes(target, 2000), `${target} is nowhere`);
 }
 
-/** Opens the part of the page with this heading, where it is folded. */
-async function unfold(hands, name) {
-  const fold = hands.tab.locator("summary", { hasText: name });
-  // Where it is not folded there is nothing to open, and what is wanted is in sight.
-  if (!(await bring(hands, fold).then(() => true, () => false))) return;
-  if (await fold.first().evaluate((summary) => !summary.parentElement.open)) await hands.press(fold);
+/** Opens the section with this heading, if it is folded. */
+async function unfold(device, name) {
+  const fold = device.tab.locator("summary", { hasText: name });
+  // Some layouts do not fold this section.
+  if (!(await bring(device, fold).then(() => true, () => false))) return;
+  if (await fold.first().evaluate((summary) => !summary.parentElement.open)) await device.press(fold);
 }
 
-/** A point of the picture where a mark of something that has happened is in sight. */
+/** Finds a point in the diagram that shows the mark of a past event. */
 export async function inSight(tab) {
   const point = await tab.locator("#stage .picture").first().evaluate((picture) => {
     const stage = picture.closest("#stage");
     stage.scrollIntoView({ block: "center" });
     const box = stage.getBoundingClientRect();
-    // What has not happened yet is cut off, and the finger goes through it; what lies behind others is not meant.
+    // Future events are clipped and take no taps. Covered marks do not count either.
     const at = (x, y) => document.elementFromPoint(x, y)?.closest("[data-event] text:not(.f-muted)");
     for (let y = Math.min(box.bottom, innerHeight) - 8; y > box.top; y -= 6) {
       for (let x = box.left + 70; x < box.right - 4; x += 4) if (picture.contains(at(x, y) ?? null)) return [x, y];
@@ -53,13 +53,13 @@ export async function inSight(tab) {
   return point;
 }
 
-/** Where the option with this label is in a list, and which one is chosen. */
+/** The index of the option with this label, and the index of the selected option. */
 const choice = (target, label) => target.evaluate((select, [source, flags]) => {
   const wanted = [...select.options].findIndex((option) => new RegExp(source, flags).test(option.text));
   return [wanted, select.selectedIndex];
 }, label instanceof RegExp ? [label.source, label.flags] : [`^${label.replaceAll(/[^\w ]/g, ".")}$`, ""]);
 
-/** A keyboard, and no pointer. What it uses has to be reached with Tab, whatever the page is like. */
+/** A keyboard without a pointer. It must reach every control with Tab. */
 export function keys(tab) {
   const key = (...names) => names.reduce((before, name) => before.then(() => tab.keyboard.press(name)), Promise.resolve());
   const stand = (target) => target.first().evaluate((element) => {
@@ -67,12 +67,12 @@ export function keys(tab) {
     if (now === element) return "here";
     return element.compareDocumentPosition(now) & Node.DOCUMENT_POSITION_FOLLOWING ? "before" : "after";
   });
-  const hands = {
+  const device = {
     tab,
     key,
-    /** Goes there with Tab, or with Shift+Tab where that is nearer. */
+    /** Moves the focus to the target with Tab or Shift+Tab. */
     async reach(target) {
-      await bring(hands, target);
+      await bring(device, target);
       const where = await stand(target);
       for (let presses = 0; presses < 250; presses += 1) {
         if ((await stand(target)) === "here") return;
@@ -81,28 +81,28 @@ export function keys(tab) {
       assert.fail(`${target} cannot be reached with Tab`);
     },
     async press(target) {
-      await hands.reach(target);
+      await device.reach(target);
       await key("Enter");
     },
     async toggle(target) {
-      await hands.reach(target);
+      await device.reach(target);
       await key("Space");
     },
     async pick(target, label) {
-      await hands.reach(target);
+      await device.reach(target);
       const [wanted, now] = await choice(target, label);
       const way = wanted - now;
       for (let n = 0; n < Math.abs(way); n += 1) await key(way > 0 ? "ArrowDown" : "ArrowUp");
       assert.equal((await choice(target, label))[1], wanted, `${label} can be chosen with arrows`);
     },
     async type(target, text) {
-      await hands.reach(target);
+      await device.reach(target);
       await key("Control+a");
       await tab.keyboard.type(text);
     },
     /** A radio button: Tab leads to its group, arrows to it. */
     async mark(target) {
-      await bring(hands, target);
+      await bring(device, target);
       const name = await target.getAttribute("name");
       const group = () => tab.evaluate((n) => document.activeElement?.getAttribute("name") === n, name);
       for (let presses = 0; !(await group()); presses += 1) {
@@ -119,70 +119,70 @@ export function keys(tab) {
       const tabs = tab.getByRole("tab");
       const chosen = tab.getByRole("tab", { selected: true });
       const now = await chosen.evaluate((one) => [...one.parentElement.querySelectorAll("[role=tab]")].indexOf(one));
-      await hands.reach(chosen);
+      await device.reach(chosen);
       for (let at = now; at !== n; at += Math.sign(n - now)) await key(n > now ? "ArrowRight" : "ArrowLeft");
       assert.equal(await tabs.nth(n).getAttribute("aria-selected"), "true");
     },
-    /** Wherever the focus is, as long as it is not in a field. */
+    /** Works with the focus anywhere outside a text field. */
     async undo() { await key("Control+z"); },
     async redo() { await key("Control+Shift+z"); },
     async close() { await key("Escape"); },
     async scrub(slider) {
-      await hands.reach(slider);
+      await device.reach(slider);
       await key("PageUp", "PageUp");
     },
     async longer(edge) {
-      await hands.reach(edge);
+      await device.reach(edge);
       await key("ArrowDown", "Shift+ArrowDown");
       return 1100;
     },
-    /** Selects the event that the run stands at. */
+    /** Selects the event at the playhead. */
     async select() {
       await tab.locator("#lesson").focus();
       await key("w", "w");
     },
     async choose(name, path) {
       const chooser = tab.waitForEvent("filechooser");
-      await hands.press(tab.getByLabel(name));
+      await device.press(tab.getByLabel(name));
       await (await chooser).setFiles(path);
     },
   };
-  return hands;
+  return device;
 }
 
-/** A finger on a screen, and no keyboard but the one that a phone shows for a field. */
+/** A touch screen. Its only keyboard is the one that a phone shows for a text field. */
 export function finger(tab) {
-  const hands = {
+  const device = {
     tab,
     async press(target) {
-      await bring(hands, target);
+      await bring(device, target);
       await target.first().tap();
     },
-    toggle: (target) => hands.press(target),
+    toggle: (target) => device.press(target),
     async pick(target, label) {
-      await bring(hands, target);
+      await bring(device, target);
       // The phone shows a list of its own.
       await target.selectOption({ index: (await choice(target, label))[0] });
     },
     async type(target, text) {
-      await hands.press(target);
+      await device.press(target);
       await target.fill(text);
     },
     async mark(target) {
-      await bring(hands, target);
+      await bring(device, target);
       await target.tap();
       assert.ok(await target.isChecked());
     },
     turn: (n) => tab.getByRole("tab").nth(n).tap(),
-    undo: () => hands.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Undo")),
-    redo: () => hands.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Redo")),
-    close: () => hands.press(button(tab.getByRole("dialog"), "Close")),
+    undo: () => device.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Undo")),
+    redo: () => device.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Redo")),
+    close: () => device.press(button(tab.getByRole("dialog"), "Close")),
     async scrub(slider) {
       const box = await slider.boundingBox();
       await tab.touchscreen.tap(box.x + box.width * 0.6, box.y + box.height / 2);
     },
     async longer(edge) {
-      await bring(hands, edge);
+      await bring(device, edge);
       await edge.scrollIntoViewIfNeeded();
       const box = await edge.boundingBox();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -193,23 +193,23 @@ export function finger(tab) {
       await touch("touchEnd", []);
       return null;
     },
-    /** Selects something that has happened, where it is in sight in the picture. */
+    /** Selects a past event that is visible in the diagram. */
     select: async () => tab.touchscreen.tap(...(await inSight(tab))),
     async choose(name, path) {
       const chooser = tab.waitForEvent("filechooser");
-      await hands.press(tab.getByText(name, { exact: true }));
+      await device.press(tab.getByText(name, { exact: true }));
       await (await chooser).setFiles(path);
     },
   };
-  return hands;
+  return device;
 }
 
 // ---- What a person sees --------------------------------------------------------------------------------------------
 
 const done = (tab) => tab.getByRole("region", { name: "What is done to this run" });
-const edits = async (hands) => {
-  await bring(hands, done(hands.tab));
-  return done(hands.tab).locator("li > span > code").allTextContents();
+const edits = async (device) => {
+  await bring(device, done(device.tab));
+  return done(device.tab).locator("li > span > code").allTextContents();
 };
 const run = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 const step = async (tab) => Number(await tab.locator(".stage").getAttribute("data-step"));
@@ -220,11 +220,11 @@ async function changes(tab, was) {
   await tab.waitForFunction((old) => document.querySelector(".stage").getAttribute("data-run-hash") !== old, was);
 }
 
-// ---- Deeds ---------------------------------------------------------------------------------------------------------
+// ---- Actions -------------------------------------------------------------------------------------------------------
 
 /**
- * Every fault of the menu: a lesson that offers it, at which event, and what is chosen and pressed there. Some are done
- * after another.
+ * Every fault of the menu: a lesson that offers it, the event, and the controls to use.
+ * Some faults need an earlier fault.
  */
 const MENU = [
   ["lease-expiration?event=15", [
@@ -255,353 +255,353 @@ const MENU = [
   ]],
 ];
 
-async function breakIt(hands, { press, node, way, next, task, rate, length }) {
-  const { tab } = hands;
+async function breakIt(device, { press, node, way, next, task, rate, length }) {
+  const { tab } = device;
   const was = await run(tab);
-  await hands.press(button(tab, "Break it"));
+  await device.press(button(tab, "Break it"));
   const sheet = dialog(tab);
   await sheet.waitFor();
   const choices = [["Which one", node], ["The way to", way], ["Its next", next], ["Only its task", task], ["Their speed", rate]];
   for (const [name, label] of choices.filter((c) => c[1])) {
-    await hands.pick(sheet.getByRole("combobox", { name }), label);
+    await device.pick(sheet.getByRole("combobox", { name }), label);
   }
-  if (length) await hands.type(sheet.getByRole("spinbutton", { name: /seconds/i }), length);
-  await hands.press(button(sheet, press));
+  if (length) await device.type(sheet.getByRole("spinbutton", { name: /seconds/i }), length);
+  await device.press(button(sheet, press));
   await sheet.waitFor({ state: "detached" });
   await changes(tab, was);
-  return (await edits(hands)).at(-1);
+  return (await edits(device)).at(-1);
 }
 
-async function menu(hands, acts) {
-  const { tab } = hands;
+async function menu(device, acts) {
+  const { tab } = device;
   for (const [first, wanted, second, after] of acts) {
-    const before = [await run(tab), await edits(hands)];
-    const edit = await breakIt(hands, first);
+    const before = [await run(tab), await edits(device)];
+    const edit = await breakIt(device, first);
     assert.match(edit, wanted);
     if (second) {
-      // What was done is a step later on the way.
-      await hands.press(button(tab, "Step forward"));
+      // The earlier fault takes effect one step later.
+      await device.press(button(tab, "Step forward"));
       const was = await run(tab);
-      assert.match(await breakIt(hands, second), after);
-      await hands.undo();
+      assert.match(await breakIt(device, second), after);
+      await device.undo();
       await changes(tab, await run(tab).then((now) => (now === was ? "" : now)));
     }
     const now = await run(tab);
-    await hands.undo();
+    await device.undo();
     if (now !== before[0]) await changes(tab, now);
-    assert.deepEqual([await run(tab), await edits(hands)], before, `${edit} is undone`);
+    assert.deepEqual([await run(tab), await edits(device)], before, `${edit} is undone`);
   }
 }
 
-/** A deed: its name, where it begins, and what is done. */
-export const DEEDS = [
-  ...MENU.map(([where, acts]) => [`every fault that ${where.replace(/\?.*/, "")} offers is injected from the page, and undone`, where, (hands) => menu(hands, acts)]),
+/** Each action has a name, a start address and its steps. */
+export const ACTIONS = [
+  ...MENU.map(([where, acts]) => [`every fault that ${where.replace(/\?.*/, "")} offers is injected from the page, and undone`, where, (device) => menu(device, acts)]),
 
-  ["an edit is written in words", "lease-expiration?event=15", async (hands) => {
-    const { tab } = hands;
-    await hands.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 4s rate client-b 3/2");
-    await hands.press(button(tab, "Add"));
+  ["an edit is written in words", "lease-expiration?event=15", async (device) => {
+    const { tab } = device;
+    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 4s rate client-b 3/2");
+    await device.press(button(tab, "Add"));
     await done(tab).getByText("at 4s rate client-b 3/2").waitFor();
-    await hands.press(button(tab, "Remove: at 4s rate client-b 3/2"));
-    assert.deepEqual(await edits(hands), ["pause client-a before write#1 for 12s"]);
+    await device.press(button(tab, "Remove: at 4s rate client-b 3/2"));
+    assert.deepEqual(await edits(device), ["pause client-a before write#1 for 12s"]);
   }],
 
-  ["a token is sent by hand", "fencing-tokens?event=40", async (hands) => {
-    const { tab } = hands;
-    await hands.type(tab.getByRole("spinbutton", { name: "Send a token by hand" }), "7");
-    await hands.press(button(tab, "Send"));
+  ["a token is sent by hand", "fencing-tokens?event=40", async (device) => {
+    const { tab } = device;
+    await device.type(tab.getByRole("spinbutton", { name: "Send a token by hand" }), "7");
+    await device.press(button(tab, "Send"));
     await done(tab).getByText(/send resource 7$/).waitFor();
   }],
 
-  ["the edge of a pause is dragged, and typed; undo and redo", "lease-expiration?event=81", async (hands) => {
-    const { tab } = hands;
-    const before = await edits(hands);
+  ["the edge of a pause is dragged, and typed; undo and redo", "lease-expiration?event=81", async (device) => {
+    const { tab } = device;
+    const before = await edits(device);
     const first = await run(tab);
-    const by = await hands.longer(tab.getByRole("button", { name: /^Length of the pause of Client A/ }).and(tab.locator(".grip")).first());
+    const by = await device.longer(tab.getByRole("button", { name: /^Length of the pause of Client A/ }).and(tab.locator(".grip")).first());
     await changes(tab, first);
-    // What the last move asks for is drawn with the next frame, and the hand is gone only then.
+    // The next frame draws the last move. The drag ends only then.
     await passes(tab, 500);
-    const [moved] = await edits(hands);
+    const [moved] = await edits(device);
     assert.notEqual(moved, before[0]);
     if (by) assert.equal(moved, `pause client-a before write#1 for ${12_000 + by}ms`);
-    await hands.undo();
+    await device.undo();
     await done(tab).getByText(before[0]).waitFor();
-    await hands.redo();
+    await device.redo();
     await done(tab).getByText(moved).waitFor();
-    await hands.undo();
+    await device.undo();
     const field = tab.getByRole("textbox", { name: "Length of the pause of Client A, seconds" });
-    await hands.type(field, "9.25");
-    await hands.press(button(tab, "Length of the pause of Client A: 0.1 s more"));
+    await device.type(field, "9.25");
+    await device.press(button(tab, "Length of the pause of Client A: 0.1 s more"));
     await done(tab).getByText("pause client-a before write#1 for 9350ms").waitFor();
   }],
 
-  ["a branch is named, opened, compared, deleted and brought back", "lease-expiration?event=200", async (hands) => {
-    const { tab } = hands;
+  ["a branch is named, opened, compared, deleted and brought back", "lease-expiration?event=200", async (device) => {
+    const { tab } = device;
     const first = await run(tab);
-    await hands.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
-    await hands.press(button(tab, "Add"));
+    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
+    await device.press(button(tab, "Add"));
     await changes(tab, first);
     const second = await run(tab);
-    await hands.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 6s kill client-a");
-    await hands.press(button(tab, "Add"));
+    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 6s kill client-a");
+    await device.press(button(tab, "Add"));
     await changes(tab, second);
-    await unfold(hands, "branches");
+    await unfold(device, "branches");
     const branches = tab.getByRole("region", { name: "Branches" });
     const row = branches.getByRole("listitem").filter({ hasText: "at 5s kill client-b" }).first();
-    await hands.press(row.locator("summary"));
-    await hands.type(row.getByRole("textbox", { name: /^Name/ }), "of my own");
-    await hands.press(button(row, "Rename"));
+    await device.press(row.locator("summary"));
+    await device.type(row.getByRole("textbox", { name: /^Name/ }), "of my own");
+    await device.press(button(row, "Rename"));
     await branches.getByText("of my own").first().waitFor();
     const named = branches.getByRole("listitem").filter({ hasText: "of my own" }).first();
-    await hands.press(button(named, "Compare: of my own"));
+    await device.press(button(named, "Compare: of my own"));
     await dialog(tab).locator("#parting").waitFor();
-    await hands.close();
+    await device.close();
     await dialog(tab).waitFor({ state: "detached" });
-    await hands.press(button(named, "Open: of my own"));
+    await device.press(button(named, "Open: of my own"));
     await tab.waitForFunction((wanted) => document.querySelector(".stage").getAttribute("data-run-hash") === wanted, second);
-    await unfold(hands, "branches");
+    await unfold(device, "branches");
     const other = branches.getByRole("listitem").filter({ has: tab.locator(".branch-name", { hasText: "kill client-a" }) }).first();
-    await hands.press(other.locator("summary"));
-    await hands.press(button(other, /^Delete: /));
+    await device.press(other.locator("summary"));
+    await device.press(button(other, /^Delete: /));
     await branches.getByText(/^Deleted: /).waitFor();
-    await hands.press(button(branches, "Undo"));
+    await device.press(button(branches, "Undo"));
     await branches.locator(".branch-name", { hasText: "kill client-a" }).waitFor();
   }],
 
-  ["all work is saved to a file, and a file is loaded", "lease-expiration?event=200", async (hands) => {
-    const { tab } = hands;
-    await hands.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
-    await hands.press(button(tab, "Add"));
+  ["all work is saved to a file, and a file is loaded", "lease-expiration?event=200", async (device) => {
+    const { tab } = device;
+    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
+    await device.press(button(tab, "Add"));
     await done(tab).getByText("at 5s kill client-b").waitFor();
-    await unfold(hands, "branches");
-    await unfold(hands, "Your work");
+    await unfold(device, "branches");
+    await unfold(device, "Your work");
     const saved = tab.waitForEvent("download");
-    await hands.press(button(tab, "Save to a file"));
+    await device.press(button(tab, "Save to a file"));
     const text = await readFile(await (await saved).path(), "utf8");
-    const path = join(tmpdir(), `lockscope-deed-${process.pid}.json`);
+    const path = join(tmpdir(), `lockscope-action-${process.pid}.json`);
     await writeFile(path, text.replaceAll("at 5s kill client-b", "at 6s kill client-b"));
-    await hands.choose("Load a file", path);
+    await device.choose("Load a file", path);
     await tab.getByRole("status").getByText(/^Loaded/).waitFor();
     await tab.locator(".branch-name", { hasText: "at 6s kill client-b" }).waitFor();
   }],
 
-  ["a run is taken along as link, diagram, picture, data and report", "lease-expiration?event=40", async (hands) => {
-    const { tab } = hands;
+  ["a run is taken along as link, diagram, picture, data and report", "lease-expiration?event=40", async (device) => {
+    const { tab } = device;
     const copied = () => tab.evaluate(() => navigator.clipboard.readText());
-    await hands.press(button(tab, "Export"));
+    await device.press(button(tab, "Export"));
     for (const [name, wanted] of [["Copy link", /#\/lesson\/lease-expiration\?/], ["Copy as Mermaid", /^sequenceDiagram/]]) {
-      await hands.press(button(dialog(tab), name));
+      await device.press(button(dialog(tab), name));
       await tab.waitForFunction(([source]) => navigator.clipboard.readText().then((text) => new RegExp(source).test(text)), [wanted.source]);
       assert.match(await copied(), wanted);
     }
     for (const [name, ending] of [["Download picture (SVG)", "svg"], ["Download run (JSON)", "json"], ["Download report (Markdown)", "md"]]) {
       const saved = tab.waitForEvent("download");
-      await hands.press(button(dialog(tab), name));
+      await device.press(button(dialog(tab), name));
       assert.equal((await saved).suggestedFilename(), `lockscope-lease-expiration.${ending}`);
     }
-    await hands.close();
+    await device.close();
     await dialog(tab).waitFor({ state: "detached" });
   }],
 
-  ["what a lesson offers to do on a real server is unfolded and copied", "one-redis", async (hands) => {
-    const { tab } = hands;
-    await unfold(hands, "Do it on your machine");
-    await hands.press(button(tab, "Copy the lines"));
+  ["what a lesson offers to do on a real server is unfolded and copied", "one-redis", async (device) => {
+    const { tab } = device;
+    await unfold(device, "Do it on your machine");
+    await device.press(button(tab, "Copy the lines"));
     await tab.locator(".notice").getByText("Lines copied.").waitFor();
     const typed = await tab.locator(".machine code").allInnerTexts();
     assert.ok(typed.length > 5 && typed[0].startsWith("redis-cli SET "), typed[0]);
     assert.equal(await tab.evaluate(() => navigator.clipboard.readText()), typed.map((line) => `${line}\n`).join(""));
   }],
 
-  ["why something happened, step by step, and why somebody does not go on", "lease-expiration?event=29", async (hands) => {
-    const { tab } = hands;
-    await hands.select();
+  ["why something happened, step by step, and why somebody does not go on", "lease-expiration?event=29", async (device) => {
+    const { tab } = device;
+    await device.select();
     const chosen = tab.getByRole("region", { name: "Selected" });
-    await hands.press(button(chosen, "Why?"));
+    await device.press(button(chosen, "Why?"));
     const answer = tab.locator("#why");
-    await hands.press(answer.getByRole("listitem").getByRole("button").first());
+    await device.press(answer.getByRole("listitem").getByRole("button").first());
     await answer.locator("[aria-current=true]").waitFor();
-    await hands.press(button(answer, "Close"));
+    await device.press(button(answer, "Close"));
     await answer.waitFor({ state: "detached" });
     const program = tab.getByRole("group", { name: "Program" });
-    await hands.press(button(program, "Client B"));
-    await hands.press(button(tab, "Why not?"));
+    await device.press(button(program, "Client B"));
+    await device.press(button(tab, "Why not?"));
     await answer.getByText(/its lease must end/).waitFor();
-    await hands.press(button(answer, "What decides it in this run"));
+    await device.press(button(answer, "What decides it in this run"));
     await chosen.getByText("asks for the lock again").waitFor();
-    await hands.press(button(chosen, "Clear"));
+    await device.press(button(chosen, "Clear"));
     await chosen.waitFor({ state: "detached" });
   }],
 
-  ["the page is seen through the eyes of B, and the fog lifts", "lease-expiration?event=60", async (hands) => {
-    const { tab } = hands;
-    await hands.press(button(tab.getByRole("group", { name: "Program" }), "Client B"));
-    await hands.press(button(tab, "See as Client B"));
+  ["the page is seen through the eyes of B, and the fog lifts", "lease-expiration?event=60", async (device) => {
+    const { tab } = device;
+    await device.press(button(tab.getByRole("group", { name: "Program" }), "Client B"));
+    await device.press(button(tab, "See as Client B"));
     await tab.getByRole("img", { name: /^What Client B has seen/ }).waitFor();
-    await hands.press(button(tab, "Lift the fog").first());
+    await device.press(button(tab, "Lift the fog").first());
     await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
   }],
 
-  ["something is selected in the diagram, in the topology, in the log, in a program", "lease-expiration?event=60", async (hands) => {
-    const { tab } = hands;
+  ["something is selected in the diagram, in the topology, in the log, in a program", "lease-expiration?event=60", async (device) => {
+    const { tab } = device;
     const chosen = tab.getByRole("region", { name: "Selected" });
     for (const [picture, view] of [[/^Space-time diagram/, null], [/^Topology/, "Topology"]]) {
-      if (view) await hands.press(button(tab, view));
+      if (view) await device.press(button(tab, view));
       await tab.getByRole("img", { name: picture }).waitFor();
-      await hands.select();
+      await device.select();
       await chosen.waitFor();
       assert.ok((await tab.locator(".picture .lit").count()) > 0, "it is lit in the picture");
-      await hands.press(button(chosen, "Clear"));
+      await device.press(button(chosen, "Clear"));
       await chosen.waitFor({ state: "detached" });
     }
-    await hands.press(button(tab, "Topology"));
+    await device.press(button(tab, "Topology"));
     await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
     const entry = tab.getByRole("region", { name: "Event by event" }).getByRole("button", { name: /Client A asks/ }).first();
-    await hands.press(entry);
+    await device.press(entry);
     await entry.and(tab.locator("[aria-current=step]")).waitFor();
-    await hands.press(button(tab.getByRole("group", { name: "Program" }), "Client A"));
-    await hands.press(button(tab.getByRole("region", { name: "Client A’s program" }), /^acquire/));
+    await device.press(button(tab.getByRole("group", { name: "Program" }), "Client A"));
+    await device.press(button(tab.getByRole("region", { name: "Client A’s program" }), /^acquire/));
     await chosen.getByText(/Client A asks/).waitFor();
-    await hands.press(button(tab.getByRole("table", { name: "What each one knows" }), "Resource"));
+    await device.press(button(tab.getByRole("table", { name: "What each one knows" }), "Resource"));
   }],
 
-  ["the millisecond is found, and its run opened", "lease-expiration?event=200", async (hands) => {
-    const { tab } = hands;
-    await hands.press(button(tab, "Find the millisecond"));
-    await hands.press(button(dialog(tab), /^Open the run with 9.201 ms/));
+  ["the millisecond is found, and its run opened", "lease-expiration?event=200", async (device) => {
+    const { tab } = device;
+    await device.press(button(tab, "Find the millisecond"));
+    await device.press(button(dialog(tab), /^Open the run with 9.201 ms/));
     await dialog(tab).waitFor({ state: "detached" });
-    assert.deepEqual(await edits(hands), ["pause client-a before write#1 for 9201ms"]);
+    assert.deepEqual(await edits(device), ["pause client-a before write#1 for 9201ms"]);
   }],
 
-  ["every pause is tried, and a harmful one opened", "lease-expiration?event=200", async (hands) => {
-    const { tab } = hands;
-    const before = await edits(hands);
-    await unfold(hands, "Proof in the small");
-    await hands.press(button(tab, "Try every pause"));
+  ["every pause is tried, and a harmful one opened", "lease-expiration?event=200", async (device) => {
+    const { tab } = device;
+    const before = await edits(device);
+    await unfold(device, "Proof in the small");
+    await device.press(button(tab, "Try every pause"));
     await tab.getByText(/^All \d+ schedules are tried/).waitFor({ timeout: 60_000 });
-    await hands.press(tab.getByRole("row", { name: /^token/ }).getByRole("button").first());
+    await device.press(tab.getByRole("row", { name: /^token/ }).getByRole("button").first());
     await tab.locator("#verdict", { hasText: "Corrupted" }).waitFor();
-    assert.equal((await edits(hands))[0], "set resource.check token");
-    await hands.undo();
+    assert.equal((await edits(device))[0], "set resource.check token");
+    await device.undo();
     await done(tab).getByText(before[0]).waitFor();
   }],
 
-  ["trying every pause is stopped, and begun again", "renewal-is-not-ownership?event=200", async (hands) => {
-    const { tab } = hands;
+  ["trying every pause is stopped, and begun again", "renewal-is-not-ownership?event=200", async (device) => {
+    const { tab } = device;
     // On a slow machine there is time to stop it.
     const client = await tab.context().newCDPSession(tab);
     await client.send("Emulation.setCPUThrottlingRate", { rate: 12 });
-    await unfold(hands, "Proof in the small");
-    await hands.press(button(tab, "Try every pause"));
-    await hands.press(button(tab, "Stop"));
+    await unfold(device, "Proof in the small");
+    await device.press(button(tab, "Try every pause"));
+    await device.press(button(tab, "Stop"));
     await tab.locator(".so-far", { hasText: /^Stopped after \d+ of \d+/ }).waitFor();
-    await hands.press(button(tab, "Try again"));
+    await device.press(button(tab, "Try again"));
     await button(tab, "Stop").waitFor();
   }],
 
-  ["a defence is switched on and off, and both are compared", "lease-expiration?event=200", async (hands) => {
-    const { tab } = hands;
+  ["a defence is switched on and off, and both are compared", "lease-expiration?event=200", async (device) => {
+    const { tab } = device;
     const was = await run(tab);
     const defence = tab.getByRole("switch", { name: "The resource checks the token" });
-    await hands.toggle(defence);
+    await device.toggle(defence);
     await changes(tab, was);
-    assert.ok((await edits(hands)).includes("set resource.check token"));
-    await hands.press(button(tab, "Compare on and off: The resource checks the token"));
-    await hands.press(button(dialog(tab), "Open this run: Off"));
+    assert.ok((await edits(device)).includes("set resource.check token"));
+    await device.press(button(tab, "Compare on and off: The resource checks the token"));
+    await device.press(button(dialog(tab), "Open this run: Off"));
     await dialog(tab).waitFor({ state: "detached" });
     assert.equal(await run(tab), was);
   }],
 
-  ["the story is followed, and a prediction made", "lease-expiration", async (hands) => {
-    const { tab } = hands;
+  ["the story is followed, and a prediction made", "lease-expiration", async (device) => {
+    const { tab } = device;
     const question = tab.getByRole("region", { name: "Before you go on" });
     for (let turns = 0; turns < 9 && !(await comes(question, 150)); turns += 1) {
-      await hands.press(button(tab, /^(Begin|Next)$/));
+      await device.press(button(tab, /^(Begin|Next)$/));
     }
-    await hands.mark(question.getByRole("radio").first());
-    await hands.mark(question.getByRole("radio", { name: "70 %" }));
-    await hands.press(button(question, "Commit"));
+    await device.mark(question.getByRole("radio").first());
+    await device.mark(question.getByRole("radio", { name: "70 %" }));
+    await device.press(button(question, "Commit"));
     await tab.getByText(/Noted\. The run decides\.|You said: /).first().waitFor();
   }],
 
-  ["a card is sorted", "efficiency-or-correctness", async (hands) => {
-    const { tab } = hands;
+  ["a card is sorted", "efficiency-or-correctness", async (device) => {
+    const { tab } = device;
     const card = tab.getByRole("region", { name: /^Card \d+ of 12$/ });
-    await hands.press(button(card, "Wrong"));
+    await device.press(button(card, "Wrong"));
     await card.getByText(/^You said “wrong”/).waitFor();
-    await hands.press(button(card, "Next card"));
+    await device.press(button(card, "Next card"));
     await card.getByText("Card 2 of 12").waitFor();
-    await hands.press(button(tab, "Back to the story"));
+    await device.press(button(tab, "Back to the story"));
     await button(tab, "Begin").waitFor();
   }],
 
-  ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire", async (hands) => {
-    const { tab } = hands;
+  ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire", async (device) => {
+    const { tab } = device;
     const title = tab.locator("#point-title");
-    await hands.press(button(tab, "K5: A master forgets"));
+    await device.press(button(tab, "K5: A master forgets"));
     await title.filter({ hasText: "K5" }).waitFor();
-    await hands.press(button(tab, "It wrote before it answered"));
+    await device.press(button(tab, "It wrote before it answered"));
     await tab.locator(".hearing [aria-pressed=true]").filter({ hasText: "It wrote before it answered" }).waitFor();
-    await hands.press(button(tab, "R5: A delayed restart"));
+    await device.press(button(tab, "R5: A delayed restart"));
     await title.filter({ hasText: "R5" }).waitFor();
-    await hands.press(button(tab, "All claims side by side, and what comes of it"));
-    await hands.press(button(dialog(tab), "Asleep; A reads boot time"));
+    await device.press(button(tab, "All claims side by side, and what comes of it"));
+    await device.press(button(dialog(tab), "Asleep; A reads boot time"));
     await title.filter({ hasText: "K6" }).waitFor();
-    await hands.press(button(tab, "Back to the story"));
+    await device.press(button(tab, "Back to the story"));
     await button(tab, "Begin").waitFor();
   }],
 
-  ["a label is pinned, falls off, and stays on another design", "redlock-under-fire", async (hands) => {
-    const { tab } = hands;
+  ["a label is pinned, falls off, and stays on another design", "redlock-under-fire", async (device) => {
+    const { tab } = device;
     const pinning = tab.locator("#pinning");
-    await hands.press(button(tab, "Pin the label “correctness-safe”"));
+    await device.press(button(tab, "Pin the label “correctness-safe”"));
     await pinning.getByText(/fell off: 6 of 6/).waitFor();
-    await hands.press(button(tab, "See the run: A write on its way for long"));
+    await device.press(button(tab, "See the run: A write on its way for long"));
     await tab.locator("#verdict").getByText("Corrupted.").waitFor();
-    await hands.press(tab.getByRole("switch", { name: "The resource compares versions" }));
-    await hands.press(button(tab, "Pin the label “correctness-safe”"));
+    await device.press(tab.getByRole("switch", { name: "The resource compares versions" }));
+    await device.press(button(tab, "Pin the label “correctness-safe”"));
     await pinning.getByText(/stays: none of the 6/).waitFor();
   }],
 
-  ["help and challenge are turned to, and a solution is shown", "lease-expiration", async (hands) => {
-    const { tab } = hands;
-    await hands.press(button(tab, "Help me"));
-    await hands.press(button(tab, "Show a solution"));
+  ["help and challenge are turned to, and a solution is shown", "lease-expiration", async (device) => {
+    const { tab } = device;
+    await device.press(button(tab, "Help me"));
+    await device.press(button(tab, "Show a solution"));
     await tab.getByText("A solution is on screen").first().waitFor();
-    await hands.press(button(tab, "Challenge"));
+    await device.press(button(tab, "Challenge"));
     await tab.getByRole("heading", { name: "Challenge" }).waitFor();
-    await hands.press(button(tab, "Show me"));
+    await device.press(button(tab, "Show me"));
   }],
 
-  ["a run is played, stepped and scrubbed", "lease-expiration?event=29", async (hands) => {
-    const { tab } = hands;
-    // Whoever stops it is the hand, and not the story: from here no question comes for some seconds.
-    await hands.press(button(tab, "Settings"));
-    await hands.toggle(dialog(tab).getByRole("switch", { name: "Stop at beats" }));
-    await hands.close();
+  ["a run is played, stepped and scrubbed", "lease-expiration?event=29", async (device) => {
+    const { tab } = device;
+    // The learner must stop playback, not the story. No question follows for some seconds.
+    await device.press(button(tab, "Settings"));
+    await device.toggle(dialog(tab).getByRole("switch", { name: "Stop at beats" }));
+    await device.close();
     await dialog(tab).waitFor({ state: "detached" });
     const first = await step(tab);
-    await hands.press(button(tab, "Play"));
+    await device.press(button(tab, "Play"));
     await tab.waitForFunction((from) => Number(document.querySelector(".stage").dataset.step) > from, first);
-    await hands.press(button(tab, "Pause playing"));
+    await device.press(button(tab, "Pause playing"));
     await button(tab, "Play").waitFor();
     const before = await step(tab);
-    await hands.press(button(tab, "Step forward"));
+    await device.press(button(tab, "Step forward"));
     assert.equal(await step(tab), before + 1);
-    await hands.press(button(tab, "Step back"));
+    await device.press(button(tab, "Step back"));
     assert.equal(await step(tab), before);
-    await hands.press(button(tab, "To the start"));
+    await device.press(button(tab, "To the start"));
     assert.equal(await step(tab), 0);
-    await hands.scrub(tab.getByRole("slider", { name: "Position in the run" }));
+    await device.scrub(tab.getByRole("slider", { name: "Position in the run" }));
     await tab.waitForFunction(() => Number(document.querySelector(".stage").dataset.step) > 1);
   }],
 
-  ["a case that happened is opened from the list, with what an operator saw", "lease-expiration", async (hands) => {
-    const { tab } = hands;
-    await hands.press(tab.getByRole("link", { name: "Lockscope" }).first());
-    await hands.press(tab.getByRole("link", { name: /^The stale lock was removed/ }).first());
+  ["a case that happened is opened from the list, with what an operator saw", "lease-expiration", async (device) => {
+    const { tab } = device;
+    await device.press(tab.getByRole("link", { name: "Lockscope" }).first());
+    await device.press(tab.getByRole("link", { name: /^The stale lock was removed/ }).first());
     await tab.locator(".stage[data-run-hash]").waitFor();
     await tab.getByRole("link", { name: "bman654/clodex#8" }).waitFor();
-    await hands.press(button(tab, "Begin"));
+    await device.press(button(tab, "Begin"));
   }],
 ];

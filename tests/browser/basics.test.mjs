@@ -1,5 +1,4 @@
-// What a learner does: opens a lesson, sees the stale write do harm, lets the resource check the token, breaks things,
-// steps, mistypes. All of it on the built files, below a sub-path.
+// The basic path through a lesson: open it, see the stale write, check the token, inject faults, step and mistype.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -9,7 +8,7 @@ import { LESSONS, accessible, page, passes, shot } from "./lib.mjs";
 const ROOT = new URL("../../", import.meta.url);
 const LESSON = "#/lesson/lease-expiration";
 
-/** The verdict and more of a run, as the command line gives it. */
+/** The command line's result for a run. */
 function native(...options) {
   const binary = process.env.LOCKSCOPE_BIN;
   const [program, before] = binary
@@ -80,7 +79,7 @@ test("playing takes the learner from beat to beat to the harm", page(async ({ op
   assert.match(await verdict(tab).innerText(), /Corrupted\./, "the verdict is there at the starburst's step");
   assert.equal(await tab.getByRole("heading", { level: 1 }).innerText(), "The resource accepts");
   assert.ok(!(await button(tab, "Play").isDisabled()) && !(await tab.locator("#closing").isVisible()), "it is not the end");
-  // The invariant turns false a moment later: until then nobody is told.
+  // The invariant fails a moment later. The page must not reveal that early.
   assert.doesNotMatch(await verdict(tab).innerText(), /does not hold/);
   await tab.keyboard.press("End");
   await verdict(tab).getByText("does not hold").waitFor();
@@ -138,7 +137,7 @@ test("a client is paused from the diagram and from the menu, and the past stays"
   assert.match(await tab.locator(".edits ul").innerText(), /pause client-b for 12s/);
   assert.match(await focused(tab), />Break it</);
 
-  // And all of it by keys alone.
+  // The same by keyboard.
   await press(tab, "i");
   await dialog.waitFor();
   await tab.keyboard.press("Escape");
@@ -156,7 +155,7 @@ test("steps lead back one event and to the start, and a link brings back the ver
   assert.equal(await step(tab), 0);
 
   await press(tab, "f", "Control+ArrowRight", "Control+ArrowRight");
-  // The address follows when the hand has rested, and what it says is what was reached.
+  // The address updates after the input stops. It names the final position.
   await tab.waitForFunction(() => location.hash.includes("event="));
   await passes(tab, 600);
   const before = [await step(tab), await hash(tab), tab.url()];

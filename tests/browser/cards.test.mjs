@@ -1,4 +1,4 @@
-// Sorting cards: with the keyboard alone, by touch, on paper; and the lessons of the second stage for axe-core.
+// Sorting cards by keyboard, by touch and in print. Also runs axe-core on the lessons of the second stage.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -17,7 +17,7 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
   const runs = new Set();
   for (let number = 1; number <= 12; number += 1) {
     await card(tab).getByText(`Card ${number} of 12`).waitFor();
-    // Everybody says wasteful: half of the runs will say otherwise.
+    // Answer "wasteful" every time. Half of the runs contradict that.
     await button(tab, "Only wasteful").focus();
     await tab.keyboard.press("Enter");
     await focusIs(tab, "cards-title");

@@ -1,5 +1,4 @@
-// What the page does for whoever operates it: keys, settings, announcements, a projector, small screens, and the way
-// back when the browser keeps nothing.
+// The page's controls: shortcuts, settings, announcements, the log, presenter mode, small screens and reduced motion.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -146,7 +145,7 @@ test("a hand that is faster than the machine loses no key", page(async ({ open }
   await hurry(tab, "f", "ArrowRight", "f", "ArrowLeft", "f");
   assert.match(await tab.locator(".edits ul").innerText(), /set resource\.check token/);
 
-  // What a key opens has the next keys, and what one closes has them no longer.
+  // A dialog receives the keys from the moment it opens until it closes.
   await hurry(tab, "ArrowRight", "g", "7", "Enter", "ArrowRight");
   assert.equal(await step(tab), 8);
   await hurry(tab, "[", "[", "p", "2", "0", "Enter");
@@ -192,7 +191,7 @@ test("single-letter keys are found, switched off, and stay off", page(async ({ o
 
 test("keys work wherever the focus is, but in fields and dialogs, and arrows scroll", page(async ({ open }) => {
   const tab = await lesson(open, { viewport: { width: 900, height: 500 } });
-  // A press on the head of the page, or where nothing is, takes the focus away from the lesson.
+  // A click on the header or on empty space takes the focus away from the lesson.
   for (const target of [() => document.activeElement.blur(), () => document.querySelector("header a").focus()]) {
     await tab.evaluate(target);
     await tab.keyboard.press("ArrowRight");
@@ -282,7 +281,7 @@ for (const [what, spoil] of [
 
 // ---- Announcing ----------------------------------------------------------------------------------------------------
 
-/** Writes down what the region says, and when it is written: an observer of it hears of that later. */
+/** Records each text of the live region with its time. A MutationObserver would report too late. */
 async function listen(tab) {
   await tab.evaluate(() => {
     globalThis.heard = [];
@@ -401,7 +400,7 @@ test("the log has headings, lists in the order of time, and a way to each step",
 
 // ---- A projector ---------------------------------------------------------------------------------------------------
 
-/** The size of every visible word: an element's own, and in a picture times its scale. */
+/** The font size of every visible word. In a diagram it includes the scale. */
 function letterSizes() {
   const sizes = [];
   for (const element of document.querySelectorAll("body *")) {

@@ -1,5 +1,4 @@
-// A debate, claim by claim, and a label that a design has to earn: with the keyboard alone, by touch, before a class, on
-// paper; and for axe-core.
+// The Redlock debate and the "correctness-safe" label: keyboard, touch, presenter mode, print and axe-core.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -38,11 +37,11 @@ test("all thirteen points are heard with the keyboard alone, each with its runs"
   assert.deepEqual(told, ["K1", "K2", "K3", "K4", "K5", "K6", "K7", "K8", "R1", "R2", "R3", "R4", "R5"]);
   assert.ok(runs.size >= 18, `${runs.size} runs differ`);
   await accessible(tab);
-  // From an answer to what it answers, and back to the story.
+  // Follow a reply to its claim, then return to the story.
   await press(tab, button(tab, "K5: A master forgets").first());
   await tab.locator("#point-title").filter({ hasText: "K5" }).waitFor();
   await shot(tab, "debate-point");
-  // What the learner changes in its run, its figures follow.
+  // The point's figures follow the learner's edits.
   await press(tab, tab.getByRole("switch", { name: "Masters write before they answer" }));
   await point(tab).getByText("With your changes: Promises broken 0 · outlived 0 · granted twice 0. Nothing is wrong.").waitFor();
   await press(tab, button(tab, "Back to the story"));
@@ -139,7 +138,7 @@ test("before a class the points come after the story, each with its run on the w
     await tab.keyboard.press("PageDown");
     await title.filter({ hasText: id }).waitFor();
   }
-  // A long verdict takes its room from the picture, and what decided it stays in sight.
+  // A long verdict shrinks the diagram. The deciding event stays visible.
   await tab.waitForFunction(() => {
     const [stage, now] = ["#stage", "#stage .now"].map((name) => document.querySelector(name).getBoundingClientRect());
     return now.bottom <= stage.bottom && now.top >= stage.top;

@@ -1,7 +1,7 @@
-// The same scenario, edits and seed give the same record natively and here, byte for byte: random scripts of edits of all
-// kinds, each run by the command line and by the page, and their hashes compared.
+// Determinism: the same scenario, edits and seed give the same record natively and in the browser.
+// The command line and the page each run random scripts of edits. The test compares their hashes.
 //
-// SCRIPTS=2000 tries more; SEED=7 tries one; a failure prints the command whose run the page does not show.
+// SCRIPTS=2000 tries more scripts. SEED=7 tries one. A failure prints the command that reproduces it.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -42,7 +42,7 @@ function draws(seed) {
   };
 }
 
-/** An edit, and which kind of all it is. */
+/** A random edit and its kind. */
 function edit(draw) {
   const pick = (list) => list[draw(list.length)];
   const [a, at, span, n] = [pick(NODES), draw(12_000), draw(9_000), 1 + draw(3)];
@@ -82,7 +82,7 @@ function edit(draw) {
 
 const run = promisify(execFile);
 
-/** The lesson, edits and seed of a script, and the hash of its native run; none where an edit means nothing there. */
+/** A script's lesson, edits, seed and native hash. Null if the lesson rejects an edit. */
 async function native(seed) {
   const draw = draws(seed);
   const [id, file] = FILES[draw(FILES.length)];

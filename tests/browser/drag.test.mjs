@@ -1,4 +1,4 @@
-// A learner's hands on the run: edges of pauses that are dragged, numbers that are typed, the millisecond that decides.
+// Editing a pause: dragging its edges, typing its length, and finding the threshold.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -31,7 +31,7 @@ async function middle(locator) {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-/** What the command line says of a run with this edit in place of the lesson's. */
+/** The command line's result for a run with this edit instead of the lesson's. */
 function native(edit) {
   const binary = process.env.LOCKSCOPE_BIN;
   const [program, before] = binary ? [binary, []] : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
@@ -41,7 +41,7 @@ function native(edit) {
   return JSON.parse(execFileSync(program, options, { cwd: ROOT, input: lesson, encoding: "utf8", maxBuffer: 1e8 }));
 }
 
-/** Times of frames from now on: from the call of the frame's work to the end of the rendering that follows from it. */
+/** Records each frame's duration, from its callback to the end of the rendering that it causes. */
 async function timed(tab) {
   await tab.evaluate(() => {
     const request = globalThis.requestAnimationFrame.bind(globalThis);
@@ -52,7 +52,7 @@ async function timed(tab) {
         began = performance.now();
         work(now);
       });
-      // Of the same frame, after everything that the first one left to be done at once.
+      // This callback runs in the same frame, after the microtasks of the first.
       request(() => globalThis.frameTimes.push(performance.now() - began));
       return id;
     };
@@ -228,7 +228,7 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   assert.equal(harmful, safe + 1);
   const harm = (ms) => native(`pause client-a before write#1 for ${ms}ms`).verdict.corruption;
   assert.deepEqual([harm(safe), harm(harmful)], [0, 1]);
-  // It leaves with the pause, 1.2 s after the start, travels for 50 ms, and B's read arrives at 10.45 s.
+  // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
   assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
   assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Harmless.`, `${lengths[1]}: Corrupted.`]);
   await dialog.getByText(/At 9.101 ms already/).waitFor();
@@ -295,7 +295,7 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   await shot(tab, "hands-sides");
   await dialog.getByRole("button", { name: "Cut", exact: true }).click();
   assert.match((await edits(tab)).at(-1), /cut \{resource client-a\}\|\{client-b lock-service\} for 12s$/);
-  // What cannot be done says why: all are on one side, and who is paused is not paused again.
+  // An impossible fault gives its reason: all nodes are on one side, or the client is already paused.
   await tab.keyboard.press("i");
   await dialog.getByRole("combobox", { name: "The way to" }).selectOption({ label: "two sides…" });
   for (const box of await dialog.getByRole("checkbox").all()) await box.check();

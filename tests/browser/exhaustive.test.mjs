@@ -1,4 +1,4 @@
-// Every pause is tried on the page: what it counts is what the command line counts, and each harm can be opened.
+// The exhaustive search in the page. Its counts match the command line's, and each harmful run can be opened.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -14,7 +14,7 @@ const button = (tab) => tab.locator("#prove");
 const edits = (tab) => tab.locator(".edits li code").allInnerTexts();
 const row = (tab, check) => tab.locator(`.prove [data-check="${check}"]`);
 
-/** What the command line says; it exits with 1 where it finds harm. */
+/** The command line's result. It exits with 1 when it finds harm. */
 function native() {
   const binary = process.env.LOCKSCOPE_BIN;
   const [program, before] = binary ? [binary, []] : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
@@ -76,7 +76,7 @@ test("a harmful run opens at its harm, and undo brings back what was there", pag
   const opened = await edits(tab);
   assert.equal(opened[0], "set resource.check token");
   assert.match(opened[1], /^pause client-[ab] before \w+#\d+ for \d+m?s$/);
-  // What was counted is still there, because it counts this run too.
+  // The counts stay, because they include this run.
   assert.equal(await row(tab, "none").count(), 1);
   assert.match(await tab.evaluate(() => location.hash), /[?&]e=/, "the run has an address");
   await tab.keyboard.press("Control+z");
@@ -86,7 +86,7 @@ test("a harmful run opens at its harm, and undo brings back what was there", pag
 
 test("it stops at once, says how far it came, and counts nothing of another run", page(async ({ open }) => {
   const tab = await lesson(open);
-  // A slice lasts some milliseconds: it is stopped in the same task that began it.
+  // A slice lasts only milliseconds, so stop the search in the task that started it.
   await tab.evaluate(() => {
     const press = () => document.querySelector("#prove").click();
     press();
@@ -103,13 +103,13 @@ test("it stops at once, says how far it came, and counts nothing of another run"
   await tab.waitForTimeout(400);
   assert.equal(await tab.locator(".so-far").innerText(), words, "nothing goes on behind it");
   assert.equal(await button(tab).innerText(), "Try again");
-  // What was stopped can go on, and the focus stays beside the button that goes.
+  // A stopped search can resume. The focus stays beside the button that disappears.
   await tab.getByRole("button", { name: "Go on", exact: true }).press("Enter");
   await focusIs(tab, "prove");
   await done(tab);
   assert.match(await tab.locator(".so-far").innerText(), /^All \d+ schedules are tried/);
   assert.equal(await tab.getByRole("button", { name: "Go on", exact: true }).count(), 0);
-  // Another edit is another run: the figures go.
+  // A new edit makes a different run, so the counts disappear.
   await tab.getByRole("textbox", { name: /edit/i }).last().fill("at 2s cut client-b resource for 1s");
   await tab.keyboard.press("Enter");
   await tab.locator(".prove table").waitFor({ state: "detached" });
@@ -121,7 +121,7 @@ test("by touch on a phone", page(async ({ open }) => {
   await button(tab).scrollIntoViewIfNeeded();
   await button(tab).tap();
   await done(tab);
-  // Another tab and back: it is all still there.
+  // The results survive a switch of tabs.
   await tab.getByRole("tab").nth(1).tap();
   await tab.getByRole("tab").nth(0).tap();
   assert.equal(await row(tab, "version").count(), 1);
@@ -130,7 +130,7 @@ test("by touch on a phone", page(async ({ open }) => {
   await shot(tab, "proof-phone");
   await row(tab, "none").getByRole("button").first().tap();
   await tab.locator("#verdict", { hasText: "Corrupted" }).waitFor();
-  // The picture is in sight, and it is said what it shows.
+  // The diagram is visible, and the page announces its run.
   await focusIs(tab, "stage");
   await tab.waitForFunction(() => document.querySelector("#stage").getBoundingClientRect().top >= 0);
   await tab.locator(".notice", { hasText: "does harm is on screen" }).waitFor();

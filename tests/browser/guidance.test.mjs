@@ -1,4 +1,4 @@
-// The lesson loop in the browser: levels of guidance, predictions with a look, evidence, tokens by hand, five ways.
+// Guidance in lessons: its levels, challenges, predictions, evidence and manual tokens.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -22,7 +22,7 @@ async function lesson(open, hash, options) {
   return tab;
 }
 
-/** Fails on anything that axe-core finds in the words; whole pages are the business of another file. */
+/** Fails on any axe-core finding in the story's text. `accessibility.test.mjs` checks whole pages. */
 async function accessibleWords(tab) {
   await tab.evaluate(await readFile(AXE, "utf8"));
   const found = await tab.evaluate(async () => {

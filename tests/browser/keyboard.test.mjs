@@ -1,15 +1,15 @@
-// With a keyboard and nothing else everything can be done: each control is reached with Tab, and pressed with a key.
+// Every action works with a keyboard alone. Tab reaches each control, and a key presses it.
 
 import { test } from "node:test";
-import { DEEDS, keys } from "./actions.mjs";
+import { ACTIONS, keys } from "./actions.mjs";
 import { page } from "./lib.mjs";
 
-for (const [name, where, deed] of DEEDS) {
+for (const [name, where, action] of ACTIONS) {
   test(`by keyboard: ${name}`, page(async ({ open }) => {
     const tab = await open(`#/lesson/${where}`, { permissions: ["clipboard-read", "clipboard-write"] });
     await tab.locator(".stage[data-run-hash]").waitFor();
-    // Whoever has no pointer has none by accident either.
+    // Park the pointer, so that hovering cannot help.
     await tab.mouse.move(0, 0);
-    await deed(keys(tab));
+    await action(keys(tab));
   }));
 }

@@ -1,11 +1,11 @@
-// What every browser test stands on: the built page, served below a sub-path, in a Chromium that sees no other host.
+// The harness of the browser tests. It serves the built page below a sub-path and blocks every other host.
 //
 // A test file reads
 //
 //     import { page, shot } from "./lib.mjs";
 //     test("…", page(async ({ open }) => { const tab = await open("#…"); … }));
 //
-// and fails, besides for its own assertions, when the page logs an error, throws, or asks another origin for anything.
+// A test also fails when the page logs an error, throws, or sends a request to another origin.
 
 import assert from "node:assert/strict";
 import { createReadStream, existsSync } from "node:fs";
@@ -21,7 +21,7 @@ const HERE = fileURLToPath(new URL(".", import.meta.url));
 const ROOT = join(HERE, "..", "..");
 /** The built page; `cargo xtask build` writes it. */
 export const DIST = process.env.LOCKSCOPE_DIST ?? join(ROOT, "dist");
-/** The same page with the lessons of `tests/released`: what a test says of a lesson holds whatever becomes of today's. */
+/** The same page with the lessons of `tests/released`. Changes to current lessons then break no test. */
 export const TESTED = process.env.LOCKSCOPE_DIST ?? join(ROOT, "target", "tested-page");
 /** Its lesson files, for the command line. */
 export const LESSONS = "tests/released/lessons";
@@ -90,7 +90,7 @@ export function chromiumPath() {
   return found;
 }
 
-// Without these, Chromium talks to its maker at every start, and waits for answers where there is no network.
+// Without these flags Chromium contacts Google at every start, and stalls without a network.
 const QUIET = [
   "--disable-background-networking",
   "--disable-component-update",
@@ -125,57 +125,57 @@ after(async () => {
   await server.close();
 });
 
-// ---- Hands ---------------------------------------------------------------------------------------------------------
+// ---- Input ---------------------------------------------------------------------------------------------------------
 
 /**
- * Waits until what was pressed is drawn, and the focus is where it leads. A page that is slow draws in turns, and whoever
- * looks at once looks in between. Before a next hand it finishes; one that only comes by is enough.
+ * Waits until the page has rendered the last input and moved the focus.
+ * A slow page renders over several tasks. Any pointer event makes it finish first.
  */
 export async function drawn(tab) {
   const finished = tab.evaluate(async () => {
-    const comesBy = () => dispatchEvent(new PointerEvent("pointerdown"));
-    comesBy();
-    // What the page leaves for the next turn is where the focus goes.
+    const flush = () => dispatchEvent(new PointerEvent("pointerdown"));
+    flush();
+    // The page moves the focus in the next task.
     await new Promise((next) => { setTimeout(next); });
-    comesBy();
+    flush();
   });
   // A press may lead to another page, or close this one: then there is nothing to wait for.
   await finished.catch(() => {});
 }
 
 /**
- * Lets so many milliseconds pass for the page. Whatever it had planned to do by then is done, however slow it is: that
- * cannot be said of the clock on the wall.
+ * Waits on the page's own timer.
+ * Unlike a wait in Node, this guarantees that the page's earlier timers have fired.
  */
 export const passes = (tab, milliseconds) => tab.evaluate((all) => new Promise((next) => { setTimeout(next, all); }), milliseconds);
 
 const waits = (act, tab) => async function (...args) {
   const result = await act.apply(this, args);
-  if (patient.has(tab ?? this.page())) await drawn(tab ?? this.page());
+  if (waitingTabs.has(tab ?? this.page())) await drawn(tab ?? this.page());
   return result;
 };
 
-/** The pages whose hands wait. Where there are no scripts, nothing is drawn later. */
-const patient = new WeakSet();
-let taught = false;
+/** The tabs whose input methods wait for rendering. A tab without scripts needs no wait. */
+const waitingTabs = new WeakSet();
+let locatorsWait = false;
 
-/** What a hand does to this page has come of it when it returns; only `down` and `up` of a key return at once. */
-function teachPatience(tab) {
-  patient.add(tab);
+/** Makes the tab's input methods wait for rendering. Only `down` and `up` of a key return at once. */
+function waitAfterInput(tab) {
+  waitingTabs.add(tab);
   tab.keyboard.press = waits(tab.keyboard.press, tab);
   tab.keyboard.type = waits(tab.keyboard.type, tab);
   tab.mouse.click = waits(tab.mouse.click, tab);
   tab.mouse.up = waits(tab.mouse.up, tab);
   tab.touchscreen.tap = waits(tab.touchscreen.tap, tab);
-  if (taught) return;
-  taught = true;
+  if (locatorsWait) return;
+  locatorsWait = true;
   const locators = Object.getPrototypeOf(tab.locator("body"));
   for (const name of ["check", "click", "fill", "press", "selectOption", "tap"]) locators[name] = waits(locators[name]);
 }
 
 // ---- Pages ---------------------------------------------------------------------------------------------------------
 
-/** Writes down in `trouble` what a page does wrong, and keeps it from reaching any other origin. */
+/** Records a page's errors and requests in `trouble`, and blocks other origins. */
 async function watch(context, origin, trouble) {
   await context.route(
     (url) => url.origin !== origin && !["data:", "blob:"].includes(url.protocol),
@@ -213,7 +213,7 @@ export function page(body) {
         ...options,
       });
       contexts.push(context);
-      if (options.javaScriptEnabled !== false) context.on("page", teachPatience);
+      if (options.javaScriptEnabled !== false) context.on("page", waitAfterInput);
       await watch(context, new URL(url).origin, trouble);
       const tab = await context.newPage();
       await tab.goto(url + hash);
@@ -230,7 +230,7 @@ export function page(body) {
   };
 }
 
-/** Waits for the start page, or until the program has replaced the shell; a failed start fails at once, with its words. */
+/** Waits until the start page or a lesson is ready. A failed start fails at once, with its message. */
 export async function running(tab) {
   const state = await tab.waitForFunction(() => {
     const problem = document.querySelector("#loading-problem p, dialog.panic textarea");
@@ -241,15 +241,15 @@ export async function running(tab) {
     return listens || document.querySelector(".wall, #app .page [role=alert]") ? "running" : false;
   });
   assert.equal(await state.jsonValue(), "running");
-  // The picture takes the width that it finds once it is laid out.
+  // The diagram adapts its width after the first layout.
   await tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
   await drawn(tab);
 }
 
-/** Unfolds what waits behind one line of the story's column: `runs` or `pauses`. */
+/** Opens a folded section of the story column: `runs` or `pauses`. */
 export const unfold = (tab, id) => tab.locator(`#${id}`).evaluate((details) => { details.open = true; });
 
-/** Waits until the focus is on the element with this id (or on one that the pattern matches): it may move after rendering. */
+/** Waits until the focused element has this id, or matches this pattern. */
 export async function focusIs(tab, id) {
   const [source, exact] = id instanceof RegExp ? [id.source, false] : [id, true];
   const found = () => tab.evaluate(() => document.activeElement?.id || document.activeElement?.tagName);
@@ -270,7 +270,7 @@ const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 /** Rules that axe-core leaves out unless it is asked. */
 const MORE_RULES = ["target-size", "label-content-name-mismatch", "css-orientation-lock", "focus-order-semantics"];
 
-/** What axe-core cannot decide, or decides without scrolling, and why that is all right here. Anything else fails. */
+/** Accepted findings that axe-core cannot decide, each with its reason. Any other finding fails. */
 const UNDECIDED = [
   {
     rule: "target-size",

@@ -1,5 +1,5 @@
-// A run of ten thousand events can be opened, scrubbed, stepped back through, selected in, seen in every view and taken
-// along, and the page stays as small as it is for a short one. How fast that is, `measure.mjs` says.
+// A run of ten thousand events: opening, scrubbing, stepping, selecting, every view and export.
+// The DOM stays as small as for a short run. `measure.mjs` measures the speed.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { inSight } from "./actions.mjs";
 import { SUB_PATH, TESTED, page, passes, running, serveDist, shot } from "./lib.mjs";
 
-/** How many elements the page has at most, whatever the run. */
+/** The limit on DOM elements, for any run. */
 const MOST = 3000;
 
 const at = (tab) => tab.locator(".stage").getAttribute("data-step").then(Number);
@@ -70,7 +70,7 @@ for (const viewport of VIEWPORTS) {
       await tab.keyboard.press("Shift+ArrowLeft");
       assert.ok((await at(tab)) < last - 3);
 
-      // Scrubbing, forth and back: the same place is the same step.
+      // Scrubbing to the same position gives the same step from either direction.
       const seen = new Map();
       const most = Number(await slider(tab).getAttribute("max"));
       for (const share of [0.5, 0.1, 0.9, 0.3, 0.5, 0.9, 0.1]) {
@@ -83,7 +83,7 @@ for (const viewport of VIEWPORTS) {
       }
       assert.ok(seen.get(0.1) < seen.get(0.5) && seen.get(0.5) < seen.get(0.9));
 
-      // Something is selected in the picture, and asked why.
+      // Select an event in the diagram and ask why it happened.
       await tab.mouse.click(...(await inSight(tab)));
       const chosen = tab.getByRole("region", { name: "Selected" });
       await chosen.waitFor();
@@ -143,7 +143,7 @@ for (const viewport of VIEWPORTS) {
     const most = Number(await slider(tab).getAttribute("max"));
     for (let place = 1; place <= 12; place += 1) {
       await slider(tab).fill(String(Math.floor((most * place) / 12)));
-      // The log is whole again when the hand rests.
+      // The log fills again when scrubbing stops.
       await passes(tab, 600);
       counts.push(await small(tab, `at ${place} of 12`));
     }

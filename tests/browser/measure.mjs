@@ -1,4 +1,4 @@
-// Measures what BENCHMARKS.md says of the page in a browser. It asserts nothing: figures depend on the machine.
+// Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 //
 //     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd]
 
@@ -37,7 +37,7 @@ const percentile = (values, share) => {
 const browser = await chromium.launch({ executablePath: chromiumPath(), args: ["--no-sandbox", "--disable-gpu"] });
 const wide = { viewport: { width: 1280, height: 800 } };
 
-/** Opens an address on a slow line and a slow processor: 1.6 Mbit/s, 150 ms there and back, a quarter of the speed. */
+/** Opens an address with 1.6 Mbit/s, a round trip of 150 ms and a quarter of the CPU speed. */
 async function slowly(url, ready) {
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
@@ -51,7 +51,7 @@ async function slowly(url, ready) {
   await tab.goto(url, { waitUntil: "commit" });
   await ready(tab);
   const usable = Date.now() - start;
-  // A page can be usable before the browser has told that it painted.
+  // A page can be usable before the browser reports its first paint.
   const painted = await tab.waitForFunction(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
   const text = await painted.jsonValue();
   await context.close();
@@ -68,7 +68,7 @@ async function frames(url, speed, most = 1e9) {
     globalThis.requestAnimationFrame = (call) => real((now) => {
       const start = performance.now();
       call(now);
-      // What the frame sets off runs as microtasks after it, and is part of it; painting is not script.
+      // The frame's microtasks count as script time. Painting does not.
       let turns = 30;
       const turn = () => {
         if (turns-- > 0) queueMicrotask(turn);
@@ -99,7 +99,7 @@ function told(what, times) {
   console.log(`${what}: ${times.length} frames, script p50 ${figure(0.5)} ms, p95 ${figure(0.95)} ms`);
 }
 
-/** Opens an address in a tab that tells the processor's time: what else the machine does is no part of that. */
+/** Opens an address in a tab that reports CPU time, which excludes other load on the machine. */
 async function opened(url) {
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
@@ -109,20 +109,20 @@ async function opened(url) {
   await tab.goto(url);
   await tab.locator(".stage").waitFor({ timeout: 60_000 });
   const shown = Date.now() - start;
-  // What opening still does once all is in sight is no part of the first deed.
+  // Let the start-up work finish, so that it does not count towards the first action.
   await tab.waitForTimeout(500);
   return { tab, session, shown };
 }
 
 const nodes = (tab) => tab.evaluate(() => document.querySelectorAll("*").length);
 
-/** What the page's one thread has done, in milliseconds: script with the layout that it forces, and all with drawing. */
+/** Main-thread time in milliseconds: script with forced layout, and the total with painting. */
 async function done(session) {
   const { metrics } = await session.send("Performance.getMetrics");
   return ["ScriptDuration", "TaskDuration"].map((name) => metrics.find((m) => m.name === name).value * 1000);
 }
 
-/** Does something in the page many times, and prints what each costs until it is drawn. */
+/** Repeats an action in the page and prints its cost, drawing included. */
 async function many({ tab, session }, name, times, act) {
   const costs = [];
   for (let i = 0; i < times; i++) {

@@ -1,4 +1,4 @@
-// Looking: why something happened, what is selected, one node's eyes, the topology; by keys alone and by touch alone.
+// Inspecting a run by keyboard and by touch: causes, selection, one node's perspective and the topology.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -46,7 +46,7 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
   await tab.keyboard.press("Enter");
   await hears(tab, "Selected:");
   assert.equal(await steps.nth(1).getAttribute("aria-current"), "true");
-  // Escape lets go of all of it, and the focus is somewhere.
+  // Escape clears the selection without losing the focus.
   await tab.keyboard.press("Escape");
   await tab.locator("#why").waitFor({ state: "detached" });
   assert.equal(await tab.locator(".picture .lit").count(), 0);
@@ -101,12 +101,12 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; th
   await tab.locator("#log").getByText("Client A sends write balance = 90 with token 41.").waitFor();
   await accessible(tab);
   await shot(tab, "eyes");
-  // A step goes to what A sees next, and is told by its clock.
+  // A step goes to the next event that A sees. The announcement uses A's clock.
   await tab.keyboard.press("Home");
   await tab.keyboard.press("ArrowRight");
   await tab.keyboard.press("ArrowRight");
   assert.match(await heard(tab), /^\d+\.\d+ s\. /);
-  // The eyes are in the address: a reload and a link bring them back.
+  // The address holds the perspective, so a reload or a link restores it.
   await tab.waitForFunction(() => location.hash.includes("view=as-client-a"));
   const same = await lesson(open, await tab.evaluate(() => location.hash));
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
@@ -151,7 +151,7 @@ test("the topology is one key away, in the address, and fits a phone", page(asyn
   }
   await tab.keyboard.press("v");
   await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
-  // A plane that is higher than its box begins at its top.
+  // A topology taller than its box starts at its top.
   const servers = await lesson(open, "#/lesson/herd?event=300&view=topology");
   await servers.getByRole("img", { name: /^Topology, step/ }).waitFor();
   const high = (b) => [b.scrollTop, b.scrollHeight > b.clientHeight];

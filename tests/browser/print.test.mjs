@@ -8,10 +8,10 @@ const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
 const PAGES = LESSONS.flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);
 const still = { javaScriptEnabled: false, started: false };
 
-/** Opens a page of the site by its path; `open` takes what stands behind the address of the start page. */
+/** Opens a static page by its path below the start page. */
 const read = (open, path, options = {}) => open(path, { started: false, ...options });
 
-/** What is laid out at all, by class or tag. */
+/** The visible elements that match a selector. */
 const shown = (tab, selector) => tab.locator(selector).filter({ visible: true });
 
 test("each lesson can be read without scripts, picture by picture", page(async ({ open, trouble }) => {
@@ -20,7 +20,7 @@ test("each lesson can be read without scripts, picture by picture", page(async (
     const frames = await shown(tab, ".frame").count();
     assert.ok(frames >= 8, `${id} has ${frames} frames`);
     assert.equal(await shown(tab, ".frame .still").count(), frames);
-    // Questions hide their answers until somebody asks, and paper is for printers.
+    // Answers stay hidden until the reader opens them. The print version stays hidden on screen.
     assert.equal(await shown(tab, "details[open]").count(), 0);
     assert.equal(await shown(tab, ".leaf").count(), 0);
     const way = await tab.getByRole("link", { name: "Open the simulation" }).getAttribute("href");
@@ -81,7 +81,7 @@ test("a lesson prints as its film strip, and nothing of it is in the page otherw
   for (const name of ["What happened", "Draw it yourself", "Questions", "Answers"]) {
     assert.equal(await shown(tab, `h2:text-is("${name}")`).count(), 1, name);
   }
-  // Whatever is on the screen stays there, and paper is white.
+  // Printing leaves out the screen's controls and uses a white background.
   assert.equal(await shown(tab, ".top, .work, .transport").count(), 0);
   assert.equal(await tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), "rgb(255, 255, 255)");
   const bars = tab.locator(".handout .h-hold");
@@ -122,7 +122,7 @@ test("the pages of paper do not cut a picture, and answers are not on the page o
 
 test("the dialog for taking a run along prints it and leads to the teacher’s sheet", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it");
-  // The browser takes the page as it is once it has said that it prints, and lets nothing happen in between.
+  // The browser captures the page right after `beforeprint`. No task runs in between.
   await tab.evaluate(() => {
     globalThis.print = () => {
       dispatchEvent(new Event("beforeprint"));

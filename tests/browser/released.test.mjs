@@ -1,5 +1,5 @@
-// What users have of a released version, in the page: links, the work that a browser kept, a file of it, a lesson that
-// somebody put beside the page. `tests/released.rs` looks at each of them more closely.
+// Compatibility with released versions: links, saved work, exported files and a teacher's own lesson.
+// The native tests check each of them in more detail.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -19,7 +19,7 @@ const LINKS = text("links.txt").trim().split("\n\n").map((link) => {
 const stage = (tab) => tab.locator(".stage[data-run-hash]");
 const branches = (tab) => tab.locator(".branches > ul > li .branch-name").allTextContents();
 
-/** Follows a link; the page has its own address again when it is at rest. */
+/** Follows a link and waits until the page has rewritten the address. */
 async function follow(tab, address) {
   await tab.evaluate((where) => { location.hash = where; }, address);
   await tab.waitForFunction((was) => location.hash !== was && document.querySelector(".stage[data-run-hash]"), address);
@@ -37,7 +37,7 @@ test("a released link shows all that it says, and the page says whether its run 
     assert.match(first, said, address);
     assert.deepEqual(others, [], address);
   }
-  // The same link, if it had been made of another run.
+  // The same link with the hash of a different run.
   await follow(tab, LINKS[0].address.replace(/\.[\w-]{4}&/, ".AAAA&"));
   assert.match((await notes()).join(), /does not come out as the one that was shared/);
 }));

@@ -1,5 +1,5 @@
-// Branches, undo, predictions and tasks outlive a reload, a second tab and a file; two runs are compared; links of other
-// editions open with a reason; a hidden tab goes on where it stopped.
+// Saved work: branches, undo, predictions and tasks survive a reload, a second tab and an export.
+// Also covers comparing runs, damaged or outdated links, and playback in a hidden tab.
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -27,7 +27,7 @@ async function add(tab, edit) {
   await unfold(tab, "runs");
 }
 
-/** Waits until what is kept names all of these. */
+/** Waits until the saved work contains all these texts. */
 const keeps = (tab, ...texts) => tab.waitForFunction(
   ([key, all]) => all.every((text) => (localStorage.getItem(key) ?? "").includes(text)), [KEY, texts]);
 
@@ -47,10 +47,10 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await tab.getByRole("button", { name: "Commit" }).click();
   await add(tab, "at 5s crash client-b");
   await switchOf(tab).click();
-  // A learner takes a moment before the step back, and what is taken back is kept already.
+  // A learner pauses before undoing, so the page has already saved the edit.
   await keeps(tab, "at 5s crash client-b", "resource.check", "\"sure\":70");
   await undo(tab).click();
-  // What is kept names the defence before it is undone, too; now it is what can be done again.
+  // The saved work names the defence both before and after the undo. Wait until it can be redone.
   await tab.waitForFunction((key) => {
     const [{ undo }] = Object.values(JSON.parse(localStorage.getItem(key)).lessons);
     return undo.at(-1).future.length === 1;
@@ -127,7 +127,7 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
   const text = await kept(one);
   await one.waitForTimeout(700);
   assert.equal(await kept(one), text, "nobody writes any more");
-  // Each undoes its own.
+  // Each tab undoes its own edit.
   for (const [tab, edit] of [[one, "at 5s crash client-b"], [two, "at 6s crash client-a"]]) {
     await reload(tab);
     assert.equal((await edits(tab)).at(-1), edit);
@@ -192,7 +192,7 @@ for (const [what, prepare, words] of [
     for (const [width, height] of [[390, 844], [1280, 800]]) {
       await tab.setViewportSize({ width, height });
       await tab.locator("#edit").scrollIntoViewIfNeeded();
-      // Nothing hides it, however far down the edit was made.
+      // The warning stays visible, even after an edit far down the page.
       await tab.waitForFunction(() => [...document.querySelectorAll("#keeping button")].every((button) => {
         const { x, y, width: wide, height: high } = button.getBoundingClientRect();
         return button.contains(document.elementFromPoint(x + wide / 2, y + high / 2));
@@ -202,7 +202,7 @@ for (const [what, prepare, words] of [
     assert.equal((await rows(tab)).length, 2);
     await undo(tab).click();
     assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
-    // The page was not closed: all of it is there after another lesson.
+    // The tab stayed open, so the work survives a visit to another lesson.
     await tab.evaluate(() => { location.hash = "#/lesson/clocks-lie"; });
     await tab.locator(".story h1", { hasText: "Clocks lie" }).waitFor();
     await tab.evaluate((to) => { location.hash = to; }, `${LESSON}?event=200`);
@@ -304,7 +304,7 @@ test("the address carries twenty edits in three hundred characters and brings th
   for (let n = 1; n < 20; n += 1) await add(tab, `at ${5100 + 37 * n}ms send resource ${n}`);
   await tab.waitForFunction(() => location.hash.includes("&e="));
   await passes(tab, 300);
-  // Of so many branches the latest are drawn, and older ones at a press.
+  // The list shows the latest branches. A button reveals the older ones.
   const latest = await rows(tab);
   assert.equal(latest.length, 6);
   await tab.getByRole("button", { name: "Show 14 older" }).click();

@@ -1,4 +1,4 @@
-// The page starts anywhere, says what is wrong when it cannot, and survives its own panics with dignity.
+// Start-up: the page loads below any path, explains a failed load, and reports its own panics.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

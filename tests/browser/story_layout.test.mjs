@@ -1,4 +1,4 @@
-// The column of the story, the bar, and what a phone shows first: room where it is needed, and a story in its place.
+// Layout of the story column, the transport bar and the first screen on a phone.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

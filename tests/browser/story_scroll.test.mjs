@@ -1,4 +1,4 @@
-// What is read and what is seen while the story goes on: words at their beginning, a picture in sight, a focus that stays.
+// Scrolling and focus while the story advances. New text starts at its top, and the diagram stays visible.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -37,7 +37,7 @@ test("where playing stops for the story, its words are in sight, whatever was re
   const [title, column] = [await box(tab, ".story h1"), await box(tab, "#words")];
   assert.ok(title.top >= column.top && title.bottom < column.bottom);
   await shot(tab, "flow-story");
-  // The same where it is turned to by its own button.
+  // The same holds when the learner uses the story's own button.
   await tab.locator("#words").evaluate((words) => { words.scrollTop = 65; });
   await tab.locator(".story .turns button").last().click();
   await tab.waitForFunction(() => document.querySelector("#words").scrollTop === 0);

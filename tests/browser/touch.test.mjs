@@ -1,15 +1,15 @@
-// With a finger on a phone and nothing else everything can be done.
+// Every action works by touch alone, on a phone.
 
 import { test } from "node:test";
-import { DEEDS, finger } from "./actions.mjs";
+import { ACTIONS, finger } from "./actions.mjs";
 import { page } from "./lib.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
-for (const [name, where, deed] of DEEDS) {
+for (const [name, where, action] of ACTIONS) {
   test(`by touch: ${name}`, page(async ({ open }) => {
     const tab = await open(`#/lesson/${where}`, { ...PHONE, permissions: ["clipboard-read", "clipboard-write"] });
     await tab.locator(".stage[data-run-hash]").waitFor();
-    await deed(finger(tab));
+    await action(finger(tab));
   }));
 }

@@ -9,8 +9,8 @@ use lockscope::documents::{self, Recording, Shell};
 use crate::files::{Files, versioned};
 use crate::workspace::{about, root};
 
-/// Puts `evidence/index.html` and a page for each transcript of `tests/golden/` into `files`, which
-/// must already hold what they refer to.
+/// Adds `evidence/index.html` and a page for each transcript of `tests/golden/`.
+/// `files` must already hold the style sheet and the icon.
 pub fn pages(files: &mut Files) -> Result<(), String> {
     let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
     let recordings = recordings()?;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::workspace::about;
 
-/// The files of the page by their path below its root, `/` between folders.
+/// File contents by their path below the page's root, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// Replaces the contents of `folder` with `files`.
@@ -23,7 +23,7 @@ pub fn write_folder(folder: &Path, files: &Files) -> Result<(), String> {
     Ok(())
 }
 
-/// Reads a folder with all below it into `files`, under the paths they have in it.
+/// Reads a folder recursively into `files`.
 pub fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), String> {
     for entry in fs::read_dir(folder).map_err(about(folder))? {
         let path = entry.map_err(about(folder))?.path();
@@ -40,7 +40,7 @@ pub fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> Result<(),
     Ok(())
 }
 
-/// A short name for some bytes, so that a cache never mixes two builds (64-bit FNV-1a).
+/// A 64-bit FNV-1a hash. File names carry it, so that a cache never mixes two builds.
 pub fn content_hash<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
     let mut hash: u64 = 0xcbf2_9ce4_8422_2325;
     for byte in parts.into_iter().flatten() {
@@ -49,7 +49,7 @@ pub fn content_hash<'a>(parts: impl IntoIterator<Item = &'a [u8]>) -> String {
     format!("{hash:016x}")
 }
 
-/// Files of static/ keep their names; the query tells caches that the content changed.
+/// The address of a file of `static/`. Its query tells caches when the content has changed.
 pub fn versioned(name: &str, files: &Files) -> Result<String, String> {
     match files.get(name) {
         Some(bytes) => Ok(format!("{name}?v={}", content_hash([&bytes[..]]))),

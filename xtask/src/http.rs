@@ -13,7 +13,7 @@ use std::time::Duration;
 const CONNECTIONS_MAX: usize = 64;
 /// Longer requests are not ours: the page keeps its state in the fragment, which is never sent.
 const REQUEST_MAX_BYTES: u64 = 16 * 1024;
-/// Browsers open connections on suspicion; one that stays silent must not hold a thread for ever.
+/// Browsers open connections speculatively. An idle one must not hold a thread for ever.
 const SILENCE_MAX: Duration = Duration::from_secs(10);
 
 /// Serves the files below `folder` until accepting connections fails.
@@ -36,7 +36,7 @@ pub fn serve(listener: &TcpListener, folder: &Path) -> io::Result<()> {
         let folder = folder.to_owned();
         let open = Arc::clone(&open);
         thread::spawn(move || {
-            // A failed write means that the visitor left: there is nobody to tell.
+            // A failed write means that the browser has disconnected.
             let _ = converse(&stream, &folder);
             open.fetch_sub(1, Ordering::SeqCst);
         });
@@ -116,7 +116,7 @@ fn answer(target: &str, folder: &Path) -> Reply {
         }
         path.push("index.html");
     }
-    // A link inside the folder may point out of it; what counts is where the file really is.
+    // A symbolic link may point out of the folder, so check the real path.
     let inside = fs::canonicalize(folder)
         .and_then(|folder| Ok(fs::canonicalize(&path)?.starts_with(folder)))
         .unwrap_or(false);

@@ -1,4 +1,4 @@
-//! The files around the program: `index.html` with every name filled in, and all of `static/`.
+//! Fills in the template `index.html`, and adds the static files and pages.
 
 use std::fs;
 
@@ -10,8 +10,8 @@ use crate::wasm::Program;
 use crate::workspace::{about, root};
 use crate::{evidence, lessons};
 
-/// Adds `static/`, the pages of `lessons`, those of the evidence and `index.html` to `files`, which must already hold
-/// everything else.
+/// Adds `static/`, the lesson pages, the evidence pages and `index.html`.
+/// `files` must already hold the program and the packed lessons.
 pub fn shell(program: &Program, lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     read_folder(&root().join("static"), "", files)?;
     lessons::pages(lessons, files)?;
@@ -23,7 +23,7 @@ pub fn shell(program: &Program, lessons: &[Lesson], files: &mut Files) -> Result
     Ok(())
 }
 
-/// Replaces each `{{name}}` of the template; a name nobody knows is an error, not an empty string.
+/// Replaces each `{{name}}` of the template. An unknown name is an error.
 fn fill(
     template: &str,
     program: &Program,

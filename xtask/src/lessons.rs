@@ -1,4 +1,4 @@
-//! Turns the lesson files into what the page fetches.
+//! Packs the lesson files as JSON and writes their static pages.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -23,8 +23,8 @@ pub fn pack_lessons(folder: &Path, files: &mut Files) -> Result<Vec<Lesson>, Str
     Ok(lessons)
 }
 
-/// The version of each packed lesson, as `ID=VERSION` with spaces between: the page puts it into the
-/// address, so that no cache hands an old lesson to a new program.
+/// Lists `ID=VERSION` for each packed lesson, separated by spaces.
+/// The page requests that version, so no cache gives an old lesson to a new program.
 pub fn versions(files: &Files) -> String {
     let version = |(name, bytes): (&String, &Vec<u8>)| {
         let id = name.strip_prefix("lessons/")?.strip_suffix(".json")?;
@@ -33,15 +33,15 @@ pub fn versions(files: &Files) -> String {
     files.iter().filter_map(version).collect::<Vec<_>>().join(" ")
 }
 
-/// Puts the pages that are read without the program into `files`, which must already hold what they
-/// refer to: of each lesson `lessons/ID.html`, and its teacher's sheet `lessons/ID-teacher.html`.
+/// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
+/// `files` must already hold the style sheet and the icon.
 pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
     let shell = Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../" };
     for lesson in lessons {
         let page = documents::lesson_page(lesson, &shell);
         files.insert(format!("lessons/{}.html", lesson.id), page.into());
-        // A case is read by oneself, so that it has no sheet for a teacher.
+        // A case is for self-study, so it has no teacher's sheet.
         if lesson.report.is_none() {
             let page = documents::teacher_page(lesson, &shell);
             files.insert(format!("lessons/{}-teacher.html", lesson.id), page.into());

@@ -1,8 +1,8 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
-//! One file per subcommand ([`build`], [`serve`], [`test`]), and one per thing they share:
-//! [`wasm`] compiles the program, [`index_page`], [`lessons`] and [`evidence`] make the other files of `dist/`,
-//! [`sizes`] weighs them, [`http`] serves them, [`prerequisites`] installs what is missing.
+//! Each subcommand has a file: [`build`], [`serve`], [`mod@test`]. [`wasm`] compiles the program.
+//! [`index_page`], [`lessons`] and [`evidence`] add the other [`files`] of `dist/`.
+//! [`sizes`] measures them, [`http`] serves them, and [`prerequisites`] installs missing tools.
 
 mod build;
 mod evidence;
@@ -32,14 +32,14 @@ cargo xtask COMMAND
   help                    Show this text.
 ";
 
-/// Why a command did not do what it was asked.
+/// Why a command failed.
 #[derive(Debug)]
 pub enum Failure {
     /// The command line makes no sense; exit code 2.
     Usage(String),
     /// The work was tried and failed; exit code 1.
     Work(String),
-    /// As `Work`, but everything has been said, and nothing may follow the last line; exit code 1.
+    /// The work failed and has printed its own last line; exit code 1.
     Told,
 }
 

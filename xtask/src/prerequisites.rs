@@ -1,4 +1,4 @@
-//! What the tools need from the machine: found, installed where that is safe, or else named.
+//! Finds the tools that builds and tests need. It installs a missing tool where that is safe.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,7 +60,7 @@ pub fn wasm_opt() -> Result<PathBuf, String> {
     Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
 }
 
-/// Makes sure of everything that the browser tests need; an error names all that is missing at once.
+/// Provides Node.js packages and Chromium. An error lists every missing tool.
 pub fn browser_tests() -> Result<(), String> {
     let packages = node().and_then(|()| node_packages(&root().join("tests/browser")));
     let missing: Vec<String> =
@@ -96,7 +96,7 @@ fn is_new_enough(version: &str) -> bool {
     }
 }
 
-/// Installs what a folder's lock file names, unless precisely that is installed already.
+/// Installs the packages of a folder's lock file, unless they are up to date.
 fn node_packages(folder: &Path) -> Result<(), String> {
     let lock_path = folder.join("package-lock.json");
     let lock = fs::read(&lock_path).map_err(about(&lock_path))?;

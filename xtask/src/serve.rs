@@ -13,7 +13,7 @@ const DEFAULT_PORT: u16 = 8080;
 pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let start = Instant::now();
     let options = Options::parse(arguments)?;
-    // Taken before the build: nobody should wait a minute to learn that the port is in use.
+    // Bind first, so that a busy port fails before the long build.
     let listener = listen(options.port)?;
     let folder = match options.profile {
         Profile::Release => dist(),

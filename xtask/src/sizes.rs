@@ -1,4 +1,4 @@
-//! What a visitor's first load weighs.
+//! The download size of a visitor's first load.
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -11,7 +11,7 @@ use crate::files::Files;
 /// The budget of a first load, gzip: of the start page, and of a lesson that is opened directly.
 const FIRST_LOAD_MAX_BYTES: usize = 350_000;
 
-/// A table of the start page's files, of what a lesson adds to them, and of the rest.
+/// A table of file sizes: the start page first, then the files that a lesson adds.
 pub fn table(files: &Files) -> String {
     let mut text = row("file of the start page", "raw", "gzip");
     let start = listed(files, &mut text, |name| !is_aside(name) && !is_program(name));
@@ -28,7 +28,7 @@ pub fn table(files: &Files) -> String {
     text
 }
 
-/// The files of a kind, a row each; returns what they weigh packed.
+/// Adds a row for each matching file. Returns their total gzip size.
 fn listed(files: &Files, text: &mut String, kind: impl Fn(&str) -> bool) -> usize {
     let mut packed = 0;
     for (name, bytes) in files.iter().filter(|(name, _)| kind(name)) {
@@ -45,7 +45,7 @@ fn judged(bytes: usize) -> String {
     format!("{} gzip, {verdict} the budget of {budget}", kilobytes(bytes))
 }
 
-/// What is loaded only by whoever opens it.
+/// Whether the file loads only on demand.
 fn is_aside(name: &str) -> bool {
     name.starts_with("lessons/") || name.starts_with("evidence/")
 }

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every check of the project, in the order in which failing early saves most time.
+//! `cargo xtask test`: runs every check of the project, the quick stages first.
 
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -14,7 +14,7 @@ struct Count {
     failed: u64,
 }
 
-/// What a stage found: its count, and what went wrong, if anything did.
+/// A stage's result: its count and its error, if any.
 struct Finding {
     count: Count,
     problem: Option<String>,
@@ -73,7 +73,7 @@ const STAGES: [Stage; 7] = [
     },
 ];
 
-/// The names of all stages, for people.
+/// The names of all stages, for help and error messages.
 pub fn stage_names() -> String {
     STAGES.map(|stage| stage.name).join(", ")
 }
@@ -160,7 +160,7 @@ fn summary(
     end(sum)
 }
 
-/// Prints the sum as the very last line, where whatever runs this looks for it.
+/// Prints the totals as the last line, where CI looks for them.
 fn end(sum: Count) -> Result<(), Failure> {
     println!("{} passed, {} failed", sum.passed, sum.failed);
     if sum.failed == 0 { Ok(()) } else { Err(Failure::Told) }

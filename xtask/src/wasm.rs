@@ -16,7 +16,7 @@ use crate::workspace::{about, cargo, program as run_program, root, run_lines, se
 pub enum Profile {
     /// Compiles soon; the page is large and slower.
     Dev,
-    /// What visitors get.
+    /// Fully optimised, for publishing.
     Release,
 }
 
@@ -42,7 +42,7 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
     let mut made = bind(profile, &compiled)?;
     let wasm = made.remove("lockscope_bg.wasm").ok_or("wasm-bindgen wrote no wasm file.")?;
     let js = made.remove("lockscope.js").ok_or("wasm-bindgen wrote no JavaScript file.")?;
-    // What is left are snippets that crates bring along; the bindings import them by these very paths.
+    // The remaining files are JavaScript snippets of crates. The bindings import them by these paths.
     files.append(&mut made);
 
     let wasm = match profile {
@@ -83,8 +83,8 @@ fn compile(profile: Profile) -> Result<PathBuf, String> {
     module.ok_or_else(|| format!("`{}` named no wasm file.", shown(&command)))
 }
 
-/// Panic messages hold paths of source files; without this the published page would show the builder's
-/// home folder, and two people would get two different files from one commit.
+/// Removes local paths from panic messages.
+/// They would publish the builder's home folder and make builds differ between machines.
 fn hide_local_paths(command: &mut Command) {
     let mut flags = vec![format!("--remap-path-prefix={}=.", root().display())];
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| {

@@ -1,4 +1,4 @@
-//! Where things are, and how other programs are run.
+//! Paths in the repository, and helpers that run other programs.
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -10,20 +10,19 @@ use std::time::Duration;
 pub fn root() -> &'static Path {
     static ROOT: OnceLock<PathBuf> = OnceLock::new();
     ROOT.get_or_init(|| {
-        // Cargo says where it runs us from; what was true when we were compiled may be another
-        // checkout that shares the target directory.
+        // Prefer the run-time path. Another checkout with the same target directory may have compiled this binary.
         let running = std::env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
         let xtask = running.unwrap_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")));
         xtask.parent().map(Path::to_owned).unwrap_or(xtask)
     })
 }
 
-/// Where the finished page is written.
+/// The folder of the page to publish.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// Where the page is written that browser tests open.
+/// The folder of the page that the browser tests open.
 pub fn tested() -> PathBuf {
     root().join("target").join("tested-page")
 }
@@ -38,7 +37,7 @@ pub fn npm() -> Command {
     program(if cfg!(windows) { "npm.cmd" } else { "npm" })
 }
 
-/// A program that runs in the root of the repository and asks nothing.
+/// A command that runs in the repository's root, without standard input.
 pub fn program(name: impl AsRef<std::ffi::OsStr>) -> Command {
     let mut command = Command::new(name);
     command.current_dir(root()).stdin(Stdio::null());
@@ -51,13 +50,13 @@ pub fn run(command: &mut Command) -> Result<(), String> {
     if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status}).", shown(command))) }
 }
 
-/// Runs a command for what it prints on standard output; `None` if it cannot start or fails.
+/// Returns a command's standard output, or `None` if it fails.
 pub fn ask(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-/// Runs a command and hands over each line of its standard output as it comes; says whether it succeeded.
+/// Passes each line of a command's standard output to `line`. Returns whether the command succeeded.
 pub fn run_lines(command: &mut Command, mut line: impl FnMut(&str)) -> Result<bool, String> {
     let mut child =
         command.stdout(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
@@ -87,7 +86,7 @@ pub fn shown(command: &Command) -> String {
     words.join(" ")
 }
 
-/// A span of real time for people.
+/// Formats a duration.
 pub fn seconds(span: Duration) -> String {
     let whole = span.as_secs();
     if whole >= 60 {
@@ -97,7 +96,7 @@ pub fn seconds(span: Duration) -> String {
     }
 }
 
-/// An error of the file system, with the file it is about.
+/// Adds the path to a file system error.
 pub fn about(path: &Path) -> impl FnOnce(std::io::Error) -> String {
     move |error| format!("{}: {error}.", path.display())
 }
