@@ -5,7 +5,9 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { DIST, accessible, page, serveDist, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { openLesson, sideways, stage } from "./lesson_page.mjs";
+import { DIST, page, serveDist, shot } from "./lib.mjs";
 
 // These tests open the current lessons, not the released ones.
 const today = await serveDist({ site: DIST });
@@ -18,13 +20,7 @@ const LESSONS = readdirSync(join(DIST, "lessons"))
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 
-const stage = (tab) => tab.locator(".stage");
-
-async function lesson(open, id, options, query = "") {
-  const tab = await open(`#/lesson/${id}${query}`, options);
-  await stage(tab).waitFor();
-  return tab;
-}
+const lesson = (open, id, options, query = "") => openLesson(open, `#/lesson/${id}${query}`, options);
 
 /** Calls `visit` at the first, a middle and the last beat. */
 async function atBeats(tab, visit) {
@@ -42,8 +38,6 @@ async function atBeats(tab, visit) {
   }
   await visit("last");
 }
-
-const sideways = (tab) => tab.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
 test("home has no accessibility findings", page(async ({ open }) => {
   for (const colorScheme of ["light", "dark"]) {

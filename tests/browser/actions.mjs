@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { dialog, step } from "./lesson_page.mjs";
 import { passes } from "./lib.mjs";
 
 // ---- Input ---------------------------------------------------------------------------------------------------------
@@ -212,8 +213,6 @@ const edits = async (device) => {
   return done(device.tab).locator("li > span > code").allTextContents();
 };
 const run = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
-const step = async (tab) => Number(await tab.locator(".stage").getAttribute("data-step"));
-const dialog = (tab) => tab.getByRole("dialog");
 
 /** Waits for a change of the run on screen. */
 async function changes(tab, was) {

@@ -1,38 +1,23 @@
 // The basic path through a lesson: open it, see the stale write, check the token, inject faults, step and mistype.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { LESSONS, accessible, page, passes, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { lockscope } from "./cli.mjs";
+import { button, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
+import { LESSONS, page, passes, shot } from "./lib.mjs";
 
-const ROOT = new URL("../../", import.meta.url);
 const LESSON = "#/lesson/lease-expiration";
 
 /** The command line's result for a run. */
-function native(...options) {
-  const binary = process.env.LOCKSCOPE_BIN;
-  const [program, before] = binary
-    ? [binary, []]
-    : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
-  const all = [...before, "run", `${LESSONS}/05-lease-expiration.md`, "--format", "json", ...options];
-  return JSON.parse(execFileSync(program, all, { cwd: ROOT, encoding: "utf8", maxBuffer: 1e8 }));
-}
+const native = (...options) => lockscope(["run", `${LESSONS}/05-lease-expiration.md`, ...options]);
 
-const stage = (tab) => tab.locator(".stage");
 const focusStage = (tab) => tab.locator("#stage").focus();
-const hash = (tab) => stage(tab).getAttribute("data-run-hash");
-const step = async (tab) => Number(await stage(tab).getAttribute("data-step"));
-const verdict = (tab) => tab.locator("#verdict");
 const log = (tab) => tab.locator(".entries");
 const tokenCheck = (tab) => tab.getByRole("switch", { name: /checks the token/ });
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 const focused = (tab) => tab.evaluate(() => document.activeElement?.outerHTML.slice(0, 200));
 
-async function lesson(open, options) {
-  const tab = await open(LESSON, options);
-  await stage(tab).waitFor();
-  return tab;
-}
+const lesson = (open, options) => openLesson(open, LESSON, options);
 
 async function press(tab, ...keys) {
   await focusStage(tab);
@@ -60,8 +45,8 @@ test("a learner finds the lesson, sees the stale write do harm, and lets the res
   assert.notEqual(fixed, base);
   await shot(tab, "lesson-rejected");
 
-  assert.equal(base, native().hash, "the page's run is the command line's");
-  assert.equal(fixed, native("--edit", "set resource.check token").hash, "and so is the one with the check");
+  assert.equal(base, (await native()).hash, "the page's run is the command line's");
+  assert.equal(fixed, (await native("--edit", "set resource.check token")).hash, "and so is the one with the check");
 
   await tokenCheck(tab).click();
   await verdict(tab).getByText("Corrupted.").waitFor();

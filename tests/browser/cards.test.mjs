@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible, focusIs, page, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { button, hash } from "./lesson_page.mjs";
+import { focusIs, page, shot } from "./lib.mjs";
 
 const SORT = "#/lesson/efficiency-or-correctness";
 const LESSONS = ["why-a-mutex-does-not-stretch", "efficiency-or-correctness", "ask-the-resource"];
 const TEACHERS = LESSONS.flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 const card = (tab) => tab.getByRole("region", { name: /^Card \d+ of 12$/ });
-const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 
 test("twelve cards are sorted with the keyboard alone, each answered by a run", page(async ({ open }) => {
   const tab = await open(SORT);

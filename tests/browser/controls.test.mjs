@@ -2,24 +2,16 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible, drawn, page, passes, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { button, dialog, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
+import { drawn, page, passes, shot } from "./lib.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
 
-const stage = (tab) => tab.locator(".stage");
-const step = async (tab) => Number(await stage(tab).getAttribute("data-step"));
-const hash = (tab) => stage(tab).getAttribute("data-run-hash");
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
-const dialog = (tab) => tab.getByRole("dialog");
 const focusedId = (tab) => tab.evaluate(() => document.activeElement?.id);
 const said = (tab) => tab.locator("#said");
-const verdict = (tab) => tab.locator("#verdict");
 
-async function lesson(open, options, where = LESSON) {
-  const tab = await open(where, options);
-  await stage(tab).waitFor();
-  return tab;
-}
+const lesson = (open, options, where = LESSON) => openLesson(open, where, options);
 
 async function press(tab, ...keys) {
   await tab.locator("#stage").focus();

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible, focusIs, page, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { button, hash } from "./lesson_page.mjs";
+import { focusIs, page, shot } from "./lib.mjs";
 
 const FIRE = "#/lesson/redlock-under-fire";
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 const point = (tab) => tab.locator(".hearing");
 const pinning = (tab) => tab.locator("#pinning");
-const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 
 /** Presses a button with the keyboard, wherever the focus is. */
 async function press(tab, found) {

@@ -4,13 +4,10 @@
 // SCRIPTS=2000 tries more scripts. SEED=7 tries one. A failure prints the command that reproduces it.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
+import { lockscope } from "./cli.mjs";
 import { LESSONS, page } from "./lib.mjs";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const SCRIPTS = Number(process.env.SCRIPTS ?? 240);
 const FILES = [
   ["break-it", `${LESSONS}/01-break-it.md`],
@@ -80,8 +77,6 @@ function edit(draw) {
   return { text: kinds[kind], kind, of: kinds.length };
 }
 
-const run = promisify(execFile);
-
 /** A script's lesson, edits, seed and native hash. Null if the lesson rejects an edit. */
 async function native(seed) {
   const draw = draws(seed);
@@ -89,13 +84,11 @@ async function native(seed) {
   const drawn = Array.from({ length: 1 + draw(6) }, () => edit(draw));
   const edits = drawn.map(({ text }) => text);
   const own = draw(50);
-  const binary = process.env.LOCKSCOPE_BIN;
-  const [program, before] = binary ? [binary, []] : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
-  const options = ["run", file, "--own-edits", "drop", "--seed", String(own), "--format", "json", ...edits.flatMap((e) => ["--edit", e])];
+  const options = ["run", file, "--own-edits", "drop", "--seed", String(own), ...edits.flatMap((e) => ["--edit", e])];
   try {
-    const { stdout } = await run(program, [...before, ...options], { cwd: ROOT, maxBuffer: 1e8 });
+    const { hash } = await lockscope(options);
     const command = options.map((o) => (/^[\w./-]+$/.test(o) ? o : `'${o}'`)).join(" ");
-    return { id, edits, own, drawn, hash: JSON.parse(stdout).hash, command };
+    return { id, edits, own, drawn, hash, command };
   } catch (error) {
     assert.equal(error.code, 2, `${options.join(" ")}: ${error.stderr}`);
     return null;
@@ -121,7 +114,7 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
       await tab.waitForFunction(same, hash, { timeout: 8000 }).catch(async () => {
         const here = await tab.locator(".stage").getAttribute("data-run-hash");
         const replay = `SEED=${some[n]} node --test tests/browser/determinism.test.mjs`;
-        assert.fail(`natively ${hash}, here ${here}: lockscope ${command}\nreplay with: ${replay}`);
+        assert.fail(`natively ${hash}, here ${here}: lockscope ${command} --format json\nreplay with: ${replay}`);
       });
       // The page writes its own address a little later; the next one must not come in between.
       await tab.waitForFunction(() => location.hash.includes("?v="));

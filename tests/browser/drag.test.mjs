@@ -1,30 +1,25 @@
 // Editing a pause: dragging its edges, typing its length, and finding the threshold.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { LESSONS, accessible, focusIs, page, passes, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { lockscope } from "./cli.mjs";
+import { edits, hash, openLesson } from "./lesson_page.mjs";
+import { LESSONS, ROOT, focusIs, page, passes, shot } from "./lib.mjs";
 
-const ROOT = new URL("../../", import.meta.url);
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
 const LESSON = "#/lesson/lease-expiration";
 const SEEN = `${LESSON}?event=81`;
 
-const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
-const edits = (tab) => tab.locator(".edits li code").allInnerTexts();
 const verdict = (tab) => tab.locator("#verdict").innerText();
 const end = (tab) => tab.locator(".grip-end").first();
 const start = (tab) => tab.locator(".grip:not(.grip-end)").first();
 const length = (tab) => tab.getByRole("textbox", { name: "Length of the pause of Client A, seconds" }).first();
 
-async function open(opener, where = SEEN, options) {
-  const tab = await opener(where, options);
-  await tab.locator(".stage").waitFor();
-  await tab.waitForFunction(() => document.querySelector(".stage").getAttribute("data-run-hash"));
-  return tab;
-}
+const lesson = (open, where = SEEN, options) => openLesson(open, where, options);
 
 async function middle(locator) {
   const box = await locator.boundingBox();
@@ -33,12 +28,9 @@ async function middle(locator) {
 
 /** The command line's result for a run with this edit instead of the lesson's. */
 function native(edit) {
-  const binary = process.env.LOCKSCOPE_BIN;
-  const [program, before] = binary ? [binary, []] : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
   // Edits are added to a variant's own, so the lesson is given without its pause.
-  const lesson = readFileSync(new URL(FILE, ROOT), "utf8").replace(`edits = ["${PAUSE}"]`, "edits = []");
-  const options = [...before, "run", "-", "--edit", edit, "--format", "json"];
-  return JSON.parse(execFileSync(program, options, { cwd: ROOT, input: lesson, encoding: "utf8", maxBuffer: 1e8 }));
+  const text = readFileSync(join(ROOT, FILE), "utf8").replace(`edits = ["${PAUSE}"]`, "edits = []");
+  return lockscope(["run", "-", "--edit", edit], text);
 }
 
 /** Records each frame's duration, from its callback to the end of the rendering that it causes. */
@@ -59,8 +51,8 @@ async function timed(tab) {
   });
 }
 
-test("a pause is shortened with the mouse: the run changes on the way, and all of it is one undo", page(async ({ open: opener, t }) => {
-  const tab = await open(opener);
+test("a pause is shortened with the mouse: the run changes on the way, and all of it is one undo", page(async ({ open, t }) => {
+  const tab = await lesson(open);
   const before = [await hash(tab), await edits(tab)];
   const [x, y] = await middle(end(tab));
   await timed(tab);
@@ -93,8 +85,8 @@ test("a pause is shortened with the mouse: the run changes on the way, and all o
   assert.deepEqual([await hash(tab), await edits(tab)], after);
 }));
 
-test("Escape takes a drag back, and with Shift a hand is exact to the millisecond", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("Escape takes a drag back, and with Shift a hand is exact to the millisecond", page(async ({ open }) => {
+  const tab = await lesson(open);
   await passes(tab, 200);
   const before = [await hash(tab), await edits(tab), tab.url()];
   const [x, y] = await middle(end(tab));
@@ -117,8 +109,8 @@ test("Escape takes a drag back, and with Shift a hand is exact to the millisecon
   assert.deepEqual([await hash(tab), await edits(tab), tab.url()], before);
 }));
 
-test("the start of a pause is dragged: it moves as a whole", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("the start of a pause is dragged: it moves as a whole", page(async ({ open }) => {
+  const tab = await lesson(open);
   await tab.locator("#stage").evaluate((box) => box.scrollTo(0, 0));
   const [x, y] = await middle(start(tab));
   await tab.mouse.move(x, y);
@@ -131,8 +123,8 @@ test("the start of a pause is dragged: it moves as a whole", page(async ({ open:
   assert.match((await edits(tab))[0], /^at \S+ pause client-a for 12s$/);
 }));
 
-test("a finger drags an edge, and the page beside it still scrolls", page(async ({ open: opener }) => {
-  const tab = await open(opener, SEEN, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test("a finger drags an edge, and the page beside it still scrolls", page(async ({ open }) => {
+  const tab = await lesson(open, SEEN, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   await end(tab).scrollIntoViewIfNeeded();
   const box = await end(tab).boundingBox();
   assert.ok(box.width >= 44 && box.height >= 44, "the target is large enough for a finger");
@@ -153,8 +145,8 @@ test("a finger drags an edge, and the page beside it still scrolls", page(async 
   assert.equal(await tab.evaluate(() => scrollY), scrolled, "the page stayed where it was");
 }));
 
-test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens its field", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens its field", page(async ({ open }) => {
+  const tab = await lesson(open);
   await end(tab).focus();
   for (const key of ["ArrowDown", "Shift+ArrowDown", "Alt+ArrowUp"]) await tab.keyboard.press(key);
   await passes(tab, 200);
@@ -177,8 +169,8 @@ test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens
   await focusIs(tab, /^grip-/);
 }));
 
-test("by keyboard alone the pause becomes 20 s in three keys and two digits", page(async ({ open: opener }) => {
-  const tab = await open(opener, LESSON);
+test("by keyboard alone the pause becomes 20 s in three keys and two digits", page(async ({ open }) => {
+  const tab = await lesson(open, LESSON);
   for (const key of ["e", "2", "0", "Enter"]) await tab.keyboard.press(key);
   await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 20s"]);
@@ -189,8 +181,8 @@ test("by keyboard alone the pause becomes 20 s in three keys and two digits", pa
   await tab.locator(".stage text").filter({ hasText: "paused 20 s" }).waitFor();
 }));
 
-test("a number that cannot be read stays, and what is expected is said", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("a number that cannot be read stays, and what is expected is said", page(async ({ open }) => {
+  const tab = await lesson(open);
   for (const text of ["twelve", "-1", "601"]) {
     await length(tab).fill(text);
     await length(tab).press("Enter");
@@ -209,8 +201,8 @@ test("a number that cannot be read stays, and what is expected is said", page(as
   assert.deepEqual(await edits(tab), ["at 1s pause client-a for 9350ms"]);
 }));
 
-test("the millisecond is found in a moment, with both runs, and it is the command line's", page(async ({ open: opener, t }) => {
-  const tab = await open(opener, LESSON);
+test("the millisecond is found in a moment, with both runs, and it is the command line's", page(async ({ open, t }) => {
+  const tab = await lesson(open, LESSON);
   const find = tab.getByRole("button", { name: "Find the millisecond" }).first();
   const box = await find.boundingBox();
   t.diagnostic(`the button ends at ${Math.round(box.y + box.height)} px`);
@@ -226,8 +218,8 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   const lengths = await dialog.locator(".edge-side").evaluateAll((sides) => sides.map((side) => side.dataset.length));
   const [safe, harmful] = lengths.map((text) => Number(text.replace(/\D/g, "")));
   assert.equal(harmful, safe + 1);
-  const harm = (ms) => native(`pause client-a before write#1 for ${ms}ms`).verdict.corruption;
-  assert.deepEqual([harm(safe), harm(harmful)], [0, 1]);
+  const harm = async (ms) => (await native(`pause client-a before write#1 for ${ms}ms`)).verdict.corruption;
+  assert.deepEqual([await harm(safe), await harm(harmful)], [0, 1]);
   // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
   assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
   assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Harmless.`, `${lengths[1]}: Corrupted.`]);
@@ -240,13 +232,13 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   await dialog.waitFor({ state: "detached" });
   assert.match(await verdict(tab), /^Corrupted\./);
   assert.deepEqual(await edits(tab), [`pause client-a before write#1 for ${harmful}ms`]);
-  assert.equal(await hash(tab), native(`pause client-a before write#1 for ${harmful}ms`).hash);
-  const other = await open(opener, tab.url().slice(tab.url().indexOf("#")));
+  assert.equal(await hash(tab), (await native(`pause client-a before write#1 for ${harmful}ms`)).hash);
+  const other = await lesson(open, tab.url().slice(tab.url().indexOf("#")));
   assert.equal(await hash(other), await hash(tab), "the address brings the same run");
 }));
 
-test("behind the check too, harm is found where it is, stacked on a phone", page(async ({ open: opener }) => {
-  const tab = await open(opener, `${LESSON}?run=fixed`, { viewport: { width: 390, height: 844 } });
+test("behind the check too, harm is found where it is, stacked on a phone", page(async ({ open }) => {
+  const tab = await lesson(open, `${LESSON}?run=fixed`, { viewport: { width: 390, height: 844 } });
   await tab.getByRole("button", { name: "Find the millisecond" }).first().click();
   const dialog = tab.getByRole("dialog");
   await dialog.getByText(/^9.201 ms: Corrupted\.$/).waitFor();
@@ -257,8 +249,8 @@ test("behind the check too, harm is found where it is, stacked on a phone", page
   await dialog.waitFor({ state: "detached" });
 }));
 
-test("the play head is dragged by its plate", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("the play head is dragged by its plate", page(async ({ open }) => {
+  const tab = await lesson(open);
   const [x, y] = await middle(tab.locator(".now-grip"));
   const before = await tab.locator(".stage").getAttribute("data-step");
   await tab.mouse.move(x, y);
@@ -271,8 +263,8 @@ test("the play head is dragged by its plate", page(async ({ open: opener }) => {
   await tab.mouse.up();
 }));
 
-test("the menu offers what the lesson needs, also for a single message", page(async ({ open: opener }) => {
-  const tab = await open(opener, `${LESSON}?event=15`);
+test("the menu offers what the lesson needs, also for a single message", page(async ({ open }) => {
+  const tab = await lesson(open, `${LESSON}?event=15`);
   await tab.getByRole("button", { name: "Break it", exact: true }).click();
   const dialog = tab.getByRole("dialog");
   assert.equal(await dialog.getByRole("button", { name: "Lose the next message" }).count(), 0, "this lesson loses none");
@@ -302,14 +294,14 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   const nobody = dialog.getByRole("button", { name: "Cut Nobody is left on the other side." });
   assert.equal(await nobody.getAttribute("aria-disabled"), "true");
   await tab.keyboard.press("Escape");
-  const paused = await open(opener, `${LESSON}?event=40`);
+  const paused = await lesson(open, `${LESSON}?event=40`);
   await paused.locator("#stage").focus();
   await paused.keyboard.press("i");
   await paused.getByRole("button", { name: /^Pause now It is stopped already, until 13\.20 s\./ }).waitFor();
 }));
 
-test("nothing moves by itself once the hand is gone", page(async ({ open: opener }) => {
-  const tab = await open(opener);
+test("nothing moves by itself once the hand is gone", page(async ({ open }) => {
+  const tab = await lesson(open);
   await tab.evaluate(() => {
     const request = globalThis.requestAnimationFrame.bind(globalThis);
     globalThis.asked = 0;

@@ -1,27 +1,20 @@
 // The exhaustive search in the page. Its counts match the command line's, and each harmful run can be opened.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { LESSONS, accessible, focusIs, page, shot, unfold } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { lockscope } from "./cli.mjs";
+import { edits } from "./lesson_page.mjs";
+import { LESSONS, focusIs, page, shot, unfold } from "./lib.mjs";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const LESSON = "#/lesson/lease-expiration";
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 
 const button = (tab) => tab.locator("#prove");
-const edits = (tab) => tab.locator(".edits li code").allInnerTexts();
 const row = (tab, check) => tab.locator(`.prove [data-check="${check}"]`);
 
 /** The command line's result. It exits with 1 when it finds harm. */
-function native() {
-  const binary = process.env.LOCKSCOPE_BIN;
-  const [program, before] = binary ? [binary, []] : ["cargo", ["run", "--quiet", "--bin", "lockscope", "--"]];
-  return new Promise((resolve) => {
-    execFile(program, [...before, "search", FILE, "--format", "json"], { cwd: ROOT, maxBuffer: 1e8 }, (_, out) => resolve(JSON.parse(out)));
-  });
-}
+const native = () => lockscope(["search", FILE]).catch((error) => JSON.parse(error.stdout));
 
 const done = (tab) => tab.waitForFunction(() => document.querySelector("#prove").textContent === "Try again", null, { timeout: 30_000 });
 

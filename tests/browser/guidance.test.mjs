@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { test } from "node:test";
+import { button, openLesson, verdict } from "./lesson_page.mjs";
 import { focusIs, page, passes, shot } from "./lib.mjs";
 
 const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
@@ -12,15 +13,7 @@ const BREAK = "#/lesson/break-it";
 const RACE = "#/lesson/lease-expiration";
 const FENCE = "#/lesson/fencing-tokens";
 
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
-const verdict = (tab) => tab.locator("#verdict");
 const words = (tab) => tab.locator(".words");
-
-async function lesson(open, hash, options) {
-  const tab = await open(hash, options);
-  await tab.locator(".stage").waitFor();
-  return tab;
-}
 
 /** Fails on any axe-core finding in the story's text. `accessibility.test.mjs` checks whole pages. */
 async function accessibleWords(tab) {
@@ -63,7 +56,7 @@ test("the first press of Play runs through to the corruption, in two clicks and 
 }));
 
 test("a challenge is one click away, is decided by the run, and survives a reload", page(async ({ open }) => {
-  const tab = await lesson(open, RACE);
+  const tab = await openLesson(open, RACE);
   await button(tab, "Challenge").click();
   await tab.locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
   await words(tab).getByText("Not reached yet. The run on screen decides.").waitFor();
@@ -88,7 +81,7 @@ test("a challenge is one click away, is decided by the run, and survives a reloa
 }));
 
 test("help ticks each step as the run does it, and a solution is one undo from the own run", page(async ({ open }) => {
-  const tab = await lesson(open, BREAK);
+  const tab = await openLesson(open, BREAK);
   await button(tab, "Help me").click();
   const steps = tab.locator(".steps > li");
   const signs = () => steps.evaluateAll((all) => all.map((li) => li.querySelector(".sign").innerText.trim()));
@@ -112,7 +105,7 @@ test("help ticks each step as the run does it, and a solution is one undo from t
 }));
 
 test("a prediction takes a why, asks for a look, and says without judging what the run did", page(async ({ open }) => {
-  const tab = await lesson(open, RACE);
+  const tab = await openLesson(open, RACE);
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: "4×" });
   const question = tab.getByText("A wakes up and sends its write with token 41.");
   for (let stops = 0; stops < 20 && !(await question.count()); stops++) await play(tab);
@@ -143,7 +136,7 @@ test("a prediction takes a why, asks for a look, and says without judging what t
 }));
 
 test("evidence opens from its badge by pointer and by keyboard, and closes again", page(async ({ open }) => {
-  const tab = await lesson(open, RACE);
+  const tab = await openLesson(open, RACE);
   await turnTo(tab, "A stops");
   const badge = tab.getByRole("button", { name: "document: where this comes from" });
   const box = await badge.boundingBox();
@@ -162,7 +155,7 @@ test("evidence opens from its badge by pointer and by keyboard, and closes again
 }));
 
 test("the rules of the lock service are listed with where they come from", page(async ({ open }) => {
-  const tab = await lesson(open, FENCE);
+  const tab = await openLesson(open, FENCE);
   await tab.getByText("How it behaves, and how we know").click();
   const rules = tab.locator(".rules li");
   assert.ok((await rules.count()) >= 12);
@@ -171,7 +164,7 @@ test("the rules of the lock service are listed with where they come from", page(
 }));
 
 test("five ways to be late are five buttons, and the words stay", page(async ({ open }) => {
-  const tab = await lesson(open, RACE);
+  const tab = await openLesson(open, RACE);
   await turnTo(tab, "Five ways to be late");
   const run = () => tab.locator(".stage").getAttribute("data-run-hash");
   const seen = new Set();
@@ -187,7 +180,7 @@ test("five ways to be late are five buttons, and the words stay", page(async ({ 
 }));
 
 test("tokens are sent by hand, and the resource lets pass what is not lower", page(async ({ open }) => {
-  const tab = await lesson(open, FENCE);
+  const tab = await openLesson(open, FENCE);
   await button(tab, "send some tokens by hand").click();
   const token = tab.getByLabel("Send a token by hand");
   for (const number of ["41", "43", "42"]) {
@@ -205,7 +198,7 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
 }));
 
 test("watching to the end leaves something to do, and says what", page(async ({ open }) => {
-  const tab = await lesson(open, BREAK);
+  const tab = await openLesson(open, BREAK);
   await tab.locator("#stage").focus();
   await tab.keyboard.press("End");
   const closing = tab.locator("#closing");

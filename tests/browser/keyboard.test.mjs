@@ -2,12 +2,12 @@
 
 import { test } from "node:test";
 import { ACTIONS, keys } from "./actions.mjs";
+import { openLesson } from "./lesson_page.mjs";
 import { page } from "./lib.mjs";
 
 for (const [name, where, action] of ACTIONS) {
   test(`by keyboard: ${name}`, page(async ({ open }) => {
-    const tab = await open(`#/lesson/${where}`, { permissions: ["clipboard-read", "clipboard-write"] });
-    await tab.locator(".stage[data-run-hash]").waitFor();
+    const tab = await openLesson(open, `#/lesson/${where}`, { permissions: ["clipboard-read", "clipboard-write"] });
     // Park the pointer, so that hovering cannot help.
     await tab.mouse.move(0, 0);
     await action(keys(tab));

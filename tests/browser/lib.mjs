@@ -9,16 +9,15 @@
 
 import assert from "node:assert/strict";
 import { createReadStream, existsSync } from "node:fs";
-import { mkdir, readFile, stat } from "node:fs/promises";
+import { mkdir, stat } from "node:fs/promises";
 import { createServer } from "node:http";
-import { createRequire } from "node:module";
 import { delimiter, extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { after } from "node:test";
 import { chromium } from "playwright-core";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const ROOT = join(HERE, "..", "..");
+export const ROOT = join(HERE, "..", "..");
 /** The built page; `cargo xtask build` writes it. */
 export const DIST = process.env.LOCKSCOPE_DIST ?? join(ROOT, "dist");
 /** The same page with the lessons of `tests/released`. Changes to current lessons then break no test. */
@@ -30,7 +29,7 @@ export const SUB_PATH = "/some/where/lockscope/";
 const SHOTS = join(HERE, "shots");
 
 /** The types that common web servers know. `.mjs` is not among them, so that the page cannot come to depend on it. */
-const TYPES = {
+export const TYPES = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -102,18 +101,20 @@ const QUIET = [
 // Chromium refuses its sandbox to root, who runs the tests in most containers.
 const SANDBOX = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
+/** Starts a headless Chromium. */
+export const launch = () => chromium.launch({
+  executablePath: chromiumPath(),
+  args: [...QUIET, ...SANDBOX],
+  chromiumSandbox: SANDBOX.length === 0,
+});
+
 let shared;
 
 /** One browser and one server for all tests of a file; both end with the file. */
 function environment() {
   shared ??= (async () => {
     const server = await serveDist();
-    const browser = await chromium.launch({
-      executablePath: chromiumPath(),
-      args: [...QUIET, ...SANDBOX],
-      chromiumSandbox: SANDBOX.length === 0,
-    });
-    return { server, browser };
+    return { server, browser: await launch() };
   })();
   return shared;
 }
@@ -263,127 +264,4 @@ export async function focusIs(tab, id) {
 export async function shot(target, name) {
   await mkdir(SHOTS, { recursive: true });
   await target.screenshot({ path: join(SHOTS, `${name}.png`), animations: "disabled" });
-}
-
-const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
-
-/** Rules that axe-core leaves out unless it is asked. */
-const MORE_RULES = ["target-size", "label-content-name-mismatch", "css-orientation-lock", "focus-order-semantics"];
-
-/** Accepted findings that axe-core cannot decide, each with its reason. Any other finding fails. */
-const UNDECIDED = [
-  {
-    rule: "target-size",
-    where: ".tabs *",
-    key: "partiallyObscured",
-    why: "What lies below the bar that sticks to the bottom of a phone scrolls into view.",
-  },
-  {
-    rule: "color-contrast",
-    where: "svg *, .lane",
-    why: "It cannot see what lies behind a picture's words; the palette's contrasts are a native test.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".unit, .grip-hint",
-    why: "A unit of one letter, and a hint that lies over the picture where nothing else stands.",
-  },
-  {
-    rule: "color-contrast",
-    where: "dialog *",
-    why: "It does not know that a modal dialog lies above everything, and takes the page for what covers it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".words *, .side *, .tabpanel *",
-    key: "elmPartiallyObscured",
-    why: "A box that scrolls cuts its words at its edge.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".words *, .side *, .tabpanel *, .tablist *, #transport *",
-    key: "elmPartiallyObscuring",
-    why: "The same, seen from the other side; and the bar that sticks to the bottom of a phone.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".tabpanel input",
-    key: "emptyValue",
-    why: "An empty field that lies under the same bar; it scrolls into view.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".frame-picture a",
-    why: "What the edge of a picture cuts off counts as lying behind the words below it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".handout code",
-    why: "Code in a line of text that breaks into two boxes; its colours are those of the text around it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".changed",
-    key: "nonBmp",
-    why: "A sign, in the colour of the words around it; the word for it stands beside it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".tabs *, .stage-scroll *",
-    key: "bgOverlap",
-    why: "What lies below the bar that sticks to the bottom of a phone scrolls into view.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".site .ends, .site .ends *",
-    key: "bgOverlap",
-    why: "A frame of a film strip shows a piece of its picture, and axe takes the rest for a thing that lies over what follows.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".knows th, .knows th *",
-    key: "bgOverlap",
-    why: "A heading beside several rows of a table lies over all of them, and they have the page's own ground.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".knows td",
-    key: "shortTextContent",
-    why: "Below the edge of a box that scrolls it sees no ground, and then says of a single digit that it is short; its colours are those of the longer words beside it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".machine samp",
-    key: "bgOverlap",
-    why: "What a terminal prints in several lines is one inline box that the next line lies over, on the same ground.",
-  },
-];
-
-/** Fails on anything that axe-core finds, each finding with the elements it is about. */
-export async function accessible(tab, options = {}) {
-  // Evaluated rather than added as a script: the page's own policy forbids foreign scripts, and stays in force.
-  await tab.evaluate(await readFile(AXE, "utf8"));
-  // What is drawn anew while axe looks is found and then no longer there: it looks at a page at rest.
-  await tab.evaluate(() => new Promise((done) => {
-    const rest = () => setTimeout(done, 100);
-    let timer = rest();
-    const watch = new MutationObserver(() => { clearTimeout(timer); timer = rest(); });
-    watch.observe(document.body, { subtree: true, childList: true, attributes: true });
-    setTimeout(done, 3000);
-  }));
-  const rules = Object.fromEntries(MORE_RULES.map((rule) => [rule, { enabled: true }]));
-  const found = await tab.evaluate(async ([axeOptions, allowed]) => {
-    const result = await globalThis.axe.run(document, axeOptions);
-    const keys = (node) => [...node.any, ...node.all, ...node.none].map(({ data }) => data?.messageKey ?? "");
-    const told = ({ id, help, nodes }) => ({ id, help, nodes: nodes.map((node) => [node.html.slice(0, 200), ...(node.any ? keys(node) : [])].join(" ")) });
-    const open = ({ id, nodes }) => nodes.filter((node) => {
-      const element = document.querySelector(node.target[0]);
-      return !allowed.some(({ rule, where, key }) =>
-        rule === id && element?.matches(where) && (!key || keys(node).includes(key)));
-    });
-    const all = [...result.violations, ...result.incomplete];
-    const left = all.map((finding) => ({ ...finding, nodes: open(finding) }));
-    return left.filter(({ nodes }) => nodes.length > 0).map(told);
-  }, [{ ...options, rules: { ...rules, ...options.rules } }, UNDECIDED]);
-  assert.deepEqual(found, []);
 }

@@ -6,15 +6,14 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inSight } from "./actions.mjs";
+import { button, hash, openLesson } from "./lesson_page.mjs";
 import { SUB_PATH, TESTED, page, passes, running, serveDist, shot } from "./lib.mjs";
 
 /** The limit on DOM elements, for any run. */
 const MOST = 3000;
 
 const at = (tab) => tab.locator(".stage").getAttribute("data-step").then(Number);
-const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 const slider = (tab) => tab.getByRole("slider", { name: "Position in the run" });
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 
 /** Two clients that take turns 450 times each. */
 async function longLesson() {
@@ -137,8 +136,7 @@ for (const viewport of VIEWPORTS) {
 
 for (const viewport of VIEWPORTS) {
   test(`fifty clients on five servers are shown within the same bounds (${viewport.width} px)`, page(async ({ open, t }) => {
-    const tab = await open("#/lesson/herd?run=fifty", { viewport });
-    await tab.locator(".stage[data-run-hash]").waitFor();
+    const tab = await openLesson(open, "#/lesson/herd?run=fifty", { viewport });
     const counts = [await small(tab, "at the start")];
     const most = Number(await slider(tab).getAttribute("max"));
     for (let place = 1; place <= 12; place += 1) {

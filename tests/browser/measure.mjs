@@ -6,13 +6,7 @@ import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { chromium } from "playwright-core";
-import { TESTED, chromiumPath } from "./lib.mjs";
-
-const TYPES = {
-  ".css": "text/css", ".html": "text/html", ".js": "text/javascript", ".json": "application/json",
-  ".svg": "image/svg+xml", ".wasm": "application/wasm",
-};
+import { TESTED, TYPES, launch } from "./lib.mjs";
 
 /** A static host that compresses, as real ones do; `change` may rewrite a file on its way. */
 async function host(change = (_, text) => text) {
@@ -34,7 +28,7 @@ const percentile = (values, share) => {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 };
 
-const browser = await chromium.launch({ executablePath: chromiumPath(), args: ["--no-sandbox", "--disable-gpu"] });
+const browser = await launch();
 const wide = { viewport: { width: 1280, height: 800 } };
 
 /** Opens an address with 1.6 Mbit/s, a round trip of 150 ms and a quarter of the CPU speed. */

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible, page, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { page, shot } from "./lib.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
 const PAGES = LESSONS.flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);

@@ -3,11 +3,10 @@
 //     cargo xtask build && node tests/browser/readme_picture.mjs
 
 import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
-import { DIST, chromiumPath, running, serveDist } from "./lib.mjs";
+import { DIST, launch, running, serveDist } from "./lib.mjs";
 
 const server = await serveDist({ site: DIST });
-const browser = await chromium.launch({ executablePath: chromiumPath(), args: ["--no-sandbox", "--disable-gpu"] });
+const browser = await launch();
 const tab = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 await tab.goto(`${server.url}#/lesson/lease-expiration?run=fixed&event=79`);
 await running(tab);

@@ -6,12 +6,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { accessible, focusIs, page, passes, running, shot, unfold } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { hash } from "./lesson_page.mjs";
+import { focusIs, page, passes, running, shot, unfold } from "./lib.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
 const KEY = "lockscope.kept.lease-expiration";
 
-const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
 const step = (tab) => tab.locator(".stage").getAttribute("data-step");
 const edits = (tab) => tab.locator(".edits code").allTextContents();
 const rows = (tab) => tab.locator(".branches > ul > li .branch-name").allTextContents();

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { SUB_PATH, TESTED, accessible, page, serveDist, shot } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { SUB_PATH, TESTED, page, serveDist, shot } from "./lib.mjs";
 
 const heading = (tab) => tab.getByRole("heading", { level: 1, name: "Lockscope" });
 

@@ -2,23 +2,17 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { accessible, focusIs, page, passes, shot, unfold } from "./lib.mjs";
+import { accessible } from "./axe.mjs";
+import { PHONE, button, heard, openLesson } from "./lesson_page.mjs";
+import { focusIs, page, passes, shot } from "./lib.mjs";
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const LONGEST = "#/lesson/renewal-is-not-ownership";
 
-const lesson = async (open, hash, options) => {
-  const tab = await open(hash, options);
-  await tab.locator("#stage").waitFor();
-  return tab;
-};
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
-const heard = (tab) => tab.locator("#said").innerText();
 const next = (tab) => tab.locator(".story .turns button").last();
 
 test("the scrubber is the widest thing of the bar; what is known is whole, the log has its lines", page(async ({ open }) => {
   for (const [event, height] of [[60, 800], [105, 800], [26, 720]]) {
-    const tab = await lesson(open, `${LONGEST}?event=${event}`, { viewport: { width: 1280, height } });
+    const tab = await openLesson(open, `${LONGEST}?event=${event}`, { viewport: { width: 1280, height } });
     const found = await tab.evaluate(() => {
       const box = (selector) => document.querySelector(selector).getBoundingClientRect();
       const knows = document.querySelector("#knows");
@@ -49,16 +43,16 @@ test("of a long program the line that it is at is in sight, a short one is shown
       return [li.matches(".current"), line.top >= box.top - 1 && line.bottom <= box.bottom + 1];
     });
   });
-  const long = await lesson(open, `${LONGEST}?event=60`);
+  const long = await openLesson(open, `${LONGEST}?event=60`);
   await passes(long, 100);
   const lines = (await inSight(long)).filter(([current]) => current);
   assert.ok(lines.some(([, seen]) => seen), "the line that it is at");
-  const short = await lesson(open, "#/lesson/lease-expiration?event=60");
+  const short = await openLesson(open, "#/lesson/lease-expiration?event=60");
   assert.ok((await inSight(short)).every(([, seen]) => seen), "all five lines");
 }));
 
 test("other runs and every pause wait folded, a key away, and keep the focus", page(async ({ open }) => {
-  const tab = await lesson(open, LONGEST);
+  const tab = await openLesson(open, LONGEST);
   assert.equal(await tab.locator("#prove").isVisible(), false);
   for (const id of ["runs", "pauses"]) {
     await tab.locator(`#${id} > summary`).focus();
@@ -72,7 +66,7 @@ test("other runs and every pause wait folded, a key away, and keep the focus", p
 }));
 
 test("the story that is only read leaves no branches; one's own run is counted", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/efficiency-or-correctness");
+  const tab = await openLesson(open, "#/lesson/efficiency-or-correctness");
   for (let i = 0; i < 16; i++) await next(tab).click();
   const title = tab.locator("#runs > summary");
   assert.equal(await title.innerText(), "Other runs, and your branches");
@@ -82,7 +76,7 @@ test("the story that is only read leaves no branches; one's own run is counted",
 }));
 
 test("a question stands in its place; the look at the resource is said, leaves the way, and can be skipped", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/fencing-tokens");
+  const tab = await openLesson(open, "#/lesson/fencing-tokens");
   for (let i = 0; i < 9 && !(await tab.locator("#predict form").isVisible()); i++) await next(tab).click();
   await tab.locator("#predict input[name=answer]").first().check();
   await button(tab, "Commit").click();
@@ -103,7 +97,7 @@ test("a question stands in its place; the look at the resource is said, leaves t
 }));
 
 test("at its last part the story leads to its end, and from there to what to take along", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/lease-expiration");
+  const tab = await openLesson(open, "#/lesson/lease-expiration");
   for (let i = 0; i < 30 && (await next(tab).innerText()) !== "To take along"; i++) await next(tab).click();
   await tab.locator(".words").evaluate((words) => { words.scrollTop = 0; });
   await next(tab).click();
@@ -115,7 +109,7 @@ test("at its last part the story leads to its end, and from there to what to tak
 }));
 
 test("a phone begins with the story beside the picture, and every tab has its heading", page(async ({ open }) => {
-  const tab = await lesson(open, LONGEST, PHONE);
+  const tab = await openLesson(open, LONGEST, PHONE);
   const lead = tab.locator(".lead-in");
   assert.match(await lead.innerText(), /Renewal is not ownership\s+Renewed one second ago\./);
   const places = await tab.evaluate(() => [".lead-in", ".stage", "#transport"].map((s) => document.querySelector(s).getBoundingClientRect())
@@ -148,7 +142,7 @@ test("the start page numbers its lessons, begins in one way, and leads to the ca
   assert.equal(await tab.locator("#unknown").isVisible(), false);
   await tab.locator("#home nav").getByRole("link", { name: "Lessons" }).click();
   await tab.waitForFunction(() => scrollY === 0);
-  const one = await lesson(open, "#/lesson/fencing-tokens");
+  const one = await openLesson(open, "#/lesson/fencing-tokens");
   assert.equal(await one.locator(".kicker").innerText(), "Lesson 6 · 6 min");
   await next(one).click();
   assert.equal(await one.locator(".kicker").innerText(), "Lesson 6 · Fencing tokens · 6 min");
@@ -158,7 +152,7 @@ test("the start page numbers its lessons, begins in one way, and leads to the ca
 
 test("each Next shows what led to its moment, also where it goes on in another run; nothing lies beside the picture", page(async ({ open }) => {
   for (const [id, beats] of [["zookeeper-recipe", 11], ["herd", 9]]) {
-    const tab = await lesson(open, `#/lesson/${id}`, { viewport: { width: 1280, height: 800 } });
+    const tab = await openLesson(open, `#/lesson/${id}`, { viewport: { width: 1280, height: 800 } });
     for (let beat = 1; beat <= beats; beat += 1) {
       await next(tab).click();
       await tab.waitForTimeout(250);

@@ -2,16 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PHONE, button, openLesson } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-
-const lesson = async (open, hash, options) => {
-  const tab = await open(hash, options);
-  await tab.locator("#stage").waitFor();
-  return tab;
-};
-const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 const commit = async (tab) => {
   await tab.locator("#predict input[name=answer]").first().check();
   await button(tab, "Commit").click();
@@ -22,7 +15,7 @@ const box = (tab, selector) => tab.locator(selector).evaluate((e) => {
 });
 
 test("where playing stops for the story, its words are in sight, whatever was read before", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/break-it");
+  const tab = await openLesson(open, "#/lesson/break-it");
   const stopped = (words) => tab.locator("#verdict").getByText(words).waitFor({ timeout: 20_000 });
   for (let i = 0; i < 9 && !(await tab.locator("#predict form").isVisible()); i++) {
     await tab.keyboard.press("Space");
@@ -44,7 +37,7 @@ test("where playing stops for the story, its words are in sight, whatever was re
 }));
 
 test("whoever breaks something by keys alone has the focus on the picture afterwards", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/break-it?event=9");
+  const tab = await openLesson(open, "#/lesson/break-it?event=9");
   await tab.evaluate(() => document.activeElement.blur());
   await tab.keyboard.press("i");
   await button(tab, "Pause now").click();
@@ -52,7 +45,7 @@ test("whoever breaks something by keys alone has the focus on the picture afterw
 }));
 
 test("on a phone the picture comes into sight when it plays, and no verdict moves the tabs away", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/lease-expiration", PHONE);
+  const tab = await openLesson(open, "#/lesson/lease-expiration", PHONE);
   await tab.locator("#verdict").scrollIntoViewIfNeeded();
   await tab.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
   await button(tab, "Play").tap();
@@ -60,7 +53,7 @@ test("on a phone the picture comes into sight when it plays, and no verdict move
     const { top, bottom } = document.querySelector("#stage").getBoundingClientRect();
     return top >= 0 && bottom <= innerHeight;
   });
-  const ended = await lesson(open, "#/lesson/fencing-tokens", PHONE);
+  const ended = await openLesson(open, "#/lesson/fencing-tokens", PHONE);
   await ended.keyboard.press("End");
   await ended.locator("#verdict").getByText("Corrupted.").waitFor();
   const places = () => ended.evaluate(() => {
@@ -78,7 +71,7 @@ test("on a phone the picture comes into sight when it plays, and no verdict move
 }));
 
 test("why is answered at the very end, with the focus on the scrubber too", page(async ({ open }) => {
-  const tab = await lesson(open, "#/lesson/break-it");
+  const tab = await openLesson(open, "#/lesson/break-it");
   await tab.locator(".scrubber input").focus();
   await tab.keyboard.press("End");
   await tab.keyboard.press("w");

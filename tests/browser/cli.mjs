@@ -1,0 +1,23 @@
+// Runs the native `lockscope` command, for tests that compare the page with it.
+
+import { execFile, execFileSync } from "node:child_process";
+import { promisify } from "node:util";
+import { ROOT } from "./lib.mjs";
+
+const OPTIONS = { cwd: ROOT, encoding: "utf8", maxBuffer: 1e8 };
+
+let binary = process.env.LOCKSCOPE_BIN;
+
+/** Asks cargo once: a `cargo run` for each of hundreds of runs would cost more than the runs. */
+function build() {
+  const output = execFileSync("cargo", ["build", "--quiet", "--bin", "lockscope", "--message-format=json"], OPTIONS);
+  return output.trim().split("\n").map((line) => JSON.parse(line).executable).find(Boolean);
+}
+
+/** The command's JSON output. A failure is an error with `code`, `stdout` and `stderr`. */
+export async function lockscope(args, input) {
+  binary ??= build();
+  const finished = promisify(execFile)(binary, [...args, "--format", "json"], OPTIONS);
+  finished.child.stdin.end(input);
+  return JSON.parse((await finished).stdout);
+}

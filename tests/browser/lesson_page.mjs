@@ -1,0 +1,23 @@
+// Opens a lesson, and finds the parts of its page that several test files use.
+
+/** Options of `open` for a phone. */
+export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+export const button = (tab, name) => tab.getByRole("button", { name, exact: true });
+export const dialog = (tab) => tab.getByRole("dialog");
+export const stage = (tab) => tab.locator(".stage");
+export const verdict = (tab) => tab.locator("#verdict");
+export const edits = (tab) => tab.locator(".edits li code").allInnerTexts();
+export const hash = (tab) => stage(tab).getAttribute("data-run-hash");
+export const step = async (tab) => Number(await stage(tab).getAttribute("data-step"));
+/** The last announcement for screen readers. */
+export const heard = (tab) => tab.locator("#said").innerText();
+/** By how many pixels the page is wider than its window. */
+export const sideways = (tab) => tab.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+
+/** Opens a lesson's address and waits until its run is visible. */
+export async function openLesson(open, address, options) {
+  const tab = await open(address, options);
+  await tab.locator(".stage[data-run-hash]").waitFor();
+  return tab;
+}
