@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { after, describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openLesson, sideways, stage } from "./lesson_page.mjs";
 import { DIST, page, serveDist, shot } from "./lib.mjs";
@@ -51,33 +51,38 @@ test("home has no accessibility findings", page(async ({ open }) => {
   }
 }));
 
-for (const id of LESSONS) {
-  test(`the lesson ${id} has no accessibility findings at its beats, light and dark, wide and narrow`, page(async ({ open }) => {
-    // Both colours at the same time: nothing here is timed, and one alone leaves a processor idle now and then.
-    await Promise.all(["light", "dark"].map(async (colorScheme) => {
-      for (const viewport of [WIDE, PHONE]) {
-        const tab = await lesson(open, id, { url, colorScheme, viewport });
-        await atBeats(tab, async (beat) => {
-          await accessible(tab);
-          assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
-          await shot(tab, `${id}-${beat}-${colorScheme}-${viewport.width}`);
-        });
+async function checkBeats(open, id) {
+  for (const viewport of [WIDE, PHONE]) {
+    const tab = await lesson(open, id, { url, viewport });
+    await atBeats(tab, async (beat) => {
+      // Only the style sheet reads the colour scheme, so one tab serves both.
+      for (const colorScheme of ["light", "dark"]) {
+        await tab.emulateMedia({ colorScheme });
+        await accessible(tab);
+        assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
+        await shot(tab, `${id}-${beat}-${colorScheme}-${viewport.width}`);
       }
-    }));
-  }));
-
-  test(`the lesson ${id} has no accessibility findings on a projector`, page(async ({ open }) => {
-    const tab = await lesson(open, id, { url, viewport: { width: 1280, height: 720 } }, "?present=1");
-    await accessible(tab);
-    await shot(tab, `${id}-present-first`);
-    for (let turns = 0; turns < 4; turns++) await tab.keyboard.press("PageDown");
-    await accessible(tab);
-    await shot(tab, `${id}-present-middle`);
-    for (let turns = 0; turns < 30; turns++) await tab.keyboard.press("PageDown");
-    await accessible(tab);
-    await shot(tab, `${id}-present-last`);
-  }));
+    });
+  }
 }
+
+async function checkProjector(open, id) {
+  const tab = await lesson(open, id, { url, viewport: { width: 1280, height: 720 } }, "?present=1");
+  for (const [place, turns] of [["first", 0], ["middle", 4], ["last", 30]]) {
+    for (let turn = 0; turn < turns; turn++) await tab.keyboard.press("PageDown");
+    await accessible(tab);
+    await shot(tab, `${id}-present-${place}`);
+  }
+}
+
+// These tests are the longest part of the suite and measure no time, so two run at once.
+describe("every lesson", { concurrency: 2 }, () => {
+  for (const id of LESSONS) {
+    const passes = `the lesson ${id} has no accessibility findings`;
+    test(`${passes} at its beats, light and dark, wide and narrow`, page(({ open }) => checkBeats(open, id)));
+    test(`${passes} on a projector`, page(({ open }) => checkProjector(open, id)));
+  }
+});
 
 test("every dialog has no accessibility findings, and Esc gives the focus back", page(async ({ open }) => {
   const tab = await lesson(open, "lease-expiration", {});
@@ -214,5 +219,6 @@ test("without the program each lesson can still be read, in a page that needs no
     assert.ok((await tab.locator("svg").count()) > 2, "with its pictures");
     assert.ok((await sideways(tab)) <= 0);
     await accessible(tab);
+    await tab.close();
   }
 }));

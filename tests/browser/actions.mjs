@@ -75,8 +75,11 @@ export function keys(tab) {
     async reach(target) {
       await bring(device, target);
       const where = await stand(target);
+      // Finding an element by its role is slow. Do it again only when the element has the focus or was replaced.
+      const element = await target.first().elementHandle();
+      const maybeReached = () => element.evaluate((found) => found === document.activeElement || !found.isConnected);
       for (let presses = 0; presses < 250; presses += 1) {
-        if ((await stand(target)) === "here") return;
+        if ((await maybeReached()) && (await stand(target)) === "here") return;
         await key(where === "before" ? "Shift+Tab" : "Tab");
       }
       assert.fail(`${target} cannot be reached with Tab`);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 
-const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
+const SOURCE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** Rules that axe-core leaves out unless it is asked. */
 const MORE_RULES = ["target-size", "label-content-name-mismatch", "css-orientation-lock", "focus-order-semantics"];
@@ -98,31 +98,41 @@ const UNDECIDED = [
   },
 ];
 
-/** Fails on anything that axe-core finds, each finding with the elements it is about. */
+/** Loads axe-core into the tab's document, once. Later checks then reuse its compiled code. */
+export async function loadAxe(tab) {
+  if (await tab.evaluate(() => "axe" in globalThis)) return;
+  // The page's content security policy forbids a script tag, and stays in force. `tab.evaluate` takes twice as long.
+  const session = await tab.context().newCDPSession(tab);
+  const { exceptionDetails } = await session.send("Runtime.evaluate", { expression: SOURCE });
+  assert.equal(exceptionDetails, undefined);
+}
+
+/** Waits until the DOM stops changing. Otherwise axe-core reports elements that the page has since replaced. */
+const atRest = (tab) => tab.evaluate(() => new Promise((resolve) => {
+  const done = () => { observer.disconnect(); resolve(); };
+  let timer = setTimeout(done, 100);
+  const observer = new MutationObserver(() => { clearTimeout(timer); timer = setTimeout(done, 100); });
+  observer.observe(document.body, { subtree: true, childList: true, attributes: true });
+  setTimeout(done, 3000);
+}));
+
+/** Every rule still runs on every element. These options only skip describing the passes and computing selectors. */
+const SHORT_REPORT = { resultTypes: ["violations", "incomplete"], selectors: false, elementRef: true };
+
+/** Fails on any finding of axe-core, and lists its elements. */
 export async function accessible(tab, options = {}) {
-  // Evaluated rather than added as a script: the page's own policy forbids foreign scripts, and stays in force.
-  await tab.evaluate(await readFile(AXE, "utf8"));
-  // What is drawn anew while axe looks is found and then no longer there: it looks at a page at rest.
-  await tab.evaluate(() => new Promise((done) => {
-    const rest = () => setTimeout(done, 100);
-    let timer = rest();
-    const watch = new MutationObserver(() => { clearTimeout(timer); timer = rest(); });
-    watch.observe(document.body, { subtree: true, childList: true, attributes: true });
-    setTimeout(done, 3000);
-  }));
+  await loadAxe(tab);
+  await atRest(tab);
   const rules = Object.fromEntries(MORE_RULES.map((rule) => [rule, { enabled: true }]));
   const found = await tab.evaluate(async ([axeOptions, allowed]) => {
     const result = await globalThis.axe.run(document, axeOptions);
     const keys = (node) => [...node.any, ...node.all, ...node.none].map(({ data }) => data?.messageKey ?? "");
     const told = ({ id, help, nodes }) => ({ id, help, nodes: nodes.map((node) => [node.html.slice(0, 200), ...(node.any ? keys(node) : [])].join(" ")) });
-    const open = ({ id, nodes }) => nodes.filter((node) => {
-      const element = document.querySelector(node.target[0]);
-      return !allowed.some(({ rule, where, key }) =>
-        rule === id && element?.matches(where) && (!key || keys(node).includes(key)));
-    });
+    const open = ({ id, nodes }) => nodes.filter((node) => !allowed.some(({ rule, where, key }) =>
+      rule === id && node.element?.matches(where) && (!key || keys(node).includes(key))));
     const all = [...result.violations, ...result.incomplete];
     const left = all.map((finding) => ({ ...finding, nodes: open(finding) }));
     return left.filter(({ nodes }) => nodes.length > 0).map(told);
-  }, [{ ...options, rules: { ...rules, ...options.rules } }, UNDECIDED]);
+  }, [{ ...SHORT_REPORT, ...options, rules: { ...rules, ...options.rules } }, UNDECIDED]);
   assert.deepEqual(found, []);
 }

@@ -10,7 +10,8 @@ let binary = process.env.LOCKSCOPE_BIN;
 
 /** Asks cargo once: a `cargo run` for each of hundreds of runs would cost more than the runs. */
 function build() {
-  const output = execFileSync("cargo", ["build", "--quiet", "--bin", "lockscope", "--message-format=json"], OPTIONS);
+  const args = ["build", "--quiet", "--workspace", "--bin", "lockscope", "--message-format=json"];
+  const output = execFileSync("cargo", args, OPTIONS);
   return output.trim().split("\n").map((line) => JSON.parse(line).executable).find(Boolean);
 }
 

@@ -1,13 +1,10 @@
 // Guidance in lessons: its levels, challenges, predictions, evidence and manual tokens.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { test } from "node:test";
+import { loadAxe } from "./axe.mjs";
 import { button, openLesson, verdict } from "./lesson_page.mjs";
 import { focusIs, page, passes, shot } from "./lib.mjs";
-
-const AXE = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 
 const BREAK = "#/lesson/break-it";
 const RACE = "#/lesson/lease-expiration";
@@ -17,7 +14,7 @@ const words = (tab) => tab.locator(".words");
 
 /** Fails on any axe-core finding in the story's text. `accessibility.test.mjs` checks whole pages. */
 async function accessibleWords(tab) {
-  await tab.evaluate(await readFile(AXE, "utf8"));
+  await loadAxe(tab);
   const found = await tab.evaluate(async () => {
     const rules = { "target-size": { enabled: true }, "label-content-name-mismatch": { enabled: true } };
     const { violations } = await globalThis.axe.run(".words", { rules });

@@ -81,7 +81,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
 
 export function chromiumPath() {
   if (process.env.CHROMIUM) return process.env.CHROMIUM;
-  const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+  const names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
   const folders = ["/usr/bin", ...(process.env.PATH ?? "").split(delimiter)];
   const places = names.flatMap((name) => folders.map((folder) => join(folder, name)));
   const found = places.find((place) => existsSync(place));
@@ -260,8 +260,9 @@ export async function focusIs(tab, id) {
   }, [source, exact], { timeout: 3000 }).catch(async () => assert.fail(`the focus is on ${await found()}, and not on ${source}`));
 }
 
-/** Saves a picture of the page (or of one element) for people to look at. */
+/** With LOCKSCOPE_SHOTS=1, saves a screenshot of the page or an element in `shots/`. No test reads it. */
 export async function shot(target, name) {
+  if (!process.env.LOCKSCOPE_SHOTS) return;
   await mkdir(SHOTS, { recursive: true });
   await target.screenshot({ path: join(SHOTS, `${name}.png`), animations: "disabled" });
 }
