@@ -18,6 +18,6 @@ export const sideways = (tab) => tab.evaluate(() => document.documentElement.scr
 /** Opens a lesson's address and waits until its run is visible. */
 export async function openLesson(open, address, options) {
   const tab = await open(address, options);
-  await tab.locator(".stage[data-run-hash]").waitFor();
+  await tab.locator("#stage").waitFor();
   return tab;
 }
