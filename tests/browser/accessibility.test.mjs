@@ -51,39 +51,6 @@ test("home has no accessibility findings", page(async ({ open }) => {
   }
 }));
 
-async function checkBeats(open, id) {
-  for (const viewport of [WIDE, PHONE]) {
-    const tab = await lesson(open, id, { url, viewport });
-    await atBeats(tab, async (beat) => {
-      // Only the style sheet reads the colour scheme, so one tab serves both.
-      for (const colorScheme of ["light", "dark"]) {
-        await tab.emulateMedia({ colorScheme });
-        await accessible(tab);
-        assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
-        await shot(tab, `${id}-${beat}-${colorScheme}-${viewport.width}`);
-      }
-    });
-  }
-}
-
-async function checkProjector(open, id) {
-  const tab = await lesson(open, id, { url, viewport: { width: 1280, height: 720 } }, "?present=1");
-  for (const [place, turns] of [["first", 0], ["middle", 4], ["last", 30]]) {
-    for (let turn = 0; turn < turns; turn++) await tab.keyboard.press("PageDown");
-    await accessible(tab);
-    await shot(tab, `${id}-present-${place}`);
-  }
-}
-
-// These tests are the longest part of the suite and measure no time, so two run at once.
-describe("every lesson", { concurrency: 2 }, () => {
-  for (const id of LESSONS) {
-    const passes = `the lesson ${id} has no accessibility findings`;
-    test(`${passes} at its beats, light and dark, wide and narrow`, page(({ open }) => checkBeats(open, id)));
-    test(`${passes} on a projector`, page(({ open }) => checkProjector(open, id)));
-  }
-});
-
 test("every dialog has no accessibility findings, and Esc gives the focus back", page(async ({ open }) => {
   const tab = await lesson(open, "lease-expiration", {});
   for (const name of ["Export", "Settings", "Help", "Break it"]) {
@@ -222,3 +189,50 @@ test("without the program each lesson can still be read, in a page that needs no
     await tab.close();
   }
 }));
+
+/** The dark scheme changes only colours, so it repeats only the rules that read colours. */
+const SCHEMES = { light: {}, dark: { runOnly: ["color-contrast", "link-in-text-block"] } };
+
+async function checkBeats(open, id) {
+  for (const viewport of [WIDE, PHONE]) {
+    const tab = await lesson(open, id, { url, viewport });
+    await atBeats(tab, async (beat) => {
+      // Only the style sheet reads the colour scheme, so one tab serves both.
+      for (const [colorScheme, rules] of Object.entries(SCHEMES)) {
+        await tab.emulateMedia({ colorScheme });
+        await accessible(tab, rules);
+        assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
+        await shot(tab, `${id}-${beat}-${colorScheme}-${viewport.width}`);
+      }
+    });
+  }
+}
+
+test("the check finds a nameless button, and text that only the dark scheme makes unreadable", page(async ({ open }) => {
+  const tab = await lesson(open, "lease-expiration");
+  await tab.locator("#words h1").evaluate((title) => { title.style.color = "#333"; });
+  await accessible(tab, SCHEMES.light);
+  await tab.emulateMedia({ colorScheme: "dark" });
+  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast/);
+  await tab.emulateMedia({ colorScheme: "light" });
+  await tab.locator("#words").evaluate((words) => words.prepend(document.createElement("button")));
+  await assert.rejects(accessible(tab, SCHEMES.light), /button-name/);
+}));
+
+async function checkProjector(open, id) {
+  const tab = await lesson(open, id, { url, viewport: { width: 1280, height: 720 } }, "?present=1");
+  for (const [place, turns] of [["first", 0], ["middle", 4], ["last", 30]]) {
+    for (let turn = 0; turn < turns; turn++) await tab.keyboard.press("PageDown");
+    await accessible(tab);
+    await shot(tab, `${id}-present-${place}`);
+  }
+}
+
+// These tests are the longest part of the suite and measure no time, so two run at once.
+describe("every lesson", { concurrency: 2 }, () => {
+  for (const id of LESSONS) {
+    const passes = `the lesson ${id} has no accessibility findings`;
+    test(`${passes} at its beats, light and dark, wide and narrow`, page(({ open }) => checkBeats(open, id)));
+    test(`${passes} on a projector`, page(({ open }) => checkProjector(open, id)));
+  }
+});
