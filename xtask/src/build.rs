@@ -3,39 +3,55 @@
 use std::path::Path;
 use std::time::Instant;
 
-use crate::files::{Files, write_folder};
+use lockscope::lesson::Lesson;
+
+use crate::files::{Files, read_folder, write_folder};
 use crate::wasm::Profile;
-use crate::workspace::{dist, root, seconds, tested};
-use crate::{Failure, index_page, lessons, prerequisites, sizes, wasm};
+use crate::workspace::{concurrently, dist, root, seconds, tested};
+use crate::{Failure, evidence, index_page, lessons, prerequisites, sizes, wasm};
 
 /// Runs the subcommand.
 pub fn command(arguments: &[String]) -> Result<(), Failure> {
     if let Some(argument) = arguments.first() {
         return Err(Failure::Usage(format!("build takes no arguments, but got \"{argument}\".")));
     }
-    Ok(build(Profile::Release, &dist())?)
+    Ok(release()?)
 }
 
-/// Builds the page and writes it to `folder`, replacing what is there only once everything has worked.
-/// Beside it, the same page with the lessons of a released version: browser tests open that one, so that
-/// they hold whatever becomes of today's lessons.
-pub fn build(profile: Profile, folder: &Path) -> Result<(), String> {
+/// Writes `dist/`, and the same page with released lessons for the browser tests.
+pub fn release() -> Result<(), String> {
+    build(Profile::Release, &[("lessons", &dist()), ("tests/released/lessons", &tested())])
+}
+
+/// Builds the program, and writes one page for each pair of a lesson folder and an output folder.
+/// A compile error or a wrong lesson leaves the output folders as they were.
+pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
     let start = Instant::now();
     prerequisites::wasm_target()?;
-    let mut files = Files::new();
-    let program = wasm::program(profile, &mut files)?;
-    let with = |lessons: &str| -> Result<Files, String> {
-        let mut files = files.clone();
-        let lessons = lessons::pack_lessons(&root().join(lessons), &mut files)?;
-        index_page::shell(&program, &lessons, &mut files)?;
-        Ok(files)
-    };
-    let files = with("lessons")?;
-    write_folder(folder, &files)?;
-    write_folder(&tested(), &with("tests/released/lessons")?)?;
-    if profile == Profile::Release {
-        print!("{}", sizes::table(&files));
+    let mut program_files = Files::new();
+    let (program, contents) = concurrently(
+        || wasm::program(profile, &mut program_files),
+        || pages.iter().map(|(lessons, _)| content(lessons)).collect::<Result<Vec<_>, _>>(),
+    );
+    let program = program?;
+    for ((lessons, mut files), (_, folder)) in contents?.into_iter().zip(pages) {
+        files.extend(program_files.clone());
+        index_page::add(&program, &lessons, &mut files)?;
+        write_folder(folder, &files)?;
+        if *folder == dist() {
+            print!("{}", sizes::table(&files));
+        }
+        println!("Wrote {} in {}.", folder.display(), seconds(start.elapsed()));
     }
-    println!("Wrote {} in {}.", folder.display(), seconds(start.elapsed()));
     Ok(())
+}
+
+/// The lessons of a folder, and every file of their page that does not depend on the program.
+fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
+    let mut files = Files::new();
+    let lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
+    read_folder(&root().join("static"), "", &mut files)?;
+    lessons::pages(&lessons, &mut files)?;
+    evidence::pages(&mut files)?;
+    Ok((lessons, files))
 }

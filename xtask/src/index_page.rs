@@ -1,21 +1,17 @@
-//! Fills in the template `index.html`, and adds the static files and pages.
+//! Fills in the template `index.html`.
 
 use std::fs;
 
 use lockscope::documents;
 use lockscope::lesson::Lesson;
 
-use crate::files::{Files, content_hash, read_folder, versioned};
+use crate::files::{Files, content_hash, versioned};
+use crate::lessons;
 use crate::wasm::Program;
 use crate::workspace::{about, root};
-use crate::{evidence, lessons};
 
-/// Adds `static/`, the lesson pages, the evidence pages and `index.html`.
-/// `files` must already hold the program and the packed lessons.
-pub fn shell(program: &Program, lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
-    read_folder(&root().join("static"), "", files)?;
-    lessons::pages(lessons, files)?;
-    evidence::pages(files)?;
+/// Adds `index.html` to `files`, which must already hold every other file.
+pub fn add(program: &Program, lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let path = root().join("index.html");
     let template = fs::read_to_string(&path).map_err(about(&path))?;
     let html = fill(&template, program, lessons, files)?;

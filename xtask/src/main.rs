@@ -25,8 +25,8 @@ cargo xtask COMMAND
   build                   Write the page to dist/, ready for any static host at any sub-path.
   serve [--port N] [--dev|--release]
                           Build the page and serve it at http://127.0.0.1:8080.
-                          --release (the default) is what visitors get;
-                          --dev leaves out the optimiser, for work on the code.
+                          --dev (the default) compiles quickly, without optimisation;
+                          --release is the fast, small page that visitors get.
   test [--only STAGE]     Run every check, first installing what the browser tests need.
                           Stages, in this order: STAGES.
   help                    Show this text.

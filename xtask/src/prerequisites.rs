@@ -60,11 +60,15 @@ pub fn wasm_opt() -> Result<PathBuf, String> {
     Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
 }
 
+/// Provides Playwright, axe-core and ESLint.
+pub fn test_packages() -> Result<(), String> {
+    node().and_then(|()| node_packages(&root().join("tests/browser")))
+}
+
 /// Provides Node.js packages and Chromium. An error lists every missing tool.
 pub fn browser_tests() -> Result<(), String> {
-    let packages = node().and_then(|()| node_packages(&root().join("tests/browser")));
     let missing: Vec<String> =
-        [packages, chromium().map(|_| ())].into_iter().filter_map(Result::err).collect();
+        [test_packages(), chromium().map(|_| ())].into_iter().filter_map(Result::err).collect();
     if missing.is_empty() {
         return Ok(());
     }
@@ -150,7 +154,7 @@ fn install_chromium() -> Result<(), String> {
     };
     run(apt().args(["update", "--quiet"]))?;
     // The two fonts make text as wide on a bare machine as on a developer's.
-    let packages = ["chromium", "fonts-liberation", "fonts-dejavu-core"];
+    let packages = ["chromium-headless-shell", "fonts-liberation", "fonts-dejavu-core"];
     let mut install = apt();
     install.args(["install", "--quiet", "--yes", "--no-install-recommends"]).args(packages);
     run(&mut install)
@@ -158,6 +162,8 @@ fn install_chromium() -> Result<(), String> {
 
 fn find_chromium() -> Option<PathBuf> {
     let names = [
+        // The same engine without the browser's own interface. It opens a page in half the time.
+        "chromium-headless-shell",
         "chromium",
         "chromium-browser",
         "google-chrome",

@@ -20,9 +20,12 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
         // dist/ is what gets published, so a dev build never lands there.
         Profile::Dev => root().join("target").join("dev-page"),
     };
-    build::build(options.profile, &folder)?;
+    build::build(options.profile, &[("lessons", &folder)])?;
     let address = listener.local_addr().map_err(|error| format!("the server: {error}."))?;
     println!("Ready after {}. Open http://{address}/", seconds(start.elapsed()));
+    if options.profile == Profile::Dev {
+        println!("This build is not optimised. For fast searches and long runs, add --release.");
+    }
     println!("Ctrl-C stops it. To see changed code, stop it and run it again.");
     http::serve(&listener, &folder).map_err(|error| format!("the server stopped: {error}."))?;
     Ok(())
@@ -47,9 +50,7 @@ struct Options {
 
 impl Options {
     fn parse(arguments: &[String]) -> Result<Options, Failure> {
-        // Release by default: on two cores the first start then takes two minutes instead of one and
-        // a half, once, and what a newcomer sees is as fast as the published page.
-        let mut options = Options { port: DEFAULT_PORT, profile: Profile::Release };
+        let mut options = Options { port: DEFAULT_PORT, profile: Profile::Dev };
         let mut arguments = arguments.iter();
         while let Some(argument) = arguments.next() {
             match argument.as_str() {
@@ -90,7 +91,8 @@ mod tests {
         let expected = Options { port: 9000, profile: Profile::Dev };
         assert_eq!(parsed(&["--dev", "--port", "9000"]).unwrap(), expected);
         assert_eq!(parsed(&["--port=9000", "--dev"]).unwrap(), expected);
-        assert_eq!(parsed(&[]).unwrap(), Options { port: 8080, profile: Profile::Release });
+        assert_eq!(parsed(&[]).unwrap(), Options { port: 8080, profile: Profile::Dev });
+        assert_eq!(parsed(&["--release"]).unwrap().profile, Profile::Release);
     }
 
     #[test]

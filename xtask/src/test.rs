@@ -1,10 +1,13 @@
 //! `cargo xtask test`: runs every check of the project, the quick stages first.
 
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use crate::wasm::Profile;
-use crate::workspace::{cargo, dist, program, root, run, run_lines, seconds, shown};
+use crate::workspace::{
+    cargo, compile_lockscope, concurrently, program, root, run, run_lines, seconds, shown,
+    xtask_path,
+};
 use crate::{Failure, build, prerequisites};
 
 /// How many checks a stage made, and how they went.
@@ -28,12 +31,18 @@ struct Stage {
     needs: fn() -> Result<(), String>,
 }
 
-const STAGES: [Stage; 7] = [
+const STAGES: [Stage; 8] = [
     Stage {
         name: "format",
         about: "the code is formatted",
         check: || one(run(cargo().args(["fmt", "--all", "--check"]))),
         needs: prerequisites::lint_tools,
+    },
+    Stage {
+        name: "eslint",
+        about: "no lint complains in JavaScript",
+        check: eslint,
+        needs: prerequisites::test_packages,
     },
     Stage {
         name: "clippy",
@@ -62,7 +71,7 @@ const STAGES: [Stage; 7] = [
     Stage {
         name: "build",
         about: "the page builds",
-        check: || one(build::build(Profile::Release, &dist())),
+        check: || one(build::release()),
         needs: prerequisites::wasm_target,
     },
     Stage {
@@ -90,7 +99,11 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     for stage in &chosen {
         println!("\n=== {}: {}", stage.name, stage.about);
         let stage_start = Instant::now();
-        let finding = (stage.check)();
+        let finding = if stage.name == "native" && chosen.len() == STAGES.len() {
+            concurrently(stage.check, build_ahead).0
+        } else {
+            (stage.check)()
+        };
         let time = stage_start.elapsed();
         let verdict = if finding.problem.is_none() { "passed" } else { "FAILED" };
         println!("=== {} {verdict} after {}", stage.name, seconds(time));
@@ -178,20 +191,48 @@ fn clippy(arguments: &[&str]) -> Finding {
     one(run(cargo().arg("clippy").args(arguments).args(["--", "-D", "warnings"])))
 }
 
+fn eslint() -> Finding {
+    let mut command = program("node");
+    command.arg("tests/browser/node_modules/eslint/bin/eslint.js");
+    command.args(["--config", "tests/browser/eslint.config.mjs", "--max-warnings=0"]);
+    one(run(command.args(["tests/browser", "static"])))
+}
+
+/// Fills the caches of the build stage. Most of a release build uses one core, so it overlaps well with other work.
+fn build_ahead() {
+    println!("The page builds in the background. This stage ends when both are done.");
+    // The build stage repeats the command and reports any error.
+    let _ = xtask_path().map(|xtask| program(xtask).arg("build").output());
+}
+
+/// Builds the command line. `--workspace` selects the native stage's features, so cargo reuses that build.
+fn command_line() -> Result<PathBuf, String> {
+    compile_lockscope(&["--workspace"])
+}
+
 fn native() -> Finding {
     counted(cargo().args(["test", "--workspace"]), cargo_count)
 }
 
 /// Runs `lockscope check lessons`.
 fn lessons() -> Finding {
-    let lockscope = ["run", "--quiet", "--package", "lockscope", "--"];
-    counted(cargo().args(lockscope).args(["check", "lessons"]), lesson_count)
+    match command_line() {
+        Ok(binary) => counted(program(binary).args(["check", "lessons"]), lesson_count),
+        Err(problem) => one(Err(problem)),
+    }
 }
 
 fn browser() -> Finding {
     let mut command = program("node");
     // A test that hangs is a failure with a name, not a silent end of the whole run.
-    command.args(["--test", "--test-reporter=spec", "--test-timeout=900000"]);
+    command.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
+    // Tests often wait for the page's timers, so one more file than cores keeps every core busy.
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    command.arg(format!("--test-concurrency={}", cores + 1));
+    match command_line() {
+        Ok(binary) => command.env("LOCKSCOPE_BIN", binary),
+        Err(problem) => return one(Err(problem)),
+    };
     command.current_dir(root().join("tests/browser"));
     if let Ok(chromium) = prerequisites::chromium() {
         command.env("CHROMIUM", chromium);

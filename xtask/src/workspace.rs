@@ -27,6 +27,11 @@ pub fn tested() -> PathBuf {
     root().join("target").join("tested-page")
 }
 
+/// The path of this executable.
+pub fn xtask_path() -> Result<PathBuf, String> {
+    std::env::current_exe().map_err(|error| format!("xtask cannot find its own file: {error}."))
+}
+
 /// The cargo that runs us, so that every stage uses one toolchain.
 pub fn cargo() -> Command {
     program(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
@@ -70,6 +75,35 @@ pub fn run_lines(command: &mut Command, mut line: impl FnMut(&str)) -> Result<bo
     Ok(status.success())
 }
 
+/// Runs two jobs at the same time, and returns both results.
+pub fn concurrently<A, B: Send>(
+    first: impl FnOnce() -> A,
+    second: impl FnOnce() -> B + Send,
+) -> (A, B) {
+    std::thread::scope(|scope| {
+        let second = scope.spawn(second);
+        (first(), second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    })
+}
+
+/// Runs `cargo build` for the `lockscope` binary, and returns the path of the compiled file.
+pub fn compile_lockscope(options: &[&str]) -> Result<PathBuf, String> {
+    let mut command = cargo();
+    command.args(["build", "--bin", "lockscope", "--message-format=json-render-diagnostics"]);
+    let mut path = None;
+    if !run_lines(command.args(options), |line| path = executable_of(line).or(path.take()))? {
+        return Err("the program does not compile; see above.".into());
+    }
+    path.ok_or_else(|| format!("`{}` named no compiled file.", shown(&command)))
+}
+
+/// The `lockscope` executable that a line of cargo's messages announces, if any.
+fn executable_of(line: &str) -> Option<PathBuf> {
+    let message: serde_json::Value = serde_json::from_str(line).ok()?;
+    let path = message["executable"].as_str()?;
+    (message["target"]["name"] == "lockscope").then(|| path.into())
+}
+
 fn cannot_start(command: &Command, error: &std::io::Error) -> String {
     format!("`{}` could not be started: {error}.", shown(command))
 }
@@ -99,4 +133,19 @@ pub fn seconds(span: Duration) -> String {
 /// Adds the path to a file system error.
 pub fn about(path: &Path) -> impl FnOnce(std::io::Error) -> String {
     move |error| format!("{}: {error}.", path.display())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::executable_of;
+
+    #[test]
+    fn only_the_announcement_of_our_module_names_a_path() {
+        let ours = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"executable":"/t/lockscope.wasm"}"#;
+        let library = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"filenames":["/t/liblockscope.rlib"],"executable":null}"#;
+        assert_eq!(executable_of(ours).unwrap().to_str(), Some("/t/lockscope.wasm"));
+        assert_eq!(executable_of(library), None);
+        assert_eq!(executable_of(r#"{"reason":"build-finished","success":true}"#), None);
+        assert_eq!(executable_of("not JSON"), None);
+    }
 }
