@@ -90,7 +90,7 @@ fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
     let stamp = folder.with_extension("stamp");
     let modified =
         |path: &Path| fs::metadata(path).and_then(|file| file.modified()).map_err(about(path));
-    let inputs = format!("{:?}", [modified(compiled)?, modified(&xtask_path()?)?]);
+    let inputs = format!("{:?}", (modified(compiled)?, modified(&xtask_path()?).ok()));
     if !folder.exists() || !fs::read_to_string(&stamp).is_ok_and(|known| known == inputs) {
         generate_bindings(profile, compiled, &folder)?;
         fs::write(&stamp, inputs).map_err(about(&stamp))?;
