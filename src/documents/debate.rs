@@ -4,7 +4,7 @@
 use super::prose::{Prose, plain, said, tag};
 use super::strings;
 use crate::diagram::Element;
-use crate::lesson::{Lesson, Point, PointRun, RunOutcome};
+use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
 /// How a reference to a run is rendered.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl DebateSheet<'_> {
             .holding([tag("tbody", "", rows)])
     }
 
-    fn point(&self, index: usize, point: &Point) -> Element {
+    fn point(&self, index: usize, point: &DebatePoint) -> Element {
         let prose = Prose { lesson: self.lesson, links: self.ways == RunLinks::Site };
         let name = [said("strong", "", &point.id), plain(format!(" {}", point.title))];
         let mark = (self.ways != RunLinks::Page).then(|| prose.mark(&point.evidence));

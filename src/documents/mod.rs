@@ -37,7 +37,7 @@ pub use html::html;
 pub use lesson_list::{cases, home};
 #[cfg(not(target_arch = "wasm32"))]
 pub use pages::{Shell, lesson_page, teacher_page};
-pub use real_server::to_type;
+pub use real_server::shell_lines;
 pub use strings::{figures, heading, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::teacher;

@@ -6,7 +6,7 @@ use crate::diagram::Element;
 use crate::lesson::{Lesson, RealServer};
 
 /// The commands to type, each followed by its output and a remark.
-pub fn to_type(server: &RealServer) -> Element {
+pub fn shell_lines(server: &RealServer) -> Element {
     let line = |typed: &crate::lesson::Typed| {
         let prints = typed.prints.as_ref().map(|p| said("samp", "", format!("\n{}", p.text)));
         let note = typed.note.as_ref().map(|note| said("span", "remark", format!("   # {note}")));
@@ -22,7 +22,7 @@ pub fn section(lesson: &Lesson) -> Option<Element> {
         [
             said("h3", "", &server.title),
             said("p", "quiet", format!("{}{}", strings::NEEDS, server.needs)),
-            to_type(server),
+            shell_lines(server),
         ]
     };
     let all = lesson.machines.iter().flat_map(each);

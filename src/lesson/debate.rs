@@ -7,7 +7,7 @@ use super::position::SourceText;
 
 /// A point in a debate, with the runs that demonstrate it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Point {
+pub struct DebatePoint {
     /// The point's id: `K4`.
     pub id: String,
     /// The speaker. A debate has two.

@@ -21,7 +21,7 @@ mod thumbnail;
 
 pub use assertion::{Assertion, EventRef, anchor};
 pub use attack::{Design, RunOutcome};
-pub use debate::{Pin, Point, PointRun, Ruling};
+pub use debate::{DebatePoint, Pin, PointRun, Ruling};
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 #[cfg(not(target_arch = "wasm32"))]

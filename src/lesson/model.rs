@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::debate::{Pin, Point, Ruling};
+use super::debate::{DebatePoint, Pin, Ruling};
 use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
 use super::text::Block;
@@ -57,7 +57,7 @@ pub struct Lesson {
     pub cards: Vec<Card>,
     /// A debate between two speakers. Runs demonstrate each claim.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub debate: Vec<Point>,
+    pub debate: Vec<DebatePoint>,
     /// The debate's conclusions, one per failure assumption.
     #[serde(default, rename = "verdict", skip_serializing_if = "Vec::is_empty")]
     pub rulings: Vec<Ruling>,
@@ -330,7 +330,7 @@ impl Variant {
 
 impl Lesson {
     /// The point with this name, and its index.
-    pub fn point(&self, id: &str) -> Option<(usize, &Point)> {
+    pub fn point(&self, id: &str) -> Option<(usize, &DebatePoint)> {
         self.debate.iter().enumerate().find(|(_, point)| point.id == id)
     }
 
@@ -340,7 +340,7 @@ impl Lesson {
     }
 
     /// The points that answer this one, with their indices.
-    pub fn replies(&self, id: &str) -> Vec<(usize, &Point)> {
+    pub fn replies(&self, id: &str) -> Vec<(usize, &DebatePoint)> {
         let points = self.debate.iter().enumerate();
         points.filter(|(_, point)| point.answers.iter().any(|a| a == id)).collect()
     }

@@ -1,7 +1,7 @@
 //! Parses packed lessons without `serde_json`, which saves about 20 kB of gzipped download. The
 //! serde attributes of the lesson types define the format. A test compares both parsers.
 
-use super::debate::{Pin, Point, PointRun, Ruling};
+use super::debate::{DebatePoint, Pin, PointRun, Ruling};
 use super::exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 use super::model::{
     Beat, Card, CaseReport, Class, Defence, Evidence, Lesson, RealServer, Teach, Typed, Variant,
@@ -202,7 +202,7 @@ packed! {
     LessonTask { level, goal, variant, steps, done, hint, solution }
     TaskStep { text, done, hint }
     Card { text, tray, variant, misconception, why }
-    Point { id, by, title, claim, runs, answers, gave_up, evidence }
+    DebatePoint { id, by, title, claim, runs, answers, gave_up, evidence }
     PointRun { variant, shows }
     Ruling { when, correctness, efficiency, says }
     Pin { label, attacks, needs }

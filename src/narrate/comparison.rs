@@ -8,17 +8,22 @@ use crate::sim::EventId;
 
 /// `Until 13.25 s both runs are the same. Then here: Resource accepts … There: Resource rejects …`
 /// `sides` are the words for the two: `here` and `There`.
-pub fn parting(here: &Run, there: &Run, parting: Option<&Divergence>, sides: [&str; 2]) -> String {
-    let Some(parting) = parting else {
+pub fn divergence(
+    here: &Run,
+    there: &Run,
+    divergence: Option<&Divergence>,
+    sides: [&str; 2],
+) -> String {
+    let Some(divergence) = divergence else {
         return "Both runs are the same from the first event to the last.".into();
     };
-    let (one, other) = (side(here, parting.here), side(there, parting.there));
-    let until = match parting.at.0 {
+    let (one, other) = (side(here, divergence.here), side(there, divergence.there));
+    let until = match divergence.at.0 {
         0 => "From the very start the runs differ.".to_string(),
-        _ => format!("Until {} both runs are the same.", moment(parting.at)),
+        _ => format!("Until {} both runs are the same.", moment(divergence.at)),
     };
     let at = |run: &Run, id: Option<EventId>| id.map(|id| run.record.event(id).at);
-    let (a, b) = (at(here, parting.here), at(there, parting.there));
+    let (a, b) = (at(here, divergence.here), at(there, divergence.there));
     if a == b {
         return format!("{until} Then {}: {one} {}: {other}", sides[0], sides[1]);
     }

@@ -254,19 +254,19 @@ impl Narrator<'_> {
     /// Describes the invariant and the cell values at the event that broke it.
     fn invariant_broken(&self, event: EventId) -> String {
         let text = one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""));
-        let mut bench = Judge::new(self.run.compiled.setup.clone());
+        let mut judge = Judge::new(self.run.compiled.setup.clone());
         for (index, heard) in self.run.record.events.iter().enumerate().take(event.0 as usize + 1) {
-            bench.hear(EventId(index as u32), heard);
+            judge.hear(EventId(index as u32), heard);
         }
         let mentioned = |name: &str| {
             text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name)
         };
-        let cells = self.run.names().cells.iter().zip(bench.cells());
+        let cells = self.run.names().cells.iter().zip(judge.cells());
         let mut values: Vec<String> =
             cells.filter(|c| mentioned(c.0)).map(|(name, v)| format!("{name} is {v}")).collect();
         if mentioned("done") {
-            let sections = if bench.done() == 1 { "section is" } else { "sections are" };
-            values.push(format!("{} {sections} done", bench.done()));
+            let sections = if judge.done() == 1 { "section is" } else { "sections are" };
+            values.push(format!("{} {sections} done", judge.done()));
         }
         format!("The invariant {text} does not hold: {}.", and(&values))
     }

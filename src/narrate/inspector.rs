@@ -30,11 +30,11 @@ pub struct NodeReport {
 /// The state table of every node, in lane order.
 pub fn knows(run: &Run, world: &World<Locks>) -> Vec<NodeReport> {
     let nodes = (0..run.names().nodes.len()).map(|lane| ProcId(lane as u16));
-    nodes.map(|node| knows_of(run, world, node)).collect()
+    nodes.map(|node| node_report(run, world, node)).collect()
 }
 
 /// The state table of one node.
-pub fn knows_of(run: &Run, world: &World<Locks>, node: ProcId) -> NodeReport {
+pub fn node_report(run: &Run, world: &World<Locks>, node: ProcId) -> NodeReport {
     let narrator = Narrator::of(run);
     let (lines, seats) = narrator.lines(world, node);
     NodeReport { node, title: format!("{} knows", narrator.label(node)), lines, seats }
@@ -300,8 +300,9 @@ impl Narrator<'_> {
             TaskState::Sleeping(until) => format!("sleeps {}", on_its_clock(*until)),
             TaskState::Waiting(waiting) => {
                 let names = self.run.names();
-                let several =
-                    names.group.filter(|_| names.deployment.is_independent() && names.member(waiting.on).is_some());
+                let several = names.group.filter(|_| {
+                    names.deployment.is_independent() && names.member(waiting.on).is_some()
+                });
                 let on =
                     several.map_or_else(|| self.label(waiting.on), |g| format!("the {}", g.name));
                 let verb = waiting.verb;

@@ -25,18 +25,20 @@ mod verdict_counts;
 mod why;
 mod why_not;
 
-pub use comparison::{differing, parting};
+pub use comparison::{differing, divergence};
 pub use edit::edit_text;
 pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
 pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};
 pub use headline::{Headline, Tone, headline, headline_at};
-pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, knows_of, line_of, summary};
+pub use inspector::{
+    ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report, summary,
+};
 pub use json::json;
 pub use log::{folded_log, log, markdown};
 pub use mermaid::mermaid;
 pub use perspective::{
-    knows_itself, message_words, own_time, own_world, reading, seen_sentence, seen_words,
+    message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
     worth_telling,
 };
 pub use phases::{Phase, phases};

@@ -62,7 +62,7 @@ pub fn worth_telling(run: &Run, seen: &Observation) -> bool {
 }
 
 /// A node's knowledge when it last ran, in its local time. Empty if the node is down.
-pub fn knows_itself(run: &Run, eyes: &Perspective, last: Option<EventId>) -> NodeReport {
+pub fn own_report(run: &Run, eyes: &Perspective, last: Option<EventId>) -> NodeReport {
     let narrator = Narrator::of(run);
     let node = eyes.node;
     let title = format!("{} knows", narrator.label(node));

@@ -201,10 +201,10 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
         assert_eq!(lost(&was, &now, &id), Vec::<String>::new());
         // Every saved branch must still compile.
         for branch in kept.branches.list() {
-            let (lesson, course) = (lesson(&id), &branch.course);
+            let (lesson, run_key) = (lesson(&id), &branch.run_key);
             let scenario =
-                lesson.scenario_of(lesson.variant(&course.variant).expect("it is there"));
-            compile(&scenario, &course.edits, &Registry::standard()).expect("it runs");
+                lesson.scenario_of(lesson.variant(&run_key.variant).expect("it is there"));
+            compile(&scenario, &run_key.edits, &Registry::standard()).expect("it runs");
         }
     }
     let file = text("kept/lockscope-branches.json");

@@ -49,14 +49,14 @@ pub struct Branch {
     pub changed: u64,
     /// Whether this is a tombstone: a deleted branch without its content.
     pub gone: bool,
-    /// The id of `course`.
+    /// The id of `run_key`.
     pub id: u64,
     /// The logical timestamp of the branch's creation.
     pub made: u64,
     /// The name that the learner gave the branch.
     pub name: Option<String>,
     /// The inputs of the run.
-    pub course: RunKey,
+    pub run_key: RunKey,
     /// The last event before the playhead when the learner left the branch.
     pub event: Option<u32>,
     /// The playhead's time when the learner left the branch.
@@ -122,8 +122,8 @@ impl Branches {
     }
 
     /// Records that a run is on screen. Returns whether this created a branch.
-    pub fn visit(&mut self, course: &RunKey, event: Option<u32>, at: Micros) -> bool {
-        let id = course.id();
+    pub fn visit(&mut self, run_key: &RunKey, event: Option<u32>, at: Micros) -> bool {
+        let id = run_key.id();
         let place = self.place(id);
         if place.is_ok_and(|i| self.all.get(i).is_some_and(|b| !b.gone)) {
             return false;
@@ -135,7 +135,7 @@ impl Branches {
             id,
             made: changed,
             name: None,
-            course: course.clone(),
+            run_key: run_key.clone(),
             event,
             at,
             told: false,
@@ -265,7 +265,7 @@ fn bury(branch: &mut Branch) {
         id: branch.id,
         made: branch.made,
         name: None,
-        course: RunKey::default(),
+        run_key: RunKey::default(),
         event: None,
         at: Micros::ZERO,
         told: false,
@@ -287,7 +287,7 @@ mod tests {
     use super::{Branches, MOST_UNNAMED, RunKey};
     use crate::sim::{Micros, Purpose, keyed, up_to};
 
-    fn course(number: u64) -> RunKey {
+    fn run_key(number: u64) -> RunKey {
         RunKey {
             variant: "base".into(),
             seed: None,
@@ -298,13 +298,13 @@ mod tests {
     /// Performs a random learner action.
     fn act(branches: &mut Branches, seed: u64, step: u64) {
         let draw = |n: u64, most: u64| up_to(keyed(seed, Purpose::Backoff, n, step), most);
-        let id = course(draw(1, 9)).id();
+        let id = run_key(draw(1, 9)).id();
         match draw(0, 5) {
             0 => drop(branches.delete(id)),
             1 => branches.rename(id, &format!(" name  {} ", draw(2, 3))),
             2 => branches.leave(id, Some(draw(2, 9) as u32), Micros(7)),
             3 => branches.tell(id),
-            _ => drop(branches.visit(&course(draw(1, 9)), None, Micros::ZERO)),
+            _ => drop(branches.visit(&run_key(draw(1, 9)), None, Micros::ZERO)),
         }
     }
 
@@ -339,23 +339,23 @@ mod tests {
     fn what_one_tab_made_and_the_other_never_saw_is_kept_and_what_one_deleted_stays_deleted() {
         let mut one = Branches::default();
         for number in 0..3 {
-            assert!(one.visit(&course(number), Some(1), Micros(5)));
+            assert!(one.visit(&run_key(number), Some(1), Micros(5)));
         }
-        assert!(!one.visit(&course(1), None, Micros::ZERO), "it is there already");
+        assert!(!one.visit(&run_key(1), None, Micros::ZERO), "it is there already");
         let mut two = one.clone();
-        one.delete(course(0).id());
-        one.rename(course(1).id(), "  the \n good\tone ");
-        two.visit(&course(9), None, Micros::ZERO);
-        two.leave(course(2).id(), Some(4), Micros(6));
+        one.delete(run_key(0).id());
+        one.rename(run_key(1).id(), "  the \n good\tone ");
+        two.visit(&run_key(9), None, Micros::ZERO);
+        two.leave(run_key(2).id(), Some(4), Micros(6));
         assert!(two.merge(&one));
         assert!(one.merge(&two));
         assert_eq!(one.list(), two.list());
         let names: Vec<_> = one
             .list()
             .iter()
-            .map(|b| (b.course.edits[0].clone(), b.name.clone(), b.event))
+            .map(|b| (b.run_key.edits[0].clone(), b.name.clone(), b.event))
             .collect();
-        let edit = |n: u64| course(n).edits[0].clone();
+        let edit = |n: u64| run_key(n).edits[0].clone();
         let good = Some("the good one".to_string());
         assert_eq!(
             names,
@@ -366,38 +366,38 @@ mod tests {
     #[test]
     fn a_deleted_branch_comes_back_by_undo_and_by_being_made_again() {
         let mut branches = Branches::default();
-        branches.visit(&course(1), Some(3), Micros(5));
-        branches.rename(course(1).id(), "mine");
-        let deleted = branches.delete(course(1).id()).unwrap();
-        assert!(branches.list().is_empty() && branches.get(course(1).id()).is_none());
+        branches.visit(&run_key(1), Some(3), Micros(5));
+        branches.rename(run_key(1).id(), "mine");
+        let deleted = branches.delete(run_key(1).id()).unwrap();
+        assert!(branches.list().is_empty() && branches.get(run_key(1).id()).is_none());
         let mut back = branches.clone();
         back.revive(deleted);
-        assert_eq!(back.get(course(1).id()).unwrap().name.as_deref(), Some("mine"));
+        assert_eq!(back.get(run_key(1).id()).unwrap().name.as_deref(), Some("mine"));
         branches.merge(&back);
         assert_eq!(branches.list().len(), 1);
-        branches.delete(course(1).id());
-        assert!(branches.visit(&course(1), None, Micros::ZERO));
-        assert_eq!(branches.get(course(1).id()).unwrap().name, None);
+        branches.delete(run_key(1).id());
+        assert!(branches.visit(&run_key(1), None, Micros::ZERO));
+        assert_eq!(branches.get(run_key(1).id()).unwrap().name, None);
     }
 
     #[test]
     fn the_oldest_without_a_name_go_first_and_named_ones_never() {
         let mut branches = Branches::default();
         for number in 0..MOST_UNNAMED as u64 + 10 {
-            branches.visit(&course(number), None, Micros::ZERO);
+            branches.visit(&run_key(number), None, Micros::ZERO);
             if number < 5 {
-                branches.rename(course(number).id(), "mine");
+                branches.rename(run_key(number).id(), "mine");
             }
         }
         assert_eq!((branches.list().len(), branches.unnamed()), (MOST_UNNAMED + 5, MOST_UNNAMED));
-        let there = |number| branches.get(course(number).id()).is_some();
+        let there = |number| branches.get(run_key(number).id()).is_some();
         assert!(there(4) && !there(5) && !there(9) && there(10));
         assert!(there(MOST_UNNAMED as u64 + 9));
     }
 
     #[test]
     fn different_courses_have_different_ids() {
-        let base = course(1);
+        let base = run_key(1);
         let others = [
             RunKey { seed: Some(0), ..base.clone() },
             RunKey { variant: "fixed".into(), ..base.clone() },

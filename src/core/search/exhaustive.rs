@@ -188,7 +188,7 @@ impl ExhaustiveSearch {
                 worlds.push((set, compiled));
             }
         }
-        let mut proof = ExhaustiveSearch {
+        let mut search = ExhaustiveSearch {
             own: checks.iter().position(|c| *c == own).unwrap_or(0),
             rows: checks
                 .iter()
@@ -217,9 +217,9 @@ impl ExhaustiveSearch {
             stills: Vec::new(),
             stills_of: None,
         };
-        proof.untried_places = proof.places.len().saturating_sub(MOST_PLACES);
-        proof.places.truncate(MOST_PLACES);
-        Ok(proof)
+        search.untried_places = search.places.len().saturating_sub(MOST_PLACES);
+        search.places.truncate(MOST_PLACES);
+        Ok(search)
     }
 
     /// Whether this search also covers `compiled`. The scenario and edits must match, except for

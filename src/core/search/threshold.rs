@@ -213,7 +213,7 @@ enum Landmark {
     Grant(ProcId, usize),
 }
 
-fn deeds(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
+fn landmarks(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
     let mut found: Vec<(Landmark, EventId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let landmark = match event.note() {
@@ -238,7 +238,7 @@ fn deeds(run: &Run, goal: Goal) -> Vec<(Landmark, EventId)> {
 
 /// The first pair of events whose order differs between the runs.
 fn swap(safe: &Run, harmful: &Run, goal: Goal) -> Option<Swap> {
-    let (safe, harmful) = (deeds(safe, goal), deeds(harmful, goal));
+    let (safe, harmful) = (landmarks(safe, goal), landmarks(harmful, goal));
     let differs = safe.iter().zip(&harmful).position(|(a, b)| a.0 != b.0)?;
     let (first, second) = (safe[differs], harmful[differs]);
     let first_later = harmful[differs..].iter().find(|d| d.0 == first.0)?;

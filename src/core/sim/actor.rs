@@ -362,8 +362,8 @@ impl<D: Domain> Cx<'_, D> {
 
     /// The state of the observer that sees all processes. Like [`Cx::now`], it is only for notes.
     /// No process may base a decision on it.
-    pub fn commons(&mut self) -> &mut D::Commons {
-        &mut self.kernel.commons
+    pub fn observers(&mut self) -> &mut D::Observers {
+        &mut self.kernel.observers
     }
 
     /// A random number for this process: the same key gives the same number in every run.

@@ -18,7 +18,7 @@ pub trait Domain: Sized + 'static {
     /// The configurable settings.
     type Settings: Clone + Debug;
     /// The state of an observer that sees all processes. Actors use it only for their notes.
-    type Commons: Clone + Default + Debug;
+    type Observers: Clone + Default + Debug;
 
     /// The word that names an operation: `write` for `write balance = 90`.
     fn verb(op: &Self::Op) -> &'static str;

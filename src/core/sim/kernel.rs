@@ -49,7 +49,7 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) moment: u32,
     /// The run ended because no live entry was left in the queue.
     pub(super) dry: bool,
-    pub(super) commons: D::Commons,
+    pub(super) observers: D::Observers,
     /// The instructions that main tasks executed, if a search enabled this log.
     pub(super) executions: Option<Vec<Execution>>,
 }

@@ -47,7 +47,7 @@ impl<D: Domain> World<D> {
             over: false,
             moment: 0,
             dry: false,
-            commons: D::Commons::default(),
+            observers: D::Observers::default(),
             executions: None,
             procs,
             plan: plan.clone(),

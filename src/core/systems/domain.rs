@@ -18,7 +18,7 @@ impl Domain for Locks {
     type Op = Op;
     type Fact = Fact;
     type Settings = Settings;
-    type Commons = Observers;
+    type Observers = Observers;
 
     fn verb(op: &Op) -> &'static str {
         op.verb()
@@ -28,6 +28,6 @@ impl Domain for Locks {
 impl Cx<'_, Locks> {
     /// The world's omniscient observer of this type. Use it for testimony, never for a decision.
     pub fn observer<T: Clone + Default + 'static>(&mut self) -> &mut T {
-        self.commons().get()
+        self.observers().get()
     }
 }

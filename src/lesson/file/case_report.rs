@@ -6,7 +6,7 @@ use crate::lesson::model::{CaseReport, is_address};
 impl FrontMatterReader<'_, '_> {
     pub(super) fn report(&mut self, value: &TomlValue<'_>) -> Option<CaseReport> {
         let mut f = self.table(value, "`[report]`")?;
-        let thread = self.need(&mut f, "thread", |reader, value| {
+        let thread = self.required(&mut f, "thread", |reader, value| {
             let text = reader.words(value)?;
             if is_thread(&text) {
                 return Some(text);
@@ -16,7 +16,7 @@ impl FrontMatterReader<'_, '_> {
             reader.unexpected(value, wanted);
             None
         });
-        let symptom = self.need(&mut f, "symptom", Self::words);
+        let symptom = self.required(&mut f, "symptom", Self::words);
         self.rest(f);
         Some(CaseReport { thread: thread?, symptom: symptom? })
     }

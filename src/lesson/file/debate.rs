@@ -2,7 +2,7 @@
 
 use super::toml_reader::{FrontMatterReader, TomlValue, short};
 use super::validate::{Checker, unknown_variant};
-use crate::lesson::debate::{Pin, Point, PointRun, Ruling};
+use crate::lesson::debate::{DebatePoint, Pin, PointRun, Ruling};
 use crate::lesson::model::Lesson;
 use crate::lesson::position::SourceText;
 use crate::sim::list;
@@ -15,7 +15,7 @@ pub const MOST_PINNED: usize = 8;
 const MOST_SHOWN: usize = 8;
 
 impl FrontMatterReader<'_, '_> {
-    pub(super) fn debate(&mut self, value: &TomlValue<'_>) -> Option<Vec<Point>> {
+    pub(super) fn debate(&mut self, value: &TomlValue<'_>) -> Option<Vec<DebatePoint>> {
         let points = self.list(value, "tables `[[debate]]`", Self::point)?;
         if points.len() > MOST_POINTS {
             let message = format!("found {} points, expected at most {MOST_POINTS}", points.len());
@@ -31,18 +31,18 @@ impl FrontMatterReader<'_, '_> {
         Some(points)
     }
 
-    fn point(&mut self, value: &TomlValue<'_>) -> Option<Point> {
+    fn point(&mut self, value: &TomlValue<'_>) -> Option<DebatePoint> {
         let mut f = self.table(value, "this point")?;
-        let id = self.need(&mut f, "id", Self::short_name);
-        let by = self.need(&mut f, "by", Self::words);
-        let title = self.need(&mut f, "title", Self::words);
-        let claim = self.need(&mut f, "claim", Self::words);
-        let runs = self.need(&mut f, "runs", Self::shown);
-        let answers = self.want(&mut f, "answers", Self::short_names).unwrap_or_default();
-        let gave_up = self.want(&mut f, "gave_up", Self::words);
-        let evidence = self.need(&mut f, "evidence", Self::id);
+        let id = self.required(&mut f, "id", Self::short_name);
+        let by = self.required(&mut f, "by", Self::words);
+        let title = self.required(&mut f, "title", Self::words);
+        let claim = self.required(&mut f, "claim", Self::words);
+        let runs = self.required(&mut f, "runs", Self::shown);
+        let answers = self.optional(&mut f, "answers", Self::short_names).unwrap_or_default();
+        let gave_up = self.optional(&mut f, "gave_up", Self::words);
+        let evidence = self.required(&mut f, "evidence", Self::id);
         self.rest(f);
-        Some(Point {
+        Some(DebatePoint {
             id: id?,
             by: by?,
             title: title?,
@@ -57,8 +57,8 @@ impl FrontMatterReader<'_, '_> {
     fn shown(&mut self, value: &TomlValue<'_>) -> Option<Vec<PointRun>> {
         let shown = self.list(value, "a list of runs", |reader, value| {
             let mut f = reader.table(value, "this run")?;
-            let variant = reader.need(&mut f, "variant", Self::line);
-            let shows = reader.need(&mut f, "shows", Self::words);
+            let variant = reader.required(&mut f, "variant", Self::line);
+            let shows = reader.required(&mut f, "shows", Self::words);
             reader.rest(f);
             Some(PointRun { variant: variant?, shows: shows? })
         })?;
@@ -86,10 +86,10 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn rulings(&mut self, value: &TomlValue<'_>) -> Option<Vec<Ruling>> {
         self.list(value, "tables `[[verdict]]`", |reader, value| {
             let mut f = reader.table(value, "this verdict")?;
-            let when = reader.need(&mut f, "when", Self::words);
-            let correctness = reader.need(&mut f, "correctness", Self::line);
-            let efficiency = reader.need(&mut f, "efficiency", Self::line);
-            let says = reader.need(&mut f, "says", Self::words);
+            let when = reader.required(&mut f, "when", Self::words);
+            let correctness = reader.required(&mut f, "correctness", Self::line);
+            let efficiency = reader.required(&mut f, "efficiency", Self::line);
+            let says = reader.required(&mut f, "says", Self::words);
             reader.rest(f);
             Some(Ruling {
                 when: when?,
@@ -102,9 +102,9 @@ impl FrontMatterReader<'_, '_> {
 
     pub(super) fn pin(&mut self, value: &TomlValue<'_>) -> Option<Pin> {
         let mut f = self.table(value, "`[pin]`")?;
-        let label = self.need(&mut f, "label", Self::words);
-        let attacks = self.need(&mut f, "attacks", Self::lines);
-        let needs = self.need(&mut f, "needs", Self::line);
+        let label = self.required(&mut f, "label", Self::words);
+        let attacks = self.required(&mut f, "attacks", Self::lines);
+        let needs = self.required(&mut f, "needs", Self::line);
         self.rest(f);
         if attacks.as_ref().is_some_and(Vec::is_empty) {
             self.wrong(value.span().start, "found no attack, expected what is tried on the design");
@@ -114,7 +114,7 @@ impl FrontMatterReader<'_, '_> {
 }
 
 /// Reports duplicate point ids and invalid references to points, each with its path.
-fn names(points: &[Point], wrong: &mut dyn FnMut(&[&str], String)) {
+fn names(points: &[DebatePoint], wrong: &mut dyn FnMut(&[&str], String)) {
     for (index, point) in points.iter().enumerate() {
         let place = index.to_string();
         if points.iter().take(index).any(|other| other.id == point.id) {

@@ -24,31 +24,31 @@ pub fn front(source: &mut Source<'_>, tree: &Spanned<DeTable<'_>>, base: usize) 
 impl FrontMatterReader<'_, '_> {
     fn front(&mut self, table: &DeTable<'_>) -> Option<Lesson> {
         let mut f = Fields::root(table);
-        let id = self.owe(&mut f, "id", Self::id);
-        let title = self.owe(&mut f, "title", Self::words);
-        let minutes = self.owe(&mut f, "minutes", Self::minutes);
-        let class = self.owe(&mut f, "class", Self::class);
-        let covers = self.want(&mut f, "covers", Self::covers).unwrap_or_default();
-        let faults = self.want(&mut f, "faults", Self::faults).unwrap_or_default();
-        let hook = self.owe(&mut f, "hook", Self::words);
-        let say = self.owe(&mut f, "say", Self::words);
-        let scenario = self.need(&mut f, "scenario", Self::scenario);
-        let variants = self.owe(&mut f, "variants", Self::variants);
-        let defences = self.want(&mut f, "defence", Self::defences).unwrap_or_default();
-        let predictions = self.want(&mut f, "predict", Self::predictions).unwrap_or_default();
-        let recall = self.want(&mut f, "recall", Self::recalls).unwrap_or_default();
-        let tasks = self.want(&mut f, "task", Self::tasks_to_do).unwrap_or_default();
-        let cards = self.want(&mut f, "card", Self::cards).unwrap_or_default();
-        let debate = self.want(&mut f, "debate", Self::debate).unwrap_or_default();
-        let rulings = self.want(&mut f, "verdict", Self::rulings).unwrap_or_default();
-        let pin = self.want(&mut f, "pin", Self::pin);
-        let evidence = self.want(&mut f, "evidence", Self::evidence).unwrap_or_default();
-        let machines = self.want(&mut f, "machine", Self::machines).unwrap_or_default();
-        let report = self.want(&mut f, "report", Self::report);
+        let id = self.required_to_publish(&mut f, "id", Self::id);
+        let title = self.required_to_publish(&mut f, "title", Self::words);
+        let minutes = self.required_to_publish(&mut f, "minutes", Self::minutes);
+        let class = self.required_to_publish(&mut f, "class", Self::class);
+        let covers = self.optional(&mut f, "covers", Self::covers).unwrap_or_default();
+        let faults = self.optional(&mut f, "faults", Self::faults).unwrap_or_default();
+        let hook = self.required_to_publish(&mut f, "hook", Self::words);
+        let say = self.required_to_publish(&mut f, "say", Self::words);
+        let scenario = self.required(&mut f, "scenario", Self::scenario);
+        let variants = self.required_to_publish(&mut f, "variants", Self::variants);
+        let defences = self.optional(&mut f, "defence", Self::defences).unwrap_or_default();
+        let predictions = self.optional(&mut f, "predict", Self::predictions).unwrap_or_default();
+        let recall = self.optional(&mut f, "recall", Self::recalls).unwrap_or_default();
+        let tasks = self.optional(&mut f, "task", Self::tasks_to_do).unwrap_or_default();
+        let cards = self.optional(&mut f, "card", Self::cards).unwrap_or_default();
+        let debate = self.optional(&mut f, "debate", Self::debate).unwrap_or_default();
+        let rulings = self.optional(&mut f, "verdict", Self::rulings).unwrap_or_default();
+        let pin = self.optional(&mut f, "pin", Self::pin);
+        let evidence = self.optional(&mut f, "evidence", Self::evidence).unwrap_or_default();
+        let machines = self.optional(&mut f, "machine", Self::machines).unwrap_or_default();
+        let report = self.optional(&mut f, "report", Self::report);
         // A case study is for self-study, so it needs no teacher's notes.
         let teach = match table.contains_key("report") {
-            true => self.want(&mut f, "teach", Self::teach),
-            false => self.owe(&mut f, "teach", Self::teach),
+            true => self.optional(&mut f, "teach", Self::teach),
+            false => self.required_to_publish(&mut f, "teach", Self::teach),
         };
         self.rest(f);
         Some(Lesson {

@@ -12,8 +12,8 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {
         self.list(value, "tables `[[defence]]`", |reader, value| {
             let mut f = reader.table(value, "this defence")?;
-            let title = reader.need(&mut f, "title", Self::words);
-            let edit = reader.need(&mut f, "edit", Self::line);
+            let title = reader.required(&mut f, "title", Self::words);
+            let edit = reader.required(&mut f, "edit", Self::line);
             reader.rest(f);
             Some(Defence { title: title?, edit: edit? })
         })
@@ -22,14 +22,14 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {
         self.list(value, "tables `[[predict]]`", |reader, value| {
             let mut f = reader.table(value, "this prediction")?;
-            let id = reader.need(&mut f, "id", Self::id);
-            let question = reader.need(&mut f, "question", Self::words);
-            let at = reader.need(&mut f, "at", Self::line);
-            let variant = reader.want(&mut f, "variant", Self::id);
-            let answers = reader.need(&mut f, "answers", Self::answers);
-            let shown = reader.need(&mut f, "shown", Self::line);
-            let look = reader.want(&mut f, "look", Self::truth).unwrap_or_default();
-            let why = reader.need(&mut f, "why", Self::words);
+            let id = reader.required(&mut f, "id", Self::id);
+            let question = reader.required(&mut f, "question", Self::words);
+            let at = reader.required(&mut f, "at", Self::line);
+            let variant = reader.optional(&mut f, "variant", Self::id);
+            let answers = reader.required(&mut f, "answers", Self::answers);
+            let shown = reader.required(&mut f, "shown", Self::line);
+            let look = reader.optional(&mut f, "look", Self::truth).unwrap_or_default();
+            let why = reader.required(&mut f, "why", Self::words);
             reader.rest(f);
             Some(Predict {
                 id: id?,
@@ -47,9 +47,9 @@ impl FrontMatterReader<'_, '_> {
     fn answers(&mut self, value: &TomlValue<'_>) -> Option<Vec<Answer>> {
         let answers = self.list(value, "a list of answers", |reader, value| {
             let mut f = reader.table(value, "this answer")?;
-            let text = reader.need(&mut f, "text", Self::words);
-            let when = reader.need(&mut f, "when", Self::line);
-            let misconception = reader.want(&mut f, "misconception", Self::misconception);
+            let text = reader.required(&mut f, "text", Self::words);
+            let when = reader.required(&mut f, "when", Self::line);
+            let misconception = reader.optional(&mut f, "misconception", Self::misconception);
             reader.rest(f);
             Some(Answer { text: text?, when: when?, misconception })
         })?;
@@ -73,9 +73,9 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn recalls(&mut self, value: &TomlValue<'_>) -> Option<Vec<Recall>> {
         self.list(value, "tables `[[recall]]`", |reader, value| {
             let mut f = reader.table(value, "this recall item")?;
-            let question = reader.need(&mut f, "question", Self::words);
-            let answer = reader.need(&mut f, "answer", Self::words);
-            let from = reader.want(&mut f, "from", Self::id);
+            let question = reader.required(&mut f, "question", Self::words);
+            let answer = reader.required(&mut f, "answer", Self::words);
+            let from = reader.optional(&mut f, "from", Self::id);
             reader.rest(f);
             Some(Recall { question: question?, answer: answer?, from })
         })
@@ -98,11 +98,11 @@ impl FrontMatterReader<'_, '_> {
 
     fn card(&mut self, value: &TomlValue<'_>) -> Option<Card> {
         let mut f = self.table(value, "this card")?;
-        let text = self.need(&mut f, "text", Self::words);
-        let tray = self.need(&mut f, "tray", Self::class);
-        let variant = self.need(&mut f, "variant", Self::line);
-        let misconception = self.need(&mut f, "misconception", Self::misconception);
-        let why = self.need(&mut f, "why", Self::words);
+        let text = self.required(&mut f, "text", Self::words);
+        let tray = self.required(&mut f, "tray", Self::class);
+        let variant = self.required(&mut f, "variant", Self::line);
+        let misconception = self.required(&mut f, "misconception", Self::misconception);
+        let why = self.required(&mut f, "why", Self::words);
         self.rest(f);
         Some(Card {
             text: text?,

@@ -13,9 +13,9 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn machines(&mut self, value: &TomlValue<'_>) -> Option<Vec<RealServer>> {
         self.list(value, "tables `[[machine]]`", |reader, value| {
             let mut f = reader.table(value, "this `[[machine]]`")?;
-            let title = reader.need(&mut f, "title", Self::words);
-            let needs = reader.need(&mut f, "needs", Self::words);
-            let lines = reader.need(&mut f, "lines", Self::typed_lines);
+            let title = reader.required(&mut f, "title", Self::words);
+            let needs = reader.required(&mut f, "needs", Self::words);
+            let lines = reader.required(&mut f, "lines", Self::typed_lines);
             reader.rest(f);
             Some(RealServer { title: title?, needs: needs?, lines: lines? })
         })
@@ -24,9 +24,9 @@ impl FrontMatterReader<'_, '_> {
     fn typed_lines(&mut self, value: &TomlValue<'_>) -> Option<Vec<Typed>> {
         let lines = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this line")?;
-            let text = reader.need(&mut f, "type", Self::typed);
-            let prints = reader.want(&mut f, "prints", Self::line);
-            let note = reader.want(&mut f, "note", Self::words);
+            let text = reader.required(&mut f, "type", Self::typed);
+            let prints = reader.optional(&mut f, "prints", Self::line);
+            let note = reader.optional(&mut f, "note", Self::words);
             reader.rest(f);
             Some(Typed { text: text?, prints, note })
         })?;

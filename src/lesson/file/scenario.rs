@@ -12,16 +12,16 @@ pub const MOST_COPIES: u32 = 60;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn scenario(&mut self, value: &TomlValue<'_>) -> Option<Scenario> {
         let mut f = self.table(value, SCENARIO_NAME)?;
-        let system = self.need(&mut f, "system", Self::words);
-        let until = self.want(&mut f, "until", Self::span_text);
-        let seed = self.want(&mut f, "seed", Self::seed);
-        let settings = self.want(&mut f, "settings", Self::settings).unwrap_or_default();
-        let locks = self.want(&mut f, "locks", Self::names);
-        let cells = self.want(&mut f, "cells", Self::cells).unwrap_or_default();
-        let resources = self.want(&mut f, "resources", Self::resources).unwrap_or_default();
-        let gateway = self.want(&mut f, "gateway", Self::truth).unwrap_or_default();
-        let invariant = self.want(&mut f, "invariant", Self::words);
-        let clients = self.need(&mut f, "clients", Self::clients);
+        let system = self.required(&mut f, "system", Self::words);
+        let until = self.optional(&mut f, "until", Self::span_text);
+        let seed = self.optional(&mut f, "seed", Self::seed);
+        let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
+        let locks = self.optional(&mut f, "locks", Self::names);
+        let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+        let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
+        let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
+        let invariant = self.optional(&mut f, "invariant", Self::words);
+        let clients = self.required(&mut f, "clients", Self::clients);
         self.rest(f);
         Some(Scenario {
             system: system?,
@@ -99,9 +99,9 @@ impl FrontMatterReader<'_, '_> {
             let Some(mut f) = self.table(value, format!("the resource `{}`", short(&id))) else {
                 continue;
             };
-            let label = self.want(&mut f, "label", Self::words);
-            let cells = self.want(&mut f, "cells", Self::cells).unwrap_or_default();
-            let lock = self.want(&mut f, "lock", Self::words);
+            let label = self.optional(&mut f, "label", Self::words);
+            let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+            let lock = self.optional(&mut f, "lock", Self::words);
             self.rest(f);
             resources.insert(id, ResourceSpec { label, cells, lock });
         }
@@ -114,13 +114,13 @@ impl FrontMatterReader<'_, '_> {
             let Some(mut f) = self.table(value, format!("the client `{}`", short(&id))) else {
                 continue;
             };
-            let label = self.want(&mut f, "label", Self::words);
-            let start = self.want(&mut f, "start", Self::span_text);
-            let program = self.need(&mut f, "program", Self::codes).unwrap_or_default();
-            let tasks = self.want(&mut f, "tasks", Self::tasks).unwrap_or_default();
-            let on = self.want(&mut f, "on", Self::tasks).unwrap_or_default();
-            let copies = self.want(&mut f, "copies", Self::copies);
-            let every = self.want(&mut f, "every", Self::span);
+            let label = self.optional(&mut f, "label", Self::words);
+            let start = self.optional(&mut f, "start", Self::span_text);
+            let program = self.required(&mut f, "program", Self::codes).unwrap_or_default();
+            let tasks = self.optional(&mut f, "tasks", Self::tasks).unwrap_or_default();
+            let on = self.optional(&mut f, "on", Self::tasks).unwrap_or_default();
+            let copies = self.optional(&mut f, "copies", Self::copies);
+            let every = self.optional(&mut f, "every", Self::span);
             self.rest(f);
             let one = ClientSpec { label, start, program, tasks, on };
             match copies {

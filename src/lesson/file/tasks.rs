@@ -22,13 +22,13 @@ impl FrontMatterReader<'_, '_> {
 
     fn task(&mut self, value: &TomlValue<'_>) -> Option<LessonTask> {
         let mut f = self.table(value, "this task")?;
-        let level = self.need(&mut f, "level", Self::level);
-        let goal = self.need(&mut f, "goal", Self::words);
-        let variant = self.want(&mut f, "variant", Self::id);
-        let steps = self.want(&mut f, "steps", Self::steps).unwrap_or_default();
-        let done = self.need(&mut f, "done", Self::lines);
-        let hint = self.want(&mut f, "hint", Self::words);
-        let solution = self.need(&mut f, "solution", Self::lines);
+        let level = self.required(&mut f, "level", Self::level);
+        let goal = self.required(&mut f, "goal", Self::words);
+        let variant = self.optional(&mut f, "variant", Self::id);
+        let steps = self.optional(&mut f, "steps", Self::steps).unwrap_or_default();
+        let done = self.required(&mut f, "done", Self::lines);
+        let hint = self.optional(&mut f, "hint", Self::words);
+        let solution = self.required(&mut f, "solution", Self::lines);
         self.rest(f);
         let level = level?;
         match level {
@@ -69,9 +69,9 @@ impl FrontMatterReader<'_, '_> {
     fn steps(&mut self, value: &TomlValue<'_>) -> Option<Vec<TaskStep>> {
         self.list(value, "a list of steps", |reader, value| {
             let mut f = reader.table(value, "this step")?;
-            let text = reader.need(&mut f, "text", Self::words);
-            let done = reader.need(&mut f, "done", Self::line);
-            let hint = reader.want(&mut f, "hint", Self::words);
+            let text = reader.required(&mut f, "text", Self::words);
+            let done = reader.required(&mut f, "done", Self::line);
+            let hint = reader.optional(&mut f, "hint", Self::words);
             reader.rest(f);
             Some(TaskStep { text: text?, done: done?, hint })
         })
@@ -80,10 +80,10 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {
         self.list(value, "tables `[[evidence]]`", |reader, value| {
             let mut f = reader.table(value, "this evidence")?;
-            let id = reader.need(&mut f, "id", Self::id);
-            let kind = reader.need(&mut f, "kind", Self::basis);
-            let says = reader.need(&mut f, "says", Self::words);
-            let place = reader.need(&mut f, "where", Self::words);
+            let id = reader.required(&mut f, "id", Self::id);
+            let kind = reader.required(&mut f, "kind", Self::basis);
+            let says = reader.required(&mut f, "says", Self::words);
+            let place = reader.required(&mut f, "where", Self::words);
             reader.rest(f);
             Some(Evidence { id: id?, kind: kind?, says: says?, place: place? })
         })

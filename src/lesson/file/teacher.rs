@@ -17,9 +17,9 @@ pub const BOARD_WIDTH: usize = 72;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn teach(&mut self, value: &TomlValue<'_>) -> Option<Teach> {
         let mut f = self.table(value, "`[teach]`")?;
-        let script = self.need(&mut f, "script", Self::script);
-        let board = self.need(&mut f, "board", Self::board);
-        let discuss = self.need(&mut f, "discuss", Self::discussion);
+        let script = self.required(&mut f, "script", Self::script);
+        let board = self.required(&mut f, "board", Self::board);
+        let discuss = self.required(&mut f, "discuss", Self::discussion);
         self.rest(f);
         Some(Teach { script: script?, board: board?, discuss: discuss? })
     }
@@ -27,9 +27,9 @@ impl FrontMatterReader<'_, '_> {
     fn script(&mut self, value: &TomlValue<'_>) -> Option<Vec<Cue>> {
         let script = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this line of the script")?;
-            let minute = reader.need(&mut f, "minute", Self::minute);
-            let say = reader.need(&mut f, "say", Self::words);
-            let show = reader.want(&mut f, "show", Self::line);
+            let minute = reader.required(&mut f, "minute", Self::minute);
+            let say = reader.required(&mut f, "say", Self::words);
+            let show = reader.optional(&mut f, "show", Self::line);
             reader.rest(f);
             Some(Cue { minute: minute?, say: say?, show })
         })?;
@@ -69,8 +69,8 @@ impl FrontMatterReader<'_, '_> {
     fn discussion(&mut self, value: &TomlValue<'_>) -> Option<Vec<(String, String)>> {
         let questions = self.list(value, "a list of tables", |reader, value| {
             let mut f = reader.table(value, "this question")?;
-            let question = reader.need(&mut f, "question", Self::words);
-            let answer = reader.need(&mut f, "answer", Self::words);
+            let question = reader.required(&mut f, "question", Self::words);
+            let answer = reader.required(&mut f, "answer", Self::words);
             reader.rest(f);
             Some((question?, answer?))
         })?;

@@ -80,7 +80,7 @@ impl FrontMatterReader<'_, '_> {
         self.wrong(value.span().start, format!("found {found}, expected {expected}"));
     }
 
-    pub(super) fn need<'v, 't, T>(
+    pub(super) fn required<'v, 't, T>(
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,
@@ -101,7 +101,7 @@ impl FrontMatterReader<'_, '_> {
     }
 
     /// Reads a key that is required for publishing but not for running.
-    pub(super) fn owe<'v, 't, T>(
+    pub(super) fn required_to_publish<'v, 't, T>(
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,
@@ -114,7 +114,7 @@ impl FrontMatterReader<'_, '_> {
         read(self, value)
     }
 
-    pub(super) fn want<'v, 't, T>(
+    pub(super) fn optional<'v, 't, T>(
         &mut self,
         fields: &mut Fields<'v, 't>,
         key: &'static str,

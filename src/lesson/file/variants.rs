@@ -34,16 +34,16 @@ impl FrontMatterReader<'_, '_> {
 
     fn variant(&mut self, name: String, value: &TomlValue<'_>) -> Option<Variant> {
         let mut f = self.table(value, format!("the variant `{name}`"))?;
-        let title = self.want(&mut f, "title", Self::words);
-        let clients = self.want(&mut f, "clients", Self::clients).unwrap_or_default();
-        let settings = self.want(&mut f, "settings", Self::settings).unwrap_or_default();
-        let cells = self.want(&mut f, "cells", Self::cells).unwrap_or_default();
-        let invariant = self.want(&mut f, "invariant", Self::words);
-        let gateway = self.want(&mut f, "gateway", Self::truth).unwrap_or_default();
-        let edits = self.want(&mut f, "edits", Self::lines).unwrap_or_default();
-        let expect = self.owe(&mut f, "expect", Self::lines).unwrap_or_default();
-        let shows = self.want(&mut f, "shows", Self::words);
-        let at = self.want(&mut f, "at", Self::line);
+        let title = self.optional(&mut f, "title", Self::words);
+        let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
+        let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
+        let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+        let invariant = self.optional(&mut f, "invariant", Self::words);
+        let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
+        let edits = self.optional(&mut f, "edits", Self::lines).unwrap_or_default();
+        let expect = self.required_to_publish(&mut f, "expect", Self::lines).unwrap_or_default();
+        let shows = self.optional(&mut f, "shows", Self::words);
+        let at = self.optional(&mut f, "at", Self::line);
         self.rest(f);
         let title = title.unwrap_or_else(|| default_title(&name));
         Some(Variant {

@@ -50,7 +50,7 @@ pub struct Nodes {
     /// The diagram's scroll container.
     pub scroll: NodeRef,
     /// That container's scroll state.
-    pub sight: Rc<Viewport>,
+    pub viewport: Rc<Viewport>,
     /// The scrubber.
     pub range: NodeRef,
     /// The clock beside the scrubber.
@@ -274,7 +274,7 @@ impl Player {
         let from = (client, top);
         let pull = PointerDrag { held, y, from, client, fine: false, moved: false, due: false };
         self.inner.borrow_mut().pull = Some(pull);
-        self.nodes.sight.held.set(true);
+        self.nodes.viewport.held.set(true);
     }
 
     /// Records a pointer move. The next frame applies it.
@@ -294,7 +294,7 @@ impl Player {
         let due = inner.pull.is_some_and(|p| p.due);
         let last = if due { self.pulled(&mut inner) } else { [None, None] };
         let moved = inner.pull.take().is_some_and(|p| p.moved);
-        self.nodes.sight.held.set(false);
+        self.nodes.viewport.held.set(false);
         drop(inner);
         self.moved.set(moved);
         last.into_iter().flatten().for_each(|action| self.to.dispatch(action));
@@ -312,7 +312,7 @@ impl Player {
     /// Abandons the current drag.
     pub fn forget(&self) {
         let held = self.inner.borrow_mut().pull.take().is_some();
-        self.nodes.sight.held.set(false);
+        self.nodes.viewport.held.set(false);
         // Ignore the click that ends a cancelled drag.
         self.moved.set(held || self.moved.get());
     }
@@ -401,13 +401,13 @@ impl Player {
 
     /// Scrolls the diagram's container to keep the playhead visible.
     fn follow(&self, inner: &Inner, way: PlayheadMove) {
-        let (Some(show), sight) = (&inner.show, &self.nodes.sight) else { return };
-        let wanted = sight.follow(&show.picture, inner.at, inner.scale, way);
-        let Some(wanted) = wanted.filter(|top| *top != sight.top.get()) else { return };
+        let (Some(show), viewport) = (&inner.show, &self.nodes.viewport) else { return };
+        let wanted = viewport.follow(&show.picture, inner.at, inner.scale, way);
+        let Some(wanted) = wanted.filter(|top| *top != viewport.top.get()) else { return };
         if let Some(scroll) = self.nodes.scroll.cast::<HtmlElement>() {
             scroll.set_scroll_top(wanted);
             // Scrolling has already forced a layout, so this read is free.
-            sight.top.set(scroll.scroll_top());
+            viewport.top.set(scroll.scroll_top());
         }
     }
 }

@@ -35,11 +35,11 @@ impl SaveEffect {
 
 impl State {
     /// The inputs that determine the current run.
-    pub fn course(&self) -> RunKey {
-        self.course_of(self.variant, self.lesson.scenario.seed, &self.edits)
+    pub fn run_key(&self) -> RunKey {
+        self.run_key_of(self.variant, self.lesson.scenario.seed, &self.edits)
     }
 
-    fn course_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
+    fn run_key_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
         let name = self.lesson.variants.get(variant).map(|v| v.name.clone());
         RunKey {
             variant: name.unwrap_or_default(),
@@ -49,8 +49,8 @@ impl State {
     }
 
     /// The index of a course's variant.
-    pub(crate) fn variant_of(&self, course: &RunKey) -> Option<usize> {
-        self.lesson.variants.iter().position(|v| v.name == course.variant)
+    pub(crate) fn variant_of(&self, run_key: &RunKey) -> Option<usize> {
+        self.lesson.variants.iter().position(|v| v.name == run_key.variant)
     }
 
     /// Updates saved work after an action.
@@ -95,8 +95,8 @@ impl State {
     }
 
     fn change_branch(&mut self, before: &State, action: SaveEffect) {
-        let (course, head, left) = (self.course(), self.head, before.branch);
-        let id = course.id();
+        let (run_key, head, left) = (self.run_key(), self.head, before.branch);
+        let id = run_key.id();
         if id == left {
             return;
         }
@@ -104,8 +104,8 @@ impl State {
         let was = before.drag.as_ref().map_or(before.head, |h| h.before_head());
         let goes_on = action == SaveEffect::Nudge(true);
         let step = self.fresh.filter(|fresh| goes_on && *fresh == left);
-        let theirs = self.cards.sorting.is_some() || self.is_lessons(&course);
-        let from = self.lessons_course(left).filter(|_| !theirs && before.cards.sorting.is_none());
+        let theirs = self.cards.sorting.is_some() || self.is_lessons(&run_key);
+        let from = self.lessons_run_key(left).filter(|_| !theirs && before.cards.sorting.is_none());
         let told = before.knows_outcome();
         let branches = &mut self.keep_mut().branches;
         if from.is_some_and(|from| branches.visit(&from, was.event, was.at)) && told {
@@ -116,37 +116,39 @@ impl State {
             Some(step) if unnamed => drop(branches.delete(step)),
             _ => branches.leave(left, was.event, was.at),
         }
-        let new = !theirs && branches.visit(&course, head.event, head.at);
+        let new = !theirs && branches.visit(&run_key, head.event, head.at);
         self.fresh = (new && matches!(action, SaveEffect::Nudge(_))).then_some(id);
         self.branch = id;
         self.deleted = None;
     }
 
     /// Whether a course is one of the lesson's own, unedited runs.
-    pub fn is_lessons(&self, course: &RunKey) -> bool {
-        course.seed.is_none()
-            && self.variant_of(course).is_some_and(|v| own_edits(&self.lesson, v) == *course.edits)
+    pub fn is_lessons(&self, run_key: &RunKey) -> bool {
+        run_key.seed.is_none()
+            && self
+                .variant_of(run_key)
+                .is_some_and(|v| own_edits(&self.lesson, v) == *run_key.edits)
     }
 
     /// The lesson's own run with this id.
-    fn lessons_course(&self, id: u64) -> Option<RunKey> {
+    fn lessons_run_key(&self, id: u64) -> Option<RunKey> {
         let variants = 0..self.lesson.variants.len();
         let mut all =
-            variants.map(|v| self.course_of(v, self.own_seed, &own_edits(&self.lesson, v)));
-        all.find(|course| course.id() == id)
+            variants.map(|v| self.run_key_of(v, self.own_seed, &own_edits(&self.lesson, v)));
+        all.find(|run_key| run_key.id() == id)
     }
 
     /// How many branches the learner has made.
     pub fn made(&self) -> usize {
         let list = self.kept.branches.list();
-        list.iter().filter(|b| !self.is_lessons(&b.course)).count()
+        list.iter().filter(|b| !self.is_lessons(&b.run_key)).count()
     }
 
     /// Marks both verdicts as seen, because a comparison reveals them.
     pub(crate) fn tell_compared(&mut self) {
         let Some(comparison) = self.comparison.clone() else { return };
         for side in comparison.sides.iter().filter(|s| s.run.is_ok()) {
-            let id = side.course.id();
+            let id = side.run_key.id();
             if self.kept.branches.get(id).is_some_and(|b| !b.told) {
                 self.keep_mut().branches.tell(id);
             }
@@ -194,15 +196,15 @@ impl State {
     /// Restores saved work from an earlier visit. `tabs` lists this tab's current and former ids.
     #[must_use]
     pub fn recall(mut self, kept: SavedWork, tabs: &[u64]) -> State {
-        let course = self.course();
-        let undo = kept.undo_for(tabs, course.id()).cloned();
+        let run_key = self.run_key();
+        let undo = kept.undo_for(tabs, run_key.id()).cloned();
         self.kept = Rc::new(kept);
         self.take_answers();
-        self.visit(&course);
+        self.visit(&run_key);
         if let Some(undo) = undo {
             let mut lists = [undo.past, undo.future];
             for list in &mut lists {
-                list.retain(|back| self.variant_of(&back.course).is_some());
+                list.retain(|back| self.variant_of(&back.run_key).is_some());
             }
             [self.past, self.future] = lists;
         }
@@ -263,14 +265,14 @@ impl State {
         self.kept = Rc::new(all);
         self.take_answers();
         // The current run stays a branch, even if another tab deleted it.
-        self.visit(&self.course());
+        self.visit(&self.run_key());
     }
 
     /// Records the current run as a branch, unless it is one of the lesson's own.
-    fn visit(&mut self, course: &RunKey) {
+    fn visit(&mut self, run_key: &RunKey) {
         let Playhead { event, at } = self.head;
-        if !self.is_lessons(course) {
-            self.keep_mut().branches.visit(course, event, at);
+        if !self.is_lessons(run_key) {
+            self.keep_mut().branches.visit(run_key, event, at);
         }
     }
 
@@ -313,7 +315,7 @@ impl State {
     fn open_branch(&mut self, id: u64) {
         let Some(branch) = self.kept.branches.get(id).cloned() else { return };
         let name = self.name_of(&branch);
-        self.open_course(name, branch.course, Playhead { event: branch.event, at: branch.at });
+        self.open_run_key(name, branch.run_key, Playhead { event: branch.event, at: branch.at });
     }
 
     /// Opens one of two compared runs at the divergence.
@@ -321,19 +323,19 @@ impl State {
         let Some(comparison) = self.comparison.take() else { return };
         let Some(chosen) = comparison.sides.get(side) else { return };
         let head = comparison.head(side);
-        if chosen.course == self.course() {
+        if chosen.run_key == self.run_key() {
             return self.jump_and_say(head);
         }
-        self.open_course(chosen.name.clone(), chosen.course.clone(), head);
+        self.open_run_key(chosen.name.clone(), chosen.run_key.clone(), head);
     }
 
-    fn open_course(&mut self, name: String, course: RunKey, head: Playhead) {
+    fn open_run_key(&mut self, name: String, run_key: RunKey, head: Playhead) {
         self.unopened = None;
-        let id = course.id();
-        if self.variant_of(&course).is_none() {
+        let id = run_key.id();
+        if self.variant_of(&run_key).is_none() {
             return self.cannot_open(id, &name, strings::NO_SUCH_RUN);
         }
-        let to = Snapshot { level: self.level, course, head };
+        let to = Snapshot { level: self.level, run_key, head };
         let before = (self.snapshot(), self.wrong.take());
         if self.restore(to, &strings::branch_opened(&name)) {
             return self.remember(before.0);
@@ -352,7 +354,7 @@ impl State {
 
     /// A branch's given name, or else a name built from its variant and edits.
     pub fn name_of(&self, branch: &Branch) -> String {
-        branch.name.clone().unwrap_or_else(|| name_of(&self.lesson, &branch.course))
+        branch.name.clone().unwrap_or_else(|| name_of(&self.lesson, &branch.run_key))
     }
 
     /// The verdict on a branch, if the learner has seen it and it can still run.
@@ -366,7 +368,7 @@ impl State {
         if let Some(known) = self.verdicts.borrow().get(&branch.id) {
             return known.clone();
         }
-        let run = self.run_of(&branch.course).ok();
+        let run = self.run_of(&branch.run_key).ok();
         let said = run.map(|run| narrate::headline(&run)).map(|h| (h.tone, h.word));
         self.verdicts.borrow_mut().insert(branch.id, said.clone());
         said
@@ -376,34 +378,34 @@ impl State {
     ///
     /// # Errors
     /// Explains why the course cannot run.
-    pub fn run_of(&self, course: &RunKey) -> Result<crate::run::Run, String> {
-        let variant = self.variant_of(course).ok_or(strings::NO_SUCH_RUN)?;
-        let seed = course.seed.unwrap_or(self.own_seed);
+    pub fn run_of(&self, run_key: &RunKey) -> Result<crate::run::Run, String> {
+        let variant = self.variant_of(run_key).ok_or(strings::NO_SUCH_RUN)?;
+        let seed = run_key.seed.unwrap_or(self.own_seed);
         let mut lesson = self.lesson.clone();
         if lesson.scenario.seed != seed {
             Rc::make_mut(&mut lesson).scenario.seed = seed;
         }
-        simulated(&lesson, variant, &course.edits).map_err(|e| e.1)
+        simulated(&lesson, variant, &run_key.edits).map_err(|e| e.1)
     }
 }
 
 /// The default name of a course: `A long pause, with: set resource.check token`.
-pub fn name_of(lesson: &Lesson, course: &RunKey) -> String {
-    let Some(variant) = lesson.variants.iter().position(|v| v.name == course.variant) else {
-        return course.variant.clone();
+pub fn name_of(lesson: &Lesson, run_key: &RunKey) -> String {
+    let Some(variant) = lesson.variants.iter().position(|v| v.name == run_key.variant) else {
+        return run_key.variant.clone();
     };
     let title = lesson.variants.get(variant).map_or("", |v| v.title.as_str());
     let own = own_edits(lesson, variant);
     // A duplicate of a lesson edit counts as an added edit.
     let mut missing: Vec<&str> = own.iter().map(String::as_str).collect();
     let mut more: Vec<&str> = Vec::new();
-    for edit in course.edits.iter() {
+    for edit in run_key.edits.iter() {
         match missing.iter().position(|own| own == edit) {
             Some(place) => drop(missing.remove(place)),
             None => more.push(edit),
         }
     }
-    strings::branch_name(title, &more, &missing, course.edits.is_empty(), course.seed)
+    strings::branch_name(title, &more, &missing, run_key.edits.is_empty(), run_key.seed)
 }
 
 /// The id of a card's saved answer. The space prevents collisions with prediction ids.

@@ -100,9 +100,9 @@ impl State {
         match action {
             Action::Story | Action::Next(_) | Action::Present => {
                 let Some(back) = self.cards.sorting.take() else { return };
-                let variant = self.variant_of(&back.course).unwrap_or(self.variant);
-                if self.variant != variant || self.edits != *back.course.edits {
-                    self.edit(variant, back.course.edits.to_vec(), None, String::new());
+                let variant = self.variant_of(&back.run_key).unwrap_or(self.variant);
+                if self.variant != variant || self.edits != *back.run_key.edits {
+                    self.edit(variant, back.run_key.edits.to_vec(), None, String::new());
                 }
                 self.jump(back.head);
                 self.done(strings::BACK_TO_STORY.into());

@@ -19,10 +19,10 @@ const ABOVE: i32 = 120;
 impl Comparison {
     /// Compares the run on screen with another one.
     pub fn of(state: &State, against: &Against) -> Option<Comparison> {
-        let own = state.course();
-        let side = |name: String, course: RunKey| {
-            let run = state.run_of(&course);
-            ComparedRun { name, course, run }
+        let own = state.run_key();
+        let side = |name: String, run_key: RunKey| {
+            let run = state.run_of(&run_key);
+            ComparedRun { name, run_key, run }
         };
         let (title, sides, called) = match against {
             Against::Branch(id) => {
@@ -30,7 +30,7 @@ impl Comparison {
                 let here = state.kept.branches.get(state.branch);
                 let name = here.map_or_else(|| name_of(&state.lesson, &own), |b| state.name_of(b));
                 let (one, two) =
-                    (side(name, own), side(state.name_of(other), other.course.clone()));
+                    (side(name, own), side(state.name_of(other), other.run_key.clone()));
                 (strings::COMPARED.into(), [one, two], strings::HERE_AND_THERE)
             }
             Against::Defence(index) => {
@@ -63,7 +63,7 @@ impl Comparison {
     pub fn words(&self) -> String {
         match self.runs() {
             Some([one, other]) => {
-                narrate::parting(one, other, self.divergence.as_ref(), self.called)
+                narrate::divergence(one, other, self.divergence.as_ref(), self.called)
             }
             None => {
                 let why = self.sides.iter().find_map(|s| s.run.as_ref().err());

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::State;
 use super::model::{DebatePosition, Trial};
 use super::shown_run::own_edits;
-use crate::lesson::{Point, RunOutcome};
+use crate::lesson::{DebatePoint, RunOutcome};
 use crate::ui::strings;
 
 impl Trial {
@@ -20,7 +20,7 @@ impl Trial {
 /// The debate.
 impl State {
     /// The current point's index, the point, and the index of its shown run.
-    pub fn heard(&self) -> Option<(usize, &Point, usize)> {
+    pub fn heard(&self) -> Option<(usize, &DebatePoint, usize)> {
         let (index, shown) = self.debate.at.filter(|_| self.cards.sorting.is_some())?;
         Some((index, self.lesson.debate.get(index)?, shown))
     }

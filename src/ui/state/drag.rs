@@ -112,11 +112,11 @@ impl State {
         let Some(drag) = &self.drag else { return drag_handles };
         let y = drag.map.y_of(drag.edge);
         match drag_handles.iter_mut().find(|g| g.number == drag.number) {
-            Some(grip) => grip.point.y = y,
+            Some(handle) => handle.point.y = y,
             None => {
                 let held = drag.show.drag_handles(Micros(u64::MAX)).into_iter();
-                if let Some(grip) = held.into_iter().find(|g| g.number == drag.number) {
-                    drag_handles.push(DragHandle { point: Point { y, ..grip.point }, ..grip });
+                if let Some(handle) = held.into_iter().find(|g| g.number == drag.number) {
+                    drag_handles.push(DragHandle { point: Point { y, ..handle.point }, ..handle });
                 }
             }
         }
@@ -209,7 +209,7 @@ impl State {
     /// Commits a drag: lays the diagram out again and records a single undo step.
     fn let_go(&mut self) {
         let Some(drag) = self.drag.take() else { return };
-        if self.edits == *drag.before.course.edits {
+        if self.edits == *drag.before.run_key.edits {
             self.put_back(drag);
             return;
         }
@@ -231,7 +231,7 @@ impl State {
 
     fn put_back(&mut self, drag: Drag) {
         self.show = drag.show;
-        self.edits.clone_from(&drag.before.course.edits);
+        self.edits.clone_from(&drag.before.run_key.edits);
         self.head = drag.before.head;
         self.jumps += 1;
     }

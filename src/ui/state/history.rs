@@ -14,7 +14,7 @@ pub const MOST_UNDO: usize = 50;
 impl State {
     /// Captures the current run and position for undo.
     pub(crate) fn snapshot(&self) -> Snapshot {
-        Snapshot { level: self.level, course: self.course(), head: self.head }
+        Snapshot { level: self.level, run_key: self.run_key(), head: self.head }
     }
 
     /// Runs new edits if they are valid, and pushes the previous state onto the undo stack.
@@ -80,10 +80,10 @@ impl State {
     pub(crate) fn restore(&mut self, back: Snapshot, words: &str) -> bool {
         self.shown_solution = false;
         // A stored snapshot may name a variant that the lesson no longer has.
-        let Some(variant) = self.variant_of(&back.course) else { return false };
+        let Some(variant) = self.variant_of(&back.run_key) else { return false };
         let now = self.lesson.scenario.seed;
-        self.set_seed(back.course.seed.unwrap_or(self.own_seed));
-        let edits = &*back.course.edits;
+        self.set_seed(back.run_key.seed.unwrap_or(self.own_seed));
+        let edits = &*back.run_key.edits;
         let width = self.show.picture.room;
         match ShownRun::of(&self.lesson, variant, edits, &self.written, width) {
             Ok(show) => {

@@ -252,7 +252,7 @@ pub struct ComparedRun {
     /// The display name.
     pub name: String,
     /// The inputs that determine the run.
-    pub course: RunKey,
+    pub run_key: RunKey,
     /// The run, or the reason why it cannot be simulated.
     pub run: Result<Run, String>,
 }

@@ -42,7 +42,7 @@ impl Moments {
     /// A node's knowledge at a playhead position.
     pub fn knows(&self, run: &Run, head: Playhead, node: ProcId) -> Rc<NodeReport> {
         self.at(run, head, |moment| {
-            let made = || Rc::new(narrate::knows_of(run, &moment.world, node));
+            let made = || Rc::new(narrate::node_report(run, &moment.world, node));
             match moment.knows.get_mut(usize::from(node.0)) {
                 Some(known) => known.get_or_insert_with(made).clone(),
                 None => made(),

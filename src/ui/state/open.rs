@@ -119,7 +119,7 @@ impl State {
             future: Vec::new(),
             spoken: (0, Announcement::Moving),
         };
-        state.branch = state.course().id();
+        state.branch = state.run_key().id();
         if let Some(id) = &place.perspective {
             state.look_through(id);
         }

@@ -65,11 +65,15 @@ impl<'k> Lists<'k> {
     }
 
     /// The JSON fields for a course and a playhead.
-    fn course(&mut self, course: &'k RunKey, head: Playhead) -> [(&'static str, Option<Json>); 5] {
+    fn run_key(
+        &mut self,
+        run_key: &'k RunKey,
+        head: Playhead,
+    ) -> [(&'static str, Option<Json>); 5] {
         [
-            ("run", Some(course.variant.clone().into())),
-            ("seed", course.seed.map(Json::from)),
-            ("edits", Some(self.number(&course.edits).into())),
+            ("run", Some(run_key.variant.clone().into())),
+            ("seed", run_key.seed.map(Json::from)),
+            ("edits", Some(self.number(&run_key.edits).into())),
             ("event", head.event.map(|e| u64::from(e).into())),
             ("at_us", Some(head.at.0.into())),
         ]
@@ -82,7 +86,7 @@ impl<'k> Lists<'k> {
             return Json::object(id.into_iter().chain(stamps));
         }
         let name = [("name", branch.name.clone().map(Json::from))];
-        let own = self.course(&branch.course, Playhead { event: branch.event, at: branch.at });
+        let own = self.run_key(&branch.run_key, Playhead { event: branch.event, at: branch.at });
         let told = [("told", branch.told.then_some(Json::Bool(true)))];
         Json::object(name.into_iter().chain(own).chain(told).chain(stamps))
     }
@@ -91,7 +95,7 @@ impl<'k> Lists<'k> {
         let mut list = |list: &'k [Snapshot]| {
             let snapshot = |s: &'k Snapshot| {
                 let level = [("level", s.level.map(|l| Json::from(l.word())))];
-                Json::object(level.into_iter().chain(self.course(&s.course, s.head)))
+                Json::object(level.into_iter().chain(self.run_key(&s.run_key, s.head)))
             };
             list.iter().map(snapshot).collect()
         };
@@ -273,7 +277,7 @@ impl<'j> At<'j> {
         Ok(kept)
     }
 
-    fn course(&self, lesson: &Json) -> Result<RunKey, String> {
+    fn run_key(&self, lesson: &Json) -> Result<RunKey, String> {
         Ok(RunKey {
             variant: self.must("run")?.text()?,
             seed: self.field("seed").map(|a| a.seed()).transpose()?,
@@ -326,15 +330,15 @@ impl<'j> At<'j> {
     fn branch(&self, lesson: &Json) -> Result<Branch, String> {
         let (made, changed) = (self.must("made")?.number()?, self.must("changed")?.number()?);
         let gone = self.field("gone").map(|a| a.id()).transpose()?;
-        let course = if gone.is_some() { RunKey::default() } else { self.course(lesson)? };
+        let run_key = if gone.is_some() { RunKey::default() } else { self.run_key(lesson)? };
         let Playhead { event, at } = self.head()?;
         Ok(Branch {
             changed,
             gone: gone.is_some(),
-            id: gone.unwrap_or_else(|| course.id()),
+            id: gone.unwrap_or_else(|| run_key.id()),
             made,
             name: self.field("name").map(|a| a.text()).transpose()?.and_then(|n| tidy(&n)),
-            course,
+            run_key,
             event,
             at,
             told: self.field("told").map(|a| a.yes()).transpose()?.unwrap_or(false),
@@ -383,7 +387,7 @@ impl<'j> At<'j> {
             for back in self.must(name)?.list()? {
                 list.push(Snapshot {
                     level: back.field("level").map(|a| a.level()).transpose()?,
-                    course: back.course(lesson)?,
+                    run_key: back.run_key(lesson)?,
                     head: back.head()?,
                 });
             }

@@ -130,8 +130,8 @@ impl SavedWork {
 
     /// The undo history for a tab that shows this course: its own, or else the newest match. `tabs`
     /// lists the tab's current and former ids.
-    pub fn undo_for(&self, tabs: &[u64], course: u64) -> Option<&Undo> {
-        let fits = || self.undo.iter().rev().filter(|u| u.now == course);
+    pub fn undo_for(&self, tabs: &[u64], run_key: u64) -> Option<&Undo> {
+        let fits = || self.undo.iter().rev().filter(|u| u.now == run_key);
         fits().find(|u| tabs.contains(&u.tab)).or_else(|| fits().next())
     }
     /// A copy for export, without deleted branches and per-tab undo histories.
@@ -148,7 +148,7 @@ pub struct Snapshot {
     /// The task, or `None` for the story.
     pub level: Option<Level>,
     /// The inputs that determine the run.
-    pub course: RunKey,
+    pub run_key: RunKey,
     /// The playhead.
     pub head: Playhead,
 }

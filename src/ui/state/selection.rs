@@ -262,7 +262,7 @@ impl State {
     pub fn perspective_summary(&self) -> String {
         let Some(perspective) = &self.selection.perspective else { return String::new() };
         let last = self.head.event.map(EventId);
-        let knows = narrate::knows_itself(&self.show.run, perspective, last);
+        let knows = narrate::own_report(&self.show.run, perspective, last);
         if knows.lines.is_empty() {
             return strings::PERSPECTIVE_ASLEEP.into();
         }

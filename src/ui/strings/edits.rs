@@ -70,7 +70,7 @@ pub fn starts_at(at: Micros) -> String {
 }
 
 /// The accessible name of a drag handle.
-pub fn grip(label: &str, value: Micros) -> String {
+pub fn handle(label: &str, value: Micros) -> String {
     format!("{label}: {}. Drag, or use the arrow keys.", narrate::span(value))
 }
 

@@ -2,7 +2,7 @@
 
 use crate::systems::Basis;
 
-pub const GROUNDS: &str = "What this rests on";
+pub const EVIDENCE_TITLE: &str = "What this rests on";
 pub const EVIDENCE_OPENS: &str = ": see the evidence, in a new window";
 
 /// Explains a kind of evidence.

@@ -87,7 +87,7 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
         });
         html! { <button type="button" class="link" aria-label={strings::act_on(word, &name)} {onclick}>{ word }</button> }
     };
-    let edits = branch.course.edits.iter().map(|e| html! { <li><code>{ e }</code></li> });
+    let edits = branch.run_key.edits.iter().map(|e| html! { <li><code>{ e }</code></li> });
     html! {
         <li key={id.to_string()} aria-current={here.then_some("true")}>
             <details>
@@ -97,9 +97,9 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
                     <span class="quiet">{ if here { strings::ON_SCREEN } else { word } }</span></span>
                 </summary>
                 if branch.name.is_some() {
-                    <p class="quiet">{ branches::name_of(&state.lesson, &branch.course) }</p>
+                    <p class="quiet">{ branches::name_of(&state.lesson, &branch.run_key) }</p>
                 }
-                if branch.course.edits.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> }
+                if branch.run_key.edits.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> }
                 <ul class="branch-edits">{ for edits }</ul>
                 if !here {
                     <p class="pair">

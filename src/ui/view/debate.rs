@@ -6,7 +6,7 @@ use yew::{Callback, Html};
 use super::dialogs::dialog;
 use super::prose::{mark, source};
 use crate::documents::{self, RunLinks};
-use crate::lesson::{Point, RunOutcome};
+use crate::lesson::{DebatePoint, RunOutcome};
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
@@ -86,7 +86,7 @@ fn sides(props: &StateProps, brief: bool) -> Html {
 }
 
 /// Renders the open point: its claim, runs, concession and related points.
-fn open_point(props: &StateProps, index: usize, point: &Point, shown: usize) -> Html {
+fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usize) -> Html {
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
@@ -107,7 +107,7 @@ fn open_point(props: &StateProps, index: usize, point: &Point, shown: usize) -> 
             </li>
         }
     });
-    let answers: Vec<(usize, &Point)> =
+    let answers: Vec<(usize, &DebatePoint)> =
         point.answers.iter().filter_map(|id| state.lesson.point(id)).collect();
     html! {
         <>
@@ -124,7 +124,7 @@ fn open_point(props: &StateProps, index: usize, point: &Point, shown: usize) -> 
 }
 
 /// Links to the opponent's related points.
-fn linked(props: &StateProps, words: &'static str, points: &[(usize, &Point)]) -> Html {
+fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoint)]) -> Html {
     if points.is_empty() {
         return html! {};
     }
@@ -136,7 +136,7 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &Point)]) -
 
 /// Renders the open point in presenter mode: the claim and the run's result. With `brief`, omits
 /// the claim.
-pub fn presented_point(point: &Point, shown: usize, brief: bool) -> Html {
+pub fn presented_point(point: &DebatePoint, shown: usize, brief: bool) -> Html {
     let shows = point.runs.get(shown).map_or("", |run| run.shows.as_str());
     let claim = || html! { <p>{ strings::claims(&point.by) }{ " " }{ &point.claim }</p> };
     html! {

@@ -170,26 +170,28 @@ fn use_viewport(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<y
     let jumped = jumps.replace(state.jumps) != state.jumps;
     let at = state.head.at.0 as f64;
     let way = PlayheadMove::jumped(state.elsewhere);
-    let follow = || parts.sight.follow(&state.show.picture, at, f64::from(scale) / 100.0, way);
-    let top = jumped.then(follow).flatten().unwrap_or(parts.sight.top.get());
-    let around =
-        move |top: i32, sight: &Viewport| in_sight(top * 100 / scale, sight.height() * 100 / scale);
-    let now = around(top, &parts.sight);
+    let follow = || parts.viewport.follow(&state.show.picture, at, f64::from(scale) / 100.0, way);
+    let top = jumped.then(follow).flatten().unwrap_or(parts.viewport.top.get());
+    let around = move |top: i32, viewport: &Viewport| {
+        in_sight(top * 100 / scale, viewport.height() * 100 / scale)
+    };
+    let now = around(top, &parts.viewport);
     let drawn = use_mut_ref(|| now);
     drawn.replace(now);
-    let (sight, again) = (parts.sight.clone(), use_force_update());
+    let (viewport, again) = (parts.viewport.clone(), use_force_update());
     let look = Callback::from(move |element: HtmlElement| {
-        sight.measure(&element);
-        if *drawn.borrow() != around(sight.top.get(), &sight) {
+        viewport.measure(&element);
+        if *drawn.borrow() != around(viewport.top.get(), &viewport) {
             again.force_update();
         }
     });
     // In presenter mode the verdict shrinks the diagram when it appears. Keep the deciding event
     // visible.
-    let (sight, picture, changed) = (parts.sight.clone(), state.show.picture.clone(), look.clone());
+    let (viewport, picture, changed) =
+        (parts.viewport.clone(), state.show.picture.clone(), look.clone());
     let resized = Callback::from(move |element: HtmlElement| {
-        sight.measure(&element);
-        let wanted = sight.follow(&picture, at, f64::from(scale) / 100.0, PlayheadMove::Jumped);
+        viewport.measure(&element);
+        let wanted = viewport.follow(&picture, at, f64::from(scale) / 100.0, PlayheadMove::Jumped);
         if let Some(wanted) = wanted.filter(|_| scale > 100) {
             element.set_scroll_top(wanted);
         }

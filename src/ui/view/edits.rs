@@ -20,7 +20,7 @@ use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
 /// The id of the field that opens beside a drag handle.
-const GRIP_FIELD: &str = "grip-field";
+const HANDLE_FIELD: &str = "grip-field";
 /// The size of the hint, in pixels.
 const HINT: (i32, i32) = (88, 16);
 
@@ -185,12 +185,12 @@ pub fn drag_handles(
 ) -> Html {
     let header = state.show.picture.header_height;
     let all = state.drag_handles();
-    let handles = all.iter().map(|grip| handle(state, to, player, grip, open));
-    let field = all.iter().find(|g| Some(g.number) == **open).map(|grip| {
-        let style = format!("left:{}px;top:{}px", grip.point.x + 18, grip.point.y - header + 8);
-        let (shut, own) = (open.setter(), grip_id(grip.number));
+    let handles = all.iter().map(|handle| handle(state, to, player, handle, open));
+    let field = all.iter().find(|g| Some(g.number) == **open).map(|handle| {
+        let style = format!("left:{}px;top:{}px", handle.point.x + 18, handle.point.y - header + 8);
+        let (shut, own) = (open.setter(), handle_id(handle.number));
         // Invalid input keeps the field open, with its error message.
-        let typed = state.typed.as_ref().filter(|t| t.0 == grip.number);
+        let typed = state.typed.as_ref().filter(|t| t.0 == handle.number);
         let good = typed.is_none_or(|t| read(t.0, &t.1).is_some());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let key = event.key();
@@ -199,14 +199,14 @@ pub fn drag_handles(
                 focus_later(own.clone());
             }
         });
-        let (shut, own) = (open.setter(), grip_id(grip.number));
+        let (shut, own) = (open.setter(), handle_id(handle.number));
         let onclick = Callback::from(move |_: MouseEvent| {
             shut.set(None);
             focus_later(own.clone());
         });
         html! {
-            <div key="field" class="grip-field" role="group" aria-label={state.label(grip.number)} {style} {onkeydown}>
-                { field_here(state, to, grip.number) }
+            <div key="field" class="grip-field" role="group" aria-label={state.label(handle.number)} {style} {onkeydown}>
+                { field_here(state, to, handle.number) }
                 <button type="button" class="link" {onclick}>{ strings::CLOSE }</button>
             </div>
         }
@@ -247,12 +247,12 @@ fn focus_later(id: String) {
     .forget();
 }
 
-fn grip_id(number: Number) -> String {
+fn handle_id(number: Number) -> String {
     format!("grip-{}", number_id(number))
 }
 
 fn field_here(state: &State, to: &Dispatcher, number: Number) -> Html {
-    field(state, to, number, strings::number_word(number.span), GRIP_FIELD.into())
+    field(state, to, number, strings::number_word(number.span), HANDLE_FIELD.into())
 }
 
 /// Opens a handle's field on a click without a drag.
@@ -266,7 +266,7 @@ fn opens_field(
         // Ignore the click that ends a drag.
         if !pressed.has_moved() {
             setter.set(Some(number));
-            browser::select_soon(GRIP_FIELD.into());
+            browser::select_soon(HANDLE_FIELD.into());
         }
     })
 }
@@ -276,10 +276,10 @@ fn handle(
     state: &Shared<State>,
     to: &Dispatcher,
     player: &Shared<Player>,
-    grip: &DragHandle,
+    handle: &DragHandle,
     open: &UseStateHandle<Option<Number>>,
 ) -> Html {
-    let DragHandle { number, point, length, .. } = *grip;
+    let DragHandle { number, point, length, .. } = *handle;
     let header = state.show.picture.header_height;
     let held = state.drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
@@ -331,23 +331,23 @@ fn handle(
     let says = if ends { strings::paused_for(length) } else { strings::starts_at(value) };
     html! {
         <>
-            <button type="button" key={number_id(number)} id={grip_id(number)} {class} {style}
-                aria-label={strings::grip(&state.label(number), value)}
+            <button type="button" key={number_id(number)} id={handle_id(number)} {class} {style}
+                aria-label={strings::handle(&state.label(number), value)}
                 {onpointerdown} {onpointermove} {onpointercancel} {onlostpointercapture} {onclick} {onkeydown} />
             if held {
                 <span key="says" class="grip-says" style={format!("left:{}px;top:{}px", point.x + 18, point.y - header - 12)}>{ says }</span>
             } else if ends {
-                { hint(state, grip) }
+                { hint(state, handle) }
             }
         </>
     }
 }
 
 /// Renders the drag hint in the first free spot near a handle.
-fn hint(state: &State, grip: &DragHandle) -> Html {
+fn hint(state: &State, handle: &DragHandle) -> Html {
     let picture = &state.show.picture;
     let places = [-24, -32, -42, 8, 20, 32].map(|off| {
-        let (left, top) = (grip.point.x + 14, grip.point.y + off);
+        let (left, top) = (handle.point.x + 14, handle.point.y + off);
         Area { left, top, right: left + HINT.0, bottom: top + HINT.1 }
     });
     let past = || picture.marks.iter().filter(|m| m.from <= state.head.at);

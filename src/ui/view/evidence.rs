@@ -10,7 +10,7 @@ use crate::ui::strings;
 
 /// Lists the rules behind an event, each with a badge that links to its evidence.
 pub fn behind(run: &Run, event: EventId) -> Html {
-    html! { <ul class="grounds" aria-label={strings::GROUNDS}>{ for rules_behind(run, event).iter().map(rule) }</ul> }
+    html! { <ul class="grounds" aria-label={strings::EVIDENCE_TITLE}>{ for rules_behind(run, event).iter().map(rule) }</ul> }
 }
 
 /// A rule with its badge.

@@ -107,6 +107,6 @@ pub fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
     };
     let before = state.seen_so_far().unwrap_or_default();
     let before = before.iter().rev().map(|s| s.since.0).find(|s| Some(*s) < head.event);
-    let at = |event: Option<u32>| narrate::knows_itself(&show.run, perspective, event.map(EventId));
+    let at = |event: Option<u32>| narrate::own_report(&show.run, perspective, event.map(EventId));
     [head.event, before].map(|event| Rc::new(at(event)))
 }

@@ -245,8 +245,8 @@ pub fn OtherPicture(props: &OtherPictureProps) -> Html {
     let in_perspective = state.selection.perspective.is_some();
     // Draw only the visible range of a long run. Initially that range holds the latest
     // observations.
-    let sight = use_state_eq(|| None::<(i32, i32)>);
-    let setter = sight.setter();
+    let viewport = use_state_eq(|| None::<(i32, i32)>);
+    let setter = viewport.setter();
     let onscroll = Callback::from(move |event: Event| {
         if let Some(element) = event.target().and_then(|t| t.dyn_into::<HtmlElement>().ok()) {
             setter.set(Some(in_sight(element.scroll_top(), element.client_height())));
@@ -266,7 +266,7 @@ pub fn OtherPicture(props: &OtherPictureProps) -> Html {
             <section class="stage-scroll" id="stage" ref={scroll} tabindex="0" {onscroll}
                 aria-label={if in_perspective { strings::DIAGRAM } else { strings::TOPOLOGY }}>
                 if width > 0 {
-                    if in_perspective { { perspective_view(state, to, width, *sight) } } else { { plane(props, width) } }
+                    if in_perspective { { perspective_view(state, to, width, *viewport) } } else { { plane(props, width) } }
                 }
             </section>
             { corner(state, to) }
@@ -285,7 +285,7 @@ fn perspective_view(
     state: &Shared<State>,
     to: &Dispatcher,
     width: i32,
-    sight: Option<(i32, i32)>,
+    viewport: Option<(i32, i32)>,
 ) -> Html {
     let run = &state.show.run;
     let Some((perspective, seen)) = state.selection.perspective.as_ref().zip(state.seen_so_far())
@@ -297,7 +297,7 @@ fn perspective_view(
     // These marks use observation indices, but the page uses event ids.
     let named = |id: EventId| seen.get(id.0 as usize).map(|s| s.event.0);
     let (top, bottom) =
-        sight.unwrap_or_else(|| in_sight(picture.height - FIRST_HEIGHT, FIRST_HEIGHT));
+        viewport.unwrap_or_else(|| in_sight(picture.height - FIRST_HEIGHT, FIRST_HEIGHT));
     let shown = |m: &Mark| m.bounds.bottom >= top && m.bounds.top <= bottom;
     let marks = picture.marks.iter().enumerate().filter(|(_, m)| shown(m));
     let marks = marks.map(|(index, mark)| {

@@ -14,7 +14,7 @@ use super::exhaustive::{self, SearchDriver};
 use super::prediction::prediction;
 use super::prose::{blocks, evidence, kicker, linked_variant};
 use super::tasks::{by_hand, levels, task, yours};
-use crate::documents::{reported, to_type};
+use crate::documents::{reported, shell_lines};
 use crate::lesson::{Beat, Lesson, RealServer, Variant};
 use crate::run::{RuleRef, Run};
 use crate::systems::{RESOURCE_RULES, Rules};
@@ -33,7 +33,7 @@ pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
     // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.level.is_none() && state.cards.sorting.is_some();
     let story_told = state.level.is_none() && !sorting;
-    let grounds = EvidenceProps {
+    let evidence = EvidenceProps {
         lesson: Shared(state.lesson.clone()),
         run: Shared(state.show.run.clone()),
         to: props.to.clone(),
@@ -59,7 +59,7 @@ pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
                     { part::<Branches>("branches", props.clone()) }
                 </details>
                 { exhaustive::section(&props.state, &props.to, driver) }
-                { part::<Evidence>("grounds", grounds) }
+                { part::<Evidence>("grounds", evidence) }
             </div>
         </>
     }
@@ -98,7 +98,7 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
             <>
                 <h3>{ &machine.title }</h3>
                 <p>{ &machine.needs }</p>
-                { node(&to_type(machine)) }
+                { node(&shell_lines(machine)) }
                 <button type="button" class="plain" {onclick}>{ strings::COPY_LINES }</button>
             </>
         }

@@ -94,7 +94,7 @@ fn a_restarted_node_remembers_nothing_and_the_dead_see_nothing() {
     assert!(at(2_500).is_empty(), "it is dead");
     let life = at(3_500);
     assert!(matches!(run.record.event(life[0].event).what, What::Restart));
-    assert!(narrate::knows_itself(&run, &eyes, Some(life[0].since)).lines.len() > 1);
+    assert!(narrate::own_report(&run, &eyes, Some(life[0].since)).lines.len() > 1);
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn two_runs_with_equal_histories_at_a_node_render_equally_for_it() {
             let whole = (1..same).rev().find(|k| a.seen[*k].local != a.seen[k - 1].local);
             let Some(k) = whole else { continue };
             let knows = |run: &Run, eyes: &Perspective| {
-                narrate::knows_itself(run, eyes, Some(eyes.seen[k - 1].since)).lines
+                narrate::own_report(run, eyes, Some(eyes.seen[k - 1].since)).lines
             };
             assert_eq!(knows(&one, &a), knows(&other, &b), "{hint}");
         }

@@ -16,7 +16,7 @@ fn compared(run: &Run) -> Vec<(i64, bool)> {
     hands.collect()
 }
 
-fn bench(tokens: &[i64], check: &str) -> Run {
+fn judge(tokens: &[i64], check: &str) -> Run {
     let mut case = Case::new(&[("seats", 100)]).client("client-a", "0s", "work 1ms");
     for (second, token) in tokens.iter().enumerate() {
         case = case.edits(&format!("at {}s send resource {token}", second + 1));
@@ -27,7 +27,7 @@ fn bench(tokens: &[i64], check: &str) -> Run {
 #[test]
 fn the_resource_compares_as_its_check_says() {
     let sent = [42, 41, 43, 42, 43];
-    let passes = |check| compared(&bench(&sent, check)).iter().map(|c| c.1).collect::<Vec<_>>();
+    let passes = |check| compared(&judge(&sent, check)).iter().map(|c| c.1).collect::<Vec<_>>();
     assert_eq!(passes("none"), [true; 5]);
     assert_eq!(passes("token"), [true, false, true, false, true]);
     assert_eq!(passes("token-once"), [true, false, true, false, false]);
@@ -37,7 +37,7 @@ fn the_resource_compares_as_its_check_says() {
 
 #[test]
 fn each_has_an_arrow_that_comes_from_nobody() {
-    let run = bench(&[42, 41], "token");
+    let run = judge(&[42, 41], "token");
     let picture = layout(&run, &Layout::default());
     let hands = run.record.events.iter().enumerate();
     let hands = hands.filter(|(_, e)| matches!(e.note(), Some(Testimony::Hand(..))));
@@ -64,7 +64,7 @@ fn what_passes_is_what_a_fold_over_the_highest_lets_pass() {
                 (*t, passes)
             })
             .collect();
-        assert_eq!(compared(&bench(&tokens, "token")), expected, "seed {seed}");
+        assert_eq!(compared(&judge(&tokens, "token")), expected, "seed {seed}");
     }
 }
 
@@ -131,7 +131,7 @@ fn each_lock_has_a_mark_of_its_own() {
 
 #[test]
 fn it_is_told_in_words_and_a_wrong_one_is_an_error_with_its_place() {
-    let run = bench(&[42, 41], "token");
+    let run = judge(&[42, 41], "token");
     let told: Vec<String> = (0..run.record.events.len() as u32)
         .map(|i| narrate::sentence(&run, EventId(i)))
         .filter(|s| s.contains("by hand"))

@@ -28,8 +28,8 @@ fn an_edit_keeps_the_old_future_as_a_branch() {
     let broken = state.after(pause);
     assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
     let old = broken.kept.branches.list()[0].clone();
-    assert_eq!((old.course, old.at), (state.course(), state.head.at));
-    assert_eq!(broken.branch, broken.course().id());
+    assert_eq!((old.run_key, old.at), (state.run_key(), state.head.at));
+    assert_eq!(broken.branch, broken.run_key().id());
     // The branch reopens at its saved playhead. Undo returns to the run shown before.
     let back = broken.after(Action::Branch(old.id));
     assert_eq!((&back.edits, back.head), (&state.edits, state.head));
@@ -83,9 +83,9 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
     let start = Number { edit: 0, span: EditNumber::Moment };
     let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
     assert_eq!(other.kept.branches.list().len(), 3);
-    let grip =
+    let handle =
         state.drag_handles().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
-    let drag = (1..9).map(|n| Action::Drag(grip.point.y - 5 * n, false));
+    let drag = (1..9).map(|n| Action::Drag(handle.point.y - 5 * n, false));
     let dragged = after(state, [Action::Grab(LENGTH)].into_iter().chain(drag));
     assert!(dragged.kept.branches.list().is_empty(), "as long as the hand holds it");
     assert_eq!(dragged.after(Action::LetGo).kept.branches.list().len(), 2);
@@ -126,14 +126,14 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
         edits: Rc::new(vec!["at 3s crush client-a".into()]),
         seed: None,
     };
-    for course in [&gone, &bad] {
-        kept.branches.visit(course, None, Micros::ZERO);
+    for run_key in [&gone, &bad] {
+        kept.branches.visit(run_key, None, Micros::ZERO);
     }
     let state = race().recall(kept, &[]);
-    for (course, why) in [(gone, "no such run"), (bad, "character 7")] {
-        let tried = state.after(Action::Branch(course.id()));
+    for (run_key, why) in [(gone, "no such run"), (bad, "character 7")] {
+        let tried = state.after(Action::Branch(run_key.id()));
         let (id, told) = tried.unopened.clone().expect("it is said");
-        assert_eq!(id, course.id(), "where the button is");
+        assert_eq!(id, run_key.id(), "where the button is");
         assert!(told.contains(why), "{told}");
         assert_eq!(tried.spoken.1, Announcement::Done(told), "nothing else is said");
         assert_eq!(tried.wrong, None, "nothing that was typed is wrong");
@@ -147,11 +147,11 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
     for state in [race(), race().after(Action::Defend(0))] {
         let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = comparison.runs().expect("both run");
-        let parting = comparison.divergence.expect("they part");
-        let kinds = [(on, parting.here), (off, parting.there)]
+        let divergence = comparison.divergence.expect("they part");
+        let kinds = [(on, divergence.here), (off, divergence.there)]
             .map(|(run, event)| event::kind(run.record.event(event.expect("both go on"))));
         assert_eq!(kinds, ["reject", "accept"]);
-        assert_eq!(parting.at, Micros::from_millis(13_250));
+        assert_eq!(divergence.at, Micros::from_millis(13_250));
         let words = comparison.words();
         assert!(
             words.starts_with(
@@ -171,7 +171,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         assert_eq!(text(&one), text(&other), "one scale");
         // Opening one side puts the playhead at the divergence.
         let opened = state.after(Action::Compare(Some(Against::Defence(0)))).after(Action::Side(1));
-        assert_eq!(opened.head.at, parting.at);
+        assert_eq!(opened.head.at, divergence.at);
         assert!(opened.comparison.is_none());
     }
 }
@@ -181,15 +181,15 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let state = after(race(), [Action::Add("at 5s crash client-b".into())]);
     let first = state.kept.branches.list()[0].id;
     let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
-    let parting = comparison.divergence.expect("they part");
-    assert_eq!(parting.at, Micros::from_secs(5));
+    let divergence = comparison.divergence.expect("they part");
+    assert_eq!(divergence.at, Micros::from_secs(5));
     assert!(
         comparison.words().contains("Then here, at 5.00 s: Client B crashes"),
         "{}",
         comparison.words()
     );
     let [one, other] = comparison.runs().expect("both run");
-    let count = parting.here.expect("something happens").0 as usize;
+    let count = divergence.here.expect("something happens").0 as usize;
     assert_eq!(one.record.events[..count], other.record.events[..count]);
     let itself = Comparison::of(&state, &Against::Branch(state.branch)).expect("it is there");
     assert_eq!((itself.divergence, itself.figures().len()), (None, 0));
@@ -222,8 +222,8 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     let own = fixed.edits.clone();
     let name = |edits: &[&str]| {
         let edits = Rc::new(edits.iter().map(|e| e.to_string()).collect());
-        let course = RunKey { edits, ..fixed.course() };
-        lockscope::ui::state::branches::name_of(&fixed.lesson, &course)
+        let run_key = RunKey { edits, ..fixed.run_key() };
+        lockscope::ui::state::branches::name_of(&fixed.lesson, &run_key)
     };
     let [one, two] = [own[0].as_str(), own[1].as_str()];
     for (edits, expected) in [

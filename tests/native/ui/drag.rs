@@ -17,7 +17,7 @@ use super::support::{after, race, race_lesson};
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 const START: Number = Number { edit: 0, span: EditNumber::Moment };
 
-fn grip(state: &State, number: Number) -> DragHandle {
+fn handle(state: &State, number: Number) -> DragHandle {
     state
         .drag_handles()
         .into_iter()
@@ -32,13 +32,13 @@ fn length(state: &State) -> Micros {
 #[test]
 fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_hand() {
     let open = race().after(Action::End);
-    let from = grip(&open, LENGTH).point.y;
-    let top = grip(&open, START).point.y + 8;
+    let from = handle(&open, LENGTH).point.y;
+    let top = handle(&open, START).point.y + 8;
     let mut state = open.after(Action::Grab(LENGTH));
     let mut verdicts = Vec::new();
     for y in (top..from).rev().step_by(3).chain(top..from + 200) {
         state = state.after(Action::Drag(y, false));
-        let edge = grip(&state, LENGTH).point.y;
+        let edge = handle(&state, LENGTH).point.y;
         assert!((edge - y).abs() <= 4, "the hand is at {y}, the edge at {edge}");
         // The diagram ends the pause at the drag handle.
         let at = state.show.pause_end();
@@ -65,7 +65,7 @@ impl PauseEnd for lockscope::ui::state::shown_run::ShownRun {
 #[test]
 fn what_lies_above_the_hand_does_not_move() {
     let open = race().after(Action::End);
-    let from = grip(&open, LENGTH).point.y;
+    let from = handle(&open, LENGTH).point.y;
     let drag = [Action::Grab(LENGTH), Action::Drag(from - 120, false)];
     let dragged = after(open.clone(), drag);
     let (old, new) = (&open.show.picture, &dragged.show.picture);
@@ -81,7 +81,7 @@ fn what_lies_above_the_hand_does_not_move() {
 fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     let open = race().after(Action::End);
     let hash = open.show.run.hash();
-    let from = grip(&open, LENGTH).point.y;
+    let from = handle(&open, LENGTH).point.y;
     let moves: Vec<Action> = (1..40).map(|n| Action::Drag(from - 4 * n, false)).collect();
     let held = after(open.clone(), [Action::Grab(LENGTH)].into_iter().chain(moves));
     assert_ne!(held.show.run.hash(), hash);
@@ -117,7 +117,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
         lockscope::run::event::kind(event) == "resume"
     }));
     let at = open.after(Action::GoTo(told.event));
-    let y = grip(&at, LENGTH).point.y;
+    let y = handle(&at, LENGTH).point.y;
     let shorter =
         after(at.clone(), [Action::Grab(LENGTH), Action::Drag(y - 60, false), Action::LetGo]);
     assert_eq!(shorter.head.at, at.head.at.min(shorter.show.run.end));
@@ -135,7 +135,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
 #[test]
 fn dragging_the_start_moves_the_whole_pause() {
     let open = race().after(Action::End);
-    let y = grip(&open, START).point.y;
+    let y = handle(&open, START).point.y;
     let moved =
         after(open.clone(), [Action::Grab(START), Action::Drag(y - 20, false), Action::LetGo]);
     let at = moved.show.number(START).expect("it has a start");
@@ -146,7 +146,7 @@ fn dragging_the_start_moves_the_whole_pause() {
     // pointer.
     let far = after(open.clone(), [Action::Grab(START), Action::Drag(y + 9_000, false)]);
     assert!(far.show.run.unused_edits.contains(&0));
-    assert!((grip(&far, START).point.y - y - 9_000).abs() <= 1);
+    assert!((handle(&far, START).point.y - y - 9_000).abs() <= 1);
     assert_eq!(far.after(Action::Cancel).edits, open.edits);
 }
 

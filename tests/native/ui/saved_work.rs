@@ -29,7 +29,7 @@ fn found(browser: &Browser, lesson: &str) -> SavedWork {
 /// Reopens the lesson, as a page reload does.
 fn reload(state: &State, browser: &Browser, tab: u64) -> State {
     let place = Destination {
-        variant: Some(state.course().variant),
+        variant: Some(state.run_key().variant),
         edits: Some(state.edits.clone()),
         event: state.head.event,
         level: state.level,
@@ -307,7 +307,7 @@ fn what_an_older_page_keeps_is_taken_over_whatever_its_size_and_an_open_one_take
     assert_eq!(browser.names(), [format!("{KEY}herd")], "it is where this page keeps it");
     assert!(browser.letters() < 200_000, "{}", browser.letters());
     let edits = |kept: &SavedWork| {
-        kept.branches.list().iter().map(|b| b.course.edits.to_vec()).collect::<Vec<_>>()
+        kept.branches.list().iter().map(|b| b.run_key.edits.to_vec()).collect::<Vec<_>>()
     };
     assert_eq!((edits(&kept), kept.undo[0].past.len()), (runs.clone(), runs.len()));
     assert_eq!(found(&browser, "herd"), kept);
@@ -362,14 +362,18 @@ impl Tab {
         self.seen.entry(self.lesson).or_default().extend(ids);
     }
 
-    fn course(&self) -> RunKey {
+    fn run_key(&self) -> RunKey {
         RunKey { variant: "base".into(), seed: None, edits: Rc::new(self.edits.clone()) }
     }
 
     /// Changes the edits, as a learner does.
     fn edit(&mut self, draws: &mut Draws) {
         self.past.drain(..self.past.len().saturating_sub(MOST_UNDO));
-        self.past.push(Snapshot { level: None, course: self.course(), head: Playhead::default() });
+        self.past.push(Snapshot {
+            level: None,
+            run_key: self.run_key(),
+            head: Playhead::default(),
+        });
         let place = draws.up_to(self.edits.len() as u64) as usize;
         if self.edits.len() == MOST_EDITS {
             self.edits.clear();
@@ -382,12 +386,12 @@ impl Tab {
                 draws.up_to(50)
             ));
         }
-        self.kept.branches.visit(&self.course(), None, Micros(5));
+        self.kept.branches.visit(&self.run_key(), None, Micros(5));
     }
 
     /// Saves this tab's work and merges in the work of other tabs.
     fn write(&mut self, browser: &Browser) {
-        let (past, now, changed) = (self.past.clone(), self.course().id(), self.kept.tick());
+        let (past, now, changed) = (self.past.clone(), self.run_key().id(), self.kept.tick());
         self.kept.keep_undo(Undo { tab: self.number, now, past, future: Vec::new(), changed });
         self.kept = self.store.keep(browser, self.lesson, &self.kept);
         self.note();

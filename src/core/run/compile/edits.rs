@@ -51,7 +51,7 @@ impl Builder<'_> {
         text: &str,
         names: &Names,
         cannot: &Cannot<'_>,
-    ) -> Checked {
+    ) -> EditResult {
         let Some((command, nodes)) = admin_command(edit, names, 1) else { return Ok(()) };
         let servers = names.of_kind(NodeKind::Service);
         let known = list(servers.map(|p| names.node(p).id.as_str()));
@@ -79,10 +79,10 @@ impl Builder<'_> {
 type Cannot<'a> = dyn Fn(AdminCommand) -> Option<&'static str> + 'a;
 
 /// The result of checking an edit. An error has an offset in the edit's text, and a message.
-type Checked = Result<(), (usize, String)>;
+type EditResult = Result<(), (usize, String)>;
 
 /// Checks that the task and the instruction of a stop exist.
-fn check_stop(edit: &Edit, text: &str, names: &Names) -> Checked {
+fn check_stop(edit: &Edit, text: &str, names: &Names) -> EditResult {
     let (node, task) = (edit.target.node(), edit.target.task());
     let (lane, found) = (usize::from(lane(names, node).0), task_index(edit, names));
     if found.is_none() && matches!(edit.target, EditTarget::Task(..)) {
@@ -104,7 +104,7 @@ fn check_stop(edit: &Edit, text: &str, names: &Names) -> Checked {
 }
 
 /// Checks that a token goes to a node that compares tokens.
-fn check_token(edit: &Edit, text: &str, names: &Names) -> Checked {
+fn check_token(edit: &Edit, text: &str, names: &Names) -> EditResult {
     let node = edit.target.node();
     if matches!(names.node(lane(names, node)).kind, NodeKind::Resource | NodeKind::Gateway) {
         return Ok(());

@@ -233,8 +233,8 @@ impl QueueObserver {
                 let why = if *expired { TruthEnd::Expired(now) } else { TruthEnd::Released };
                 gone.iter().for_each(|path| said.extend(self.leave(path, |_| why)));
             }
-            TxnOp::Multi(deeds) if !deeds.iter().any(|d| matches!(d, TxnOp::Error(_))) => {
-                for op in deeds.iter() {
+            TxnOp::Multi(ops) if !ops.iter().any(|d| matches!(d, TxnOp::Error(_))) => {
+                for op in ops.iter() {
                     self.act((parents, rule), now, zxid, txn, op, said);
                 }
             }

@@ -58,19 +58,19 @@ impl OutstandingChanges {
         };
         let before = self.changes.clone();
         let mut failed = false;
-        let mut deeds = Vec::with_capacity(parts.len());
+        let mut ops = Vec::with_capacity(parts.len());
         for part in parts.iter() {
             let op = match failed {
                 true => Err(Code::RuntimeInconsistency),
                 false => self.one(tree, zxid, session, part),
             };
             failed |= op.is_err();
-            deeds.push(op.unwrap_or_else(TxnOp::Error));
+            ops.push(op.unwrap_or_else(TxnOp::Error));
         }
         if failed {
             self.changes = before;
         }
-        TxnOp::Multi(deeds.into())
+        TxnOp::Multi(ops.into())
     }
 
     /// Closes a session. One transaction deletes all its znodes, including uncommitted ones.

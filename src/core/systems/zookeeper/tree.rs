@@ -206,7 +206,7 @@ impl Tree {
                 happened.push(ZnodeEvent::Set(path.clone()));
                 Reply::Stat(stat)
             }
-            TxnOp::Multi(deeds) => self.act_all(zxid, deeds, happened),
+            TxnOp::Multi(ops) => self.act_all(zxid, ops, happened),
             TxnOp::Error(code) => Reply::Error(*code),
             TxnOp::Check | TxnOp::Open { .. } | TxnOp::Close { .. } => Reply::Done,
         }
@@ -216,12 +216,12 @@ impl Tree {
     /// part.
     ///
     /// Source: `DataTree.processTxn`; recorded in `multi_fencing`.
-    fn act_all(&mut self, zxid: Zxid, deeds: &[TxnOp], happened: &mut Vec<ZnodeEvent>) -> Reply {
-        let Some(at) = deeds.iter().position(|op| matches!(op, TxnOp::Error(_))) else {
-            let parts = deeds.iter().map(|op| self.act(zxid, op, happened));
+    fn act_all(&mut self, zxid: Zxid, ops: &[TxnOp], happened: &mut Vec<ZnodeEvent>) -> Reply {
+        let Some(at) = ops.iter().position(|op| matches!(op, TxnOp::Error(_))) else {
+            let parts = ops.iter().map(|op| self.act(zxid, op, happened));
             return Reply::Multi(parts.collect());
         };
-        let parts = deeds.iter().enumerate().map(|(place, op)| {
+        let parts = ops.iter().enumerate().map(|(place, op)| {
             Reply::Error(match op {
                 _ if place < at => Code::Ok,
                 TxnOp::Error(code) if place == at => *code,
