@@ -69,11 +69,11 @@ pub struct EventMark {
     pub icon: MarkIcon,
     /// The meaning that selects the colour.
     pub tone: MarkTone,
-    /// At most three words, with the placeholders of [`EventSpec::says`].
+    /// At most three words, with the same placeholders as the event's sentence.
     pub label: &'static str,
 }
 
-/// The icons that a system can choose from.
+/// The icons that a system or a fault can choose from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkIcon {
     /// The general sign for a notable event.

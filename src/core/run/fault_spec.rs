@@ -12,6 +12,7 @@
 
 use std::fmt;
 
+use crate::judge::EventMark;
 use crate::sim::{Fault, Halt, MessageFault, Micros, ProcId, Ratio};
 use crate::systems::Locks;
 
@@ -142,19 +143,8 @@ pub enum MenuSlot {
 pub struct FaultEvent {
     /// A template for the sentence in the log, in explanations and in exports.
     pub sentence: &'static str,
-    /// The icon on the node's lane in the diagram.
-    pub icon: FaultIcon,
-    /// A template for the few words beside the icon.
-    pub label: &'static str,
-}
-
-/// The icon of a generic event in the diagram.
-#[derive(Clone, Copy)]
-pub enum FaultIcon {
-    /// A neutral mark.
-    Notice,
-    /// A clock face.
-    Clock,
+    /// The mark on the node's lane in the diagram.
+    pub mark: EventMark,
 }
 
 /// The keyword identifies a row.

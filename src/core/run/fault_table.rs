@@ -9,9 +9,8 @@
 //!
 //! `clock` is an example of all three. `fault_spec.rs` explains the columns and the placeholders.
 
-use super::fault_spec::{
-    EditForm, FaultEvent, FaultIcon, FaultSpec, MenuButton, MenuSlot, SyntaxDoc,
-};
+use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot, SyntaxDoc};
+use crate::judge::{EventMark, MarkIcon, MarkTone};
 use crate::sim::{CrashKind, Fault, Halt, MessageFault};
 
 const CUT: (&str, &str) = ("cut", "a cut");
@@ -253,8 +252,11 @@ pub static FAULTS: &[FaultSpec] = &[
         noun: "the change of {node}’s clock",
         event: Some(FaultEvent {
             sentence: "The wall clock of {node} jumps {way} by {span}.",
-            icon: FaultIcon::Clock,
-            label: "wall clock {sign}{span}",
+            mark: EventMark {
+                icon: MarkIcon::Clock,
+                tone: MarkTone::Stale,
+                label: "wall clock {sign}{span}",
+            },
         }),
         docs: native_only(&[(
             "at TIME clock NODE +DURATION",

@@ -29,7 +29,7 @@ pub use edit::{
 };
 pub use edit_codec::{lengthen, shorten};
 pub use evidence::{RuleRef, rules_behind};
-pub use fault_spec::{EditForm, FaultEvent, FaultIcon, FaultSpec, MenuButton, MenuSlot, SyntaxDoc};
+pub use fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot, SyntaxDoc};
 pub use fault_table::{FAULTS, fault_offers};
 pub use link::Link;
 pub use names::{Names, Node, NodeKind};

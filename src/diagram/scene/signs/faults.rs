@@ -5,7 +5,7 @@ use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::run::{Edit, FaultIcon, NodeKind, Run};
+use crate::run::{Edit, NodeKind, Run};
 use crate::sim::{CrashKind, Event, EventId, Limit, ProcId, What};
 
 /// The sign of an event without testimony, if it has one.
@@ -23,12 +23,9 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
         What::Restart => make(SignKind::Restart, Role::Ink, &["restart"]),
         What::Fault(_, index) => {
             let edit = run.compiled.edits.get(index)?;
-            let texts = edit.fault.event.as_ref()?;
-            let kind = match texts.icon {
-                FaultIcon::Notice => SignKind::Notice,
-                FaultIcon::Clock => SignKind::Clock,
-            };
-            make(kind, Role::Stale, &[&narrate::edit_text(run.names(), edit, texts.label)])
+            let mark = edit.fault.event.as_ref()?.mark;
+            let label = narrate::edit_text(run.names(), edit, mark.label);
+            Some(Sign::declared(id, event, mark, &[&label]))
         }
         What::ClockRate(rate) => make(SignKind::Clock, Role::Stale, &[&format!("clocks ×{rate}")]),
         What::PauseTask(task, span) => {

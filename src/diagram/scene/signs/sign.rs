@@ -1,7 +1,7 @@
 //! A sign: the icon and label of one event.
 
 use crate::diagram::palette::Role;
-use crate::judge::Testimony;
+use crate::judge::{EventMark, MarkIcon, MarkTone, Testimony};
 use crate::sim::{Event, EventId, Micros, MsgId, ProcId};
 
 /// The kind of icon.
@@ -74,5 +74,29 @@ impl Sign {
             by_hand: matches!(event.note(), Some(Testimony::Hand(..))),
             needed: kind != SignKind::Bare,
         }
+    }
+
+    /// The sign for a mark that a system or the fault table declares.
+    pub(super) fn declared(
+        id: EventId,
+        event: &Event<Testimony>,
+        mark: EventMark,
+        words: &[&str],
+    ) -> Sign {
+        let kind = match mark.icon {
+            MarkIcon::Notice => SignKind::Notice,
+            MarkIcon::Hourglass => SignKind::Expired,
+            MarkIcon::Clock => SignKind::Clock,
+            MarkIcon::LabelOnly => SignKind::Bare,
+        };
+        let role = match mark.tone {
+            MarkTone::Neutral => Role::Ink,
+            MarkTone::Muted => Role::Muted,
+            MarkTone::Hold => Role::Hold,
+            MarkTone::Stale => Role::Stale,
+            MarkTone::Danger => Role::Danger,
+            MarkTone::Fenced => Role::Fenced,
+        };
+        Sign::new(id, event, kind, role, words)
     }
 }

@@ -5,8 +5,8 @@ use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
 use crate::diagram::scene::labels::{ending, refusal, short, value};
 use crate::judge::{
-    Ask, BeliefEnd, MarkIcon, MarkTone, Operation, OwnEvent, ServerRole, SessionState, Testimony,
-    Token, TruthEnd, Write,
+    Ask, BeliefEnd, Operation, OwnEvent, ServerRole, SessionState, Testimony, Token, TruthEnd,
+    Write,
 };
 use crate::narrate;
 use crate::run::{Run, event};
@@ -206,23 +206,9 @@ fn late(run: &Run, token: Option<Token>) -> String {
 /// The sign that a system declares for one of its own events.
 fn of_own(run: &Run, id: EventId, event: &Event<Testimony>, own: &OwnEvent) -> Option<Sign> {
     let mark = own.spec.mark?;
-    let kind = match mark.icon {
-        MarkIcon::Notice => SignKind::Notice,
-        MarkIcon::Hourglass => SignKind::Expired,
-        MarkIcon::Clock => SignKind::Clock,
-        MarkIcon::LabelOnly => SignKind::Bare,
-    };
-    let role = match mark.tone {
-        MarkTone::Neutral => Role::Ink,
-        MarkTone::Muted => Role::Muted,
-        MarkTone::Hold => Role::Hold,
-        MarkTone::Stale => Role::Stale,
-        MarkTone::Danger => Role::Danger,
-        MarkTone::Fenced => Role::Fenced,
-    };
     // A narrow lane may break the label after its first word.
     let lines = mark.label.splitn(2, ' ').filter(|line| !line.is_empty());
     let lines: Vec<String> = lines.map(|line| narrate::fill(run, event.node, own, line)).collect();
     let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
-    Some(Sign::new(id, event, kind, role, &lines))
+    Some(Sign::declared(id, event, mark, &lines))
 }
