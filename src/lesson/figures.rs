@@ -34,7 +34,10 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict("stale_accepted", "Stale attempts that the resource accepted."),
     verdict("stale_rejected", "Stale attempts that the resource rejected."),
-    verdict("stale_pending", "Stale attempts that were not decided when the run ended."),
+    verdict(
+        "stale_pending",
+        "Stale attempts that were not decided when the run ended, or whose attempts kept failing.",
+    ),
     verdict(
         "legit_rejected",
         "Operations rejected although their holder's truth was open and no newer grant existed.",
@@ -66,7 +69,10 @@ pub const FIGURES: &[Figure] = &[
         "orphan_us",
         "Time in which a truth was open and its client neither believed nor had a request to the service open. It may still write.",
     ),
-    verdict("stalled", "Clients whose acquire was open when the run ended."),
+    verdict(
+        "stalled",
+        "Clients whose acquire was open when the run ended, or whose attempts kept failing.",
+    ),
     verdict("renewal_failures", "Renewals whose OK was not consumed within the time-out."),
     metric("attempts", "Acquire requests sent, repeated ones included."),
     metric(

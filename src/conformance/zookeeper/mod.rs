@@ -35,7 +35,7 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
 const DEVIATIONS: &[&str] = &[
     "ZooKeeper’s access control, quotas, znodes with a time to live, observers and reconfiguration are \
      not modelled: every znode is open to everybody, and an ensemble stays as it is.",
-    "A ZooKeeper server writes its log in no time, and one that lags gets what it lacks entry by entry, \
+    "A ZooKeeper server writes its log in no time, and one that lags gets what it lacks as log entries, \
      never as a snapshot.",
     "The watch events of one transaction come in the order of its changes. A real ZooKeeper server that \
      ends a session walks a hash set, so that the events of its znodes have no order.",

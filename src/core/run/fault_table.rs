@@ -343,7 +343,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: None,
         buttons: &[],
-        noun: "",
+        noun: "the fail-over",
         event: None,
         docs: native_only(&[(
             "at TIME fail-over SERVER to SERVER",
@@ -357,7 +357,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: None,
         buttons: &[],
-        noun: "",
+        noun: "the eviction",
         event: None,
         docs: native_only(&[(
             "at TIME evict SERVER LOCK",
