@@ -11,7 +11,7 @@ use crate::sim::{
     Actor, Clock, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, Local, MessageInfo, Micros,
     Plan, ProcId, ProcPlan, Ratio, Set, Sink, What, World,
 };
-use crate::systems::{Body, Fact, Locks, Settings};
+use crate::systems::{Body, Locks, Settings};
 
 /// The message latency. The recorded servers ran on loopback.
 const LATENCY: Micros = Micros(5);
@@ -60,15 +60,9 @@ impl Actor<Locks> for RawClient {
 
     fn on_crash(&mut self, _: &mut Cx<'_, Locks>, _: CrashKind) {}
 
-    fn on_settings(&mut self, _: &Settings) {}
-
     /// Keeps the world running until the transcript ends.
     fn busy(&self) -> bool {
         true
-    }
-
-    fn facts(&self, _: Micros, _: &Clocks) -> Vec<Fact> {
-        Vec::new()
     }
 }
 

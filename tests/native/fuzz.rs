@@ -5,13 +5,13 @@
 //! `LOCKSCOPE_FUZZ=60 cargo test --release fuzz` runs each test for 60 seconds instead of a
 //! fixed case count. A failure prints the command that replays it.
 
+use std::io::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use crate::support::storage::Browser;
-use crate::support::{Draws, RELEASED, busy, lines, race, random_edit};
+use crate::support::{Draws, RELEASED, busy, lines, race, random_edit, replay_hint};
 use lockscope::json::Json;
 use lockscope::lesson::{self, Assertion, Lesson};
 use lockscope::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
@@ -215,20 +215,20 @@ fn mutated_once(draws: &mut Draws, text: &str, other: &str) -> String {
 
 /// Runs `cases` cases. `LOCKSCOPE_FUZZ` sets a duration in seconds instead, and `SEED` selects one
 /// case.
-fn fuzz(test: &str, cases: u64, case: impl Fn(&mut Draws)) {
+fn fuzz(cases: u64, case: impl Fn(&mut Draws)) {
     let number = |key: &str| std::env::var(key).ok().and_then(|s| s.parse::<u64>().ok());
-    let replay = |seed: u64| format!("replay with: SEED={seed} cargo test fuzz::{test}");
     let (one, seconds) = (number("SEED"), number("LOCKSCOPE_FUZZ"));
     let begun = Instant::now();
     // A hanging case cannot report itself, so a watchdog thread does.
-    let now = Arc::new((AtomicU64::new(0), Mutex::new(Instant::now())));
+    let now = Arc::new(Mutex::new((String::new(), Instant::now())));
     let watched = Arc::downgrade(&now);
-    let name = test.to_string();
     std::thread::spawn(move || {
         while let Some(now) = watched.upgrade() {
-            if now.1.lock().is_ok_and(|since| since.elapsed() > HANG) {
-                let seed = now.0.load(Ordering::Relaxed);
-                eprintln!("it hangs; replay with: SEED={seed} cargo test fuzz::{name}");
+            if let Ok(case) = now.lock()
+                && case.1.elapsed() > HANG
+            {
+                // The test runner captures `eprintln!`, and the abort would lose that text.
+                let _ = writeln!(std::io::stderr(), "it hangs; {}", case.0);
                 std::process::abort();
             }
             drop(now);
@@ -237,10 +237,9 @@ fn fuzz(test: &str, cases: u64, case: impl Fn(&mut Draws)) {
     });
     let mut seed = one.unwrap_or(0);
     loop {
-        now.0.store(seed, Ordering::Relaxed);
-        *now.1.lock().expect("nobody panics with it") = Instant::now();
+        *now.lock().expect("the watchdog never panics") = (replay_hint(seed), Instant::now());
         let tried = catch_unwind(AssertUnwindSafe(|| case(&mut Draws::new(seed))));
-        assert!(tried.is_ok(), "{}", replay(seed));
+        assert!(tried.is_ok(), "{}", replay_hint(seed));
         seed += 1;
         let enough = match (one, seconds) {
             (Some(_), _) => true,
@@ -251,7 +250,7 @@ fn fuzz(test: &str, cases: u64, case: impl Fn(&mut Draws)) {
             break;
         }
     }
-    println!("{test}: {seed} cases");
+    println!("{seed} cases");
 }
 
 fn edits() -> Vec<String> {
@@ -302,7 +301,7 @@ fn are_located(errors: &[ScenarioError], text_of: impl Fn(&[String]) -> Option<S
 #[test]
 fn edits_are_read_or_refused_at_a_place_inside_them() {
     let samples = edits();
-    fuzz("edits_are_read", 12_000, |draws| {
+    fuzz(12_000, |draws| {
         let text = mutated(draws, &samples);
         match parse_edit(&text, &NODES) {
             Err(error) => assert!(error.at <= text.chars().count(), "{error:?} in `{text}`"),
@@ -320,7 +319,7 @@ fn edits_are_read_or_refused_at_a_place_inside_them() {
 #[test]
 fn runs_with_strange_edits_come_to_an_end() {
     let samples = edits();
-    fuzz("runs_with_strange_edits", 1_200, |draws| {
+    fuzz(1_200, |draws| {
         let mut case = if draws.up_to(1) == 0 { race() } else { busy(draws) };
         case.edits = (0..1 + draws.up_to(3)).map(|_| mutated(draws, &samples)).collect();
         match compile(&case.scenario, &case.edits, &Registry::standard()) {
@@ -346,7 +345,7 @@ fn programs_run_or_are_refused_at_a_place_inside_them() {
     for lesson in all_lessons() {
         samples.extend(lesson.scenario.clients.values().map(|c| c.program.join("; ")));
     }
-    fuzz("programs_run", 2_500, |draws| {
+    fuzz(2_500, |draws| {
         let program = lines(&mutated(draws, &samples));
         let mut case = busy(draws).until("8s");
         let own = case.scenario.clients.get_mut("client-a").expect("it is there");
@@ -378,7 +377,7 @@ fn assertions_are_read_or_refused_at_a_place_inside_them() {
         }
     }
     let run = race().run();
-    fuzz("assertions_are_read", 4_000, |draws| {
+    fuzz(4_000, |draws| {
         let text = mutated(draws, &samples);
         match Assertion::parse(&text, run.names()) {
             Ok(claim) => drop(claim.test(&run)),
@@ -390,7 +389,7 @@ fn assertions_are_read_or_refused_at_a_place_inside_them() {
 #[test]
 fn lesson_files_are_read_or_refused_at_places_inside_them() {
     let samples = lesson_files();
-    fuzz("lesson_files_are_read", 500, |draws| {
+    fuzz(500, |draws| {
         let text = mutated(draws, &samples);
         match lesson::parse(&text) {
             Ok(lesson) => {
@@ -414,7 +413,7 @@ fn lesson_files_are_read_or_refused_at_places_inside_them() {
 #[test]
 fn packed_lessons_open_or_are_refused() {
     let samples: Vec<String> = all_lessons().iter().map(lesson::pack).collect();
-    fuzz("packed_lessons_open", 250, |draws| {
+    fuzz(250, |draws| {
         let text = mutated(draws, &samples);
         let _ = Json::parse(&text).map(|json| json.to_string());
         if let Ok(lesson) = lesson::unpack(&text) {
@@ -437,7 +436,7 @@ fn links_open_with_what_can_be_followed() {
             samples.push(Route::of(&state));
         }
     }
-    fuzz("links_open", 350, |draws| {
+    fuzz(350, |draws| {
         let text = mutated(draws, &samples);
         let Route::Lesson { place, .. } = Route::parse(&text) else { return };
         let lesson = &lessons[draws.up_to(lessons.len() as u64 - 1) as usize];
@@ -457,7 +456,7 @@ fn links_open_with_what_can_be_followed() {
 fn any_text_comes_back_from_a_link_and_any_letters_are_read() {
     let samples = edits();
     let nodes: Vec<String> = NODES.iter().map(|n| n.to_string()).collect();
-    fuzz("any_text_comes_back", 6_000, |draws| {
+    fuzz(6_000, |draws| {
         let texts: Vec<String> =
             (0..1 + draws.up_to(3)).map(|_| mutated(draws, &samples)).collect();
         let short = shorten(&texts, &nodes);
@@ -481,7 +480,7 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
         saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string()
     };
     let samples: Vec<String> = kept.iter().map(text).collect();
-    fuzz("files_of_branches", 600, |draws| {
+    fuzz(600, |draws| {
         let (file, browser) = (mutated(draws, &samples), Browser::default());
         let mut memory = SavedStore::default();
         if draws.up_to(1) == 0 {

@@ -11,9 +11,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::conformance::testbed::Named;
-use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
+use crate::sim::{Actor, ClockKind, ConnId, CrashKind, Cx, Local, Micros, ProcId, TimerId};
 use crate::systems::zookeeper::{Code, Packet, Password, Path, Reply, Request, SessionId, Zxid};
-use crate::systems::{Body, Fact, Locks, Settings};
+use crate::systems::{Body, Locks};
 
 /// The interval between units of work while the application believes that it holds the lock.
 const WORK: Micros = Micros::from_millis(5);
@@ -255,13 +255,7 @@ impl Actor<Locks> for Kazoo {
 
     fn on_crash(&mut self, _: &mut Cx<'_, Locks>, _: CrashKind) {}
 
-    fn on_settings(&mut self, _: &Settings) {}
-
     fn busy(&self) -> bool {
         true
-    }
-
-    fn facts(&self, _: Micros, _: &Clocks) -> Vec<Fact> {
-        Vec::new()
     }
 }

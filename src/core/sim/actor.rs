@@ -70,13 +70,15 @@ pub trait Actor<D: Domain> {
     /// The process's main program ended.
     fn on_exit(&mut self, _cx: &mut Cx<'_, D>) {}
     /// Settings changed.
-    fn on_settings(&mut self, settings: &D::Settings);
+    fn on_settings(&mut self, _settings: &D::Settings) {}
     /// Whether the run must continue because this actor holds something that will expire.
     fn busy(&self) -> bool {
         false
     }
     /// The state that the actor exposes at this time.
-    fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<D::Fact>;
+    fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<D::Fact> {
+        Vec::new()
+    }
 }
 
 impl<D: Domain> Clone for Box<dyn Actor<D>> {

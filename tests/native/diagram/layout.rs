@@ -182,7 +182,7 @@ fn no_words_lie_on_others_and_every_mark_has_a_sentence_in_the_lease_race() {
 fn no_words_lie_on_others_and_every_mark_has_a_sentence_in_random_runs() {
     for seed in seeds() {
         let run = random(seed);
-        check(&run, &picture(&run), &format!("SEED={seed} cargo test diagram::layout"));
+        check(&run, &picture(&run), &replay_hint(seed));
     }
 }
 
@@ -247,7 +247,7 @@ fn a_fold_hides_no_message_without_saying_so() {
     };
     assert_eq!(counted(&race(&[PAUSE]), "the lease race"), 2);
     for seed in seeds() {
-        counted(&random(seed), &format!("SEED={seed} cargo test diagram::layout"));
+        counted(&random(seed), &replay_hint(seed));
     }
 }
 

@@ -5,17 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::support::{Draws, random_case, random_edit, seeds};
+use crate::support::{Draws, random_case, random_edit, replay_hint, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
 use lockscope::run::{EditForm, EditTarget, Run, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
 
 const CASES: u64 = 1_500;
-
-fn replay(test: &str, seed: u64) -> String {
-    format!("replay with: SEED={seed} cargo test run::properties::{test}")
-}
 
 fn line(run: &Run, index: usize) -> String {
     let event = &run.record.events[index];
@@ -30,10 +26,10 @@ fn the_same_input_gives_the_same_record() {
         let (one, two) = (case.run(), case.run());
         for index in 0..one.record.events.len() {
             let (a, b) = (line(&one, index), line(&two, index));
-            assert_eq!(a, b, "first difference; {}", replay("the_same_input", seed));
+            assert_eq!(a, b, "first difference; {}", replay_hint(seed));
         }
-        assert_eq!(one.hash(), two.hash(), "{}", replay("the_same_input", seed));
-        assert_eq!(one.judgement, two.judgement, "{}", replay("the_same_input", seed));
+        assert_eq!(one.hash(), two.hash(), "{}", replay_hint(seed));
+        assert_eq!(one.judgement, two.judgement, "{}", replay_hint(seed));
     }
 }
 
@@ -68,15 +64,15 @@ fn seeking_shows_what_a_replay_shows() {
             }
             let event = EventId(world.events() - 1);
             let sought = run.world_at(event);
-            assert_eq!(sought.events(), world.events(), "{}", replay("seeking", seed));
+            assert_eq!(sought.events(), world.events(), "{}", replay_hint(seed));
             if event.0.is_multiple_of(7) {
                 let wanted = state(&world, nodes);
-                assert_eq!(state(&sought, nodes), wanted, "{}", replay("seeking", seed));
+                assert_eq!(state(&sought, nodes), wanted, "{}", replay_hint(seed));
                 // Seeking may continue from the previous world, as in playback, but never from a
                 // later world.
                 for world in [&earlier, &world] {
                     let from = state(&run.world_from(Some(world), event), nodes);
-                    assert_eq!(from, wanted, "{}", replay("seeking", seed));
+                    assert_eq!(from, wanted, "{}", replay_hint(seed));
                 }
                 earlier = sought;
             }
@@ -90,13 +86,13 @@ fn time_never_goes_back_and_causes_come_first() {
         let run = random_case(seed).run();
         let mut last = Default::default();
         for (index, event) in run.record.events.iter().enumerate() {
-            assert!(event.at >= last, "{}", replay("time_never", seed));
+            assert!(event.at >= last, "{}", replay_hint(seed));
             last = event.at;
             for cause in event.causes.iter() {
-                assert!((cause.0 as usize) < index, "{}", replay("time_never", seed));
+                assert!((cause.0 as usize) < index, "{}", replay_hint(seed));
             }
         }
-        assert!(run.end >= last, "{}", replay("time_never", seed));
+        assert!(run.end >= last, "{}", replay_hint(seed));
     }
 }
 
@@ -122,9 +118,9 @@ fn an_edit_at_a_moment_changes_nothing_before_it() {
         case.edits.push(edit);
         let after = case.run();
         let past = |run: &Run| run.record.events.iter().filter(|e| e.at.0 < at).count();
-        assert_eq!(past(&before), past(&after), "{}", replay("an_edit_at", seed));
+        assert_eq!(past(&before), past(&after), "{}", replay_hint(seed));
         for index in 0..past(&before) {
-            assert_eq!(line(&before, index), line(&after, index), "{}", replay("an_edit_at", seed));
+            assert_eq!(line(&before, index), line(&after, index), "{}", replay_hint(seed));
         }
     }
 }
@@ -156,7 +152,7 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
                 (_, "restart") => is(&["restart", "start"]),
                 (_, word) => is(&[word]),
             };
-            assert!(right, "{edit}: {event:?}; {}", replay("an_edit_knows", seed));
+            assert!(right, "{edit}: {event:?}; {}", replay_hint(seed));
         }
     }
 }
@@ -169,7 +165,7 @@ fn an_edit_reads_back_as_it_prints() {
         let text = random_edit(&mut Draws::new(seed));
         let edit = parse_edit(&text, &nodes).unwrap_or_else(|e| panic!("{text}: {e}"));
         let again = parse_edit(&edit.to_string(), &nodes);
-        assert_eq!(again.as_ref(), Ok(&edit), "{text}; {}", replay("an_edit_reads", seed));
+        assert_eq!(again.as_ref(), Ok(&edit), "{text}; {}", replay_hint(seed));
         // Replacing one time in an edit changes nothing else.
         for (which, time) in edit.spans() {
             let other = edit.with(which, time.plus(Micros(1)));
@@ -199,12 +195,8 @@ fn each_stream_delivers_a_prefix_of_what_was_sent_in_order() {
             for message in sent {
                 match message.delivered {
                     Some(event) => {
-                        assert!(
-                            !broken,
-                            "delivered behind a loss; {}",
-                            replay("each_stream", seed)
-                        );
-                        assert!(last < Some(event), "{}", replay("each_stream", seed));
+                        assert!(!broken, "delivered behind a loss; {}", replay_hint(seed));
+                        assert!(last < Some(event), "{}", replay_hint(seed));
                         last = Some(event);
                     }
                     None => broken = true,
@@ -225,11 +217,7 @@ fn no_message_comes_from_nowhere_and_none_is_faster_than_its_link() {
             let sent = run.record.event(message.sent);
             assert_eq!((sent.node, event.node), (message.from, message.to));
             assert!(event.at.since(sent.at) >= run.compiled.settings.span("link.delay"));
-            assert!(
-                !std::mem::replace(&mut seen[id.0 as usize], true),
-                "{}",
-                replay("no_message", seed)
-            );
+            assert!(!std::mem::replace(&mut seen[id.0 as usize], true), "{}", replay_hint(seed));
         }
     }
 }
@@ -238,7 +226,7 @@ fn no_message_comes_from_nowhere_and_none_is_faster_than_its_link() {
 fn the_verdict_is_consistent_with_itself_and_with_the_intervals() {
     for seed in seeds(CASES) {
         let run = random_case(seed).run();
-        let (v, hint) = (&run.judgement.verdict, replay("the_verdict", seed));
+        let (v, hint) = (&run.judgement.verdict, replay_hint(seed));
         assert_eq!(
             v.stale_attempts,
             v.stale_accepted + v.stale_rejected + v.stale_pending,
@@ -281,7 +269,7 @@ fn a_paused_client_says_nothing_until_it_resumes() {
                 // process.
                 What::Note(Testimony::Expires(..) | Testimony::Moves(..)) => {}
                 What::Note(_) | What::Send(..) => {
-                    assert!(!paused[node], "{}", replay("a_paused_client", seed));
+                    assert!(!paused[node], "{}", replay_hint(seed));
                 }
                 _ => {}
             }

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use lockscope::judge::{Testimony, TruthEnd};
 use lockscope::sim::{
-    Actor, Clocks, ConnId, CrashKind, Cx, Event, Fault, Halt, MessageFault, MessageInfo, Micros,
-    Plan, ProcId, ProcPlan, Sink, What, World,
+    Actor, ConnId, CrashKind, Cx, Event, Fault, Halt, MessageFault, MessageInfo, Micros, Plan,
+    ProcId, ProcPlan, Sink, What, World,
 };
 use lockscope::systems::consensus::Timing;
 use lockscope::systems::zookeeper::{
@@ -108,14 +108,8 @@ impl Actor<Locks> for RawClient {
 
     fn on_crash(&mut self, _: &mut Cx<'_, Locks>, _: CrashKind) {}
 
-    fn on_settings(&mut self, _: &Settings) {}
-
     fn busy(&self) -> bool {
         true
-    }
-
-    fn facts(&self, _: Micros, _: &Clocks) -> Vec<Fact> {
-        Vec::new()
     }
 }
 
