@@ -7,6 +7,7 @@
 mod grants;
 mod history;
 mod ids;
+#[expect(clippy::module_inception, reason = "a reader looks for `Judge` in judge.rs")]
 mod judge;
 mod own_event;
 mod progress;

@@ -14,6 +14,7 @@ mod fnv;
 pub mod link;
 mod names;
 pub mod perspective;
+#[expect(clippy::module_inception, reason = "a reader looks for `Run` in run.rs")]
 mod run;
 mod scenario;
 pub mod why;

@@ -1,6 +1,7 @@
 //! Tests of the space-time diagram: marks match the run, time is ordered, and labels do not
 //! overlap.
 
+use crate::support::replay_hint;
 use lockscope::diagram::{
     Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, paths, svg,
     thumbnail,

@@ -252,7 +252,7 @@ fn an_open_question_goes_once_the_story_has_told_what_it_asks() {
 }
 
 #[test]
-fn whoever_comes_to_an_answer_by_steps_is_asked_what_there_is_to_see_and_may_go_on() {
+fn a_learner_who_steps_to_an_answer_is_asked_what_there_is_to_see_and_may_go_on() {
     let mut state = open(FENCING);
     while state.question().is_none() {
         state = state.after(Action::Next(true));

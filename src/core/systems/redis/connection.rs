@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_watched_key_spoils_a_transaction_when_it_changes_for_whoever_has_seen_it() {
+    fn a_watched_key_spoils_a_transaction_when_it_changes_after_the_watch() {
         let key = Text::new("lock");
         // Each case: whether the key had expired at WATCH, whether each change deleted it, and the
         // expected dirty flag.
