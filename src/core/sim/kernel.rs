@@ -4,11 +4,10 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::rc::Rc;
 
-use super::domain::{ConnId, Domain, EventId, Halt, ProcId, TimerId};
+use super::domain::{ConnId, Domain, EventId, ProcId, TimerId};
 use super::network::{Network, Slot};
 use super::plan::Plan;
-use super::process::{Deferred, Process, TaskState, TimerKey, TimerSlot};
-use super::program::Instr;
+use super::process::{Deferred, Process, TimerKey, TimerSlot};
 use super::record::{Causes, Event, Sink, What};
 use super::time::{ClockKind, Local, Micros};
 
@@ -94,141 +93,6 @@ impl<D: Domain> Kernel<D> {
         self.next_event += 1;
         sink.event(Event { at: self.now, node, what, causes });
         id
-    }
-
-    /// Stops `p`, or this task of it, if the task is about to execute an instruction that an edit
-    /// names.
-    pub(super) fn stop_before(
-        &mut self,
-        p: ProcId,
-        task: usize,
-        instr: &Instr<D::Op>,
-        causes: Causes,
-        sink: &mut dyn Sink<D>,
-    ) -> bool {
-        let told = task == 0 && self.executions.is_some();
-        if !told && !self.plan.stops.iter().any(|s| s.proc == p && s.task == task) {
-            return false;
-        }
-        let verb = match instr {
-            Instr::Call(op) => D::verb(op),
-            Instr::Work(_) => "work",
-            Instr::Sleep(_) => "sleep",
-            _ => return false,
-        };
-        let proc = &mut self.procs[usize::from(p.0)];
-        if std::mem::replace(&mut proc.tasks[task].counted, true) {
-            proc.tasks[task].counted = false;
-            return false;
-        }
-        let count = match proc.executed.iter_mut().find(|e| e.0 == task && e.1 == verb) {
-            Some(entry) => {
-                entry.2 += 1;
-                entry.2
-            }
-            None => {
-                proc.executed.push((task, verb, 1));
-                1
-            }
-        };
-        if let (0, Some(executions)) = (task, &mut self.executions) {
-            executions.push((p, verb, count));
-        }
-        let plan = self.plan.clone();
-        let mut stopped = false;
-        for stop in &plan.stops {
-            if (stop.proc, stop.task, stop.number) != (p, task, count) || stop.word != verb {
-                continue;
-            }
-            self.used[stop.edit].get_or_insert(EventId(self.next_event));
-            stopped |= match stop.halt {
-                Some(how) => self.halt(p, how, stop.span, causes, sink),
-                None => self.pause_task(p, task, stop.span, causes, sink),
-            };
-        }
-        if !stopped {
-            self.procs[usize::from(p.0)].tasks[task].counted = false;
-        }
-        stopped
-    }
-
-    /// Stops a process. Overlapping stops of one kind merge. The caller must update the clocks.
-    pub(super) fn halt(
-        &mut self,
-        p: ProcId,
-        how: Halt,
-        span: Micros,
-        causes: Causes,
-        sink: &mut dyn Sink<D>,
-    ) -> bool {
-        let until = self.now.plus(span);
-        let proc = &mut self.procs[usize::from(p.0)];
-        if !proc.alive || proc.exited {
-            return false;
-        }
-        if !proc.is_still() {
-            for task in 0..proc.tasks.len() {
-                self.park_work(p, task);
-            }
-        }
-        let place = &mut self.procs[usize::from(p.0)].halts[how as usize];
-        if place.is_none_or(|end| end < until) {
-            *place = Some(until);
-            self.schedule(until, Due::Resume(p.0));
-        }
-        self.emit(p, What::Halt(how, span), causes, sink);
-        true
-    }
-
-    /// Pauses one task. Overlapping pauses merge.
-    pub(super) fn pause_task(
-        &mut self,
-        p: ProcId,
-        task: usize,
-        span: Micros,
-        causes: Causes,
-        sink: &mut dyn Sink<D>,
-    ) -> bool {
-        let until = self.now.plus(span);
-        let proc = &mut self.procs[usize::from(p.0)];
-        if !proc.alive || proc.exited || proc.tasks[task].state == TaskState::Ended {
-            return false;
-        }
-        if !proc.is_still() {
-            self.park_work(p, task);
-        }
-        let now = &mut self.procs[usize::from(p.0)].tasks[task];
-        if now.paused_until.is_none_or(|end| end < until) {
-            now.paused_until = Some(until);
-            self.schedule(until, Due::ResumeTask(p.0, task as u16));
-        }
-        self.emit(p, What::PauseTask(task, span), causes, sink);
-        true
-    }
-
-    /// Suspends a running task's `work` and saves the remaining duration.
-    fn park_work(&mut self, p: ProcId, task: usize) {
-        let now = self.now;
-        let task = &mut self.procs[usize::from(p.0)].tasks[task];
-        if let (TaskState::Working(left, since), None) = (&task.state, task.paused_until) {
-            task.state = TaskState::Working(left.since(now.since(*since)), now);
-            task.generation += 1;
-        }
-    }
-
-    /// Continues a task's suspended `work`.
-    pub(super) fn restart_work(&mut self, p: ProcId, task: usize) {
-        let now = &mut self.procs[usize::from(p.0)].tasks[task];
-        if let (TaskState::Working(left, _), None) = (&now.state, now.paused_until) {
-            let left = *left;
-            if left == Micros::ZERO {
-                // The pause began as the work ended: the program goes on at once.
-                now.state = TaskState::Ready;
-                return;
-            }
-            now.state = TaskState::Working(left, self.now);
-            self.plan_work(p, task, left);
-        }
     }
 
     pub(super) fn plan_work(&mut self, p: ProcId, task: usize, left: Micros) {

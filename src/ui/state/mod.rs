@@ -35,7 +35,8 @@ mod threshold;
 
 pub use action::Action;
 pub use history::MOST_UNDO;
-pub use model::{SPEEDS, State};
+pub use model::State;
 pub use open::Destination;
+pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;

@@ -16,9 +16,6 @@ use crate::run::{Branch, Divergence, EditNumber, Run, RunKey};
 use crate::search::{NoThreshold, Threshold};
 use crate::sim::{Micros, ProcId, Table};
 
-/// The playback speeds, in quarters of normal speed.
-pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];
-
 /// Everything about an open lesson.
 #[derive(Clone, Debug)]
 pub struct State {

@@ -125,3 +125,6 @@ impl State {
         self.say(Announcement::Done(words));
     }
 }
+
+/// The playback speeds, in quarters of normal speed.
+pub const SPEEDS: [u32; 5] = [1, 2, 4, 8, 16];

@@ -1,4 +1,4 @@
-//! The client's view of a lock queue, derived from znode names.
+//! The names of lock znodes, and the queue order that a client derives from them.
 
 use std::rc::Rc;
 
