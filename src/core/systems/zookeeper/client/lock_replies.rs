@@ -2,10 +2,10 @@
 
 use super::lock::ZooKeeperClient;
 use super::options::{Adopting, TokenOf, Watching};
-use super::queue::before;
 use super::state::{
     LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
 };
+use super::znode_names::before;
 use crate::judge::{Ask, Grant, LockId, Mode, Testimony, Token, TruthEnd};
 use crate::sim::{Cx, Micros, Outcome};
 use crate::systems::zookeeper::observer::QueueObserver;

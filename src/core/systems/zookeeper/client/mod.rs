@@ -4,7 +4,7 @@ pub(super) mod lock;
 mod lock_replies;
 mod lock_steps;
 mod options;
-mod queue;
 mod recovery;
 mod session;
 mod state;
+mod znode_names;
