@@ -1,6 +1,6 @@
 //! Space-time diagrams: lays out a run as marks. All geometry is in whole pixels.
 //!
-//! [`layout`] returns a [`Picture`] of lanes and [`Mark`]s. [`paths`] converts a mark to
+//! [`layout()`] returns a [`Picture`] of lanes and [`Mark`]s. [`paths`] converts a mark to
 //! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
 //! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
 //!

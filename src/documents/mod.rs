@@ -2,7 +2,7 @@
 //! static pages.
 //!
 //! Each document is a tree of [`Element`](crate::diagram::Element)s, a pure function of a lesson
-//! and its runs. The page renders [`handout`] for printing. Native builds write the same content as
+//! and its runs. The page renders [`handout()`] for printing. Native builds write the same content as
 //! static pages that need no scripts. They also write the evidence pages for the rules.
 
 mod cards;

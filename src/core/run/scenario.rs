@@ -6,7 +6,7 @@ use crate::sim::Table;
 
 /// A scenario: the system, settings, programs and invariant.
 ///
-/// Fields hold the author's raw text and numbers. [`super::compile`] parses and validates them.
+/// Fields hold the author's raw text and numbers. [`super::compile()`] parses and validates them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {

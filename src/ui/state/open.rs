@@ -61,13 +61,10 @@ impl State {
         let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
         let head = show.head(place.event);
         notes_on(place, &show, &mut notes);
+        let hand_counts = lesson.predictions.iter().map(|p| HandCount::of(p.answers.len()));
         let mut state = State {
             said: vec![None; lesson.predictions.len()],
-            hand_counts: lesson
-                .predictions
-                .iter()
-                .map(|p| HandCount::of(p.answers.len()))
-                .collect(),
+            hand_counts: hand_counts.collect(),
             vote: None,
             blank: false,
             selection: Selection { view: place.view, ..Selection::default() },

@@ -185,7 +185,7 @@ pub fn drag_handles(
 ) -> Html {
     let header = state.show.picture.header_height;
     let all = state.drag_handles();
-    let handles = all.iter().map(|handle| handle(state, to, player, handle, open));
+    let handles = all.iter().map(|handle| drag_handle(state, to, player, handle, open));
     let field = all.iter().find(|g| Some(g.number) == **open).map(|handle| {
         let style = format!("left:{}px;top:{}px", handle.point.x + 18, handle.point.y - header + 8);
         let (shut, own) = (open.setter(), handle_id(handle.number));
@@ -272,7 +272,7 @@ fn opens_field(
 }
 
 /// The drag handle on one pause edge.
-fn handle(
+fn drag_handle(
     state: &Shared<State>,
     to: &Dispatcher,
     player: &Shared<Player>,
@@ -332,7 +332,7 @@ fn handle(
     html! {
         <>
             <button type="button" key={number_id(number)} id={handle_id(number)} {class} {style}
-                aria-label={strings::handle(&state.label(number), value)}
+                aria-label={strings::drag_handle(&state.label(number), value)}
                 {onpointerdown} {onpointermove} {onpointercancel} {onlostpointercapture} {onclick} {onkeydown} />
             if held {
                 <span key="says" class="grip-says" style={format!("left:{}px;top:{}px", point.x + 18, point.y - header - 12)}>{ says }</span>
