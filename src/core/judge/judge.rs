@@ -4,13 +4,13 @@ mod beliefs;
 mod closing;
 mod resource;
 
+use super::corruption::History;
 use super::grants::Grants;
-use super::history::History;
 use super::ids::{CellId, Grant, LockId, Section, Token};
-use super::progress::Progress;
 use super::read_sets::ReadSets;
 use super::sections::Sections;
 use super::spans::Span;
+use super::stalls::Progress;
 use super::terms::{Ask, Mode, Operation, SectionEnd, TruthEnd};
 use super::testimony::Testimony;
 use super::verdict::{Finding, Judgement, Verdict};

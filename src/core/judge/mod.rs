@@ -4,21 +4,21 @@
 //! follows from the accepted history alone. The judge reads only [`Testimony`], so it never knows
 //! which system it judges.
 
+mod corruption;
 mod grants;
-mod history;
 mod ids;
 #[expect(clippy::module_inception, reason = "a reader looks for `Judge` in judge.rs")]
 mod judge;
 mod own_event;
-mod progress;
 mod read_sets;
 mod sections;
 mod spans;
+mod stalls;
 mod terms;
 mod testimony;
 mod verdict;
 
-pub use history::{Effect, Harm, History};
+pub use corruption::{Effect, Harm, History};
 pub use ids::{CellId, Cells, Grant, LockId, Section, Token};
 pub use judge::{Judge, Setup, judge};
 pub use own_event::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent};

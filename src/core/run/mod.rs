@@ -2,8 +2,8 @@
 //! for seeking, links, branches and run comparison.
 
 mod branch;
+mod comparison;
 mod compile;
-mod divergence;
 mod edit;
 mod edit_codec;
 pub mod event;
@@ -20,10 +20,10 @@ mod scenario;
 pub mod why;
 
 pub use branch::{Branch, Branches, LONGEST_NAME, MOST_UNNAMED, RunKey, tidy};
+pub use comparison::Divergence;
 pub use compile::{
     Compiled, ErrorPath, LONGEST, MOST_CELLS, MOST_NODES, ScenarioError, compile, node_ids,
 };
-pub use divergence::Divergence;
 pub use edit::{
     Edit, EditArgument, EditError, EditNumber, EditTarget, MOST_EDITS, MOST_STEP, Ways, When,
     parse_edit,

@@ -3,9 +3,9 @@
 
 use std::fmt::Debug;
 
+use super::connections::{Departure, InFlight, MessageFault};
 use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId, TimerId};
 use super::kernel::{Due, Kernel};
-use super::network::{Departure, InFlight, MessageFault};
 use super::process::{TaskState, TimerKey, Waiting};
 use super::program::{Instr, Outcome, Pc, Trigger};
 use super::record::{Causes, MessageInfo, Sink, What};

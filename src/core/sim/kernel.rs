@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::rc::Rc;
 
+use super::connections::{Network, Slot};
 use super::domain::{ConnId, Domain, EventId, ProcId, TimerId};
-use super::network::{Network, Slot};
 use super::plan::Plan;
 use super::process::{Deferred, Process, TimerKey, TimerSlot};
 use super::record::{Causes, Event, Sink, What};

@@ -7,15 +7,15 @@
 
 mod actor;
 mod collections;
+mod connections;
 mod control;
-mod delivery;
 mod disk;
 mod domain;
 mod expr;
 mod faults;
+mod inbox;
 mod interpreter;
 mod kernel;
-mod network;
 mod pauses;
 mod plan;
 mod process;
@@ -28,13 +28,13 @@ mod world;
 
 pub use actor::{Actor, Cx, Flow};
 pub use collections::{Set, Table, TableEntry, sort, sort_by_key};
+pub use connections::MessageFault;
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
-pub use network::MessageFault;
 pub use plan::{Fault, Plan, ProcPlan, Stop};
 pub use process::{TaskState, Waiting};
 pub use program::{

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use super::connections::MessageFault;
 use super::domain::{CrashKind, Domain, Halt, ProcId};
-use super::network::MessageFault;
 use super::program::Task;
 use super::time::{Clocks, Micros, Ratio};
 

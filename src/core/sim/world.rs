@@ -5,9 +5,9 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Actor, Cx};
+use super::connections::Network;
 use super::domain::{CrashKind, Domain, EventId, Halt, ProcId, TimerId};
 use super::kernel::{Due, Kernel};
-use super::network::Network;
 use super::plan::Plan;
 use super::process::{Process, TaskState};
 use super::program::{Pc, Trigger};

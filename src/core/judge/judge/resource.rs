@@ -1,7 +1,7 @@
 //! Judges reads and writes at the protected resource: finds stale attempts and harm.
 
 use super::Judge;
-use crate::judge::history::Effect;
+use crate::judge::corruption::Effect;
 use crate::judge::ids::{Cells, Section};
 use crate::judge::terms::{Operation, Rejection, Unmet, Write};
 use crate::judge::testimony::Testimony;

@@ -6,16 +6,16 @@
 //! walk continues with the events that produced that state.
 
 mod chain;
+mod expiry;
 mod judged;
 mod misled;
 mod reasons;
 mod refusal;
-mod since;
 mod walk;
 
 pub use chain::{CauseChain, steps, thread};
+pub use expiry::forgotten;
 pub use misled::{Lag, MisreadQueue, is_presumed, lag, look};
 pub use reasons::{known, observed, reasons, refuser};
 pub use refusal::{put_off, refused};
-pub use since::forgotten;
 pub use walk::{answer, ended};

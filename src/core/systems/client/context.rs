@@ -2,7 +2,7 @@
 
 use std::ops::{Deref, DerefMut};
 
-use super::state::ClientState;
+use super::beliefs::ClientState;
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, Testimony, Token};
 use crate::sim::{Cx, Local, Micros, Outcome};
 use crate::systems::Locks;

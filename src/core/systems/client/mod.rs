@@ -3,6 +3,7 @@
 //! A system adds only the protocol for its servers ([`LockClient`]). Beliefs and resource
 //! operations are the same for all systems.
 
+mod beliefs;
 mod context;
 mod data_flow;
 mod library;
@@ -10,8 +11,8 @@ mod operations;
 mod process;
 mod requests;
 mod sections;
-mod state;
 
+pub use beliefs::ClientState;
 pub use context::ClientCx;
 pub(super) use context::DeadlineStart;
 pub use data_flow::link_origins;
@@ -19,4 +20,3 @@ pub use library::{LockCall, LockClient};
 pub use operations::{LockStep, Op, link_writes, parse_word};
 pub use process::Client;
 pub use requests::{Requests, asks};
-pub use state::ClientState;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use super::beliefs::ClientState;
 use super::context::ClientCx;
 use super::library::{LockCall, LockClient};
 use super::operations::Op;
 use super::sections::OperationKind;
-use super::state::ClientState;
 use crate::judge::{
     BeliefEnd, CellId, Cells, LockId, Mode, Rejection, Section, SectionEnd, Testimony, Write,
 };

@@ -1,6 +1,6 @@
 //! A client library's pending requests and their timeouts.
 
-use super::state::ClientState;
+use super::beliefs::ClientState;
 use crate::judge::{Ask, LockId, Testimony};
 use crate::sim::{ClockKind, Cx, Micros, TimerId};
 use crate::systems::Locks;

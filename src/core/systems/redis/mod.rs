@@ -9,9 +9,9 @@
 
 mod client;
 mod client_options;
+mod commands;
 mod config;
 mod connection;
-mod engine;
 mod execute;
 mod facts;
 mod failover;
@@ -39,9 +39,9 @@ mod testimony;
 mod version;
 mod wording;
 
+pub use commands::Engine;
 pub use config::Start;
 pub use config::{ConfigParameter, Notify, Policy};
-pub use engine::Engine;
 pub use keyspace::KeyEvent;
 pub use keyspace::{KeyEntry, KeyValue, Keyspace};
 pub use persistence::Fsync;

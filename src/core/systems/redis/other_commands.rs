@@ -3,8 +3,8 @@
 
 use std::collections::VecDeque;
 
+use super::commands::{CommandResult, Engine};
 use super::config::{Config, ConfigParameter, Notify, Policy};
-use super::engine::{CommandResult, Engine};
 use super::keyspace::{KeyEvent, KeyValue};
 use super::protocol::{Bounds, Command, Lifetime, Packet, Refusal, Reply, SetCondition};
 use super::server::Server;

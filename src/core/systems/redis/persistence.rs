@@ -136,7 +136,7 @@ pub const DEFAULT_FSYNC: Fsync = Fsync::EverySecond;
 mod tests {
     use super::*;
     use crate::sim::{Purpose, keyed, up_to};
-    use crate::systems::redis::engine::Engine;
+    use crate::systems::redis::commands::Engine;
     use crate::systems::redis::protocol::{Command, Lifetime, SetCommand, SetCondition, SetReply};
 
     fn draw(seed: u64, ordinal: u64, most: u64) -> u64 {

@@ -1,6 +1,6 @@
 //! Runs the lock scripts. Rust code takes the place of a Lua interpreter.
 
-use super::engine::Engine;
+use super::commands::Engine;
 use super::protocol::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::scripts::Script;
 use super::string::Text;

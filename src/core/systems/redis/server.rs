@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use super::commands::Engine;
 use super::config::{Config, Start};
 use super::connection::{Blocked, Connection};
-use super::engine::Engine;
 use super::keyspace::Keyspace;
 use super::persistence::Files;
 use super::protocol::{Command, Packet, Refusal, Reply};

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use super::check::{CheckedBy, Guard};
+use super::fencing::{CheckedBy, Guard};
 use super::protocol::{Reply, Request, Touch};
 use super::store::pending;
 use crate::judge::{Operation, Rejection, Testimony, Write};

@@ -8,7 +8,7 @@
 //!
 //! Each alternative check breaks one rule, to show why that rule matters.
 
-mod check;
+mod fencing;
 mod gateway;
 mod protocol;
 mod rules;

@@ -1,6 +1,6 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
-use super::check::{Check, CheckedBy, Guard, Tokens};
+use super::fencing::{Check, CheckedBy, Guard, Tokens};
 use super::protocol::{Condition, Reply, Request, Terms, Touch};
 use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
 use crate::sim::{

@@ -1,12 +1,12 @@
 //! The ZooKeeper leader's duties: turns requests into transactions and expires sessions.
 
-use super::prep::OutstandingChanges;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, Reply, Request, SessionId, Zxid};
 use super::server::{LeaderState, Server};
 use super::session_tracker::Tracker;
 use super::tree::Session;
 use super::txn::{Asker, Txn, TxnOp, zxid};
+use super::writes::OutstandingChanges;
 use crate::judge::{Ballot, ServerRole, Testimony};
 use crate::sim::{ClockKind, Cx, Micros};
 use crate::systems::Locks;

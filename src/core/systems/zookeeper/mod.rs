@@ -11,7 +11,6 @@ mod observer;
 mod path;
 mod peer_protocol;
 mod peers;
-mod prep;
 mod presets;
 mod proposal;
 mod protocol;
@@ -25,6 +24,7 @@ mod tree;
 mod txn;
 mod watches;
 mod wording;
+mod writes;
 
 pub use path::{Path, number_of};
 pub use presets::PROFILES;

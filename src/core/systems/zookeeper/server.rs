@@ -6,12 +6,12 @@ use std::rc::Rc;
 use super::observer::{self, TokenSource};
 use super::path::Path;
 use super::peer_protocol::PeerMessage;
-use super::prep::OutstandingChanges;
 use super::protocol::{Code, Packet, Request, SessionId, Zxid};
 use super::session_tracker::Tracker;
 use super::tree::Tree;
 use super::txn::{Asker, Txn, TxnOp, zxid};
 use super::watches::Watches;
+use super::writes::OutstandingChanges;
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Local, Micros, ProcId, Table, TimerId,
 };

@@ -1,7 +1,7 @@
 //! Delivers messages, connection resets and timers to processes, and defers them during a stop.
 
+use super::connections::{Arrival, InFlight, Slot};
 use super::domain::{ConnId, Domain, EventId, ProcId, TimerId};
-use super::network::{Arrival, InFlight, Slot};
 use super::process::{Deferred, InboxEntry, TaskState, TimerKey};
 use super::record::{Causes, Sink, What};
 use super::world::World;
