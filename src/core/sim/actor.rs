@@ -1,15 +1,14 @@
 //! The actor interface: the trait that servers and client libraries implement, and their context
-//! for calling the kernel.
+//! for calling the kernel. `network.rs` and `timers.rs` add the calls for their subjects.
 
 use std::fmt::Debug;
 
-use super::connections::{Departure, InFlight, MessageFault};
-use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId, TimerId};
+use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId};
 use super::kernel::{Due, Kernel};
-use super::process::{TaskState, TimerKey, Waiting};
+use super::process::{TaskState, Waiting};
 use super::program::{Instr, Outcome, Pc, Trigger};
-use super::record::{Causes, MessageInfo, Sink, What};
-use super::rng::{Purpose, keyed, up_to};
+use super::record::{Causes, Sink, What};
+use super::rng::{Purpose, keyed};
 use super::time::{ClockKind, Clocks, Local, Micros};
 
 /// Whether a call is over at once or waits.
@@ -150,131 +149,6 @@ impl<D: Domain> Cx<'_, D> {
         self.handling
     }
 
-    /// Sends a request to `to`, opening a connection if needed. `note` describes the purpose of the
-    /// request.
-    pub fn ask(&mut self, to: ProcId, body: D::Body, note: Option<D::Note>) -> MsgId {
-        let lives = [self.life(self.me), self.life(to)];
-        let conn = self.kernel.network.conn(self.me, to, lives);
-        self.send(conn, body, note)
-    }
-
-    /// Sends on a connection that a request came on.
-    pub fn send(&mut self, conn: ConnId, body: D::Body, note: Option<D::Note>) -> MsgId {
-        let (from, to) = (self.me, self.kernel.network.other_end(conn, self.me));
-        let number = self.kernel.network.count_send(from, to);
-        let message =
-            self.announce(conn, (from, to, number), body, None, |id| What::Send(id, note));
-        let (id, sent) = (message.id, message.sent);
-        self.causes = Causes::one(sent);
-        let (mut lost, mut travel) = (false, self.travel(from, to, number));
-        let mut copies = Vec::new();
-        for (a, b, n, fault, edit) in &self.kernel.plan.message_faults {
-            if (*a, *b, *n) == (from, to, number) {
-                self.kernel.used[*edit].get_or_insert(sent);
-                match fault {
-                    MessageFault::Drop => lost = true,
-                    MessageFault::Delay(span) => travel = travel.plus(*span),
-                    MessageFault::Duplicate(later) => copies.push(*later),
-                }
-            }
-        }
-        for later in copies {
-            let later = later.unwrap_or(self.kernel.network.latency(from, to));
-            // The network makes the copy, so it does not count as a send.
-            let lives = [self.life(from), self.life(to)];
-            let apart = self.kernel.network.apart(from, to, lives);
-            let (body, numbered) = (message.body.clone(), (from, to, number));
-            let copy = self.announce(apart, numbered, body, Some(id), |copy| What::Copy(copy, id));
-            self.depart(copy, travel.plus(later), false);
-        }
-        self.depart(message, travel, lost);
-        id
-    }
-
-    /// Records a message and emits its event. The message is not on its stream yet.
-    fn announce(
-        &mut self,
-        conn: ConnId,
-        (from, to, number): (ProcId, ProcId, u32),
-        body: D::Body,
-        copy_of: Option<MsgId>,
-        what: impl FnOnce(MsgId) -> What<D::Note>,
-    ) -> InFlight<D::Body> {
-        let id = MsgId(self.kernel.next_message);
-        self.kernel.next_message += 1;
-        let sent = EventId(self.kernel.next_event);
-        let (delivered, lost, shown) = (None, None, body.clone());
-        self.sink.message(MessageInfo {
-            from,
-            to,
-            conn,
-            number,
-            body: shown,
-            sent,
-            delivered,
-            lost,
-            copy_of,
-        });
-        self.kernel.emit(from, what(id), self.causes, self.sink);
-        InFlight { id, from, to, conn, body, sent, due: false }
-    }
-
-    /// Puts a message on its stream, unless it is lost there.
-    fn depart(&mut self, message: InFlight<D::Body>, travel: Micros, lost: bool) {
-        let (id, from, sent) = (message.id, message.from, message.sent);
-        match self.kernel.network.depart(message, self.kernel.now, travel, lost) {
-            Departure::Due(slot, at) => self.kernel.schedule(at, Due::Arrive(slot)),
-            Departure::Lost => {
-                self.kernel.emit(from, What::Lose(id), Causes::one(sent), self.sink);
-            }
-        }
-    }
-
-    fn travel(&self, from: ProcId, to: ProcId, number: u32) -> Micros {
-        let least = self.kernel.network.latency(from, to);
-        let jitter = self.kernel.plan.jitter;
-        if jitter == Micros::ZERO {
-            return least;
-        }
-        let owner = u64::from(from.0) << 16 | u64::from(to.0);
-        let draw = keyed(self.kernel.plan.seed, Purpose::Jitter, owner, u64::from(number));
-        least.plus(Micros(up_to(draw, jitter.0)))
-    }
-
-    fn life(&self, p: ProcId) -> u32 {
-        self.kernel.procs[usize::from(p.0)].life
-    }
-
-    /// Abandons the connection to `peer`. The next request opens a new one.
-    pub fn abandon(&mut self, peer: ProcId) {
-        self.kernel.network.abandon(self.me, peer);
-    }
-
-    /// The connection to `peer` on which this process sends now.
-    pub fn connection(&self, peer: ProcId) -> Option<ConnId> {
-        self.kernel.network.current(self.me, peer)
-    }
-
-    /// Abandons `conn` if it is still the current connection to `peer`.
-    pub fn hang_up(&mut self, peer: ProcId, conn: Option<ConnId>) {
-        if conn.is_some() && self.connection(peer) == conn {
-            self.abandon(peer);
-        }
-    }
-
-    /// Sets a timer on one of this process's clocks; `key` comes back in [`Actor::on_timer`].
-    pub fn timer(&mut self, clock: ClockKind, deadline: Local, key: u64) -> TimerId {
-        self.kernel.set_timer(self.me, clock, deadline, TimerKey::Actor(key), self.causes)
-    }
-
-    /// Cancels a timer. Does nothing if the timer has already fired.
-    pub fn cancel(&mut self, id: TimerId) {
-        let proc = &mut self.kernel.procs[usize::from(self.me.0)];
-        if proc.timers[id.slot as usize].generation == id.generation {
-            proc.free_timer(id.slot);
-        }
-    }
-
     /// Completes a task's pending call. The task continues when this handler returns.
     pub fn finish(&mut self, task: usize, outcome: Outcome) {
         let now = &mut self.kernel.procs[usize::from(self.me.0)].tasks[task];
@@ -330,7 +204,7 @@ impl<D: Domain> Cx<'_, D> {
 
     /// Whether the process's programs react to a failure. They do if they have a handler for
     /// `notice`, or if a waiting task tests its outcome next.
-    pub fn takes_notice(&self, notice: &str) -> bool {
+    pub fn reacts_to(&self, notice: &str) -> bool {
         let proc = &self.kernel.procs[usize::from(self.me.0)];
         let tasks = &self.kernel.plan.procs[usize::from(self.me.0)].tasks;
         tasks.iter().zip(&proc.tasks).any(|(task, now)| {

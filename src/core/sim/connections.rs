@@ -1,4 +1,4 @@
-//! The simulated network: links, connections, message order and message loss.
+//! The network's state: links, cuts, connections and the order of messages in flight.
 //!
 //! A link carries connections. Each connection is a pair of FIFO streams with an incarnation. A
 //! stream delivers a prefix of the messages sent on it. A cut holds messages until the link heals,
@@ -8,18 +8,6 @@ use std::collections::VecDeque;
 
 use super::domain::{ConnId, EventId, MsgId, ProcId};
 use super::time::Micros;
-
-/// A fault on one message. An edit names the message by sender, receiver and number.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MessageFault {
-    /// Loses the message and all later messages on its stream.
-    Drop,
-    /// Delays the message by this duration. Later messages on its stream wait behind it.
-    Delay(Micros),
-    /// Delivers a copy on a new connection, this long after the original. The default is one
-    /// latency.
-    Duplicate(Option<Micros>),
-}
 
 /// An index into the store of messages in flight.
 pub(super) type Slot = u32;

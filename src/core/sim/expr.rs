@@ -1,7 +1,8 @@
 //! Parses and evaluates the integer expressions of programs and invariants.
 //! Examples: `balance - 10`, `X + Y + taken == 100`.
 
-use super::scanner::{LineError, Scanner, instead};
+use super::scanner::{LineError, Scanner};
+use super::suggestions::instead;
 
 /// An integer expression whose variable names are resolved to indices.
 ///

@@ -5,11 +5,11 @@ use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::connections::{Network, Slot};
-use super::domain::{ConnId, Domain, EventId, ProcId, TimerId};
+use super::domain::{ConnId, Domain, EventId, ProcId};
 use super::plan::Plan;
-use super::process::{Deferred, Process, TimerKey, TimerSlot};
+use super::process::Process;
 use super::record::{Causes, Event, Sink, What};
-use super::time::{ClockKind, Local, Micros};
+use super::time::Micros;
 
 /// One execution of an instruction by a main task: process, verb and occurrence number.
 pub type Execution = (ProcId, &'static str, u32);
@@ -59,14 +59,6 @@ impl<D: Domain> Kernel<D> {
         self.queue.push(Reverse((at, self.created, due)));
     }
 
-    /// Sends a reset from `from` to the other end of a connection. It arrives after one latency.
-    pub(super) fn send_reset(&mut self, from: ProcId, conn: ConnId, cause: EventId) {
-        let peer = self.network.other_end(conn, from);
-        let at = self.now.plus(self.network.latency(from, peer));
-        self.resets_left += 1;
-        self.schedule(at, Due::Reset(peer.0, conn, cause.0));
-    }
-
     /// Whether a queue entry still has an effect. Cancelled entries stay in the queue.
     pub(super) fn is_live(&self, due: Due) -> bool {
         match due {
@@ -101,72 +93,5 @@ impl<D: Domain> Kernel<D> {
         let generation = now.generation;
         let at = self.now.plus(left);
         self.schedule(at, Due::Work(p.0, task as u16, generation));
-    }
-
-    pub(super) fn set_timer(
-        &mut self,
-        p: ProcId,
-        clock: ClockKind,
-        deadline: Local,
-        key: TimerKey,
-        causes: Causes,
-    ) -> TimerId {
-        let proc = &mut self.procs[usize::from(p.0)];
-        let slot = proc.free_timers.pop().unwrap_or_else(|| {
-            let (generation, planned, live) = (0, 0, false);
-            proc.timers.push(TimerSlot { clock, deadline, key, causes, generation, planned, live });
-            proc.timers.len() as u32 - 1
-        });
-        let timer = &mut proc.timers[slot as usize];
-        let (generation, planned) = (timer.generation + 1, timer.planned);
-        *timer = TimerSlot { clock, deadline, key, causes, generation, planned, live: true };
-        self.plan_timer(p, slot);
-        TimerId { slot, generation }
-    }
-
-    /// Queues a timer, unless its clock is stopped short of the deadline.
-    fn plan_timer(&mut self, p: ProcId, slot: u32) {
-        let proc = &mut self.procs[usize::from(p.0)];
-        let timer = &mut proc.timers[slot as usize];
-        timer.planned += 1;
-        let planned = timer.planned;
-        if let Some(at) = proc.clocks.get(timer.clock).when(self.now, timer.deadline) {
-            self.schedule(at, Due::Timer(p.0, slot, planned));
-        }
-    }
-
-    /// Reschedules a process's timers after a clock change.
-    pub(super) fn replan_timers(&mut self, p: ProcId) {
-        let index = usize::from(p.0);
-        for slot in 0..self.procs[index].timers.len() {
-            let id = TimerId {
-                slot: slot as u32,
-                generation: self.procs[index].timers[slot].generation,
-            };
-            let proc = &self.procs[index];
-            // A timer that has come due stays due, even if the clock is set back.
-            let is_deferred =
-                |k: &(usize, _)| matches!(&k.1, Deferred::Timer(timer) if *timer == id);
-            let due = proc.late.contains(&id) || proc.deferred.iter().any(is_deferred);
-            if proc.timers[slot].live && !due {
-                self.plan_timer(p, slot as u32);
-            }
-        }
-    }
-
-    pub(super) fn heal(
-        &mut self,
-        way: (ProcId, ProcId),
-        all: bool,
-        sink: &mut dyn Sink<D>,
-    ) -> bool {
-        let Some(again) = self.network.heal(way.0, way.1, all, self.now) else {
-            return false;
-        };
-        self.emit(way.0, What::Heal(way.1), Causes::NONE, sink);
-        for (slot, at) in again {
-            self.schedule(at, Due::Arrive(slot));
-        }
-        true
     }
 }

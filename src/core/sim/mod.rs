@@ -16,6 +16,7 @@ mod faults;
 mod inbox;
 mod interpreter;
 mod kernel;
+mod network;
 mod pauses;
 mod plan;
 mod process;
@@ -23,25 +24,27 @@ mod program;
 mod record;
 mod rng;
 mod scanner;
+mod suggestions;
 mod time;
+mod timers;
 mod world;
 
 pub use actor::{Actor, Cx, Flow};
 pub use collections::{Set, Table, TableEntry, sort, sort_by_key};
-pub use connections::MessageFault;
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
-pub use plan::{Fault, Plan, ProcPlan, Stop};
+pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop};
 pub use process::{TaskState, Waiting};
 pub use program::{
     Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,
 };
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
 pub use rng::{Purpose, keyed, up_to};
-pub use scanner::{Lexeme, LineError, Scanner, instead, list, meant};
+pub use scanner::{Lexeme, LineError, Scanner};
+pub use suggestions::{instead, list, meant};
 pub use time::{Clock, ClockKind, Clocks, Local, Micros, Ratio};
 pub use world::{MOST_AT_ONCE, MOST_EVENTS, World};

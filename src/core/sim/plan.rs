@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::connections::MessageFault;
 use super::domain::{CrashKind, Domain, Halt, ProcId};
 use super::program::Task;
 use super::time::{Clocks, Micros, Ratio};
@@ -31,6 +30,18 @@ pub enum Fault<D: Domain> {
     Set(Rc<D::Settings>),
     /// Delivers an external message, which no process sent.
     Outside(ProcId, D::Body),
+}
+
+/// A fault on one message. An edit names the message by sender, receiver and number.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MessageFault {
+    /// Loses the message and all later messages on its stream.
+    Drop,
+    /// Delays the message by this duration. Later messages on its stream wait behind it.
+    Delay(Micros),
+    /// Delivers a copy on a new connection, this long after the original. The default is one
+    /// latency.
+    Duplicate(Option<Micros>),
 }
 
 /// The initial configuration of a process.

@@ -4,7 +4,8 @@
 //! caller therefore supplies the parser for a lock client's instructions.
 
 use super::expr::Expr;
-use super::scanner::{LineError, Scanner, list};
+use super::scanner::{LineError, Scanner};
+use super::suggestions::list;
 use super::time::Micros;
 
 /// How a call ended, as the client's own code learns it.

@@ -5,6 +5,8 @@
 
 use std::fmt;
 
+use super::suggestions::instead;
+
 /// A parse error in a line: its position, the text found and the text expected.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LineError {
@@ -218,131 +220,9 @@ fn inner_mark(chars: &[(usize, char)], i: usize) -> bool {
         && chars.get(i + 1).is_some_and(|c| word_char(c.1))
 }
 
-/// Formats names for an error message: `a`, `b` and `c`, each in backquotes.
-pub fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    let names: Vec<String> = names.into_iter().map(|n| format!("`{n}`")).collect();
-    match names.split_last() {
-        None => "none".into(),
-        Some((last, [])) => last.clone(),
-        Some((last, rest)) => format!("{} and {last}", rest.join(", ")),
-    }
-}
-
-/// The maximum number of valid names that an error message lists in full.
-const FEW: usize = 9;
-
-/// How much of a name is compared with others, in bytes.
-const LONGEST_NAME: usize = 60;
-
-/// Suggests alternatives to an unknown name: all names if there are few, otherwise the nearest.
-/// `what` names their kind, as in `nodes`.
-pub fn instead<'a>(word: &str, what: &str, names: impl IntoIterator<Item = &'a str>) -> String {
-    let mut names: Vec<&str> = names.into_iter().filter(|name| !name.is_empty()).collect();
-    // Truncate the word, because an overlong word is close to no name anyway.
-    let word = word.get(..LONGEST_NAME).unwrap_or(word);
-    let meant = meant(word, names.iter().copied());
-    if names.len() <= FEW {
-        return format!("; the {what} are {}{meant}", list(names));
-    }
-    if !meant.is_empty() {
-        return meant;
-    }
-    // A part of a name counts as well: `ttl` of `lease.ttl`.
-    let far = |name: &&str| {
-        let parts = name.split(['.', '-', '_']).map(|part| 1 + distance(word, part));
-        parts.min().unwrap_or(0).min(distance(word, name))
-    };
-    super::sort_by_key(&mut names, far);
-    names.truncate(3);
-    format!("; the nearest {what} are {}", list(names))
-}
-
-/// Terms from other tools, each with its equivalent here.
-const ELSEWHERE: [(&str, &str); 16] = [
-    ("lock", "acquire"),
-    ("unlock", "release"),
-    ("wait", "sleep"),
-    ("get", "read"),
-    ("load", "read"),
-    ("set", "write"),
-    ("put", "write"),
-    ("save", "write"),
-    ("update", "write"),
-    ("extend", "renew"),
-    ("heartbeat", "renew"),
-    ("stop", "pause"),
-    ("partition", "cut"),
-    ("disconnect", "cut"),
-    ("reconnect", "heal"),
-    ("start", "restart"),
-];
-
-/// A "did you mean" hint if a valid name is a near match or a synonym. Otherwise an empty string.
-pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String {
-    let far = |name: &str| {
-        let same = ELSEWHERE.contains(&(word, name));
-        if same { (false, 1) } else { (true, distance(word, name)) }
-    };
-    let near = names.into_iter().map(|name| (far(name), name)).min();
-    match near {
-        Some(((other, far), name))
-            if 0 < far && far <= 2 && (!other || far < word.len().div_ceil(2)) =>
-        {
-            format!("; did you mean `{name}`?")
-        }
-        _ => String::new(),
-    }
-}
-
-/// The Levenshtein distance: the insertions, deletions and substitutions that turn one word into
-/// the other.
-fn distance(one: &str, other: &str) -> usize {
-    let mut row: Vec<usize> = (0..=other.chars().count()).collect();
-    for (i, a) in one.chars().enumerate() {
-        let mut diagonal = std::mem::replace(&mut row[0], i + 1);
-        for (j, b) in other.chars().enumerate() {
-            let changed = diagonal + usize::from(a != b);
-            diagonal = row[j + 1];
-            row[j + 1] = changed.min(row[j].min(diagonal) + 1);
-        }
-    }
-    row.last().copied().unwrap_or(0)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_misspelt_name_is_told_the_nearest_and_a_strange_one_nothing() {
-        let names = ["client-a", "client-b", "lock-service", "resource"];
-        for (word, found) in [
-            ("resorce", "resource"),
-            ("clinet-b", "client-b"),
-            ("lockservice", "lock-service"),
-            ("client-", "client-a"),
-        ] {
-            assert_eq!(meant(word, names), format!("; did you mean `{found}`?"), "{word}");
-        }
-        for word in ["redis", "a", "", "resource", "xresourcexx"] {
-            assert_eq!(meant(word, names), "", "{word}");
-        }
-    }
-
-    #[test]
-    fn of_many_names_the_nearest_are_said_and_of_few_all() {
-        let many = "acquire release read write renew sleep work lease.ttl link.delay claim";
-        let said = |word| instead(word, "words", many.split(' '));
-        assert_eq!(said("aquire"), "; did you mean `acquire`?");
-        assert_eq!(said("unlock"), "; did you mean `release`?");
-        assert!(
-            said("ttl").starts_with("; the nearest words are `lease.ttl`, "),
-            "{}",
-            said("ttl")
-        );
-        assert_eq!(said("ttl").matches('`').count(), 6);
-        assert_eq!(instead("x", "locks", ["a", "b"]), "; the locks are `a` and `b`");
-    }
 
     #[test]
     fn tokens_know_their_place_in_scalar_values() {

@@ -84,7 +84,7 @@ fn only_its_own_folders_name_a_system() {
 #[test]
 fn no_event_makes_a_string() {
     // These files parse or print text before and after a run.
-    let text = ["expr.rs", "program.rs", "scanner.rs", "time.rs"];
+    let text = ["expr.rs", "program.rs", "scanner.rs", "suggestions.rs", "time.rs"];
     for source in sources("src/core/sim") {
         if !text.iter().any(|name| source.file.ends_with(name)) {
             assert_eq!(source.mentions(&["format", "to_string"]), None, "{}", source.file);

@@ -231,7 +231,7 @@ impl ClientState {
     /// Handles a refused renewal. If the program ignores the refusal, the client still counts as
     /// believing.
     pub(super) fn not_renewed(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) {
-        let heeded = self.failure != OnLoss::CarryOn || cx.takes_notice("lost");
+        let heeded = self.failure != OnLoss::CarryOn || cx.reacts_to("lost");
         self.doubt(cx, lock, if heeded { BeliefEnd::Refused } else { BeliefEnd::Ignored });
     }
 

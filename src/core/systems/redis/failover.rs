@@ -8,8 +8,8 @@
 use std::rc::Rc;
 
 use super::keyspace::KeyEvent;
-use super::protocol::Packet;
-use super::replication_stream::ReplicationMessage;
+use super::protocol::{Packet, Refusal, Reply};
+use super::replication_stream::{ReplicaLink, ReplicationMessage};
 use super::server::Server;
 use super::testimony::LockKeys;
 use crate::judge::{LockId, Testimony};
@@ -127,5 +127,33 @@ impl Server {
             }
             _ => {}
         }
+    }
+
+    /// `FAILOVER`: pauses writes until the replica has caught up, then promotes it.
+    pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Locks>, to: Option<ProcId>) -> Reply {
+        let there = |l: &&ReplicaLink| l.online && to.is_none_or(|to| l.peer == to);
+        let Some(link) = self.replicas.iter().find(there).copied() else {
+            return Reply::Error(Refusal::FailOver);
+        };
+        if !self.is_master() || self.handing_to.is_some() {
+            return Reply::Error(Refusal::FailOver);
+        }
+        self.handing_to = Some(link.peer);
+        self.pause(cx, i64::MAX / 1_000, true);
+        Reply::OK
+    }
+
+    pub(super) fn go_on_handing_over(&mut self, cx: &mut Cx<'_, Locks>) {
+        let offset = self.offset;
+        let ready = |l: &&ReplicaLink| Some(l.peer) == self.handing_to && l.acked >= offset;
+        let Some(link) = self.replicas.iter().find(ready).copied() else { return };
+        self.handing_to = None;
+        cx.send(
+            link.conn,
+            Body::new(ReplicationMessage::Promote.name(), 0, ReplicationMessage::Promote),
+            None,
+        );
+        self.follow(cx, link.peer);
+        self.resume(cx);
     }
 }

@@ -13,6 +13,7 @@ mod commands;
 mod config;
 mod connection;
 mod execute;
+mod expiry;
 mod facts;
 mod failover;
 mod keyspace;
@@ -37,6 +38,7 @@ mod string;
 mod system;
 mod testimony;
 mod version;
+mod wait;
 mod wording;
 
 pub use commands::Engine;

@@ -1,8 +1,9 @@
 //! The Redlock client library: holds a lock when a majority of independent masters grant it.
 //!
-//! The documented algorithm:
+//! The documented algorithm follows. Settings vary its steps, as `redlock_options.rs` lists.
 //!
-//! - Each attempt sends a fresh value to all masters at once.
+//! - Each attempt sends one value to all masters at once. `redlock.value` decides whether a retry
+//!   draws a fresh value or keeps the first.
 //! - The client waits until every master has answered or timed out.
 //! - Success needs a majority, and time left after subtracting elapsed time and clock drift.
 //! - After a failure, the client deletes its value everywhere, even where it seems unset.
@@ -16,7 +17,7 @@ use super::redlock_options::{Counting, Deciding, Extending, RedlockOptions};
 use super::redlock_round::{Round, RoundPurpose};
 use super::scripts::Script;
 use super::string::Text;
-use super::testimony::{LockKeys, worthless};
+use super::testimony::{LockKeys, void_grant};
 use super::wording::request;
 use crate::judge::{Ask, Ballot, BeliefEnd, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{
@@ -288,7 +289,7 @@ impl RedlockClient {
             // The first keys expired before the last were set.
             let end = (Some(Micros::ZERO), TruthEnd::Expired(cx.now()));
             let me = cx.me();
-            worthless(cx, (round.lock, me), token, end)
+            void_grant(cx, (round.lock, me), token, end)
         });
         self.values.retain(|value| value.0 != round.lock);
         self.values.push((round.lock, round.value, 0));

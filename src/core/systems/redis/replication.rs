@@ -1,7 +1,7 @@
-//! Replication roles: how a Redis server follows a master, feeds its replicas and hands over.
+//! Replication roles: how a Redis server follows a master and feeds its replicas.
 
 use super::persistence::{Batch, Fsync, apply};
-use super::protocol::{Packet, Refusal, Reply};
+use super::protocol::{Packet, Reply};
 use super::replication_stream::{ReplicaLink, ReplicationMessage, Upstream};
 use super::server::{Server, alarm};
 use super::string::Text;
@@ -165,7 +165,7 @@ impl Server {
                     (link.online, link.heard) = (true, heard);
                     (link.acked, link.durable) = (*offset, *durable);
                 }
-                self.look_at_waits(cx);
+                self.end_satisfied_waits(cx);
                 self.go_on_handing_over(cx);
             }
             ReplicationMessage::Promote if is_master => {
@@ -200,33 +200,5 @@ impl Server {
                 Reply::Array(vec![word("slave"), master, word(link), offset])
             }
         }
-    }
-
-    /// `FAILOVER`: pauses writes until the replica has caught up, then promotes it.
-    pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Locks>, to: Option<ProcId>) -> Reply {
-        let there = |l: &&ReplicaLink| l.online && to.is_none_or(|to| l.peer == to);
-        let Some(link) = self.replicas.iter().find(there).copied() else {
-            return Reply::Error(Refusal::FailOver);
-        };
-        if !self.is_master() || self.handing_to.is_some() {
-            return Reply::Error(Refusal::FailOver);
-        }
-        self.handing_to = Some(link.peer);
-        self.pause(cx, i64::MAX / 1_000, true);
-        Reply::OK
-    }
-
-    fn go_on_handing_over(&mut self, cx: &mut Cx<'_, Locks>) {
-        let offset = self.offset;
-        let ready = |l: &&ReplicaLink| Some(l.peer) == self.handing_to && l.acked >= offset;
-        let Some(link) = self.replicas.iter().find(ready).copied() else { return };
-        self.handing_to = None;
-        cx.send(
-            link.conn,
-            Body::new(ReplicationMessage::Promote.name(), 0, ReplicationMessage::Promote),
-            None,
-        );
-        self.follow(cx, link.peer);
-        self.resume(cx);
     }
 }

@@ -448,14 +448,14 @@ impl Actor<Locks> for Server {
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
         match key {
-            alarm::END => self.plan_round(cx),
-            alarm::SWEEP => self.round(cx),
+            alarm::END => self.plan_expiry_cycle(cx),
+            alarm::SWEEP => self.run_expiry_cycle(cx),
             alarm::PAUSE => self.resume(cx),
             alarm::SYNC => {
                 self.alarms.sync = None;
                 self.files.sync();
                 self.acknowledge(cx);
-                self.look_at_waits(cx);
+                self.end_satisfied_waits(cx);
             }
             alarm::SAVE => {
                 self.alarms.save = None;
@@ -466,7 +466,7 @@ impl Actor<Locks> for Server {
                 self.is_out = false;
                 self.join(cx);
             }
-            key => self.waited_enough(cx, ConnId((key & 0xFFFF_FFFF) as u32)),
+            key => self.end_wait(cx, ConnId((key & 0xFFFF_FFFF) as u32)),
         }
     }
 

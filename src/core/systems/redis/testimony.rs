@@ -374,7 +374,7 @@ impl LockKeyState {
             return;
         }
         let term = term(cx, held.expires);
-        let grant = worthless(cx, (lock, client), token, (term, TruthEnd::Forgotten));
+        let grant = void_grant(cx, (lock, client), token, (term, TruthEnd::Forgotten));
         cx.observer::<RedisObserver>().remember(lock, (value, client), (grant, token));
     }
 
@@ -424,7 +424,7 @@ impl LockKeyState {
 
 /// Reports a grant that ends immediately. Either no majority ever had the key at once, or the
 /// server has been replaced.
-pub(super) fn worthless(
+pub(super) fn void_grant(
     cx: &mut Cx<'_, Locks>,
     (lock, client): (LockId, ProcId),
     token: Option<Token>,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, CreateMode, Packet, Password, Reply, Request, SessionId};
 use super::server::{ClientConnection, Needs, QueuedRequest, Server};
-use super::session_tracker::password;
+use super::session_tracker::{granted_timeout, password};
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
 use crate::systems::consensus::MemberRole;
 use crate::systems::{Body, Locks};
@@ -74,19 +74,14 @@ impl Server {
                     // The client must not see older state, so it has to try another server.
                     return self.hang_up(cx, conn);
                 }
-                let (session, timeout) = (*session, self.bounded(*timeout));
+                let (session, timeout) =
+                    (*session, granted_timeout(*timeout, self.start.timing.tick));
                 self.connect(cx, (conn, peer), (number, request), session, timeout);
             }
             // A request on a connection that this server has closed.
             _ if !known => {}
             _ => self.asked(cx, conn, number, request),
         }
-    }
-
-    /// The time-out that is granted: from 2 to 20 ticks.
-    fn bounded(&self, timeout: Micros) -> Micros {
-        let tick = self.start.timing.tick.0;
-        Micros(timeout.0.clamp(tick.saturating_mul(2), tick.saturating_mul(20)))
     }
 
     fn connect(

@@ -277,7 +277,7 @@ impl ZooKeeperClient {
                 }
                 grant
             }
-            None => worthless(cx, lock, mode, token),
+            None => void_grant(cx, lock, mode, token),
         };
         self.told(cx, lock, Outcome::Ok);
         cx.believe((attempt.task, lock), mode, grant, token, None);
@@ -306,7 +306,7 @@ fn shown(
 
 /// Records a grant that the client assumes but the service never gave it. The grant promises
 /// nothing and is no double grant: the client's own rule was wrong.
-fn worthless(cx: &mut Cx<'_, Locks>, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
+fn void_grant(cx: &mut Cx<'_, Locks>, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
     let (term, expires) = (Some(Micros::ZERO), Some(cx.now()));
     let (client, asked, woken) = (cx.me(), true, false);
     let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
