@@ -109,8 +109,8 @@ impl<D: Domain> Cx<'_, D> {
     }
 
     /// Whether this process is stopped. A stopped process emits notes only when its clocks change.
-    pub fn is_still(&self) -> bool {
-        self.kernel.procs[usize::from(self.me.0)].is_still()
+    pub fn is_stopped(&self) -> bool {
+        self.kernel.procs[usize::from(self.me.0)].is_stopped()
     }
 
     /// Reads one of this process's clocks.

@@ -9,7 +9,7 @@ impl<D: Domain> World<D> {
     /// Delivers an inbox entry to a running process, or queues it for a stopped one.
     pub(super) fn post(&mut self, p: ProcId, entry: InboxEntry<D::Body>, sink: &mut dyn Sink<D>) {
         let proc = &mut self.kernel.procs[usize::from(p.0)];
-        if proc.is_still() {
+        if proc.is_stopped() {
             proc.inbox.push_back(entry);
         } else {
             self.handle_entry(p, entry, sink);

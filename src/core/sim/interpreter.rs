@@ -17,7 +17,7 @@ impl<D: Domain> World<D> {
     pub(super) fn run_ready(&mut self, p: ProcId, causes: Causes, sink: &mut dyn Sink<D>) {
         loop {
             let proc = &self.kernel.procs[usize::from(p.0)];
-            if proc.is_still() || !proc.alive {
+            if proc.is_stopped() || !proc.alive {
                 return;
             }
             let Some(task) = proc.ready() else { return self.leave(p, causes, sink) };

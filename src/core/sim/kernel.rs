@@ -69,7 +69,7 @@ impl<D: Domain> Kernel<D> {
             Due::Work(p, task, generation) => {
                 self.procs[usize::from(p)].tasks[usize::from(task)].generation == generation
             }
-            Due::Resume(p) => self.procs[usize::from(p)].is_still(),
+            Due::Resume(p) => self.procs[usize::from(p)].is_stopped(),
             _ => true,
         }
     }

@@ -79,7 +79,7 @@ impl<D: Domain> Kernel<D> {
         if !proc.alive || proc.exited {
             return false;
         }
-        if !proc.is_still() {
+        if !proc.is_stopped() {
             for task in 0..proc.tasks.len() {
                 self.park_work(p, task);
             }
@@ -107,7 +107,7 @@ impl<D: Domain> Kernel<D> {
         if !proc.alive || proc.exited || proc.tasks[task].state == TaskState::Ended {
             return false;
         }
-        if !proc.is_still() {
+        if !proc.is_stopped() {
             self.park_work(p, task);
         }
         let now = &mut self.procs[usize::from(p.0)].tasks[task];
@@ -159,7 +159,7 @@ impl<D: Domain> World<D> {
             }
         }
         let before = proc.clocks;
-        match (any, proc.is_still()) {
+        match (any, proc.is_stopped()) {
             (true, false) => self.resume(p, sink),
             (true, true) if proc.set_clocks(now) => {
                 let id = self.kernel.emit(p, What::Wake, Causes::NONE, sink);
@@ -190,7 +190,7 @@ impl<D: Domain> World<D> {
             self.kernel.procs[index].resumed = None;
             self.run_ready(p, Causes::NONE.and(resumed), sink);
         }
-        while !self.kernel.procs[index].is_still() {
+        while !self.kernel.procs[index].is_stopped() {
             let Some(entry) = self.kernel.procs[index].inbox.pop_front() else {
                 break;
             };
@@ -215,7 +215,7 @@ impl<D: Domain> World<D> {
         }
         let proc = &mut self.kernel.procs[index];
         let (entries, timers) = proc.take_deferred(task);
-        if proc.is_still() {
+        if proc.is_stopped() {
             // These arrived before anything that is queued for the process.
             entries.into_iter().rev().for_each(|entry| proc.inbox.push_front(entry));
             proc.late.splice(0..0, timers);

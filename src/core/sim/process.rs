@@ -150,7 +150,7 @@ impl<B> Process<B> {
     }
 
     /// Whether the process is stopped.
-    pub(super) fn is_still(&self) -> bool {
+    pub(super) fn is_stopped(&self) -> bool {
         self.halts.iter().any(Option::is_some)
     }
 

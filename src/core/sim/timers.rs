@@ -84,7 +84,7 @@ impl<D: Domain> World<D> {
         if !slot.live || slot.generation != id.generation {
             return;
         }
-        if proc.is_still() {
+        if proc.is_stopped() {
             proc.late.push(id);
             return;
         }

@@ -203,7 +203,7 @@ impl<D: Domain> World<D> {
                 .kernel
                 .procs
                 .iter()
-                .all(|p| p.inbox.is_empty() && p.deferred.is_empty() && !p.is_still())
+                .all(|p| p.inbox.is_empty() && p.deferred.is_empty() && !p.is_stopped())
             && !self.actors.iter().any(|a| a.busy())
     }
 
@@ -253,7 +253,7 @@ impl<D: Domain> World<D> {
 
     pub(super) fn start(&mut self, p: ProcId, what: What<D::Note>, sink: &mut dyn Sink<D>) {
         let proc = &mut self.kernel.procs[usize::from(p.0)];
-        if !proc.alive || proc.is_still() || proc.started {
+        if !proc.alive || proc.is_stopped() || proc.started {
             // A process that was paused or killed before it began starts with its resume or restart.
             return;
         }

@@ -15,7 +15,7 @@
 //! | `client.rs` | its [`LockClient`] |
 //! | `observer.rs` | who truly holds the lock, if no single server knows |
 //! | `events.rs` | its own [events](crate::judge::EventSpec), with their sentences and marks |
-//! | `facts.rs` | the server's state for inspectors and pictures |
+//! | `facts.rs` | the state of servers and clients for inspectors and pictures |
 //! | `wording.rs` | its [`Wording`], and the full text of its messages |
 //! | `rules.rs` | the [`Rules`] that it follows, with their evidence |
 

@@ -6,6 +6,7 @@
 mod beliefs;
 mod context;
 mod data_flow;
+mod facts;
 mod library;
 mod operations;
 mod process;

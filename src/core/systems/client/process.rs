@@ -15,7 +15,7 @@ use crate::sim::{
     Waiting,
 };
 use crate::systems::resource::{Condition, Reply, Request, Terms};
-use crate::systems::{Body, Fact, Locks, Piece, Settings, Vocabulary};
+use crate::systems::{Body, Fact, Locks, Settings, Vocabulary};
 
 /// An operation on a resource.
 #[derive(Clone, Debug)]
@@ -51,8 +51,8 @@ struct OpenCall {
 /// A client process.
 #[derive(Clone, Debug)]
 pub struct Client {
-    state: ClientState,
-    library: Box<dyn LockClient>,
+    pub(super) state: ClientState,
+    pub(super) library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
     /// The cells that each lock covers.
     under: Vec<(LockId, CellId)>,
@@ -371,28 +371,7 @@ impl Actor<Locks> for Client {
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        for (lock, held) in &self.state.held {
-            let value = match held.token {
-                Some(token) => vec![Piece::Word("I hold"), Piece::Token(token)],
-                None => vec![Piece::Word("I hold it")],
-            };
-            facts.push(Fact::Row { key: vec![Piece::Lock(*lock)], value });
-            if let Some(deadline) = held.deadline {
-                let clock = clocks.get(self.state.clock());
-                let (until, span) = (clock.when(now, deadline), clock.read(now).until(deadline));
-                facts.push(Fact::Ring { lock: *lock, until, span });
-            }
-        }
-        for (lock, _, token) in self.state.last.iter().filter(|l| !self.state.believes(l.0)) {
-            let value = match token {
-                Some(token) => vec![Piece::Word("no longer mine, I had"), Piece::Token(*token)],
-                None => vec![Piece::Word("no longer mine")],
-            };
-            facts.push(Fact::Row { key: vec![Piece::Lock(*lock)], value });
-        }
-        facts.extend(self.library.facts(now, clocks));
-        facts
+        self.shown_facts(now, clocks)
     }
 }
 

@@ -1,6 +1,8 @@
-//! A Redis server's facts for display: its role and its lock keys.
+//! Facts for display: a Redis server's role and lock keys, and a Redlock client's answers.
 
 use super::keyspace::Keyspace;
+use super::redlock_client::RedlockClient;
+use super::redlock_round::{Round, RoundPurpose};
 use super::server::Server;
 use super::string::Text;
 use super::testimony::{HeldKey, Witness, gone_at, text};
@@ -70,5 +72,17 @@ impl Witness {
             }
         }
         facts
+    }
+}
+
+impl RedlockClient {
+    pub(super) fn shown_facts(&self) -> Vec<Fact> {
+        let asks =
+            |round: &&Round| matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Extend);
+        let asked: Vec<&Round> = self.rounds.iter().filter(asks).collect();
+        let told = self.last.iter().filter(|last| asked.iter().all(|round| round.lock != last.0));
+        let ticks = |label, answers| Fact::Ticks { label, answers };
+        let open = asked.iter().map(|round| ticks("answers so far", round.answered().collect()));
+        open.chain(told.map(|last| ticks("last answers", last.1.clone()))).collect()
     }
 }

@@ -37,13 +37,13 @@ enum PendingVote {
 pub(super) struct RedlockClient {
     masters: Vec<ProcId>,
     open: Requests<PendingVote>,
-    rounds: Vec<Round>,
+    pub(super) rounds: Vec<Round>,
     counted: u64,
     drawn: LockValues,
     /// For each lock, the value of the latest acquire and the number of extensions since.
     values: Vec<(LockId, i64, u64)>,
     /// For each lock, the masters' answers at the latest count.
-    last: Vec<(LockId, Vec<Option<bool>>)>,
+    pub(super) last: Vec<(LockId, Vec<Option<bool>>)>,
     options: RedlockOptions,
 }
 
@@ -462,13 +462,7 @@ impl LockClient for RedlockClient {
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
-        let asks =
-            |round: &&Round| matches!(round.aim, RoundPurpose::Acquire | RoundPurpose::Extend);
-        let asked: Vec<&Round> = self.rounds.iter().filter(asks).collect();
-        let told = self.last.iter().filter(|last| asked.iter().all(|round| round.lock != last.0));
-        let ticks = |label, answers| Fact::Ticks { label, answers };
-        let open = asked.iter().map(|round| ticks("answers so far", round.answered().collect()));
-        open.chain(told.map(|last| ticks("last answers", last.1.clone()))).collect()
+        self.shown_facts()
     }
 
     fn on_settings(&mut self, settings: &Settings) {

@@ -317,7 +317,7 @@ impl LockKeyState {
             cx.observer::<RedisObserver>().agrees(lock, v, (me, context.request))
         });
         let mut turn = cx.observer::<RedisObserver>().vote(lock, now, me, vote, why);
-        if cx.is_still() {
+        if cx.is_stopped() {
             // The clock changed while the server is stopped. Report only the new expiry, which is a
             // fact about the clock. The server reports the rest when it resumes.
             if let Some((grant, TruthEnd::Expired(end))) = turn.ended {

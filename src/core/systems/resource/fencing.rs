@@ -5,7 +5,7 @@
 use super::protocol::Touch;
 use crate::judge::{LockId, Operation, Rejection, Token};
 use crate::sim::{CrashKind, Disk, Table};
-use crate::systems::{Fact, Piece, Settings};
+use crate::systems::Settings;
 
 /// The node that runs the check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -103,7 +103,7 @@ impl Guard {
         matches!(self.check, Check::Token(_) | Check::Claim | Check::LastClaim)
     }
 
-    fn marks(&self) -> &Marks {
+    pub(super) fn marks(&self) -> &Marks {
         match self.check {
             Check::Token(Tokens::Volatile) => &self.memory,
             _ => self.kept.read(),
@@ -189,33 +189,5 @@ impl Guard {
     pub fn crash(&mut self, how: CrashKind) {
         self.kept.crash(how);
         self.memory = Marks::new();
-    }
-
-    pub fn facts(&self, facts: &mut Vec<Fact>) {
-        let checks = match self.check {
-            Check::None => "nothing",
-            Check::Token(Tokens::Plain) => "token ≥ highest",
-            Check::Token(Tokens::Once) => "token > highest",
-            Check::Token(Tokens::Racy) => "token ≥ highest, and writes later",
-            Check::Token(Tokens::Volatile) => "token ≥ highest, in memory",
-            Check::Claim => "token = the one claimed",
-            Check::LastClaim => "token = the one claimed last",
-            Check::Version => "version read",
-            Check::Session => "who holds, at the service",
-            Check::Gateway => "nothing: the gateway does",
-        };
-        let word = |word| vec![Piece::Word(word)];
-        facts.push(Fact::Row { key: word("checks"), value: word(checks) });
-        if !self.keeps_marks() {
-            return;
-        }
-        let claims = matches!(self.check, Check::Claim | Check::LastClaim);
-        if self.marks().is_empty() {
-            let key = if claims { "claimed" } else { "highest seen" };
-            facts.push(Fact::Row { key: word(key), value: word("none yet") });
-        }
-        for (lock, token) in self.marks() {
-            facts.push(Fact::Mark { lock: *lock, token: *token, claimed: claims });
-        }
     }
 }

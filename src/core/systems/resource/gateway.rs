@@ -8,15 +8,14 @@ use std::collections::VecDeque;
 
 use super::fencing::{CheckedBy, Guard};
 use super::protocol::{Reply, Request, Touch};
-use super::store::pending;
 use crate::judge::{Operation, Rejection, Testimony, Write};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Micros, MsgId, ProcId, TimerId};
-use crate::systems::{Body, Fact, Locks, Piece, Settings};
+use crate::systems::{Body, Fact, Locks, Settings};
 
 /// An operation on its way through the gateway.
 #[derive(Clone, Debug)]
-struct Item {
-    request: Request,
+pub(super) struct Item {
+    pub request: Request,
     /// For a write, the message that carried it.
     msg: Option<MsgId>,
     conn: ConnId,
@@ -44,7 +43,7 @@ impl Item {
 
 /// The state of an operation that passed the check.
 #[derive(Clone, Debug)]
-enum GatewayState {
+pub(super) enum GatewayState {
     /// Not forwarded yet.
     Checked(Item),
     /// Forwarded. The gateway waits for the resource's reply and relays it to the client.
@@ -53,7 +52,7 @@ enum GatewayState {
 
 /// The resource and connection that an operation was forwarded to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct ForwardedTo {
+pub(super) struct ForwardedTo {
     home: ProcId,
     conn: Option<ConnId>,
 }
@@ -61,7 +60,7 @@ struct ForwardedTo {
 /// A gateway in front of all resources.
 #[derive(Clone, Debug)]
 pub struct Gateway {
-    guard: Guard,
+    pub(super) guard: Guard,
     gap: Micros,
     timeout: Micros,
     /// One operation at a time.
@@ -69,8 +68,8 @@ pub struct Gateway {
     /// The resource of each cell.
     homes: Vec<ProcId>,
     /// Operations in progress. They are in memory only, so a restart loses them.
-    stages: Vec<(u64, GatewayState)>,
-    waiting: VecDeque<Item>,
+    pub(super) stages: Vec<(u64, GatewayState)>,
+    pub(super) waiting: VecDeque<Item>,
     numbers: u64,
 }
 
@@ -234,22 +233,6 @@ impl Actor<Locks> for Gateway {
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
-        let mut facts = Vec::new();
-        self.guard.facts(&mut facts);
-        for (_, stage) in &self.stages {
-            if let GatewayState::Checked(Item { request: Request::Write(op, write, _), .. }) = stage
-            {
-                facts.push(pending("checked, not passed on", op, write));
-            }
-        }
-        let passed =
-            self.stages.iter().filter(|s| matches!(s.1, GatewayState::PassedOn { .. })).count();
-        for (key, count) in [("passed on", passed), ("waiting", self.waiting.len())] {
-            if count > 0 {
-                let value = vec![Piece::Number(count as i64)];
-                facts.push(Fact::Row { key: vec![Piece::Word(key)], value });
-            }
-        }
-        facts
+        self.shown_facts()
     }
 }

@@ -8,6 +8,7 @@
 //!
 //! Each alternative check breaks one rule, to show why that rule matters.
 
+mod facts;
 mod fencing;
 mod gateway;
 mod protocol;

@@ -6,19 +6,19 @@ use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Disk, Micros, MsgId, ProcId, Table,
 };
-use crate::systems::{Body, Fact, Inquiry, Locks, Piece, Settings};
+use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
 #[derive(Clone, Copy, Default, Debug)]
-struct Cell {
-    value: i64,
+pub(super) struct Cell {
+    pub value: i64,
     version: u32,
 }
 
 /// A received write and its reply address.
 #[derive(Clone, Debug)]
-struct ReceivedWrite {
-    op: Operation,
-    write: Write,
+pub(super) struct ReceivedWrite {
+    pub op: Operation,
+    pub write: Write,
     terms: Terms,
     msg: MsgId,
     conn: ConnId,
@@ -27,7 +27,7 @@ struct ReceivedWrite {
 
 /// An operation that waits for a timer or for the lock service.
 #[derive(Clone, Debug)]
-enum Parked {
+pub(super) enum Parked {
     /// Checked; applied when its timer fires.
     Later(ReceivedWrite),
     /// A write that waits for the lock service to confirm its token.
@@ -52,10 +52,10 @@ impl Parked {
 /// A protected resource.
 #[derive(Clone, Debug)]
 pub struct Resource {
-    guard: Guard,
+    pub(super) guard: Guard,
     gap: Micros,
     timeout: Micros,
-    data: Disk<Table<CellId, Cell>>,
+    pub(super) data: Disk<Table<CellId, Cell>>,
     /// The servers to ask who holds a lock. The first answer counts.
     services: Vec<ProcId>,
     /// The index of the server to ask first: the last one that answered. This models a client that
@@ -63,7 +63,7 @@ pub struct Resource {
     at: usize,
     /// Pending operations in arrival order, in memory only. Each has its number and its count of
     /// failed queries.
-    parked: Vec<(u64, Parked, usize)>,
+    pub(super) parked: Vec<(u64, Parked, usize)>,
     numbers: u64,
 }
 
@@ -303,31 +303,6 @@ impl Actor<Locks> for Resource {
     }
 
     fn facts(&self, _now: Micros, _clocks: &Clocks) -> Vec<Fact> {
-        let cells =
-            self.data.read().iter().map(|(id, cell)| Fact::Cell { cell: *id, value: cell.value });
-        let mut facts: Vec<Fact> = cells.collect();
-        self.guard.facts(&mut facts);
-        for (_, what, _) in &self.parked {
-            facts.push(match what {
-                Parked::Later(came) => pending("checked, not written", &came.op, &came.write),
-                Parked::Asked(came) => pending("asks the service about", &came.op, &came.write),
-                Parked::AskedRead(op, ..) => Fact::Row {
-                    key: vec![Piece::Word("asks the service about")],
-                    value: vec![Piece::Client(op.section.client), Piece::Word("reads")],
-                },
-            });
-        }
-        facts
+        self.shown_facts()
     }
-}
-
-/// The row that shows a pending write.
-pub(super) fn pending(key: &'static str, op: &Operation, write: &Write) -> Fact {
-    let value = vec![
-        Piece::Client(op.section.client),
-        Piece::Cell(op.cell),
-        Piece::Word("="),
-        Piece::Number(write.value),
-    ];
-    Fact::Row { key: vec![Piece::Word(key)], value }
 }

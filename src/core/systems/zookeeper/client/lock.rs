@@ -12,7 +12,7 @@ use crate::sim::{ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, W
 use crate::systems::zookeeper::path::Path;
 use crate::systems::zookeeper::protocol::{Packet, Request};
 use crate::systems::{
-    Body, ClientCx, Fact, LockCall, LockClient, LockStep, Locks, Piece, Requests, Settings, asks,
+    Body, ClientCx, Fact, LockCall, LockClient, LockStep, Locks, Requests, Settings, asks,
 };
 
 /// The library of one client.
@@ -32,7 +32,7 @@ pub(crate) struct ZooKeeperClient {
     pub(super) names: u64,
     /// The outcome of the latest instruction.
     ended: Option<(u64, Outcome)>,
-    me: Option<ProcId>,
+    pub(super) me: Option<ProcId>,
 }
 
 impl ZooKeeperClient {
@@ -424,23 +424,6 @@ impl LockClient for ZooKeeperClient {
     }
 
     fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
-        let mut facts = self.handle.facts(now, clocks);
-        for place in &self.places {
-            let number = |path: &Path| {
-                crate::systems::zookeeper::number_of(path.name()).map(|n| Piece::Number(n.into()))
-            };
-            if let Some(number) = place.znode.as_ref().and_then(|znode| number(&znode.path)) {
-                let key = vec![Piece::Lock(place.lock), Piece::Word("my znode")];
-                facts.push(Fact::Row { key, value: vec![number] });
-            }
-            let Some((path, of)) = &place.watching else { continue };
-            let key = vec![Piece::Lock(place.lock), Piece::Word("I watch")];
-            let what = number(path).unwrap_or(Piece::Word("the parent"));
-            facts.push(Fact::Row { key, value: vec![what] });
-            if let Some((watcher, of)) = self.me.zip(*of) {
-                facts.push(Fact::Watch { watcher, of });
-            }
-        }
-        facts
+        self.shown_facts(now, clocks)
     }
 }

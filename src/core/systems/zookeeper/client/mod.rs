@@ -1,5 +1,6 @@
 //! The ZooKeeper client: a session, and the lock recipe on top of it.
 
+mod facts;
 pub(super) mod lock;
 mod lock_replies;
 mod lock_steps;

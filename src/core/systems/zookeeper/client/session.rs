@@ -7,15 +7,13 @@ use std::rc::Rc;
 
 use super::options::ClientOptions;
 use crate::judge::{Ask, Testimony};
-use crate::sim::{
-    ClockKind, Clocks, ConnId, Cx, Local, Micros, ProcId, Purpose, Set, TimerId, up_to,
-};
+use crate::sim::{ClockKind, ConnId, Cx, Local, Micros, ProcId, Purpose, Set, TimerId, up_to};
 use crate::systems::zookeeper::path::Path;
 use crate::systems::zookeeper::protocol::{
     Change, Code, Packet, Password, Reply, Request, SessionId, Zxid,
 };
 use crate::systems::zookeeper::wording::spell;
-use crate::systems::{Body, ClientCx, ClientState, Fact, Locks, Piece};
+use crate::systems::{Body, ClientCx, ClientState, Locks};
 
 /// After this idle time a client pings at the next opportunity, regardless of its timeout.
 const MOST_SILENCE: Micros = Micros::from_secs(10);
@@ -41,7 +39,7 @@ pub(super) enum SessionEvent {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum HandleState {
+pub(super) enum HandleState {
     /// The handle was never opened, or is closed for good.
     Closed,
     /// The handle backs off until this time, then tries the next server.
@@ -72,13 +70,13 @@ pub(super) struct Handle {
     servers: Vec<ProcId>,
     /// The index of the current or next server.
     at: usize,
-    state: HandleState,
+    pub(super) state: HandleState,
     conn: Option<ConnId>,
-    session: Option<(SessionId, Password)>,
+    pub(super) session: Option<(SessionId, Password)>,
     /// The previous session has expired.
-    expired: bool,
+    pub(super) expired: bool,
     /// The negotiated timeout, or the requested one before negotiation.
-    timeout: Micros,
+    pub(super) timeout: Micros,
     /// The latest transaction that the client has seen.
     seen: Zxid,
     /// Pending requests in order: in flight, or waiting for a connection.
@@ -88,13 +86,13 @@ pub(super) struct Handle {
     last: usize,
     /// When the client last sent and last received in this session.
     sent: Local,
-    heard: Local,
+    pub(super) heard: Local,
     /// When a server last accepted a connection and closed it without granting the session.
     reached: Local,
     /// When the next ping is due, as last computed.
     ping: Local,
     /// When the connection was lost.
-    lost: Option<Local>,
+    pub(super) lost: Option<Local>,
     alarm: Option<(u64, Local, TimerId)>,
     rests: u64,
     options: ClientOptions,
@@ -475,38 +473,5 @@ impl Handle {
         let number = cx.state.request();
         let timer = cx.timer(ClockKind::Mono, next, ClientState::key(number));
         self.alarm = Some((number, next, timer));
-    }
-
-    /// The session's state, as far as the client knows.
-    pub(super) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
-        let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
-        let server = self.server().map(Piece::Client);
-        let mut state = match (self.state, self.session) {
-            (HandleState::Closed, None) if self.expired => vec![word("expired")],
-            (HandleState::Closed, None) => vec![word("not opened yet")],
-            // Without a connection the client could not ask to close the session.
-            (HandleState::Closed, _) if self.lost.is_some() => {
-                vec![word("given up without a connection: it ends when its time is over")]
-            }
-            (HandleState::Closed, _) => vec![word("closed")],
-            (HandleState::Connected, _) => {
-                [Some(word("connected to")), server].into_iter().flatten().collect()
-            }
-            (_, None) => [Some(word("asks for one at")), server].into_iter().flatten().collect(),
-            (HandleState::Connecting(_), _) => {
-                [Some(word("disconnected, tries")), server].into_iter().flatten().collect()
-            }
-            _ => vec![word("disconnected")],
-        };
-        if let Some(lost) = self.lost.filter(|_| self.state != HandleState::Closed) {
-            state.extend([word("since"), Piece::Span(lost.until(clock.read(now)))]);
-        }
-        let row = |key, value| Fact::Row { key: vec![Piece::Word(key)], value };
-        let mut facts = vec![row("session", state)];
-        if self.session.is_some() && self.state != HandleState::Closed {
-            let left = clock.read(now).until(self.heard.plus(self.timeout));
-            facts.push(row("by my own count it lasts", vec![Piece::Span(left)]));
-        }
-        facts
     }
 }
