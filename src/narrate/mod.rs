@@ -5,25 +5,25 @@
 //! facts and the judge's findings. They should not depend on the system's name.
 
 mod comparison;
-mod context;
 mod edit;
 mod exhaustive;
 mod findings;
 mod format;
 mod headline;
+mod headline_clauses;
 mod inspector;
 mod json;
-mod log;
 mod mermaid;
 mod narrator;
 mod perspective;
 mod phases;
 mod sentence;
-mod stalls;
+mod terminal_log;
 mod threshold;
 mod verdict_counts;
 mod why;
 mod why_not;
+mod why_not_servers;
 
 pub use comparison::{differing, divergence};
 pub use edit::edit_text;
@@ -35,7 +35,6 @@ pub use inspector::{
     ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report, summary,
 };
 pub use json::json;
-pub use log::{folded_log, log, markdown};
 pub use mermaid::mermaid;
 pub use perspective::{
     message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
@@ -43,6 +42,7 @@ pub use perspective::{
 };
 pub use phases::{Phase, phases};
 pub use sentence::{fill, sentence, sentence_then};
+pub use terminal_log::{folded_log, log, markdown};
 pub use threshold::turned;
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};

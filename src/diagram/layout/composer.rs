@@ -1,7 +1,7 @@
 //! The state of one layout pass. The file of each kind of mark adds its own methods.
 
+use super::label_placement::{LabelRequest, LabelSlots, LabelText, Placement, single};
 use super::label_space::LabelSpace;
-use super::labels::{LabelRequest, LabelSlots, LabelText, Placement, single};
 use super::lanes::{lanes, reach};
 use super::measures::{BarOffsets, HEADER};
 use super::time_axis::axis_width;

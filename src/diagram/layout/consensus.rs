@@ -2,11 +2,11 @@
 //! timeouts.
 
 use super::composer::Composer;
-use super::labels::{LabelText, Placement, TextLine, blocks};
+use super::label_placement::{LabelText, Placement, TextLine, blocks};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};
 use crate::diagram::scene::crowd::BURST;
-use crate::diagram::scene::labels::session;
+use crate::diagram::scene::names::session;
 use crate::narrate;
 use crate::sim::Micros;
 

@@ -1,11 +1,11 @@
 //! Places and labels network cuts.
 
 use super::composer::Composer;
-use super::labels::{LabelSlots, LabelText, Placement, blocks};
+use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Point, Shape};
-use crate::diagram::scene::labels::short;
 use crate::diagram::scene::model::CutSpan;
+use crate::diagram::scene::names::short;
 use crate::sim::ProcId;
 
 /// The distance of a cut from a grouped lane, and the length of its line.

@@ -1,8 +1,8 @@
 //! Places and labels the folds that stand for idle time.
 
 use super::composer::Composer;
+use super::label_placement::{LabelSlots, Placement, blocks};
 use super::label_space::LabelSlot;
-use super::labels::{LabelSlots, Placement, blocks};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Shape};
 use crate::diagram::scene::folds::Fold;

@@ -1,8 +1,8 @@
 //! The slots for labels around a group of servers, whose lanes are too close for text.
 
 use super::composer::Composer;
+use super::label_placement::{LabelSlots, LabelText};
 use super::label_space::LabelSlot;
-use super::labels::{LabelSlots, LabelText};
 use crate::diagram::picture::{Anchor, Area, Lane};
 use crate::run::NodeKind;
 

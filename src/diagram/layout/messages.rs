@@ -1,7 +1,7 @@
 //! Places message arrows, message bundles and their labels.
 
 use super::composer::Composer;
-use super::labels::{LabelSlots, LabelText, Placement, blocks, single};
+use super::label_placement::{LabelSlots, LabelText, Placement, blocks, single};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Fate, Point, Shape};
 use crate::diagram::scene::crowd::MessageBundle;

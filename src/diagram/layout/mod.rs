@@ -6,8 +6,8 @@ mod consensus;
 mod cuts;
 mod folds;
 mod group_slots;
+mod label_placement;
 mod label_space;
-mod labels;
 mod lanes;
 mod lifelines;
 pub(super) mod measures;
@@ -27,7 +27,7 @@ use super::scene::signs::{Sign, signs};
 use crate::run::Run;
 use crate::sim::{Micros, sort_by_key};
 use composer::Composer;
-use labels::place_labels;
+use label_placement::place_labels;
 use measures::HEADER;
 use time_axis::{Frozen, knots, ticks};
 

@@ -1,8 +1,8 @@
 //! Places and labels the band that shows several clients believing at once.
 
 use super::composer::Composer;
+use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
 use super::label_space::LabelSlot;
-use super::labels::{LabelSlots, LabelText, Placement, TextLine};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Lane, Point, Shape};
 use crate::judge::Finding;

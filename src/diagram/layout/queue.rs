@@ -1,11 +1,11 @@
 //! Places and labels the marks of client-managed lock queues: entries, watches and wake-up counts.
 
 use super::composer::Composer;
-use super::labels::{LabelText, Placement, TextLine};
+use super::label_placement::{LabelText, Placement, TextLine};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Lane, Point, SEAT, Shape, seat_width};
 use crate::diagram::scene::crowd::BURST;
-use crate::diagram::scene::labels::short;
+use crate::diagram::scene::names::short;
 use crate::judge::Seat;
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, Table};

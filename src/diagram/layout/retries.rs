@@ -1,7 +1,7 @@
 //! Places and labels a client's retry delays.
 
 use super::composer::Composer;
-use super::labels::{LabelSlots, Placement, single};
+use super::label_placement::{LabelSlots, Placement, single};
 use super::measures::BARS;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};

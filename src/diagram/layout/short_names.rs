@@ -1,6 +1,6 @@
 //! Shortens a node's name to the width that it may take.
 
-use crate::diagram::scene::labels::short;
+use crate::diagram::scene::names::short;
 use crate::diagram::text_width::{SIZE, fit, width};
 use crate::run::Run;
 use crate::sim::ProcId;

@@ -1,7 +1,7 @@
 //! Places signs and their labels on the lanes.
 
 use super::composer::{Composer, SHORT_LINE};
-use super::labels::{LabelSlots, LabelText, Placement, blocks};
+use super::label_placement::{LabelSlots, LabelText, Placement, blocks};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Point, Shape};
 use crate::diagram::scene::signs::{Sign, SignKind};

@@ -3,7 +3,7 @@
 use super::short_names::cut_short;
 use crate::diagram::picture::LaneStatus;
 use crate::diagram::scene::Scene;
-use crate::diagram::scene::labels::value;
+use crate::diagram::scene::names::value;
 use crate::diagram::scene::queue::Woken;
 use crate::diagram::text_width::{SIZE, fit, width as width_of};
 use crate::judge::{Ask, Grant, Rejection, Testimony, Token};

@@ -2,12 +2,12 @@
 //! count.
 
 use super::composer::Composer;
+use super::label_placement::{LabelSlots, LabelText, Placement, TextLine};
 use super::label_space::LabelSlot;
-use super::labels::{LabelSlots, LabelText, Placement, TextLine};
 use super::measures::{ASIDE, BARS};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
-use crate::diagram::scene::labels::short;
+use crate::diagram::scene::names::short;
 use crate::diagram::scene::votes::VoteCount;
 use crate::narrate;
 

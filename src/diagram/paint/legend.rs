@@ -4,7 +4,7 @@ use super::primitives::{Dash, Fill, Ink, Primitive, filled, pen, text};
 use super::shapes::paths;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
-use crate::diagram::scene::labels::short;
+use crate::diagram::scene::names::short;
 use crate::diagram::text_width::{SIZE, width};
 use crate::judge::Ballot;
 use crate::run::Run;

@@ -1,7 +1,7 @@
 //! Finds the messages that get an arrow, and how each one ends.
 
-use super::labels::message;
 use super::model::{End, Flight};
+use super::names::message;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 

@@ -3,7 +3,7 @@
 use super::builder::{Spot, TopologyBuilder};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Lane, Point, Shape, Words};
-use crate::diagram::scene::labels::short;
+use crate::diagram::scene::names::short;
 use crate::diagram::text_width::{SIZE, fit, width as width_of};
 use crate::judge::IntervalKind;
 use crate::narrate;

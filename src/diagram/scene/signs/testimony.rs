@@ -3,7 +3,7 @@
 use super::findings::FindingIndex;
 use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
-use crate::diagram::scene::labels::{ending, refusal, short, value};
+use crate::diagram::scene::names::{ending, refusal, short, value};
 use crate::judge::{
     Ask, BeliefEnd, Operation, OwnEvent, ServerRole, SessionState, Testimony, Token, TruthEnd,
     Write,

@@ -155,7 +155,9 @@ fn matters(run: &Run, id: EventId) -> bool {
         // The client's program continues without the lock.
         Some(Testimony::Answer(_, Ask::Acquire, outcome)) => *outcome != Outcome::Ok,
         // No single voting server refuses a release. Only the client's count shows the failure.
-        Some(Testimony::Answer(_, Ask::Release, Outcome::Refused)) => run.names().deployment.is_independent(),
+        Some(Testimony::Answer(_, Ask::Release, Outcome::Refused)) => {
+            run.names().deployment.is_independent()
+        }
         Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome)) => outcome.unknown(),
         Some(Testimony::Close(_, why)) => *why == crate::judge::SectionEnd::Aborted,
         // This line explains why the program has no further lines.
