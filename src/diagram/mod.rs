@@ -10,7 +10,7 @@
 //! |---|---|
 //! | whether something gets a mark | `scene/` |
 //! | the icon or label of one event | `scene/signs/` |
-//! | the label of a message | `scene/labels.rs` |
+//! | the label of a message | `scene/messages.rs` |
 //! | where a mark stands, and the label of any other mark | the mark's file in `layout/` |
 //! | how a mark looks | `paint/shapes.rs`, `paint/arrows.rs`, `paint/icons.rs` |
 //! | how a mark is explained | `paint/legend.rs` |
@@ -33,7 +33,7 @@ pub use paint::header::header;
 pub use paint::legend::legend_in_words;
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;
-pub use paint::svg::{alone, escape, svg};
+pub use paint::svg::{escape, still_svg, svg};
 pub use paint::thumbnail::{thumbnail, thumbnail_x};
 pub use palette::Role;
 pub use perspective::layout_perspective;

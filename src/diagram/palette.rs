@@ -1,4 +1,6 @@
-//! The light and dark colour palettes. Each meaning has one hue.
+//! The colours of the page and of the diagram: light, dark and print. Each meaning has one hue.
+//!
+//! The build writes them into `static/style.css` as it copies that file.
 
 /// The meaning of a mark. Colour only repeats what shape, pattern and label already show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -44,8 +46,12 @@ pub struct Palette {
     pub surface: u32,
     /// Separator lines.
     pub hairline: u32,
+    /// The outlines of controls.
+    pub border: u32,
     /// One colour per role, in the order of [`Role::ALL`].
     pub roles: [u32; 6],
+    /// The opacity of tinted areas, such as an overlap, in percent below 100.
+    pub wash: u32,
 }
 
 impl Palette {
@@ -67,7 +73,9 @@ pub const LIGHT: Palette = Palette {
     ground: 0xFFFFFF,
     surface: 0xF4F6FA,
     hairline: 0xDDE1EA,
+    border: 0x8A93A3,
     roles: [0x1B2430, 0x667087, 0x003C83, 0x7F5700, 0xD40850, 0x047F62],
+    wash: 8,
 };
 
 /// For a dark page.
@@ -75,7 +83,22 @@ pub const DARK: Palette = Palette {
     ground: 0x0F1420,
     surface: 0x1A2233,
     hairline: 0x2B3549,
+    border: 0x667087,
     roles: [0xEEF2F8, 0x8A93A3, 0x5C9DFA, 0xFFD033, 0xFF4D5E, 0x46F5C8],
+    wash: 14,
+};
+
+/// For paper: the hues of the light page, with darker lines and no shaded boxes.
+pub const PRINT: Palette = {
+    let [_, _, hold, stale, danger, fenced] = LIGHT.roles;
+    Palette {
+        ground: 0xFFFFFF,
+        surface: 0xFFFFFF,
+        hairline: 0xB9BFCA,
+        border: 0x667087,
+        roles: [0x000000, 0x4A5263, hold, stale, danger, fenced],
+        wash: 10,
+    }
 };
 
 #[cfg(test)]
@@ -99,7 +122,7 @@ mod tests {
     #[test]
     fn every_role_may_carry_text_on_both_backgrounds() {
         assert!((contrast(0x000000, 0xFFFFFF) - 21.0).abs() < 1e-9, "the formula itself");
-        for palette in [LIGHT, DARK] {
+        for palette in [LIGHT, DARK, PRINT] {
             for role in Role::ALL {
                 for behind in [palette.ground, palette.surface] {
                     let found = contrast(palette.of(role), behind);
@@ -111,8 +134,8 @@ mod tests {
 
     #[test]
     fn ink_keeps_its_contrast_on_the_wash_of_an_overlap() {
-        // 8 % of danger over the light ground, 14 % over the dark one.
-        for (palette, share) in [(LIGHT, 8), (DARK, 14)] {
+        for palette in [LIGHT, DARK, PRINT] {
+            let share = palette.wash;
             let (over, under) = (palette.of(Role::Danger), palette.ground);
             let mix = |shift: u32| {
                 let (a, b) = (over >> shift & 0xFF, under >> shift & 0xFF);

@@ -51,6 +51,7 @@ fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
     let mut files = Files::new();
     let lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
     read_folder(&root().join("static"), "", &mut files)?;
+    index_page::colour_style_sheet(&mut files)?;
     lessons::pages(&lessons, &mut files)?;
     evidence::pages(&mut files)?;
     Ok((lessons, files))

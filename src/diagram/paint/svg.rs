@@ -44,7 +44,7 @@ pub fn svg(run: &Run, picture: &Picture) -> String {
 }
 
 /// A still picture as a file of its own, with its styles.
-pub fn alone(still: &Element) -> String {
+pub fn still_svg(still: &Element) -> String {
     let style = Element { text: style(), ..Element::new("style") };
     let mut svg = still.clone().with("xmlns", "http://www.w3.org/2000/svg");
     svg.children.splice(0..0, [style, defs()]);
@@ -69,7 +69,7 @@ fn style() -> String {
     out.push_str(".halo{paint-order:stroke;stroke-width:3px}\n");
     for role in Role::ALL {
         let word = role.word();
-        let _ = writeln!(out, ".t-{word}{{fill-opacity:.08}}");
+        let _ = writeln!(out, ".t-{word}{{fill-opacity:.{:02}}}", LIGHT.wash);
     }
     for role in HATCHED {
         let word = role.word();
@@ -78,7 +78,7 @@ fn style() -> String {
     out.push_str("@media (prefers-color-scheme:dark){\n");
     colours(&mut out, &DARK);
     for role in Role::ALL {
-        let _ = writeln!(out, ".t-{}{{fill-opacity:.14}}", role.word());
+        let _ = writeln!(out, ".t-{}{{fill-opacity:.{:02}}}", role.word(), DARK.wash);
     }
     out.push_str("}\n");
     out

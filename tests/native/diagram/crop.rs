@@ -1,7 +1,7 @@
 //! Tests of cropped still diagrams. A still shows the run up to its moment and nothing later.
 
 use crate::support::released;
-use lockscope::diagram::{Element, Layout, Picture, Still, alone, layout, still};
+use lockscope::diagram::{Element, Layout, Picture, Still, layout, still, still_svg};
 use lockscope::lesson::anchor;
 use lockscope::run::Run;
 use lockscope::sim::{EventId, Micros};
@@ -93,7 +93,7 @@ fn a_still_picture_that_stands_alone_is_the_same_file_as_before() {
     let (run, picture) = race();
     let ((_, from), (event, to)) = (event(&run, "resume client-a"), event(&run, "accept client-a"));
     let crop = Still { highlight: vec![event], ..Still::between(&picture, from, to) };
-    let drawn = alone(&still(&run, &picture, &crop));
+    let drawn = still_svg(&still(&run, &picture, &crop));
     assert!(drawn.starts_with("<svg ") && drawn.contains("<style>"));
     expect_test::expect_file!["../../snapshots/still.svg"].assert_eq(&drawn);
 }

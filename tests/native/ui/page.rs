@@ -1,12 +1,7 @@
-//! Native tests of the page: keyboard shortcuts, announcements, presenter votes and style sheet
-//! colours.
-
-use std::fs;
-use std::path::Path;
+//! Native tests of the page: keyboard shortcuts, announcements and presenter votes.
 
 use super::support::{opened, race};
 use crate::support::{inject, lessons, released};
-use lockscope::diagram::palette::{DARK, LIGHT, Palette, Role};
 use lockscope::run::{FAULTS, MenuSlot};
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::HandCountChange;
@@ -16,10 +11,6 @@ use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::{Action, State};
-
-fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
 
 fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
     let (held, key) = keys.rsplit_once('+').unwrap_or(("", keys));
@@ -218,48 +209,6 @@ fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
     let grant = state.show.decisions[0];
     let state = state.after(Action::Start).after(Action::Play).after(Action::Reached(grant));
     assert!(matches!(state.spoken.1, Announcement::Passed { .. }), "{:?}", state.spoken.1);
-}
-
-/// The CSS custom properties of the block that starts with `from`.
-fn tokens<'a>(sheet: &'a str, from: &str) -> Vec<(&'a str, &'a str)> {
-    let block = sheet.split_once(from).expect("the block is there").1;
-    let block = block.split_once('}').expect("it ends").0;
-    let lines = block.lines().filter_map(|l| l.trim().strip_prefix("--")?.split_once(": "));
-    lines.map(|(name, value)| (name, value.trim_end_matches(';'))).collect()
-}
-
-#[test]
-fn the_style_sheet_has_the_colours_of_the_palettes() {
-    let sheet = fs::read_to_string(root().join("static/style.css")).expect("it is there");
-    let blocks: [(&str, Palette); 3] = [
-        (":root {\n  color-scheme: light dark;", LIGHT),
-        (":root:not([data-theme=\"light\"]) {", DARK),
-        (":root[data-theme=\"dark\"] {", DARK),
-    ];
-    for (block, palette) in blocks {
-        let tokens = tokens(&sheet, block);
-        let colour = |name: &str| {
-            let value = tokens.iter().find(|t| t.0 == name).expect("every role has a token").1;
-            let digits = value.strip_prefix('#').expect("it is a colour");
-            let long: String = match digits.len() {
-                3 => digits.chars().flat_map(|c| [c, c]).collect(),
-                _ => digits.into(),
-            };
-            u32::from_str_radix(&long, 16).expect("it is a number")
-        };
-        for role in Role::ALL {
-            assert_eq!(colour(role.word()), palette.of(role), "{block} {role:?}");
-        }
-        let all = [palette.ground, palette.surface, palette.hairline];
-        assert_eq!(["ground", "surface", "hairline"].map(colour), all, "{block}");
-    }
-    // Diagram rules take their colours only from custom properties.
-    let drawing = sheet.split_once(".f-none {").expect("it is there").1;
-    let drawing = drawing.split_once("/* ----").expect("it ends").0;
-    assert!(
-        !drawing.contains('#')
-            || drawing.matches("url(\"#").count() == drawing.matches('#').count()
-    );
 }
 
 #[test]
