@@ -1,10 +1,10 @@
-//! Context clauses for sentences: counts, blame, the client's knowledge, and orphaned locks.
+//! Clauses that the headline adds: counts, blame, the client's knowledge, and orphaned locks.
 
 use super::format::{and, capital, count, one_line, span};
 use super::narrator::Narrator;
 use crate::judge::{
-    BeliefEnd, Finding, Interval, IntervalKind, Mode, Operation, Orphaned, Rejection, Testimony,
-    Token, TruthEnd, Unmet,
+    BeliefEnd, Finding, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd,
+    Unmet,
 };
 use crate::sim::{EventId, Micros, What};
 
@@ -127,27 +127,6 @@ impl Narrator<'_> {
         })
     }
 
-    /// Why the client's belief ended before it sent an operation, and whether its grant had ended
-    /// too.
-    pub fn lost_before(&self, op: &Operation, sent: EventId) -> Option<(BeliefEnd, bool)> {
-        let beliefs = self.judged.intervals.iter().filter(|i| {
-            i.kind == IntervalKind::Belief && i.lock == op.lock && i.client == op.section.client
-        });
-        let mut last: Option<&Interval> = None;
-        for belief in beliefs.filter(|i| i.began < sent) {
-            if belief.ended.is_none_or(|end| end > sent) {
-                return None;
-            }
-            if Some(belief.grant) == op.grant {
-                last = Some(belief);
-            }
-        }
-        let note = self.run.record.event(last?.ended?).note();
-        let Some(Testimony::Doubt(_, why)) = note else { return None };
-        let truth = self.interval(IntervalKind::Truth, op.grant?)?;
-        Some((*why, truth.ended.is_some_and(|end| end < sent)))
-    }
-
     /// Describes orphaned locks, if any. Example: `; but for 8 s Lock service kept the lock for
     /// Client A, which no longer believed that it held it, and meanwhile Client B waited for 7 s`.
     pub fn kept(&self) -> String {
@@ -229,32 +208,5 @@ impl Narrator<'_> {
             }
             _ => None,
         })
-    }
-
-    /// `, a token of the lock a`, if the resource's high-water mark came from another lock.
-    pub fn mark_of_another(&self, op: &Operation, mark: Token) -> String {
-        let mut other = None;
-        for event in self.events {
-            // Events after the rejection cannot have set the mark.
-            if matches!(
-                event.note(),
-                Some(Testimony::Reject(of, _, Rejection::Lower(than)))
-                    if of.section == op.section && *than == mark
-            ) {
-                break;
-            }
-            let (Some(Testimony::Accept(of, ..) | Testimony::Serve(of, ..))
-            | Some(Testimony::Admit(of, ..) | Testimony::Mark(of))) = event.note()
-            else {
-                continue;
-            };
-            if of.token == Some(mark) {
-                if of.lock == op.lock {
-                    return String::new();
-                }
-                other = Some(of.lock);
-            }
-        }
-        other.map_or_else(String::new, |lock| format!(", a token of {}", self.lock(lock)))
     }
 }

@@ -1,14 +1,12 @@
-//! The inspector's content: a table of each node's state at one time, and a one-sentence summary.
+//! The inspector's content: a table of each node's state at one time.
 
 use std::cmp::Reverse;
 
-use super::format::{and, change, hex, moment, one_line, span, stopped};
+use super::format::{change, hex, moment, one_line, span, stopped};
 use super::narrator::Narrator;
-use crate::judge::{IntervalKind, LockId};
+use crate::judge::LockId;
 use crate::run::{NodeKind, Run};
-use crate::sim::{
-    ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, What, World, sort_by_key,
-};
+use crate::sim::{ClockKind, EventId, Local, Micros, Pc, ProcId, TaskState, World, sort_by_key};
 use crate::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece};
 
 /// The key of the row that shows the state of a client's main program.
@@ -73,27 +71,6 @@ pub fn alike(run: &Run, world: &World<Locks>) -> Vec<ClientGroup> {
         ClientGroup { who, place, which }
     };
     places.into_iter().map(told).collect()
-}
-
-/// `Client A believes it holds generation 41; Lock service says …; Resource has seen …`.
-pub fn summary(run: &Run, world: &World<Locks>) -> String {
-    let narrator = Narrator::of(run);
-    let mut parts = Vec::new();
-    if let Some(last) = world.events().checked_sub(1).map(EventId) {
-        for lock in 0..run.names().locks.len() {
-            parts.extend(narrator.beliefs(world, LockId(lock as u16), last));
-        }
-        for lock in 0..run.names().locks.len() {
-            parts.push(narrator.truths(world, LockId(lock as u16), last));
-        }
-    }
-    let resources = run.names().of_kind(NodeKind::Gateway);
-    let resources = resources.chain(run.names().of_kind(NodeKind::Resource));
-    parts.extend(resources.filter_map(|node| narrator.seen(world, node)));
-    if parts.is_empty() {
-        return "Nothing has happened yet.".into();
-    }
-    super::format::capital(&format!("{}.", parts.join("; ")))
 }
 
 /// A task's current line. While an instruction waits, the program counter already points past it.
@@ -434,7 +411,7 @@ impl Narrator<'_> {
                     return (key, "lasts while its clock stands still".to_string());
                 };
                 let left = until.since(world.now());
-                self.session(key, (moment(*until), left), (*span, *rounded))
+                self.session_row(key, (moment(*until), left), (*span, *rounded))
             }
             Fact::Clock { ahead_us } => {
                 let way = if *ahead_us < 0 { "behind" } else { "ahead" };
@@ -443,75 +420,18 @@ impl Narrator<'_> {
         }
     }
 
-    /// One clause for each client that believes it holds a lock.
-    fn beliefs(&self, world: &World<Locks>, lock: LockId, last: EventId) -> Vec<String> {
-        let open = self.open_at(IntervalKind::Belief, last);
-        let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
-        open.map(|i| {
-            let halt = world.halt(i.client);
-            let paused = halt.map_or_else(String::new, |(how, _)| format!(", {},", stopped(how)));
-            let what = match self.token_at(i.grant, last) {
-                Some(token) => self.token(token),
-                None => self.lock(lock),
-            };
-            format!("{}{paused} believes it holds {what}", self.label(i.client))
-        })
-        .collect()
-    }
-
-    /// Whether a node is dead once an event has happened.
-    pub fn down_at(&self, node: ProcId, last: EventId) -> bool {
-        let events = self.run.record.events.iter().take(last.0 as usize + 1);
-        let turns = events.filter(|e| e.node == node);
-        turns.rev().find_map(|e| match e.what {
-            What::Crash(_) => Some(true),
-            What::Restart => Some(false),
-            _ => None,
-        }) == Some(true)
-    }
-
-    /// Names the holders of a lock according to the service.
-    fn truths(&self, world: &World<Locks>, lock: LockId, last: EventId) -> String {
-        let mut services = self.run.names().of_kind(NodeKind::Service).peekable();
-        if services.peek().is_some() && services.all(|p| world.is_down(p)) {
-            return format!("{} is down", self.service());
-        }
-        let open = self.open_at(IntervalKind::Truth, last);
-        let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
-        let holders: Vec<String> = open
-            .map(|i| {
-                let token = self.token_at(i.grant, last);
-                let what = token.map_or_else(|| self.lock(lock), |t| self.token(t));
-                format!("{} holds {what}", self.label(i.client))
-            })
-            .collect();
-        if holders.is_empty() {
-            return format!("{} says {} is free", self.service(), self.lock(lock));
-        }
-        format!("{} says {}", self.service(), and(&holders))
-    }
-
-    /// The highest token that a resource has seen, or its cell values if it checks no tokens.
-    fn seen(&self, world: &World<Locks>, node: ProcId) -> Option<String> {
-        let facts = world.facts(node);
-        let token = facts.iter().find_map(|fact| match fact {
-            Fact::Mark { token, .. } => Some(*token),
-            _ => None,
-        });
-        let who = self.label(node);
-        if let Some(token) = token {
-            return Some(format!("{who} has seen {}", self.token(token)));
-        }
-        let cells: Vec<String> = facts
-            .iter()
-            .filter_map(|fact| match fact {
-                Fact::Cell { cell, value } => {
-                    Some(format!("{} = {value}", one_line(self.run.names().cell(*cell))))
-                }
-                _ => None,
-            })
-            .take(3)
-            .collect();
-        (!cells.is_empty()).then(|| format!("{who} holds {}", and(&cells)))
+    /// The inspector row for a session: when it expires unless the server hears from its client.
+    pub fn session_row(
+        &self,
+        key: String,
+        (at, left): (String, Micros),
+        (lasts, rounded): (Micros, Micros),
+    ) -> (String, String) {
+        let left = match left {
+            Micros::ZERO => "over".to_string(),
+            left => format!("ends at {at}, {} left", span(left)),
+        };
+        let up = format!("{}, rounded up by at most {}", span(lasts), span(rounded));
+        (key, format!("{left} ({up})"))
     }
 }

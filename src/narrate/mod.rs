@@ -13,11 +13,13 @@ mod headline;
 mod headline_clauses;
 mod inspector;
 mod json;
+mod markdown;
 mod mermaid;
 mod narrator;
 mod perspective;
 mod phases;
 mod sentence;
+mod summary;
 mod terminal_log;
 mod threshold;
 mod verdict_counts;
@@ -31,10 +33,9 @@ pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
 pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};
 pub use headline::{Headline, Tone, headline, headline_at};
-pub use inspector::{
-    ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report, summary,
-};
+pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
+pub use markdown::markdown;
 pub use mermaid::mermaid;
 pub use perspective::{
     message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
@@ -42,7 +43,8 @@ pub use perspective::{
 };
 pub use phases::{Phase, phases};
 pub use sentence::{fill, sentence, sentence_then};
-pub use terminal_log::{folded_log, log, markdown};
+pub use summary::summary;
+pub use terminal_log::{folded_log, log};
 pub use threshold::turned;
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};

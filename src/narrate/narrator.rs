@@ -3,8 +3,8 @@
 
 use super::format::{figure, one_line, span};
 use crate::judge::{
-    Finding, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Rejection, Section,
-    Testimony, Token, Unmet, Write,
+    Finding, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony,
+    Token, Write,
 };
 use crate::run::{NodeKind, Run, event};
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
@@ -222,31 +222,6 @@ impl<'r> Narrator<'r> {
             }
             Testimony::Learn(served) => self.operation(*served, late),
             _ => None,
-        }
-    }
-
-    /// Why a resource refuses: `token 41 is lower than 42`.
-    pub fn reason(&self, op: &Operation, why: Rejection) -> String {
-        let cell = one_line(self.run.names().cell(op.cell));
-        let token = op.token.map_or_else(|| "0".into(), |t| self.figure(t));
-        match why {
-            Rejection::Lower(highest) => {
-                let whose = self.mark_of_another(op, highest);
-                format!("token {token} is lower than {}{whose}", self.figure(highest))
-            }
-            Rejection::Again(_) => format!("token {token} was used before"),
-            Rejection::Version | Rejection::Unmet(Unmet::Version) => {
-                format!("{cell} has changed since its client read it")
-            }
-            Rejection::Unread => format!("its client has not read {cell}"),
-            Rejection::Missing => "it carries no token".into(),
-            Rejection::Unclaimed => format!("no claim with token {token} stands"),
-            Rejection::NotHolder => {
-                format!("{} says that token {token} holds nothing", self.service())
-            }
-            Rejection::Unasked => format!("{} does not answer", self.service()),
-            Rejection::Unmet(Unmet::Fresh) => format!("{cell} was written before"),
-            Rejection::Unmet(Unmet::Cells) => "its condition does not hold".into(),
         }
     }
 

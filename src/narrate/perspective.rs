@@ -279,7 +279,7 @@ impl Narrator<'_> {
                     let (at, now) = (mono.read(*until), mono.read(world.now()));
                     let left = now.until(at);
                     let key = self.session_of(*client, *which, last_of(world));
-                    self.session(key, (reading(at), left), (*of, *rounded))
+                    self.session_row(key, (reading(at), left), (*of, *rounded))
                 }
                 fact => self.fact(world, fact),
             });

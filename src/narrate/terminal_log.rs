@@ -1,11 +1,10 @@
-//! Renders a run as a terminal log or a Markdown report.
+//! The log as plain text for the terminal: events, verdict and grants. Folds long logs.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::headline;
-use super::mermaid::mermaid;
 use super::narrator::Narrator;
 use super::sentence::sentence;
 use super::verdict_counts::{Count, counts};
@@ -95,56 +94,6 @@ fn shortened(mut grants: Vec<Vec<String>>) -> Vec<Vec<String>> {
     grants
 }
 
-/// The Markdown report: edits, verdict, diagram and log.
-pub fn markdown(run: &Run) -> String {
-    let scenario = &run.compiled.scenario;
-    let mut text = "# A run of Lockscope\n\n".to_string();
-    let _ = writeln!(text, "System `{}`, seed {}.", one_line(&scenario.system), scenario.seed);
-    if !run.compiled.edits.is_empty() {
-        text.push_str("\nWhat was changed:\n\n");
-        for edit in &run.compiled.edits {
-            let _ = writeln!(text, "- `{edit}`");
-        }
-    }
-    let headline = headline(run);
-    let rest = prose(&headline.rest);
-    let _ = write!(
-        text,
-        "\n**{}** {rest}\n\n| count | value | meaning |\n|---|--:|---|\n",
-        headline.word
-    );
-    for count in told(run) {
-        let _ = writeln!(text, "| `{}` | {} | {} |", count.key, count.text(), count.about);
-    }
-    for note in notes(run) {
-        let _ = write!(text, "\nNote: {note}\n");
-    }
-    let _ = write!(text, "\n## Diagram\n\n{}", fenced("mermaid", &mermaid(run)));
-    let _ = write!(text, "\n## Log\n\n{}", fenced("text", &story(run)));
-    text
-}
-
-/// Escapes Markdown syntax in text from a scenario.
-fn prose(text: &str) -> String {
-    let mut out = String::new();
-    for c in text.chars() {
-        if "\\`*_[]<>#|&".contains(c) {
-            out.push('\\');
-        }
-        out.push(c);
-    }
-    out
-}
-
-/// A code block whose fence is longer than any in it.
-fn fenced(language: &str, text: &str) -> String {
-    let mut fence = "```".to_string();
-    while text.contains(&fence) {
-        fence.push('`');
-    }
-    format!("{fence}{language}\n{text}{fence}\n")
-}
-
 /// Whether an event gets a log line. Events implied by nearby lines do not.
 fn matters(run: &Run, id: EventId) -> bool {
     let event = run.record.event(id);
@@ -176,7 +125,7 @@ struct LogLine {
 }
 
 /// The log alone.
-fn story(run: &Run) -> String {
+pub(super) fn event_table(run: &Run) -> String {
     let rows: Vec<Vec<String>> = lines(run).into_iter().map(|line| line.row).collect();
     table(&rows, &[Align::Right, Align::Left, Align::Left], "")
 }
@@ -204,7 +153,7 @@ fn lines(run: &Run) -> Vec<LogLine> {
 }
 
 /// The non-zero counts, and a zero that shows that the invariant was never judged.
-fn told(run: &Run) -> Vec<Count> {
+pub(super) fn listed_counts(run: &Run) -> Vec<Count> {
     let counts = counts(run).into_iter();
     counts.filter(|c| c.value.is_some_and(|n| n > 0) || never_judged(c)).collect()
 }
@@ -214,8 +163,10 @@ fn never_judged(count: &Count) -> bool {
 }
 
 fn verdict_table(run: &Run) -> String {
-    let rows: Vec<Vec<String>> =
-        told(run).iter().map(|c| vec![c.key.to_string(), c.text(), c.about.to_string()]).collect();
+    let rows: Vec<Vec<String>> = listed_counts(run)
+        .iter()
+        .map(|c| vec![c.key.to_string(), c.text(), c.about.to_string()])
+        .collect();
     table(&rows, &[Align::Left, Align::Right, Align::Left], "  ")
 }
 
@@ -251,7 +202,7 @@ fn from_to(interval: &Interval, decimals: usize) -> String {
 }
 
 /// Notes about edits that never triggered.
-fn notes(run: &Run) -> Vec<String> {
+pub(super) fn notes(run: &Run) -> Vec<String> {
     let edits = run.unused_edits.iter().filter_map(|i| run.compiled.edits.get(*i));
     edits.map(|edit| format!("the edit `{edit}` found no occasion in this run.")).collect()
 }
@@ -288,12 +239,4 @@ fn table(rows: &[Vec<String>], aligns: &[Align], indent: &str) -> String {
         text.push('\n');
     }
     text
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn no_letter_of_a_name_means_anything_to_markdown() {
-        assert_eq!(super::prose("*a* &lt;b"), "\\*a\\* \\&lt;b");
-    }
 }

@@ -1,4 +1,4 @@
-//! Explains why a client cannot make progress: a server majority or a watch is missing.
+//! The answer to "Why not?" with several servers: a connection, a majority or a watch is missing.
 
 use super::format::and;
 use super::narrator::Narrator;

@@ -13,6 +13,7 @@ mod lifelines;
 pub(super) mod measures;
 mod messages;
 mod overlaps;
+mod pauses;
 mod queue;
 mod retries;
 pub(super) mod short_names;

@@ -1,9 +1,11 @@
-//! Finds the messages that get an arrow, and how each one ends.
+//! Finds the messages that get an arrow, their labels, and how each one ends.
 
 use super::model::{End, Flight};
-use super::names::message;
+use super::names::value;
+use crate::judge::{CellId, Testimony, Token, TruthEnd};
 use crate::run::Run;
-use crate::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
+use crate::sim::{EventId, MessageInfo, Micros, MsgId, ProcId, Set, Table, What};
+use crate::systems::Body;
 
 /// The travel time above which a message is labelled as slow.
 pub(crate) fn slow(run: &Run) -> Micros {
@@ -32,7 +34,7 @@ pub(super) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
         if hidden.contains(&id) {
             continue;
         }
-        let (mut words, plate, mut soft) = message(run, id, info);
+        let (mut words, plate, mut soft) = message_label(run, id, info);
         if info.copy_of.is_some() {
             (words, soft) = (format!("×2 {words}").trim_end().into(), true);
         }
@@ -68,4 +70,67 @@ pub(super) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
         });
     }
     flights
+}
+
+/// A message's label, the token on its plate, and whether it is a routine reply.
+pub(crate) fn message_label(
+    run: &Run,
+    id: MsgId,
+    info: &MessageInfo<Body>,
+) -> (String, Option<Token>, bool) {
+    let record = &run.record;
+    let sent = record.event(record.sending(id));
+    if let Some(note) = sent.note() {
+        return match note {
+            Testimony::Read(op) => {
+                // Show the token only if the resource checks it.
+                let reads = run.compiled.settings.word("resource.reads") == "token";
+                (cell(run, "read", op.cell), op.token.filter(|_| reads), false)
+            }
+            Testimony::Write(op, write) => {
+                (value(run, "write ", op.cell, write.value), op.token, false)
+            }
+            Testimony::Claim(op) => ("claim".into(), op.token, false),
+            Testimony::Forward(op, Some((write, _))) => {
+                (value(run, "write ", op.cell, write.value), op.token, false)
+            }
+            Testimony::Forward(op, None) if op.claims => ("claim".into(), op.token, false),
+            Testimony::Forward(op, None) => {
+                let reads = run.compiled.settings.word("resource.reads") == "token";
+                (cell(run, "read", op.cell), op.token.filter(|_| reads), false)
+            }
+            Testimony::Ask { lock, .. } if run.names().locks.len() > 1 => {
+                let words = format!("{} {}", info.body.name, run.names().lock(*lock));
+                (words, info.body.token, false)
+            }
+            _ => (info.body.name.into(), info.body.token, false),
+        };
+    }
+    let cause = sent.causes.iter().next().map(|c| record.event(c));
+    // A forwarded reply keeps the label of the original.
+    if let Some(What::Deliver(answer)) = cause.map(|c| &c.what)
+        && record.message(*answer).body.name == info.body.name
+    {
+        return message_label(run, *answer, record.message(*answer));
+    }
+    match cause.and_then(|c| c.note()) {
+        Some(Testimony::Grant { .. } | Testimony::Mint(..)) => match info.body.token {
+            Some(token) => (String::new(), Some(token), false),
+            None => (info.body.name.into(), None, false),
+        },
+        Some(Testimony::Serve(op, _, read)) => (value(run, "", op.cell, *read), None, true),
+        Some(Testimony::Accept(..) | Testimony::Reject(..) | Testimony::Mark(_)) => {
+            (String::new(), None, true)
+        }
+        Some(Testimony::Free(_, TruthEnd::Released)) => (String::new(), None, true),
+        Some(Testimony::Extend(..)) => (info.body.name.into(), None, true),
+        _ => (info.body.name.into(), None, false),
+    }
+}
+
+fn cell(run: &Run, verb: &str, cell: CellId) -> String {
+    match run.names().cells.len() {
+        0 | 1 => verb.into(),
+        _ => format!("{verb} {}", run.names().cell(cell)),
+    }
 }

@@ -4,8 +4,8 @@ use super::builder::TopologyBuilder;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Fate, Point, Shape};
 use crate::diagram::scene::consensus::heartbeats;
+use crate::diagram::scene::messages::message_label;
 use crate::diagram::scene::messages::slow;
-use crate::diagram::scene::names::message;
 use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
@@ -80,7 +80,7 @@ impl TopologyBuilder<'_> {
                 x: tail.x + (end.x - tail.x) * share / 1_000,
                 y: tail.y + (end.y - tail.y) * share / 1_000,
             };
-            let (words, token, soft) = message(self.run, id, info);
+            let (words, token, soft) = message_label(self.run, id, info);
             let token = token.map(|token| narrate::figure(self.run.names(), token));
             let role = if fate == Fate::Lost { Role::Muted } else { Role::Ink };
             let (sent, arrives) = (at(info.sent), info.delivered.map(at));

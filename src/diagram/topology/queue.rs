@@ -1,15 +1,14 @@
-//! Topology view of consensus systems: the lock queue, watches, session countdowns and compact
-//! boxes for many clients.
+//! Topology view of the lock queue and its watches.
 
-use super::builder::{Spot, TopologyBuilder};
+use super::builder::TopologyBuilder;
 use crate::diagram::layout::short_names::cut_short;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Point, Shape, Words};
 use crate::diagram::scene::queue::watches;
 use crate::diagram::text_width::{SIZE, fit};
-use crate::judge::{IntervalKind, ServerRole, Testimony};
+use crate::judge::{ServerRole, Testimony};
 use crate::run::NodeKind;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::sim::{EventId, ProcId};
 use crate::systems::Fact;
 
 /// The size of a queue entry's box, and the room above it for watches.
@@ -18,8 +17,6 @@ const HIGH: i32 = 34;
 const ABOVE: i32 = 20;
 /// The width of the label before the first entry.
 const LABEL: i32 = 46;
-/// The size of a client's box in a crowd.
-const CELL: [i32; 2] = [38, 28];
 
 /// A queue entry as one server knows it.
 struct QueueBox {
@@ -29,18 +26,8 @@ struct QueueBox {
 }
 
 impl TopologyBuilder<'_> {
-    /// A server's current consensus role.
-    pub(super) fn server_role(&self, node: ProcId) -> Option<ServerRole> {
-        let last = self.last.filter(|_| !self.world.is_down(node))?;
-        let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
-        past.filter(|event| event.node == node).find_map(|event| match event.note() {
-            Some(Testimony::Stand(server_role)) => Some(*server_role),
-            _ => None,
-        })
-    }
-
     /// The best-informed server: the leader, or else the first running server.
-    fn leader(&self) -> Option<ProcId> {
+    pub(super) fn leader(&self) -> Option<ProcId> {
         let servers = || self.run.names().of_kind(NodeKind::Service);
         let up = |node: &ProcId| !self.world.is_down(*node);
         let leads = |node: &ProcId| matches!(self.server_role(*node), Some(ServerRole::Leads(_)));
@@ -156,76 +143,5 @@ impl TopologyBuilder<'_> {
             let ends = vec![[from, to]];
             self.push(event, role, Shape::Watch { ends, fired });
         }
-    }
-
-    /// Draws the remaining session time, as the leader counts it, in the corner of the client's
-    /// box.
-    pub(super) fn session(&mut self, node: ProcId, area: Area) {
-        if self.kind(node) != NodeKind::Client || self.last.is_none() {
-            return;
-        }
-        let Some(server) = self.leader() else { return };
-        // Use the client's latest session.
-        let found = self.world.facts(server).into_iter().filter_map(|fact| match fact {
-            Fact::Session { client, which, until, span, rounded } if client == node => {
-                Some((which, until, span, rounded))
-            }
-            _ => None,
-        });
-        let found = found.max_by_key(|session| session.0);
-        let Some((_, until, span, rounded)) = found else { return };
-        let now = self.world.now();
-        let whole = u128::from(span.0.saturating_add(rounded.0).max(1));
-        let share = |left: Micros| (u128::from(left.0) * 1_000 / whole).min(1_000) as u16;
-        let left = until.map(|until| {
-            let left = until.since(now);
-            let up = left.min(rounded);
-            [share(left.since(up)), share(up)]
-        });
-        let event = self.previous(|n, _| n == node);
-        let at = Point { x: area.right - 13, y: area.top + 14 };
-        self.push(event, Role::Hold, Shape::Session { at, left });
-    }
-
-    /// Gives each client of a crowd a small box. Returns the y coordinate below the boxes.
-    pub(super) fn cells(&mut self, clients: &[ProcId], left: i32, wide: i32) -> i32 {
-        let [cell, high] = CELL;
-        let each = (wide / cell).max(1);
-        let mut reach = 0;
-        for (index, node) in clients.iter().copied().enumerate() {
-            let (row, column) = (index as i32 / each, index as i32 % each);
-            let (left, top) = (left + column * cell, 10 + row * high);
-            let area = Area { left, top, right: left + cell - 4, bottom: top + high - 4 };
-            let label = self.run.names().node(node).label.clone();
-            self.out.spots.push(Spot { node, area, label, says: String::new() });
-            reach = area.bottom;
-        }
-        reach + 10
-    }
-
-    /// Draws the name, belief and truth of a client in a crowd. Returns a suffix for its status
-    /// text.
-    pub(super) fn cell(&mut self, node: ProcId, area: Area, event: EventId) -> &'static str {
-        let name = cut_short(self.run, node, CELL[0] - 18, SIZE, true);
-        let at = Point { x: area.right - 5, y: area.top + 16 };
-        let (anchor, size, strong, mono, halo) = (Anchor::End, SIZE, false, false, false);
-        let words = Words { text: name, at, anchor, size, strong, mono, halo };
-        self.push(event, Role::Ink, Shape::Words(words));
-        let bar = |left: i32| Area {
-            left: area.left + left,
-            top: area.top + 4,
-            right: area.left + left + 5,
-            bottom: area.bottom - 4,
-        };
-        let role = self.role(node);
-        let belief = self.open(IntervalKind::Belief, node).map(|i| i.began);
-        let truth = self.open(IntervalKind::Truth, node).map(|i| i.began);
-        if let Some(event) = belief {
-            self.push(event, role, Shape::Belief { area: bar(4) });
-        }
-        if let Some(event) = truth {
-            self.push(event, Role::Hold, Shape::Truth { area: bar(11) });
-        }
-        if self.world.is_down(node) { ", down" } else { "" }
     }
 }

@@ -144,4 +144,14 @@ impl TopologyBuilder<'_> {
         let at = Point { x: at.x + TICK * of as i32 + 6, y: area.top - 6 };
         self.words(event, Role::Ink, &format!("{yes} of {of}"), at, Anchor::Start);
     }
+
+    /// A server's current consensus role.
+    pub(super) fn server_role(&self, node: ProcId) -> Option<ServerRole> {
+        let last = self.last.filter(|_| !self.world.is_down(node))?;
+        let past = self.run.record.events.iter().take(last.0 as usize + 1).rev();
+        past.filter(|event| event.node == node).find_map(|event| match event.note() {
+            Some(Testimony::Stand(server_role)) => Some(*server_role),
+            _ => None,
+        })
+    }
 }

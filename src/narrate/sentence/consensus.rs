@@ -3,7 +3,7 @@
 use crate::judge::{LockId, Seat, ServerRole, Testimony};
 use crate::narrate::format::{change, ordinal, span};
 use crate::narrate::narrator::Narrator;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::sim::{EventId, ProcId};
 
 /// The maximum number of waiting clients that a sentence names.
 const NAMED: usize = 4;
@@ -83,20 +83,5 @@ impl Narrator<'_> {
             return format!("{whose} {} session", ordinal(which));
         }
         format!("{whose} session")
-    }
-
-    /// The inspector row for a session: when it expires unless the server hears from its client.
-    pub fn session(
-        &self,
-        key: String,
-        (at, left): (String, Micros),
-        (lasts, rounded): (Micros, Micros),
-    ) -> (String, String) {
-        let left = match left {
-            Micros::ZERO => "over".to_string(),
-            left => format!("ends at {at}, {} left", span(left)),
-        };
-        let up = format!("{}, rounded up by at most {}", span(lasts), span(rounded));
-        (key, format!("{left} ({up})"))
     }
 }

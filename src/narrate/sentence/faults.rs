@@ -1,37 +1,18 @@
-//! Sentences for faults: pauses, crashes, cuts and clock changes. The simulator's other events,
-//! such as a task that starts or sleeps, are here too.
+//! Sentences for faults: pauses, crashes, cuts, clock changes and changed settings.
 
 use crate::judge::{IntervalKind, LockId, Testimony, TruthEnd};
 use crate::narrate::edit::edit_text;
-use crate::narrate::format::{and, one_line, span, thousands};
+use crate::narrate::format::{and, one_line, span};
 use crate::narrate::narrator::Narrator;
 use crate::run::{Edit, EditArgument};
-use crate::sim::{
-    CrashKind, EventId, Halt, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What,
-};
+use crate::sim::{CrashKind, EventId, Halt, ProcId, What};
 
 impl Narrator<'_> {
     /// The sentence for a simulator event about a process, message, link or clock.
     pub fn happening(&self, id: EventId, node: ProcId, what: &What<Testimony>) -> String {
         let me = self.label(node);
         match what {
-            What::Start => format!("{me} starts."),
-            What::Send(msg, _) => self.sends(*msg),
-            What::Copy(msg, _) => {
-                let copy = self.message(*msg);
-                format!("{} sets out on a connection of its own.", copy.trim_end_matches(','))
-            }
-            What::Deliver(msg) => self.arrives(*msg),
-            What::Lose(msg) => format!("{} is lost.", self.message(*msg)),
-            What::Hold(msg) => {
-                format!("{} is held up where the link is cut.", self.message(*msg))
-            }
             What::Reset(peer) => self.connection_reset(id, node, *peer),
-            What::Work(d) => format!("{me} works for {}.", span(*d)),
-            What::Sleep(d) => format!("{me} sleeps for {}.", span(*d)),
-            What::Handle(task) => format!("{me} runs its handler `{}`.", self.task(node, *task)),
-            What::End(0) => format!("{me} ends its program."),
-            What::End(task) => format!("{me} ends its task `{}`.", self.task(node, *task)),
             What::Halt(how, d) => {
                 let d = span(*d);
                 match how {
@@ -61,33 +42,17 @@ impl Narrator<'_> {
             What::ClockRate(rate) => format!("The clocks of {me} run at {rate} of true speed."),
             What::Set(index) => self.set(*index),
             What::Outside(index) => self.by_hand(*index, &me),
-            What::Limit(limit) => format!("The run ends here: {}.", self.limited(*limit, node)),
+            What::Send(..) | What::Copy(..) | What::Deliver(_) | What::Lose(_) | What::Hold(_) => {
+                self.message_sentence(what)
+            }
+            What::Start
+            | What::Work(_)
+            | What::Sleep(_)
+            | What::Handle(_)
+            | What::End(_)
+            | What::Limit(_) => self.program_sentence(node, &me, what),
             What::Note(_) => format!("{me} does something."),
         }
-    }
-
-    /// A clause that names the limit that the run reached.
-    pub fn limited(&self, limit: Limit, node: ProcId) -> String {
-        match limit {
-            Limit::Steps => {
-                let (who, lines) = (self.label(node), thousands(MOST_STEPS));
-                format!("{who} executed {lines} lines in a row and never waited")
-            }
-            Limit::AtOnce => {
-                format!(
-                    "{} things happened at one moment, and time did not go on",
-                    thousands(MOST_AT_ONCE)
-                )
-            }
-            Limit::Events => {
-                format!("it has {} events, the most that one may have", thousands(MOST_EVENTS))
-            }
-        }
-    }
-
-    fn task(&self, node: ProcId, task: usize) -> String {
-        let tasks = self.run.names().tasks.get(usize::from(node.0));
-        one_line(tasks.and_then(|t| t.get(task)).map_or("?", String::as_str))
     }
 
     /// The sentence does not say that the node knows: a stopped process learns of the reset later.
@@ -192,5 +157,16 @@ impl Narrator<'_> {
             format!(" For {service} it still holds {}.", self.lock(i.lock))
         });
         format!("{me} {what}.{held}")
+    }
+
+    /// Whether a node is dead once an event has happened.
+    fn down_at(&self, node: ProcId, last: EventId) -> bool {
+        let events = self.run.record.events.iter().take(last.0 as usize + 1);
+        let turns = events.filter(|e| e.node == node);
+        turns.rev().find_map(|e| match e.what {
+            What::Crash(_) => Some(true),
+            What::Restart => Some(false),
+            _ => None,
+        }) == Some(true)
     }
 }

@@ -1,5 +1,6 @@
-//! Sentences for messages that leave or arrive.
+//! Sentences for messages that leave, arrive, are lost or are held up.
 
+use crate::judge::Testimony;
 use crate::narrate::format::carried;
 use crate::narrate::narrator::Narrator;
 use crate::run::NodeKind;
@@ -29,7 +30,7 @@ impl Narrator<'_> {
         })
     }
 
-    pub(super) fn sends(&self, msg: MsgId) -> String {
+    fn sends(&self, msg: MsgId) -> String {
         let info = self.run.record.message(msg);
         let (from, to, name) = (self.label(info.from), self.label(info.to), self.written(msg));
         let does = if self.is_answer(msg) { "answers" } else { "sends" };
@@ -74,5 +75,22 @@ impl Narrator<'_> {
         let client =
             nodes.get(usize::from(sent.node.0)).is_some_and(|node| node.kind == NodeKind::Client);
         matches!(sent.what, What::Send(_, None)) && !client
+    }
+
+    /// The sentence for an event in the life of a message.
+    pub(super) fn message_sentence(&self, what: &What<Testimony>) -> String {
+        match what {
+            What::Send(msg, _) => self.sends(*msg),
+            What::Copy(msg, _) => {
+                let copy = self.message(*msg);
+                format!("{} sets out on a connection of its own.", copy.trim_end_matches(','))
+            }
+            What::Deliver(msg) => self.arrives(*msg),
+            What::Lose(msg) => format!("{} is lost.", self.message(*msg)),
+            What::Hold(msg) => {
+                format!("{} is held up where the link is cut.", self.message(*msg))
+            }
+            _ => String::new(),
+        }
     }
 }

@@ -5,6 +5,7 @@ mod consensus;
 mod faults;
 mod messages;
 mod own_event;
+mod program;
 mod refusal;
 mod resource;
 mod service;

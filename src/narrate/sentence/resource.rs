@@ -1,7 +1,9 @@
 //! Sentences for reads, writes and claims, and for the resource that accepts or rejects them.
 
 use super::client::UNKNOWN;
-use crate::judge::{BeliefEnd, Operation, Rejection, Testimony, Token};
+use crate::judge::{
+    BeliefEnd, Interval, IntervalKind, Operation, Rejection, Testimony, Token, Unmet,
+};
 use crate::narrate::format::one_line;
 use crate::narrate::narrator::Narrator;
 use crate::sim::{EventId, Outcome};
@@ -176,6 +178,79 @@ impl Narrator<'_> {
             }
             Some(_) => format!("{me} rejects {by_hand}: whoever sends it has read nothing."),
         }
+    }
+
+    /// Why a resource refuses: `token 41 is lower than 42`.
+    pub fn reason(&self, op: &Operation, why: Rejection) -> String {
+        let cell = one_line(self.run.names().cell(op.cell));
+        let token = op.token.map_or_else(|| "0".into(), |t| self.figure(t));
+        match why {
+            Rejection::Lower(highest) => {
+                let whose = self.mark_of_another(op, highest);
+                format!("token {token} is lower than {}{whose}", self.figure(highest))
+            }
+            Rejection::Again(_) => format!("token {token} was used before"),
+            Rejection::Version | Rejection::Unmet(Unmet::Version) => {
+                format!("{cell} has changed since its client read it")
+            }
+            Rejection::Unread => format!("its client has not read {cell}"),
+            Rejection::Missing => "it carries no token".into(),
+            Rejection::Unclaimed => format!("no claim with token {token} stands"),
+            Rejection::NotHolder => {
+                format!("{} says that token {token} holds nothing", self.service())
+            }
+            Rejection::Unasked => format!("{} does not answer", self.service()),
+            Rejection::Unmet(Unmet::Fresh) => format!("{cell} was written before"),
+            Rejection::Unmet(Unmet::Cells) => "its condition does not hold".into(),
+        }
+    }
+
+    /// `, a token of the lock a`, if the resource's high-water mark came from another lock.
+    fn mark_of_another(&self, op: &Operation, mark: Token) -> String {
+        let mut other = None;
+        for event in self.events {
+            // Events after the rejection cannot have set the mark.
+            if matches!(
+                event.note(),
+                Some(Testimony::Reject(of, _, Rejection::Lower(than)))
+                    if of.section == op.section && *than == mark
+            ) {
+                break;
+            }
+            let (Some(Testimony::Accept(of, ..) | Testimony::Serve(of, ..))
+            | Some(Testimony::Admit(of, ..) | Testimony::Mark(of))) = event.note()
+            else {
+                continue;
+            };
+            if of.token == Some(mark) {
+                if of.lock == op.lock {
+                    return String::new();
+                }
+                other = Some(of.lock);
+            }
+        }
+        other.map_or_else(String::new, |lock| format!(", a token of {}", self.lock(lock)))
+    }
+
+    /// Why the client's belief ended before it sent an operation, and whether its grant had ended
+    /// too.
+    pub fn lost_before(&self, op: &Operation, sent: EventId) -> Option<(BeliefEnd, bool)> {
+        let beliefs = self.judged.intervals.iter().filter(|i| {
+            i.kind == IntervalKind::Belief && i.lock == op.lock && i.client == op.section.client
+        });
+        let mut last: Option<&Interval> = None;
+        for belief in beliefs.filter(|i| i.began < sent) {
+            if belief.ended.is_none_or(|end| end > sent) {
+                return None;
+            }
+            if Some(belief.grant) == op.grant {
+                last = Some(belief);
+            }
+        }
+        let note = self.run.record.event(last?.ended?).note();
+        let Some(Testimony::Doubt(_, why)) = note else { return None };
+        let truth = self.interval(IntervalKind::Truth, op.grant?)?;
+        Some((*why, truth.ended.is_some_and(|end| end < sent)))
     }
 }
 

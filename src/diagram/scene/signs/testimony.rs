@@ -1,16 +1,16 @@
-//! The signs for what nodes testify: writes, rejections, grants, votes, roles and sessions.
+//! The signs for what nodes testify: writes, rejections, expiries, votes, roles and sessions.
 
 use super::findings::FindingIndex;
 use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
-use crate::diagram::scene::names::{ending, refusal, short, value};
+use crate::diagram::scene::names::{session, short, value};
 use crate::judge::{
-    Ask, BeliefEnd, Operation, OwnEvent, ServerRole, SessionState, Testimony, Token, TruthEnd,
-    Write,
+    Ask, BeliefEnd, Grant, Operation, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
+    Token, TruthEnd, Unmet, Write,
 };
 use crate::narrate;
-use crate::run::{Run, event};
-use crate::sim::{Event, EventId, Micros, MsgId, What};
+use crate::run::{NodeKind, Run, event};
+use crate::sim::{Event, EventId, Micros, MsgId, ProcId, What};
 
 /// The sign of a statement, if it has one.
 pub(super) fn of_testimony(
@@ -211,4 +211,81 @@ fn of_own(run: &Run, id: EventId, event: &Event<Testimony>, own: &OwnEvent) -> O
     let lines: Vec<String> = lines.map(|line| narrate::fill(run, event.node, own, line)).collect();
     let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
     Some(Sign::declared(id, event, mark, &lines))
+}
+
+/// The two parts of a rejection's label, for one line or two.
+fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [String; 2] {
+    let figure = |t| narrate::figure(run.names(), t);
+    let token = token.map_or_else(|| "?".into(), figure);
+    let reason = match why {
+        _ if rightful => format!("holder's {token}"),
+        Rejection::Lower(seen) => format!("{token} < {}", figure(seen)),
+        Rejection::Again(_) => format!("{token} again"),
+        Rejection::Missing => "no token".into(),
+        Rejection::Version | Rejection::Unmet(Unmet::Version) => "version changed".into(),
+        Rejection::Unread => "never read".into(),
+        Rejection::Unclaimed => format!("{token} unclaimed"),
+        Rejection::NotHolder => format!("{token} holds nothing"),
+        Rejection::Unasked => "nobody to ask".into(),
+        Rejection::Unmet(Unmet::Fresh) => "exists".into(),
+        Rejection::Unmet(Unmet::Cells) => "condition unmet".into(),
+    };
+    [reason, "rejected".into()]
+}
+
+/// The label for the end of a grant, on the service's lane.
+fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
+    let token = token_words(run, grant);
+    let lock = event::lock(&run.record, grant.0, run.record.event(grant.0));
+    let several = lock.filter(|_| run.names().locks.len() > 1).map(|l| run.names().lock(l));
+    let name = match (several, token.is_empty()) {
+        (Some(lock), _) => format!("{lock} {token}").trim_end().to_string(),
+        (None, true) => "lock".into(),
+        (None, false) => format!("lease {token}"),
+    };
+    if run.names().deployment.is_consensus() {
+        let client = event::grantee(&run.record, grant);
+        let holder = client.map_or_else(String::new, |client| short(run, client));
+        return match why {
+            TruthEnd::Expired(_) => {
+                let ended = client.map(|client| lapsed(run, client, event));
+                format!("{} ends", ended.unwrap_or_default())
+            }
+            TruthEnd::Removed(by) => format!("{} removes {holder}’s place", short(run, by)),
+            // The client wrongly assumed a grant. Its queue entry is unchanged.
+            _ if run.names().node(run.record.event(grant.0).node).kind == NodeKind::Client => {
+                "granted by nobody".into()
+            }
+            _ => format!("{holder}’s place is gone"),
+        };
+    }
+    if run.names().deployment.is_independent() {
+        return match why {
+            TruthEnd::Forgotten => "majority lost".into(),
+            TruthEnd::Removed(by) => format!("{} ends majority", short(run, by)),
+            _ => "majority ends".into(),
+        };
+    }
+    match why {
+        TruthEnd::Expired(_) => format!("{name} expires"),
+        TruthEnd::Released => format!("{name} released"),
+        TruthEnd::Removed(by) => format!("{} removes {token}", short(run, by)).trim_end().into(),
+        TruthEnd::Forgotten => format!("{name} forgotten"),
+    }
+}
+
+/// A grant's token, formatted for a label.
+fn token_words(run: &Run, grant: Grant) -> String {
+    event::token_of(&run.record, grant)
+        .map_or_else(String::new, |t| narrate::figure(run.names(), t))
+}
+
+/// Names the client's last session that timed out before the event.
+fn lapsed(run: &Run, client: ProcId, event: EventId) -> String {
+    let mut before = run.record.events.iter().take(event.0 as usize).rev();
+    let which = before.find_map(|event| match event.note() {
+        Some(Testimony::Lapse { client: of, which, .. }) if *of == client => Some(*which),
+        _ => None,
+    });
+    session(run, client, which.unwrap_or(1), event)
 }

@@ -1,0 +1,67 @@
+//! Exports a run as a Markdown report.
+
+use std::fmt::Write as _;
+
+use super::format::one_line;
+use super::headline::headline;
+use super::mermaid::mermaid;
+use super::terminal_log::{event_table, listed_counts, notes};
+use crate::run::Run;
+
+/// The Markdown report: edits, verdict, diagram and log.
+pub fn markdown(run: &Run) -> String {
+    let scenario = &run.compiled.scenario;
+    let mut text = "# A run of Lockscope\n\n".to_string();
+    let _ = writeln!(text, "System `{}`, seed {}.", one_line(&scenario.system), scenario.seed);
+    if !run.compiled.edits.is_empty() {
+        text.push_str("\nWhat was changed:\n\n");
+        for edit in &run.compiled.edits {
+            let _ = writeln!(text, "- `{edit}`");
+        }
+    }
+    let headline = headline(run);
+    let rest = prose(&headline.rest);
+    let _ = write!(
+        text,
+        "\n**{}** {rest}\n\n| count | value | meaning |\n|---|--:|---|\n",
+        headline.word
+    );
+    for count in listed_counts(run) {
+        let _ = writeln!(text, "| `{}` | {} | {} |", count.key, count.text(), count.about);
+    }
+    for note in notes(run) {
+        let _ = write!(text, "\nNote: {note}\n");
+    }
+    let _ = write!(text, "\n## Diagram\n\n{}", fenced("mermaid", &mermaid(run)));
+    let _ = write!(text, "\n## Log\n\n{}", fenced("text", &event_table(run)));
+    text
+}
+
+/// Escapes Markdown syntax in text from a scenario.
+fn prose(text: &str) -> String {
+    let mut out = String::new();
+    for c in text.chars() {
+        if "\\`*_[]<>#|&".contains(c) {
+            out.push('\\');
+        }
+        out.push(c);
+    }
+    out
+}
+
+/// A code block whose fence is longer than any in it.
+fn fenced(language: &str, text: &str) -> String {
+    let mut fence = "```".to_string();
+    while text.contains(&fence) {
+        fence.push('`');
+    }
+    format!("{fence}{language}\n{text}{fence}\n")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn no_letter_of_a_name_means_anything_to_markdown() {
+        assert_eq!(super::prose("*a* &lt;b"), "\\*a\\* \\&lt;b");
+    }
+}
