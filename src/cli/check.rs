@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::args::Args;
 use super::lesson_file::{draft, located};
-use super::report::{Report, clean};
+use super::output::{Report, clean};
 use crate::conformance;
 use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
 

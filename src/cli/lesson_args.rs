@@ -2,7 +2,7 @@
 
 use super::args::Args;
 use super::lesson_file::runnable;
-use super::report::{Report, beginning};
+use super::output::{Report, beginning};
 use crate::lesson::{BASE, Lesson};
 use crate::run::ScenarioError;
 

@@ -3,7 +3,7 @@
 use super::args::Args;
 use super::lesson_args::LessonArgs;
 use super::lesson_file::published;
-use super::report::Report;
+use super::output::Report;
 use crate::lesson::{BASE, Lesson, Level, anchor};
 use crate::run::{Link, Run, node_ids};
 use crate::sim::list;

@@ -12,9 +12,9 @@ mod check;
 mod lesson_args;
 mod lesson_file;
 mod link;
+mod output;
 mod pack;
 mod replay;
-mod report;
 mod run;
 mod schema;
 mod search;
@@ -22,7 +22,7 @@ mod search;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use report::Report;
+use output::Report;
 
 /// A command of the program. Its own file holds its options and its help text.
 struct Subcommand {

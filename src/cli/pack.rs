@@ -1,7 +1,7 @@
 //! `lockscope pack`: prints a lesson as the JSON that the page fetches.
 
 use super::lesson_file::published;
-use super::report::Report;
+use super::output::Report;
 use crate::lesson;
 
 /// The text for `--help`.

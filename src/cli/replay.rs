@@ -2,7 +2,7 @@
 //! servers.
 
 use super::args::Args;
-use super::report::{Report, clean};
+use super::output::{Report, clean};
 use crate::conformance::{Replayed, read, replay};
 use crate::input;
 

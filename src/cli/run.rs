@@ -2,7 +2,7 @@
 
 use super::args::Args;
 use super::lesson_args::LessonArgs;
-use super::report::Report;
+use super::output::Report;
 use crate::lesson::anchor;
 use crate::run::Run;
 use crate::sim::{Micros, list};

@@ -1,6 +1,6 @@
 //! `lockscope schema`: prints the grammar of lessons as JSON.
 
-use super::report::Report;
+use super::output::Report;
 use crate::lesson;
 
 /// The text for `--help`.

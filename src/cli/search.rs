@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use super::args::Args;
 use super::lesson_args::LessonArgs;
-use super::report::{Report, clean};
+use super::output::{Report, clean};
 use crate::json::Json;
 use crate::judge::Verdict;
 use crate::lesson::{BASE, Lesson};

@@ -2,8 +2,8 @@
 //! transcript.
 
 use super::evidence_links::{anchor, whereabouts};
-use super::pages::{Shell, page};
 use super::prose::{plain, said, tag};
+use super::read_and_print::{Shell, page};
 use super::strings;
 use crate::conformance::{
     Replayed, Step, Transcript, deviations, event_text, replay, reply_text, request_text,

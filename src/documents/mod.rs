@@ -14,13 +14,13 @@ mod film_strip;
 mod handout;
 #[cfg(not(target_arch = "wasm32"))]
 mod html;
-#[cfg(not(target_arch = "wasm32"))]
-mod lesson_list;
-#[cfg(not(target_arch = "wasm32"))]
-mod pages;
 mod prose;
 mod questions;
+#[cfg(not(target_arch = "wasm32"))]
+mod read_and_print;
 mod real_server;
+#[cfg(not(target_arch = "wasm32"))]
+mod start_page;
 mod strings;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
@@ -34,10 +34,10 @@ pub use handout::{PrintedRun, handout, reported};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
 #[cfg(not(target_arch = "wasm32"))]
-pub use lesson_list::{cases, home};
-#[cfg(not(target_arch = "wasm32"))]
-pub use pages::{Shell, lesson_page, teacher_page};
+pub use read_and_print::{Shell, lesson_page, teacher_page};
 pub use real_server::shell_lines;
+#[cfg(not(target_arch = "wasm32"))]
+pub use start_page::{cases, home};
 pub use strings::{figures, heading, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::teacher;

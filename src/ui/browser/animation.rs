@@ -11,9 +11,9 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::NodeRef;
 
+use super::diagram_scroll::{PlayheadMove, Viewport, time_at, y_at};
 use super::dispatch::{Dispatcher, Shared};
 use super::panel_feed::PanelFeed;
-use super::scroll::{PlayheadMove, Viewport, time_at, y_at};
 use crate::diagram::{Picture, Shape};
 use crate::narrate;
 use crate::sim::Micros;
@@ -185,7 +185,7 @@ impl Player {
         inner.jumps = state.jumps;
         inner.event = state.head.event;
         inner.speed = f64::from(state.speed) / 4.0;
-        inner.scale = f64::from(super::scroll::scale(state)) / 100.0;
+        inner.scale = f64::from(super::diagram_scroll::scale(state)) / 100.0;
         if jumped {
             inner.at = state.head.at.0 as f64;
         }

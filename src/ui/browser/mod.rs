@@ -3,18 +3,18 @@
 pub(super) mod animation;
 pub(super) mod component;
 mod device;
+pub(super) mod diagram_scroll;
 pub(super) mod dispatch;
 mod dom;
 mod flush;
+mod focus;
 pub(super) mod html;
-mod keyboard;
 pub(super) mod live_region;
 mod location;
 mod measure;
 mod page_scroll;
 pub(super) mod panel_feed;
 mod preferences;
-pub(super) mod scroll;
 pub(super) mod storage;
 pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
@@ -23,7 +23,7 @@ mod transfer;
 pub use device::{apple, now, reduced_motion, use_media};
 pub use dom::{Listener, document, marked, typed, window};
 pub use flush::{flush_before_input, flush_renders};
-pub use keyboard::{
+pub use focus::{
     belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, select, select_soon,
     takes_key,
 };

@@ -1,4 +1,4 @@
-//! Scrolls parts of the page into view. `scroll` handles scrolling inside the diagram.
+//! Scrolls parts of the page into view. `diagram_scroll` scrolls inside the diagram.
 
 use web_sys::{Element, HtmlElement};
 

@@ -1,7 +1,7 @@
 //! Routing: parses and builds the URL fragment that identifies a page, run and position.
 
 use super::model::View;
-use super::open::nodes;
+use super::open_link::nodes;
 use super::selection::AS;
 use super::{Destination, State, own_edits};
 use crate::lesson::Level;

@@ -1,6 +1,6 @@
 //! Texts for the edit list, its time fields and the drag handles.
 
-use super::faults::BAD_LENGTH;
+use super::fault_menu::BAD_LENGTH;
 use crate::narrate;
 use crate::run::EditNumber;
 use crate::sim::Micros;

@@ -2,21 +2,21 @@
 //! from the narrator, and lesson text from the lesson file.
 #![allow(missing_docs, reason = "the words say what they are")]
 
-mod app;
 mod branches;
 mod cards;
 mod comparison;
 mod debate;
 mod diagram;
-mod dialogs;
+mod dialog;
 mod edits;
 mod evidence;
 mod exhaustive;
-mod faults;
+mod fault_menu;
 mod header;
 mod help;
 mod inspector;
-mod lesson_page;
+mod link_notices;
+mod loading;
 mod log;
 mod prediction;
 mod presenter;
@@ -27,21 +27,21 @@ mod tasks;
 mod threshold;
 mod transport;
 
-pub use app::*;
 pub use branches::*;
 pub use cards::*;
 pub use comparison::*;
 pub use debate::*;
 pub use diagram::*;
-pub use dialogs::*;
+pub use dialog::*;
 pub use edits::*;
 pub use evidence::*;
 pub use exhaustive::*;
-pub use faults::*;
+pub use fault_menu::*;
 pub use header::*;
 pub use help::*;
 pub use inspector::*;
-pub use lesson_page::*;
+pub use link_notices::*;
+pub use loading::*;
 pub use log::*;
 pub use prediction::*;
 pub use presenter::*;

@@ -3,7 +3,7 @@
 use web_sys::MouseEvent;
 use yew::{Callback, Html};
 
-use super::dialogs::dialog;
+use super::dialog::dialog;
 use super::prose::{mark, source};
 use crate::documents::{self, RunLinks};
 use crate::lesson::{DebatePoint, RunOutcome};

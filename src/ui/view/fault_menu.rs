@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
 use yew::{Callback, Html, Properties, component, props, use_state_eq};
 
-use super::dialogs::{dialog, whole};
+use super::dialog::{dialog, whole};
 use super::widgets::{Choice, ChoiceProps};
 use crate::narrate;
 use crate::run::{EditForm, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers};

@@ -13,7 +13,7 @@ use super::comparison::comparison_dialog;
 use super::debate::claims_dialog;
 use super::debate_label::use_trial;
 use super::diagram::{Diagram, lead};
-use super::dialogs::{ExportDialog, ExportProps, go};
+use super::dialog::{ExportDialog, ExportProps, go};
 use super::exhaustive::{SearchDriver, use_search_driver};
 use super::fault_menu::{FaultMenu, FaultMenuProps};
 use super::handout::use_handout;

@@ -7,7 +7,7 @@ mod comparison;
 mod debate;
 mod debate_label;
 mod diagram;
-mod dialogs;
+mod dialog;
 mod edits;
 mod evidence;
 mod exhaustive;

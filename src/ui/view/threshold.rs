@@ -3,7 +3,7 @@
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_memo, use_state_eq};
 
-use super::dialogs::dialog;
+use super::dialog::dialog;
 use super::widgets::tone;
 use crate::narrate;
 use crate::run::Run;
