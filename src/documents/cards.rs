@@ -2,11 +2,18 @@
 //! runs.
 
 use super::prose::{plain, said, tag};
-use super::strings;
 use crate::diagram::Element;
 #[cfg(not(target_arch = "wasm32"))]
 use crate::lesson::misconception;
 use crate::lesson::{Card, Class, Lesson};
+
+const CARDS: &str = "Cards to sort";
+const CARDS_NOTE: &str = "Two do it at once. Is that only wasteful, or is something wrong \
+    afterwards? Decide for each card before you look.";
+pub(super) const CARDS_SORTED: &str = "The cards, sorted by their runs";
+const CARDS_HEAD: [&str; 3] = ["Card", "Done twice", "Why"];
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) const SHOW_ANSWER: &str = "What the run says";
 
 /// The trays in the order in which they are offered.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
@@ -15,7 +22,7 @@ const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 pub fn to_cut(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {
         let tick = |tray: Class| {
-            tag("span", "", [tag("span", "box", []), plain(format!(" {} ", strings::tray(tray)))])
+            tag("span", "", [tag("span", "box", []), plain(format!(" {} ", tray_name(tray)))])
         };
         tag("li", "cut", [said("p", "", &card.text), tag("p", "sure", TRAYS.map(tick))])
     };
@@ -23,8 +30,8 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
         "section",
         "leaf",
         [
-            said("h2", "", strings::CARDS),
-            said("p", "quiet", strings::CARDS_NOTE),
+            said("h2", "", CARDS),
+            said("p", "quiet", CARDS_NOTE),
             tag("ol", "cuts", lesson.cards.iter().map(card)),
         ],
     );
@@ -33,8 +40,7 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
 
 /// The answer page, which gives each card's tray.
 pub fn sorted(lesson: &Lesson) -> Option<Element> {
-    let section =
-        |table| tag("section", "leaf decided", [said("h2", "", strings::CARDS_SORTED), table]);
+    let section = |table| tag("section", "leaf decided", [said("h2", "", CARDS_SORTED), table]);
     table(lesson).map(section)
 }
 
@@ -43,11 +49,11 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
     let row = |card: &Card| {
         let title = lesson.variant(&card.variant.text).map_or("", |v| v.title.as_str());
         let why = [said("p", "", &card.text), said("p", "quiet", &card.why)];
-        let tray = said("td", "", strings::tray(card.tray));
+        let tray = said("td", "", tray_name(card.tray));
         let name = said("th", "", title).with("scope", "row");
         tag("tr", "", [name, tray, tag("td", "", why)])
     };
-    let head = strings::CARDS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+    let head = CARDS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
     let body = tag("tbody", "", lesson.cards.iter().map(row));
     (!lesson.cards.is_empty()).then(|| tag("table", "events trays-table", [head, body]))
@@ -62,7 +68,7 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
             beliefs.push(belief);
         }
     }
-    let lines = beliefs.iter().map(|belief| said("li", "", strings::behind(belief)));
+    let lines = beliefs.iter().map(|belief| said("li", "", belief_note(belief)));
     (!lesson.cards.is_empty()).then(|| tag("ul", "quiet", lines))
 }
 
@@ -74,15 +80,27 @@ pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
             "details",
             "",
             [
-                said("summary", "", strings::SHOW_ANSWER),
-                tag("p", "", [said("strong", "", strings::tray(card.tray))]),
+                said("summary", "", SHOW_ANSWER),
+                tag("p", "", [said("strong", "", tray_name(card.tray))]),
                 said("p", "", &card.why),
             ],
         );
         tag("li", "asked", [said("p", "question", &card.text), answer])
     };
     let list = tag("ol", "questions", lesson.cards.iter().map(card));
-    let note = said("p", "quiet", strings::CARDS_NOTE);
-    let page = tag("section", "screen", [said("h2", "", strings::CARDS), note, list]);
+    let note = said("p", "quiet", CARDS_NOTE);
+    let page = tag("section", "screen", [said("h2", "", CARDS), note, list]);
     (!lesson.cards.is_empty()).then_some(page)
+}
+
+const fn tray_name(tray: Class) -> &'static str {
+    match tray {
+        Class::Efficiency => "only wasteful",
+        Class::Correctness => "wrong",
+    }
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn belief_note(thought: &str) -> String {
+    format!("Behind it: “{thought}”")
 }

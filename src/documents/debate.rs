@@ -2,9 +2,23 @@
 //! outcomes come from running the variants.
 
 use super::prose::{Prose, plain, said, tag};
-use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
+
+const DEBATE: &str = "The debate, claim by claim";
+const DEBATE_NOTE: &str = "Claims in our words. Under each stand runs that show what is to it, with their \
+    figures: promises that the servers broke and promises that their holder outlived, grants while another’s promise \
+    stood (granted twice), and what is wrong afterwards.";
+const NO_ANSWER: &str = "No answer of his own.";
+const NO_CLAIM: &str = "Answers no single claim.";
+const GAVE_UP: &str = "What he gave up:";
+const RULINGS: &str = "What comes of it";
+const RULINGS_HEAD: [&str; 4] =
+    ["What may fail", "Two at once would be wrong", "Two at once would be wasteful", "So"];
+const PINNED: &str = "Designs under attack";
+const DESIGN: &str = "What is switched on";
+const NO_DEFENCE: &str = "Nothing";
+const ALL_DEFENCES: &str = "All of these";
 
 /// How a reference to a run is rendered.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,13 +39,13 @@ struct DebateSheet<'l> {
 /// The debate and its rulings, if the lesson has a debate.
 pub fn debate(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
     let sheet = DebateSheet { lesson, ways };
-    let body = tag("div", "debate", [said("p", "quiet", strings::DEBATE_NOTE), sheet.claims()]);
+    let body = tag("div", "debate", [said("p", "quiet", DEBATE_NOTE), sheet.claims()]);
     (!lesson.debate.is_empty()).then(|| body.holding(sheet.rulings()))
 }
 
 /// The debate on a sheet, with its heading.
 pub fn debated(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
-    let title = || said("h2", "", strings::DEBATE);
+    let title = || said("h2", "", DEBATE);
     debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
 }
 
@@ -50,21 +64,21 @@ impl DebateSheet<'_> {
         for (index, point) in lesson.debate.iter().enumerate().filter(|(_, p)| p.by == opens) {
             let replies = lesson.replies(&point.id).into_iter().map(|(number, reply)| {
                 if told.contains(&reply.id.as_str()) {
-                    return said("p", "quiet", strings::answered_above(&reply.id, &reply.title));
+                    return said("p", "quiet", answered_above(&reply.id, &reply.title));
                 }
                 told.push(&reply.id);
                 self.point(number, reply)
             });
             let replies: Vec<Element> = replies.collect();
             let answer = match replies.is_empty() {
-                true => said("p", "quiet", strings::NO_ANSWER),
+                true => said("p", "quiet", NO_ANSWER),
                 false => tag("div", "", replies),
             };
             rows.push(tag("tr", "", [cell(self.point(index, point)), cell(answer)]));
         }
         let rest = lesson.debate.iter().enumerate().filter(|(_, p)| p.by != opens);
         for (index, point) in rest.filter(|(_, p)| !told.contains(&p.id.as_str())) {
-            let nothing = said("p", "quiet", strings::NO_CLAIM);
+            let nothing = said("p", "quiet", NO_CLAIM);
             rows.push(tag("tr", "", [cell(nothing), cell(self.point(index, point))]));
         }
         let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
@@ -79,7 +93,7 @@ impl DebateSheet<'_> {
         let mark = (self.ways != RunLinks::Page).then(|| prose.mark(&point.evidence));
         let runs = point.runs.iter().map(|shown| self.shown(index, shown));
         let gave_up = point.gave_up.as_ref().map(|words| {
-            let who = said("strong", "", format!("{} ", strings::GAVE_UP));
+            let who = said("strong", "", format!("{} ", GAVE_UP));
             tag("p", "gave-up", [who, plain(words)])
         });
         tag("div", "point", [tag("p", "named", name)])
@@ -94,7 +108,7 @@ impl DebateSheet<'_> {
         let figures = self
             .lesson
             .outcome_of(variant)
-            .map(|outcome| said("span", "figures-of", format!(" {}", strings::figures(&outcome))));
+            .map(|outcome| said("span", "figures-of", format!(" {}", figures(&outcome))));
         let way = self.way(variant, Some(point));
         // A button wraps as its own block, so the description goes below it.
         let shows = match self.ways {
@@ -126,7 +140,7 @@ impl DebateSheet<'_> {
     fn rulings(&self) -> Option<Element> {
         let came = |variant: &str| {
             let outcome = self.lesson.outcome_of(variant).unwrap_or_default();
-            let word = said("strong", "", strings::came(&outcome));
+            let word = said("strong", "", outcome_sentence(&outcome));
             cell(tag("div", "", [word, plain(" "), self.way(variant, None)]))
         };
         let row = |ruling: &crate::lesson::Ruling| {
@@ -134,10 +148,10 @@ impl DebateSheet<'_> {
             let (wrong, wasteful) = (came(&ruling.correctness.text), came(&ruling.efficiency.text));
             tag("tr", "", [when, wrong, wasteful, said("td", "", &ruling.says)])
         };
-        let head = strings::RULINGS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
+        let head = RULINGS_HEAD.map(|w| said("th", "", w).with("scope", "col"));
         let table = tag("table", "events rulings", [tag("thead", "", [tag("tr", "", head)])])
             .holding([tag("tbody", "", self.lesson.rulings.iter().map(row))]);
-        let title = said("h3", "", strings::RULINGS);
+        let title = said("h3", "", RULINGS);
         (!self.lesson.rulings.is_empty()).then(|| tag("div", "ruled", [title, table]))
     }
 }
@@ -152,13 +166,13 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
     let pin = lesson.pin.as_ref()?;
     let count = lesson.defences.len();
     let needed = lesson.defences.iter().position(|d| d.edit.text == pin.needs.text)?;
-    let mut designs = vec![(strings::NO_DEFENCE.to_string(), vec![false; count])];
+    let mut designs = vec![(NO_DEFENCE.to_string(), vec![false; count])];
     for (index, defence) in lesson.defences.iter().enumerate() {
         designs.push((defence.title.clone(), (0..count).map(|i| i == index).collect()));
     }
     let without = lesson.defences.get(needed).map_or("", |d| d.title.as_str());
-    designs.push((strings::all_but(without), (0..count).map(|i| i != needed).collect()));
-    designs.push((strings::ALL_DEFENCES.to_string(), vec![true; count]));
+    designs.push((all_but(without), (0..count).map(|i| i != needed).collect()));
+    designs.push((ALL_DEFENCES.to_string(), vec![true; count]));
     let row = |(name, design): &(String, Vec<bool>)| {
         let outcomes: Vec<RunOutcome> = pin
             .attacks
@@ -166,23 +180,75 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
             .map(|attack| lesson.outcome_of_attack(&attack.text, design).unwrap_or_default())
             .collect();
         let stays = !outcomes.iter().any(RunOutcome::harmed);
-        let cells = outcomes.iter().map(|o| said("td", "", strings::withstood(o)));
-        let label = tag("td", "", [said("strong", "", strings::label(stays))]);
+        let cells = outcomes.iter().map(|o| said("td", "", withstood(o)));
+        let label = tag("td", "", [said("strong", "", label_fate(stays))]);
         tag("tr", "", [said("th", "", name).with("scope", "row")]).holding(cells).holding([label])
     };
     let title = |attack: &crate::lesson::SourceText| {
         let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
         said("th", "", title).with("scope", "col")
     };
-    let head = tag("tr", "", [said("th", "", strings::DESIGN).with("scope", "col")])
+    let head = tag("tr", "", [said("th", "", DESIGN).with("scope", "col")])
         .holding(pin.attacks.iter().map(title))
-        .holding([said("th", "", strings::label_named(&pin.label)).with("scope", "col")]);
+        .holding([said("th", "", label_named(&pin.label)).with("scope", "col")]);
     let table = tag("table", "events pinned", [tag("thead", "", [head])]).holding([tag(
         "tbody",
         "",
         designs.iter().map(row),
     )]);
-    let note = said("p", "quiet", strings::pinned_note(pin.attacks.len()));
-    let heading = said("h2", "", strings::PINNED);
+    let note = said("p", "quiet", pinned_note(pin.attacks.len()));
+    let heading = said("h2", "", PINNED);
     Some(tag("section", leaf(ways, "leaf decided"), [heading, note, table]))
+}
+
+fn answered_above(id: &str, title: &str) -> String {
+    format!("{id} answers this too: {title}.")
+}
+
+fn all_but(defence: &str) -> String {
+    format!("All but “{defence}”")
+}
+
+fn label_named(label: &str) -> String {
+    format!("The label “{label}”")
+}
+
+fn pinned_note(attacks: usize) -> String {
+    format!(
+        "Each design is run against {attacks} attacks. What it withstood here is what was tried, and no proof \
+         against all else."
+    )
+}
+
+/// The text that says whether a design keeps its label.
+const fn label_fate(stays: bool) -> &'static str {
+    if stays { "stays" } else { "falls off" }
+}
+
+/// A run's outcome in a few words.
+fn outcome_sentence(outcome: &RunOutcome) -> &'static str {
+    match outcome {
+        RunOutcome { wrong: true, .. } => "Something is wrong.",
+        RunOutcome { twice: true, .. } => "Done twice, and nothing is wrong.",
+        RunOutcome { refused: 1.., .. } => "The late write is refused; nothing is wrong.",
+        RunOutcome { rightful: 1.., .. } => "A rightful holder is refused; nothing is wrong.",
+        _ => "Nothing is wrong.",
+    }
+}
+
+/// The outcome of an attack on a design.
+pub fn withstood(outcome: &RunOutcome) -> &'static str {
+    match outcome {
+        RunOutcome { wrong: true, .. } => "wrong",
+        RunOutcome { twice: true, .. } => "done twice",
+        RunOutcome { refused: 1.., .. } => "late write refused",
+        _ => "no harm",
+    }
+}
+
+/// The counts that matter in a debate about locks, followed by the outcome.
+pub fn figures(outcome: &RunOutcome) -> String {
+    let RunOutcome { broken, outlived, double, .. } = outcome;
+    let came = outcome_sentence(outcome);
+    format!("Promises broken {broken} · outlived {outlived} · granted twice {double}. {came}")
 }

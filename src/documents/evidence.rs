@@ -3,14 +3,26 @@
 
 use super::evidence_links::{anchor, whereabouts};
 use super::prose::{plain, said, tag};
-use super::read_and_print::{Shell, page};
-use super::strings;
+use super::static_page::{Shell, page};
 use crate::conformance::{
-    Replayed, Step, Transcript, deviations, event_text, replay, reply_text, request_text,
+    self, Replayed, Step, Transcript, deviations, event_text, replay, reply_text, request_text,
 };
 use crate::diagram::Element;
 use crate::run::RuleRef;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
+
+const EVIDENCE_TITLE: &str = "What real servers answered";
+const EVIDENCE_HOOK: &str = "Every rule of the simulation says what it rests on. Nothing here was made up without saying so.";
+const RECORDINGS: &str = "Which servers were asked";
+const DEVIATIONS: &str = "Known to be otherwise";
+const RULES: &str = "The rules, and what each rests on";
+const ALL_EVIDENCE: &str = "All recordings and rules";
+const STEP_HEAD: [&str; 5] = ["Step", "Who", "Asked", "Answered", "Simulated"];
+const SAME: &str = "the same";
+/// The folder of transcripts that were written instead of recorded.
+const BY_HAND: &str = "by-hand";
+/// The name prefix of folders with supplementary transcripts.
+const MORE: &str = "more-";
 
 /// A transcript and its replay result.
 #[derive(Clone, Debug)]
@@ -43,20 +55,20 @@ impl Recording {
 /// simulation matches.
 pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
     let transcript = &recording.transcript;
-    let heads = strings::STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
+    let heads = STEP_HEAD.map(|head| said("th", "", head).with("scope", "col"));
     let rows = transcript.steps.iter().map(|step| row(transcript, step, &recording.played));
     let head = tag("thead", "", [tag("tr", "", heads)]);
     let table = tag("table", "recorded", [head, tag("tbody", "", rows)]);
-    let all = said("a", "", strings::ALL_EVIDENCE).with("href", "../index.html");
+    let all = said("a", "", ALL_EVIDENCE).with("href", "../index.html");
     let main = tag(
         "main",
         "handout site",
         [
-            said("p", "kicker", strings::evidence_kicker(&capital(&transcript.version))),
+            said("p", "kicker", evidence_kicker(&capital(&transcript.version))),
             said("h1", "", recording.title()),
             said("p", "hook", sentence(&transcript.establishes)),
-            said("p", "", strings::started(&transcript.server)),
-            said("p", "", strings::played(&recording.played)),
+            said("p", "", setup_note(&transcript.server)),
+            said("p", "", replay_summary(&recording.played)),
             tag("p", "ways screen", [all]),
             tag("div", "wide", [table]),
         ],
@@ -68,13 +80,12 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
     let node = step.node.as_ref().map(|node| said("span", "quiet", format!(" {node}")));
     let mut answer = vec![said("pre", "", reply_text(&transcript.system, &step.reply))];
     for event in &step.events {
-        let said_later =
-            strings::later(&event.client, &event_text(&transcript.system, &event.what));
+        let said_later = later_event(&event.client, &event_text(&transcript.system, &event.what));
         answer.push(said("pre", "quiet", said_later));
     }
     let differs = played.differences.iter().filter(|d| d.0 == step.line);
     let differs: Vec<Element> = differs.map(|d| said("p", "", &d.1)).collect();
-    let verdict = if differs.is_empty() { vec![plain(strings::SAME)] } else { differs };
+    let verdict = if differs.is_empty() { vec![plain(SAME)] } else { differs };
     tag(
         "tr",
         "",
@@ -111,17 +122,17 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
         "main",
         "handout site",
         [
-            said("h1", "", strings::EVIDENCE_TITLE),
-            said("p", "hook", strings::EVIDENCE_HOOK),
-            said("p", "", strings::all_played(recordings.len(), &all)),
-            said("h2", "", strings::RECORDINGS),
+            said("h1", "", EVIDENCE_TITLE),
+            said("p", "hook", EVIDENCE_HOOK),
+            said("p", "", total_summary(recordings.len(), &all)),
+            said("h2", "", RECORDINGS),
         ],
     )
     .holding(folders(recordings))
-    .holding([said("h2", "", strings::DEVIATIONS), tag("ul", "plain-list", deviations)])
-    .holding([said("h2", "", strings::RULES)])
+    .holding([said("h2", "", DEVIATIONS), tag("ul", "plain-list", deviations)])
+    .holding([said("h2", "", RULES)])
     .holding(rules.into_iter().map(|rules| rules_of(rules, recordings)));
-    page(shell, strings::EVIDENCE_TITLE, strings::EVIDENCE_HOOK, main)
+    page(shell, EVIDENCE_TITLE, EVIDENCE_HOOK, main)
 }
 
 /// One section for each folder of transcripts, in their order.
@@ -129,21 +140,21 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
     let mut names: Vec<&str> = recordings.iter().map(Recording::folder).collect();
     names.dedup();
     // Recorded transcripts precede written ones, and main folders precede supplementary ones.
-    names.sort_by_key(|name| (*name == strings::BY_HAND, name.starts_with(strings::MORE)));
+    names.sort_by_key(|name| (*name == BY_HAND, name.starts_with(MORE)));
     let section = |name: &&str| {
         let of_folder = || recordings.iter().filter(|r| r.folder() == *name);
         let versions = of_folder().next().map_or("", |r| r.transcript.version.as_str());
         let items = of_folder().map(|recording| {
             let to = format!("{}.html", recording.name);
             let link = said("a", "", recording.title()).with("href", to);
-            let told = strings::told(&recording.transcript.establishes, &recording.played);
+            let told = transcript_summary(&recording.transcript.establishes, &recording.played);
             tag("li", "", [link, plain(told)])
         });
         let system = of_folder().next().map_or("", |first| &first.transcript.system);
         let folded = tag(
             "details",
             "",
-            [said("summary", "", strings::folder(name, system, &capital(versions)))],
+            [said("summary", "", folder_heading(name, system, &capital(versions)))],
         );
         folded.holding([tag("ul", "", items)])
     };
@@ -178,4 +189,54 @@ fn capital(text: &str) -> String {
     let mut letters = text.chars();
     let first = letters.next().map(|c| c.to_uppercase().collect::<String>()).unwrap_or_default();
     first + letters.as_str()
+}
+
+fn evidence_kicker(version: &str) -> String {
+    format!("Asked: {version}")
+}
+
+fn setup_note(server: &str) -> String {
+    format!("How it was set up: {server}.")
+}
+
+fn replay_summary(played: &Replayed) -> String {
+    let Replayed { passed, failed, not_modelled, .. } = played;
+    match failed + not_modelled {
+        0 => format!("The simulated servers do the same in all {passed} steps and relations."),
+        _ => format!(
+            "The simulated servers do the same in {passed} steps and relations; {failed} differ, \
+             {not_modelled} are not modelled."
+        ),
+    }
+}
+
+fn total_summary(transcripts: usize, all: &Replayed) -> String {
+    format!(
+        "{transcripts} transcripts were played with the simulated servers when this page was made. {}",
+        replay_summary(all)
+    )
+}
+
+/// A transcript's subject and its replay result.
+fn transcript_summary(establishes: &str, played: &Replayed) -> String {
+    let Replayed { passed, failed, not_modelled, .. } = played;
+    let figures = match failed + not_modelled {
+        0 => format!("{passed} the same"),
+        _ => format!("{passed} the same, {failed} differ, {not_modelled} not modelled"),
+    };
+    format!(": {establishes} ({figures})")
+}
+
+fn folder_heading(name: &str, system: &str, version: &str) -> String {
+    match name {
+        BY_HAND => {
+            "Written by hand from the documentation, because it could not be recorded".into()
+        }
+        name if name.starts_with(MORE) => format!("{version}: what the others leave open"),
+        _ => conformance::heading(system, version),
+    }
+}
+
+fn later_event(client: &str, what: &str) -> String {
+    format!("then, to {client}: {what}")
 }

@@ -1,13 +1,18 @@
 //! The film strip: a captioned diagram crop for each key moment of a run.
 
 use super::prose::{Prose, address, plain, said, tag};
-use super::strings;
 use crate::diagram::{Element, Picture, Still, still};
 use crate::lesson::{Beat, Block, Lesson};
 use crate::narrate;
 use crate::run::Run;
 use crate::run::event::{self, Weight};
 use crate::sim::{EventId, Micros, What, sort};
+
+const NOTHING_DONE: &str = "nothing, everybody is punctual.";
+pub(super) const LOG: &str = "What happened";
+const TIME: &str = "Time";
+/// The word between the two ends of a time range.
+const UNTIL: &str = "to";
 
 /// The layout width of a strip's pictures. It leaves room for captions beside them on paper.
 pub const WIDTH: i32 = 600;
@@ -81,7 +86,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         before = at;
         let mut moment = format!("{} · {}", index + 1, narrate::moment(at));
         if shown > at {
-            moment += &format!(" {} {}", strings::UNTIL, narrate::moment(shown));
+            moment += &format!(" {} {}", UNTIL, narrate::moment(shown));
         }
         let caption = [said("p", "kicker", moment), said("h3", "", frame.title(run))];
         let caption = tag("figcaption", "prose", caption)
@@ -111,7 +116,7 @@ fn begun(run: &Run, event: EventId) -> Option<Micros> {
 fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     let beat = frame.beat.filter(|_| prose.links)?;
     let to = address(prose.lesson, &beat.variant, Some(frame.event), false);
-    let link = said("a", "", strings::see(&narrate::moment(at))).with("href", format!("../{to}"));
+    let link = said("a", "", see_moment(&narrate::moment(at))).with("href", format!("../{to}"));
     Some(tag("p", "quiet screen", [link]))
 }
 
@@ -134,7 +139,7 @@ pub fn log(run: &Run) -> Element {
         let time = said("td", "time", narrate::moment(at));
         tag("tr", "", [time, said("td", "", narrate::sentence(run, id))])
     });
-    let head = [strings::TIME, strings::LOG].map(|w| said("th", "", w).with("scope", "col"));
+    let head = [TIME, LOG].map(|w| said("th", "", w).with("scope", "col"));
     let head = tag("thead", "", [tag("tr", "", head)]);
     tag("table", "events", [head, tag("tbody", "", rows)])
 }
@@ -150,7 +155,11 @@ pub fn verdict(run: &Run) -> Element {
 pub fn edits(run: &Run) -> Element {
     let edits = &run.compiled.edits;
     if edits.is_empty() {
-        return said("p", "", strings::NOTHING_DONE);
+        return said("p", "", NOTHING_DONE);
     }
     tag("ul", "done", edits.iter().map(|e| tag("li", "", [said("code", "", e.to_string())])))
+}
+
+fn see_moment(moment: &str) -> String {
+    format!("See {moment} in the simulation")
 }

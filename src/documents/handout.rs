@@ -3,13 +3,26 @@
 use std::rc::Rc;
 
 use super::debate::{self, RunLinks};
-use super::film_strip::{self, Frame};
+use super::film_strip::{self, Frame, LOG};
 use super::prose::{Prose, plain, said, tag};
 use super::questions::PrintedQuestion;
-use super::{cards, real_server, strings};
+use super::{cards, real_server};
 use crate::diagram::{Element, Picture, blank, defs};
 use crate::lesson::{CaseReport, Lesson};
 use crate::run::Run;
+
+const DONE_TO: &str = "What is done to this run: ";
+const EVIDENCE: &str = "Where this comes from";
+const DRAW: &str = "Draw it yourself";
+const DRAW_NOTE: &str = "Time runs down. Draw each message as a slanted arrow with the number \
+    that it carries. To the left of a client’s line draw two bars: when it believes that it holds the \
+    lock, and when the lock service says so.";
+const BLANK_LABEL: &str = "Empty lifelines, to draw on";
+const QUESTIONS: &str = "Questions";
+const ANSWERS: &str = "Answers";
+const REPORTED: &str = "Reported: ";
+const THREAD: &str = "Told after the public thread ";
+const OWN_WORDS: &str = ". The run here is ours, and so is every word.";
 
 /// The height of empty lifelines: they fill a page below its heading.
 const BLANK: i32 = 680;
@@ -62,7 +75,7 @@ pub fn opening(prose: Prose<'_>) -> Vec<Element> {
     let lesson = prose.lesson;
     let intro = tag("div", "prose", prose.blocks(&lesson.intro));
     let mut opening = vec![
-        said("p", "kicker", strings::kicker(lesson.minutes)),
+        said("p", "kicker", kicker(lesson.minutes)),
         said("h1", "", &lesson.title),
         said("p", "hook", &lesson.hook),
     ];
@@ -83,21 +96,21 @@ pub fn reported(report: &CaseReport) -> Element {
         "div",
         "report",
         [
-            tag("p", "", [said("strong", "", strings::REPORTED), plain(&report.symptom)]),
-            tag("p", "quiet", [plain(strings::THREAD), thread, plain(strings::OWN_WORDS)]),
+            tag("p", "", [said("strong", "", REPORTED), plain(&report.symptom)]),
+            tag("p", "quiet", [plain(THREAD), thread, plain(OWN_WORDS)]),
         ],
     )
 }
 
 /// The section for one run: its edits, film strip and verdict.
 pub fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
-    let more = (printed.left > 0).then(|| said("p", "quiet", strings::more_in_log(printed.left)));
+    let more = (printed.left > 0).then(|| said("p", "quiet", more_in_log(printed.left)));
     tag(
         "section",
         "scene",
         [
             said("h2", "", &printed.title),
-            tag("div", "done-to", [plain(strings::DONE_TO), film_strip::edits(printed.run)]),
+            tag("div", "done-to", [plain(DONE_TO), film_strip::edits(printed.run)]),
             film_strip::strip(prose, printed.run, printed.picture, &printed.frames),
         ],
     )
@@ -106,13 +119,13 @@ pub fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
 }
 
 fn logged(printed: &PrintedRun<'_>) -> Element {
-    tag("section", "", [said("h2", "", strings::LOG), film_strip::log(printed.run)])
+    tag("section", "", [said("h2", "", LOG), film_strip::log(printed.run)])
 }
 
 /// The sources for claims that no run can show.
 pub fn sources(prose: Prose<'_>) -> Option<Element> {
     let list = prose.evidence()?;
-    Some(tag("section", "", [said("h2", "", strings::EVIDENCE), list]))
+    Some(tag("section", "", [said("h2", "", EVIDENCE), list]))
 }
 
 /// A page to draw on.
@@ -120,11 +133,7 @@ pub fn to_draw(picture: &Picture) -> Element {
     tag(
         "section",
         "leaf",
-        [
-            said("h2", "", strings::DRAW),
-            said("p", "quiet", strings::DRAW_NOTE),
-            blank(picture, BLANK, strings::BLANK),
-        ],
+        [said("h2", "", DRAW), said("p", "quiet", DRAW_NOTE), blank(picture, BLANK, BLANK_LABEL)],
     )
 }
 
@@ -134,7 +143,20 @@ pub fn to_answer(asked: &PrintedQuestion<'_>) -> Vec<Element> {
         return Vec::new();
     }
     vec![
-        tag("section", "leaf", [said("h2", "", strings::QUESTIONS), asked.sheet()]),
-        tag("section", "leaf decided", [said("h2", "", strings::ANSWERS), asked.answers()]),
+        tag("section", "leaf", [said("h2", "", QUESTIONS), asked.sheet()]),
+        tag("section", "leaf decided", [said("h2", "", ANSWERS), asked.answers()]),
     ]
+}
+
+fn kicker(minutes: u32) -> String {
+    format!("Lockscope · {minutes} min")
+}
+
+/// The heading above a run's pictures.
+pub fn heading(title: &str) -> String {
+    format!("The run “{title}”")
+}
+
+fn more_in_log(count: usize) -> String {
+    format!("{count} more decisions of this run stand in the list of what happened.")
 }

@@ -4,6 +4,8 @@
 //! Each document is a tree of [`Element`](crate::diagram::Element)s, a pure function of a lesson
 //! and its runs. The page renders [`handout()`] for printing. Native builds write the same content as
 //! static pages that need no scripts. They also write the evidence pages for the rules.
+//!
+//! Each file holds its own fixed texts. Texts about a run come from `narrate`.
 
 mod cards;
 mod debate;
@@ -21,23 +23,25 @@ mod read_and_print;
 mod real_server;
 #[cfg(not(target_arch = "wasm32"))]
 mod start_page;
-mod strings;
+#[cfg(not(target_arch = "wasm32"))]
+mod static_page;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
 
-pub use debate::{RunLinks, debate};
+pub use debate::{RunLinks, debate, figures, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use evidence::{Recording, evidence_page, recording_page};
 pub use evidence_links::{evidence_of, whereabouts};
 pub use film_strip::{Frame, WIDTH, story};
-pub use handout::{PrintedRun, handout, reported};
+pub use handout::{PrintedRun, handout, heading, reported};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
 #[cfg(not(target_arch = "wasm32"))]
-pub use read_and_print::{Shell, lesson_page, teacher_page};
+pub use read_and_print::lesson_page;
 pub use real_server::shell_lines;
 #[cfg(not(target_arch = "wasm32"))]
 pub use start_page::{cases, home};
-pub use strings::{figures, heading, withstood};
 #[cfg(not(target_arch = "wasm32"))]
-pub use teacher::teacher;
+pub use static_page::Shell;
+#[cfg(not(target_arch = "wasm32"))]
+pub use teacher::{teacher, teacher_page};

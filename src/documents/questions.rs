@@ -3,11 +3,18 @@
 use std::rc::Rc;
 
 use super::prose::{plain, said, tag};
-use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{Assertion, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::Run;
+
+const QUESTIONS_NOTE: &str =
+    "Decide before you look at the run: tick one answer, say how sure you are, and why.";
+const HOW_SURE: &str = "How sure?";
+const WHY: &str = "Why?";
+const MEMORY: &str = "From memory";
+pub(super) const SAY: &str = "Say it";
+pub(super) const NONE_OF_THESE: &str = "none of these";
 
 /// The confidence levels that a learner can tick.
 const SURE: [&str; 3] = ["50 %", "70 %", "90 %"];
@@ -46,8 +53,8 @@ impl<'l> PrintedQuestion<'l> {
                 .holding([
                     said("p", "question", &question.question),
                     tag("ul", "ticks", answers),
-                    tag("p", "sure", [plain(strings::SURE)]).holding(sure),
-                    tag("p", "because", [plain(strings::WHY), tag("span", "rule", [])]),
+                    tag("p", "sure", [plain(HOW_SURE)]).holding(sure),
+                    tag("p", "because", [plain(WHY), tag("span", "rule", [])]),
                 ])
                 .holding(lines(1))
         });
@@ -58,9 +65,9 @@ impl<'l> PrintedQuestion<'l> {
             "div",
             "",
             [
-                said("p", "quiet", strings::QUESTIONS_NOTE),
+                said("p", "quiet", QUESTIONS_NOTE),
                 tag("ol", "questions", asked),
-                said("h3", "", strings::MEMORY),
+                said("h3", "", MEMORY),
                 tag("ol", "questions", recall),
             ],
         )
@@ -71,17 +78,17 @@ impl<'l> PrintedQuestion<'l> {
         let event = anchor(run, &question.at.text).ok()?;
         let at = narrate::moment(run.record.events.get(event.0 as usize)?.at);
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        Some(said("p", "kicker", strings::asked(&at, title)))
+        Some(said("p", "kicker", asked_at(&at, title)))
     }
 
     /// The answer page: each run's result with its explanation, and the points to remember.
     pub fn answers(&self) -> Element {
         let decided = self.each().map(|(question, run)| {
             let answer = run.and_then(|run| decided(question, run));
-            let text = answer.map_or(strings::NONE_OF_THESE, |i| {
+            let text = answer.map_or(NONE_OF_THESE, |i| {
                 question.answers.get(i).map_or("", |a| a.text.trim_end_matches('.'))
             });
-            let words = said("strong", "", strings::the_run_says(text));
+            let words = said("strong", "", the_run_says(text));
             tag("li", "", [tag("p", "", [words]), said("p", "", &question.why)])
         });
         let recall = self.lesson.recall.iter().map(|r| said("li", "", &r.answer));
@@ -90,9 +97,9 @@ impl<'l> PrintedQuestion<'l> {
             "",
             [
                 tag("ol", "questions", decided),
-                said("h3", "", strings::MEMORY),
+                said("h3", "", MEMORY),
                 tag("ol", "questions", recall),
-                said("h3", "", strings::SAY),
+                said("h3", "", SAY),
                 said("p", "say", &self.lesson.say),
             ],
         )
@@ -113,4 +120,12 @@ fn tick(name: &'static str, text: &str) -> Element {
 
 fn lines(count: usize) -> impl Iterator<Item = Element> {
     std::iter::repeat_with(|| tag("div", "rule", [])).take(count)
+}
+
+fn asked_at(moment: &str, title: &str) -> String {
+    format!("Asked at {moment} of the run “{title}”")
+}
+
+pub(super) fn the_run_says(answer: &str) -> String {
+    format!("The run: {answer}.")
 }

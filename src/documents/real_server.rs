@@ -1,9 +1,11 @@
 //! Renders a lesson's real-server exercises as a document section.
 
 use super::prose::{said, tag};
-use super::strings;
 use crate::diagram::Element;
 use crate::lesson::{Lesson, RealServer};
+
+const MACHINE: &str = "Do it on your machine";
+const NEEDS: &str = "You need: ";
 
 /// The commands to type, each followed by its output and a remark.
 pub fn shell_lines(server: &RealServer) -> Element {
@@ -21,11 +23,11 @@ pub fn section(lesson: &Lesson) -> Option<Element> {
     let each = |server: &RealServer| {
         [
             said("h3", "", &server.title),
-            said("p", "quiet", format!("{}{}", strings::NEEDS, server.needs)),
+            said("p", "quiet", format!("{}{}", NEEDS, server.needs)),
             shell_lines(server),
         ]
     };
     let all = lesson.machines.iter().flat_map(each);
-    let heading = [said("h2", "", strings::MACHINE)];
+    let heading = [said("h2", "", MACHINE)];
     (!lesson.machines.is_empty()).then(|| tag("section", "", heading).holding(all))
 }

@@ -1,11 +1,29 @@
-//! Renders the start page's lesson list, with a thumbnail of each lesson's run.
+//! Renders the start page's learning paths, lessons and reported cases, with their thumbnails.
 
 use super::html::html;
 use super::prose::{plain, said, tag};
-use super::strings;
+use super::teacher::TEACHER;
 use crate::diagram::Element;
 use crate::lesson::{BASE, Lesson, MarkKind, Thumbnail};
 use crate::run::Run;
+
+const START_HERE: &str = "Start here: break it";
+/// Suggested learning paths, as lists of lesson ids.
+const PATHS: [(&str, &[&str]); 2] = [
+    ("With a class", &["break-it", "lease-expiration", "fencing-tokens"]),
+    (
+        "An interview tonight",
+        &[
+            "break-it",
+            "efficiency-or-correctness",
+            "fencing-tokens",
+            "what-a-fence-does-not-do",
+            "redlock-under-fire",
+            "ask-the-resource",
+        ],
+    ),
+];
+const READ: &str = "Read and print";
 
 /// The width of a thumbnail.
 const WIDTH: u32 = 320;
@@ -19,7 +37,7 @@ pub fn cases(lessons: &[Lesson]) -> String {
         "ol",
         "cards cases",
         cases.map(|(lesson, report)| {
-            let more = read(lesson, "", strings::READ);
+            let more = read(lesson, "", READ);
             let thread = plain(format!(" · {}", report.thread));
             tag("li", "", [link(lesson, None, report.symptom.as_str())]).holding([tag(
                 "p",
@@ -36,7 +54,7 @@ pub fn cases(lessons: &[Lesson]) -> String {
 /// A lesson whose base variant does not run has no thumbnail. `check` reports the reason.
 pub fn home(lessons: &[Lesson]) -> String {
     let lessons: Vec<&Lesson> = lessons.iter().filter(|l| l.report.is_none()).collect();
-    let paths: Vec<Element> = strings::PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
+    let paths: Vec<Element> = PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
     let paths = (!paths.is_empty()).then(|| html(&tag("ul", "paths quiet", paths)));
     let list = tag("ol", "cards", lessons.iter().copied().enumerate().map(card));
     // The list comes first, to give one starting point. Shorter paths follow for learners with less
@@ -53,18 +71,17 @@ fn path_of(lessons: &[&Lesson], (name, ids): &(&str, &[&str])) -> Option<Element
         let link = said("a", "", &lesson.title).with("href", format!("#/lesson/{}", lesson.id));
         [Some(link), (i + 1 < on.len()).then(|| plain(" → "))].into_iter().flatten()
     });
-    let head = [said("strong", "", *name), plain(strings::path_minutes(minutes))];
+    let head = [said("strong", "", *name), plain(path_minutes(minutes))];
     (on.len() > 1).then(|| tag("li", "", head).holding(steps))
 }
 
 fn card((index, lesson): (usize, &Lesson)) -> Element {
     // Mark the first lesson as the starting point for new visitors.
     let first = index == 0;
-    let number = lesson.number.map_or(String::new(), strings::lesson_number);
+    let number = lesson.number.map_or(String::new(), lesson_number);
     let facts = format!("{number}{} min · {}", lesson.minutes, lesson.class.word());
-    let ways =
-        [read(lesson, "", strings::READ), plain(" · "), read(lesson, "-teacher", strings::TEACHER)];
-    let link = link(lesson, first.then_some(strings::START_HERE), &facts);
+    let ways = [read(lesson, "", READ), plain(" · "), read(lesson, "-teacher", TEACHER)];
+    let link = link(lesson, first.then_some(START_HERE), &facts);
     tag("li", if first { "first" } else { "" }, [link, tag("p", "card-more quiet", ways)])
 }
 
@@ -139,4 +156,13 @@ fn thumbnail(data: &Thumbnail) -> Element {
 
 fn path(class: &str, d: String) -> Element {
     tag("path", class, []).with("d", d)
+}
+
+/// The prefix of a lesson's detail line.
+fn lesson_number(number: u32) -> String {
+    format!("Lesson {number} · ")
+}
+
+fn path_minutes(minutes: u32) -> String {
+    format!(", {minutes} min: ")
 }

@@ -1,13 +1,32 @@
 //! The teacher's sheet: a plan for teaching a lesson in a few minutes with a projector and a board.
 
+use super::cards::{self, CARDS_SORTED, belief_note};
 use super::debate::{self, RunLinks};
 use super::prose::{Prose, address, plain, said, tag};
 use super::questions::{PrintedQuestion, decided};
-use super::{cards, handout, real_server, strings};
+use super::static_page::{Shell, page, pictures, runs};
+use super::{handout, real_server};
 use crate::diagram::{Element, Picture};
 use crate::lesson::{Answer, BASE, Beat, Lesson, Predict, anchor, misconception};
 use crate::narrate;
 use crate::run::Run;
+
+pub(super) const TEACHER: &str = "Teacher’s sheet";
+const ON_THE_WALL: &str = "Show the lesson to a room";
+const FOR_THE_CLASS: &str = "Hand-out to print";
+const SCRIPT: &str = "What to say, in three minutes";
+const MINUTE: &str = "Minute";
+const SAY_THIS: &str = "Say, and show";
+const SHOW: &str = "On the wall: ";
+const BOARD: &str = "On the board";
+const VOTES: &str = "Let them vote";
+const VOTES_NOTE: &str = "Hands first, then half a minute with a neighbour, then hands again. \
+    Say nothing about who is right: the run does. Behind each other answer stands what makes it tempting.";
+const ASK_AT: &str = "Stop here to ask: ";
+const CAME_TRUE: &str = "(this is what the run does)";
+const DISCUSS: &str = "Talk about it";
+const TAKE_ALONG: &str = "To take along";
+const MOMENTS: &str = "All moments of the story";
 
 /// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.
 pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Picture) -> Element {
@@ -17,30 +36,30 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
     let heading = |text: &str| said("h2", "", text);
     tag("main", "handout teacher", [])
         .holding([
-            said("p", "kicker", strings::teacher_kicker(lesson.minutes)),
+            said("p", "kicker", teacher_kicker(lesson.minutes)),
             said("h1", "", &lesson.title),
             said("p", "hook", &lesson.hook),
             sheet.ways(),
-            heading(strings::SCRIPT),
+            heading(SCRIPT),
             sheet.script(),
-            heading(strings::BOARD),
+            heading(BOARD),
             said("pre", "board", &lesson.teach.board).with("tabindex", 0),
-            heading(strings::VOTES),
-            said("p", "quiet", strings::VOTES_NOTE),
+            heading(VOTES),
+            said("p", "quiet", VOTES_NOTE),
             tag("ol", "questions", asked.each().map(|(q, run)| sheet.vote(q, run))),
         ])
         .holding(cards::table(lesson).map(|table| {
-            let section = tag("section", "", [heading(strings::CARDS_SORTED), table]);
+            let section = tag("section", "", [heading(CARDS_SORTED), table]);
             section.holding(cards::tempting(lesson))
         }))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
         .holding([
-            heading(strings::DISCUSS),
+            heading(DISCUSS),
             sheet.discussion(),
-            heading(strings::TAKE_ALONG),
+            heading(TAKE_ALONG),
             said("p", "say", &lesson.say),
-            heading(strings::MOMENTS),
+            heading(MOMENTS),
             sheet.moments(),
         ])
         .holding(real_server::section(lesson))
@@ -62,11 +81,7 @@ impl TeacherSheet<'_> {
         tag(
             "p",
             "ways",
-            [
-                link(&format!("../{wall}"), strings::ON_THE_WALL),
-                plain(" · "),
-                link(&leaf, strings::FOR_THE_CLASS),
-            ],
+            [link(&format!("../{wall}"), ON_THE_WALL), plain(" · "), link(&leaf, FOR_THE_CLASS)],
         )
     }
 
@@ -74,13 +89,12 @@ impl TeacherSheet<'_> {
         let row = |cue: &crate::lesson::Cue| {
             let shown = cue.show.as_ref().and_then(|show| {
                 let beat = self.lesson.beats.iter().find(|b| b.id == show.text)?;
-                Some(tag("p", "show", [plain(strings::SHOW), self.beat(beat)]))
+                Some(tag("p", "show", [plain(SHOW), self.beat(beat)]))
             });
             let minute = said("td", "time", format!("{}:00", cue.minute));
             tag("tr", "", [minute, tag("td", "", [said("p", "", &cue.say)]).holding(shown)])
         };
-        let head =
-            [strings::MINUTE, strings::SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
+        let head = [MINUTE, SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
         let head = tag("thead", "", [tag("tr", "", head)]);
         let body = tag("tbody", "", self.lesson.teach.script.iter().map(row));
         tag("table", "events script", [head, body])
@@ -110,13 +124,13 @@ impl TeacherSheet<'_> {
             tag("li", "", [plain(format!("{} ", answer.text)), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        let ask = self.moment(&strings::heading(title), &question.variant, &question.at.text);
+        let ask = self.moment(&handout::heading(title), &question.variant, &question.at.text);
         tag(
             "li",
             "asked",
             [
                 said("p", "question", &question.question),
-                tag("p", "kicker", [plain(strings::ASK_AT), ask]),
+                tag("p", "kicker", [plain(ASK_AT), ask]),
                 tag("ul", "reveals", answers),
                 said("p", "", &question.why),
             ],
@@ -140,14 +154,31 @@ impl TeacherSheet<'_> {
 }
 
 fn came_true() -> Element {
-    said("strong", "", strings::CAME_TRUE)
+    said("strong", "", CAME_TRUE)
 }
 
 fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().and_then(misconception).unwrap_or("");
-    said("span", "quiet", strings::behind(thought))
+    said("span", "quiet", belief_note(thought))
 }
 
 fn link(to: &str, text: &str) -> Element {
     said("a", "", text).with("href", to)
+}
+
+/// The teacher's sheet of a lesson.
+pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
+    let runs = runs(lesson);
+    let pictures = pictures(&runs);
+    let picture = pictures.into_iter().next().unwrap_or_default();
+    let title = teacher_title(&lesson.title);
+    page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))
+}
+
+fn teacher_kicker(minutes: u32) -> String {
+    format!("{TEACHER} · the whole lesson takes {minutes} min")
+}
+
+fn teacher_title(title: &str) -> String {
+    format!("{TEACHER}: {title}")
 }

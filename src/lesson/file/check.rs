@@ -1,4 +1,4 @@
-//! Runs a lesson's assertions, and packs lessons as JSON for the page.
+//! Runs a lesson's assertions.
 
 use super::debate::MOST_PINNED;
 use super::source::Located;
@@ -293,10 +293,4 @@ fn beat_stands(beat: &Beat, before: Option<&Beat>, run: &Run) -> Result<(), Stri
         )),
         _ => Ok(()),
     }
-}
-
-/// Serialises a lesson to the JSON that the page fetches.
-pub fn pack(lesson: &Lesson) -> String {
-    // This cannot fail: a lesson holds only text and numbers under string keys.
-    serde_json::to_string(lesson).unwrap_or_default()
 }

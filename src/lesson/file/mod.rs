@@ -1,12 +1,16 @@
 //! Parses, checks and packs lesson files. Native builds only.
 
+mod cards;
 mod case_report;
 mod check;
 mod debate;
+mod defences;
+mod evidence;
 mod front_matter;
 mod grammar;
 mod keys;
 mod markdown;
+mod pack;
 mod punctuation;
 mod questions;
 mod read;
@@ -21,7 +25,8 @@ mod toml_reader;
 mod validate;
 mod variants;
 
-pub use check::{Checked, check, pack};
+pub use check::{Checked, check};
+pub use pack::pack;
 pub use read::{Draft, ReadError, draft, parse, read};
 pub use schema::{schema, schema_of};
 pub use source::Located;

@@ -1,24 +1,11 @@
-//! Parses the defences, predictions, recall questions and cards in the front matter.
+//! Parses the predictions and recall questions in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue};
 use crate::lesson::exercise::{Answer, Predict, Recall};
 use crate::lesson::misconception::{MISCONCEPTIONS, misconception};
-use crate::lesson::model::{BASE, Card, Class, Defence};
-
-/// The maximum number of cards in a lesson. Learners would not sort more.
-pub const MOST_CARDS: usize = 16;
+use crate::lesson::model::BASE;
 
 impl FrontMatterReader<'_, '_> {
-    pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {
-        self.list(value, "tables `[[defence]]`", |reader, value| {
-            let mut f = reader.table(value, "this defence")?;
-            let title = reader.required(&mut f, "title", Self::words);
-            let edit = reader.required(&mut f, "edit", Self::line);
-            reader.rest(f);
-            Some(Defence { title: title?, edit: edit? })
-        })
-    }
-
     pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {
         self.list(value, "tables `[[predict]]`", |reader, value| {
             let mut f = reader.table(value, "this prediction")?;
@@ -60,7 +47,7 @@ impl FrontMatterReader<'_, '_> {
         Some(answers)
     }
 
-    fn misconception(&mut self, value: &TomlValue<'_>) -> Option<String> {
+    pub(super) fn misconception(&mut self, value: &TomlValue<'_>) -> Option<String> {
         let text = self.words(value)?;
         if misconception(&text).is_some() {
             return Some(text);
@@ -78,38 +65,6 @@ impl FrontMatterReader<'_, '_> {
             let from = reader.optional(&mut f, "from", Self::id);
             reader.rest(f);
             Some(Recall { question: question?, answer: answer?, from })
-        })
-    }
-
-    pub(super) fn cards(&mut self, value: &TomlValue<'_>) -> Option<Vec<Card>> {
-        let cards = self.list(value, "tables `[[card]]`", Self::card)?;
-        if cards.len() > MOST_CARDS {
-            let message = format!("found {} cards, expected at most {MOST_CARDS}", cards.len());
-            self.wrong(value.span().start, message);
-        }
-        for tray in Class::ALL {
-            if !cards.iter().any(|c| c.tray == tray) {
-                let message = format!("found no card for the tray `{}`", tray.word());
-                self.wrong(value.span().start, format!("{message}, expected one for each"));
-            }
-        }
-        Some(cards)
-    }
-
-    fn card(&mut self, value: &TomlValue<'_>) -> Option<Card> {
-        let mut f = self.table(value, "this card")?;
-        let text = self.required(&mut f, "text", Self::words);
-        let tray = self.required(&mut f, "tray", Self::class);
-        let variant = self.required(&mut f, "variant", Self::line);
-        let misconception = self.required(&mut f, "misconception", Self::misconception);
-        let why = self.required(&mut f, "why", Self::words);
-        self.rest(f);
-        Some(Card {
-            text: text?,
-            tray: tray?,
-            variant: variant?,
-            misconception: misconception?,
-            why: why?,
         })
     }
 }

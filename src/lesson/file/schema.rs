@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
+use super::cards::MOST_CARDS;
 use super::debate::{MOST_PINNED, MOST_POINTS};
 use super::front_matter::{MOST_FAULTS, MOST_MINUTES};
 use super::grammar::{ASSERTIONS, Form, WORDS, edits, fault_words};
 use super::keys::{KEYS, Key};
 use super::markdown::{DEEPEST, MOST_BEATS};
-use super::questions::MOST_CARDS;
 use super::scenario::MOST_COPIES;
 use super::toml_reader::{MOST_CHARS, MOST_ITEMS};
 use super::variants::MOST_VARIANTS;

@@ -1,9 +1,8 @@
-//! Parses the tasks and evidence entries in the front matter.
+//! Parses the tasks in the front matter.
 
 use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
 use crate::lesson::exercise::{LessonTask, Level, TaskStep};
-use crate::lesson::model::{BASE, Evidence};
-use crate::systems::Basis;
+use crate::lesson::model::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn tasks_to_do(&mut self, value: &TomlValue<'_>) -> Option<Vec<LessonTask>> {
@@ -75,26 +74,5 @@ impl FrontMatterReader<'_, '_> {
             reader.rest(f);
             Some(TaskStep { text: text?, done: done?, hint })
         })
-    }
-
-    pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {
-        self.list(value, "tables `[[evidence]]`", |reader, value| {
-            let mut f = reader.table(value, "this evidence")?;
-            let id = reader.required(&mut f, "id", Self::id);
-            let kind = reader.required(&mut f, "kind", Self::basis);
-            let says = reader.required(&mut f, "says", Self::words);
-            let place = reader.required(&mut f, "where", Self::words);
-            reader.rest(f);
-            Some(Evidence { id: id?, kind: kind?, says: says?, place: place? })
-        })
-    }
-
-    fn basis(&mut self, value: &TomlValue<'_>) -> Option<Basis> {
-        let text = self.words(value)?;
-        let basis = Basis::ALL.into_iter().find(|b| b.word() == text);
-        if basis.is_none() {
-            self.unexpected(value, &one_of(&Basis::ALL.map(Basis::word)));
-        }
-        basis
     }
 }

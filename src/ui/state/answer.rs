@@ -1,5 +1,7 @@
 //! The learner's answers: a committed prediction, and the outcome observed at the resource.
 
+use crate::ui::strings;
+
 /// A learner's committed answer to a prediction.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommittedAnswer {
@@ -30,27 +32,24 @@ impl ResourceOutcome {
     /// The text of the button that chooses this outcome.
     pub fn label(self) -> &'static str {
         match self {
-            ResourceOutcome::Accepted => "It accepted the late write",
-            ResourceOutcome::Rejected => "It rejected the late write",
-            ResourceOutcome::Nothing => "No late write came",
+            ResourceOutcome::Accepted => strings::SAW_ACCEPTED,
+            ResourceOutcome::Rejected => strings::SAW_REJECTED,
+            ResourceOutcome::Nothing => strings::SAW_NOTHING,
         }
     }
 
     /// Compares the learner's observation with the actual outcome.
     pub fn feedback(self, was: ResourceOutcome) -> String {
         let said = match self {
-            ResourceOutcome::Accepted => "accepted",
-            ResourceOutcome::Rejected => "rejected",
-            ResourceOutcome::Nothing => "no late write",
+            ResourceOutcome::Accepted => strings::SAID_ACCEPTED,
+            ResourceOutcome::Rejected => strings::SAID_REJECTED,
+            ResourceOutcome::Nothing => strings::SAID_NOTHING,
         };
         let so = match was {
-            ResourceOutcome::Accepted => "It was accepted.",
-            ResourceOutcome::Rejected => "It was rejected.",
-            ResourceOutcome::Nothing => "No late write came.",
+            ResourceOutcome::Accepted => strings::WAS_ACCEPTED,
+            ResourceOutcome::Rejected => strings::WAS_REJECTED,
+            ResourceOutcome::Nothing => strings::WAS_NOTHING,
         };
-        if self == was {
-            return format!("You said: {said}. So it was.");
-        }
-        format!("You said: {said}. {so}")
+        strings::observed(said, if self == was { strings::SO_IT_WAS } else { so })
     }
 }

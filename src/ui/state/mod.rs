@@ -20,6 +20,7 @@ mod moment_cache;
 mod open_link;
 mod playback;
 pub mod playhead;
+mod prediction;
 mod presenter;
 mod reducer;
 pub mod saved_format;

@@ -15,6 +15,7 @@ use crate::run::perspective::Perspective;
 use crate::run::{Branch, Divergence, EditNumber, Run, RunKey};
 use crate::search::{NoThreshold, Threshold};
 use crate::sim::{Micros, ProcId, Table};
+use crate::ui::strings;
 
 /// Everything about an open lesson.
 #[derive(Clone, Debug)]
@@ -170,8 +171,8 @@ impl View {
     /// The announcement after a switch to this view.
     pub fn announcement(self) -> String {
         match self {
-            View::Diagram => "The picture is the diagram: time runs down.".into(),
-            View::Topology => "The picture is the topology: this moment on a plane.".into(),
+            View::Diagram => strings::SHOWS_DIAGRAM.into(),
+            View::Topology => strings::SHOWS_TOPOLOGY.into(),
         }
     }
 }

@@ -124,6 +124,24 @@ impl State {
     pub(crate) fn done(&mut self, words: String) {
         self.say(Announcement::Done(words));
     }
+
+    /// The events where playback stops: beats if enabled, questions, and results that ask for an
+    /// observation.
+    pub fn halts(&self) -> Vec<u32> {
+        if self.level.is_some() || self.cards.sorting.is_some() {
+            // A task has no story and no questions, so playback never stops.
+            return Vec::new();
+        }
+        let mut halts = self.show.halts(self.stop_at_beats);
+        for (index, place) in self.show.questions.iter().enumerate() {
+            let said = self.said.get(index).is_some_and(Option::is_some);
+            let asks = self.lesson.predictions.get(index).is_some_and(|p| p.look);
+            halts.extend(place.filter(|_| said && asks).map(|p| p.1));
+        }
+        crate::sim::sort(&mut halts);
+        halts.dedup();
+        halts
+    }
 }
 
 /// The playback speeds, in quarters of normal speed.

@@ -1,4 +1,4 @@
-//! State of presenter mode, and beat-by-beat story navigation.
+//! State of presenter mode.
 //!
 //! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
 //! page.
@@ -7,7 +7,6 @@ use super::action::HandCountChange;
 use super::model::HandCount;
 use super::playhead::Playhead;
 use super::{Action, State, own_edits};
-use crate::ui::strings;
 
 /// The maximum number of votes for one answer.
 const MOST: u32 = 9_999;
@@ -211,77 +210,7 @@ impl State {
 }
 
 /// Story navigation for a single learner.
-impl State {
-    /// Moves forward or back in the story. Stops to reveal the result of an answered question, or
-    /// to ask an unanswered one.
-    pub(crate) fn turn_story(&mut self, forward: bool) {
-        if forward && let Some(question) = self.looking() {
-            // The learner skips the observation question, so reveal the result.
-            self.skip_look(question);
-            return;
-        }
-        let decides = self.question().filter(|q| {
-            forward && self.said.get(*q).is_some_and(Option::is_some) && !self.answered(*q)
-        });
-        let place = |state: &State, q: usize| state.show.questions.get(q).copied().flatten();
-        let toward = self.toward.filter(|_| forward);
-        let beat = toward.or_else(|| self.neighbour(forward));
-        let event_of = |state: &State, beat: usize| {
-            state.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied())
-        };
-        // If this run has a beat before the result, show that beat first.
-        let here = beat.filter(|b| self.show.story.contains(b)).and_then(|b| event_of(self, b));
-        let shown = decides.and_then(|q| place(self, q)).map(|p| p.1);
-        if let Some(shown) = shown.filter(|s| here.is_none_or(|h| h > *s)) {
-            self.jump_and_say(self.show.head(Some(shown)));
-            self.toward = toward;
-            return;
-        }
-        let before = self.head.event;
-        let mut since = before;
-        if let Some(name) = beat.and_then(|b| self.lesson.beats.get(b)).map(|b| b.variant.clone())
-            && beat.is_some_and(|b| !self.show.story.contains(&b))
-        {
-            // Keep a run that the learner has edited. The text then names the run it describes.
-            let untouched = own_edits(&self.lesson, self.variant) == self.edits;
-            let variant = self.lesson.variants.iter().position(|v| v.name == name);
-            if let Some(variant) = variant.filter(|_| untouched) {
-                self.take_edit(Action::Variant(variant));
-                since = None;
-            }
-        }
-        let target = match beat {
-            Some(beat) => event_of(self, beat),
-            None if forward => self.show.last(),
-            None => None,
-        };
-        // Each question belongs to one part of the story. Do not repeat a skipped question when a
-        // later beat returns to the same run.
-        let told = |other: &usize| beat.is_some_and(|b| *other < b);
-        let told = self.show.story.iter().filter(|b| told(b)).filter_map(|b| event_of(self, *b));
-        let since = since.max(told.max());
-        let asked = self.show.questions.iter().enumerate().find_map(|(i, place)| {
-            let (asked, _) = (*place)?;
-            let open = self.said.get(i).is_some_and(Option::is_none);
-            (open && since < Some(asked) && Some(asked) < target).then_some(asked)
-        });
-        match (asked.filter(|_| forward && self.level.is_none()), beat) {
-            (Some(asked), _) => {
-                self.jump_and_say(self.show.head(Some(asked)));
-                self.stopped = Some(strings::STOPPED_TO_ASK);
-                self.toward = beat;
-            }
-            (None, Some(beat)) => self.turn(beat),
-            (None, None) if forward => {
-                let last = self.beat();
-                self.jump_and_say(self.show.end());
-                // Other beats may occur later in this run. Keep showing the story's last beat.
-                self.told = last.filter(|l| self.show.story.contains(l));
-            }
-            (None, None) => self.jump_and_say(Playhead::default()),
-        }
-    }
-}
+impl State {}
 
 #[cfg(test)]
 mod tests {

@@ -1,10 +1,12 @@
-//! Queries about story progress: the current beat, the open question and the verdict's visibility.
+//! Story progress: the current beat, turning to the next, and the verdict's visibility.
 
 use std::rc::Rc;
 
-use super::State;
+use super::playhead::Playhead;
+use super::{Action, State, own_edits};
 use crate::lesson::{Variant, anchor};
 use crate::narrate::Headline;
+use crate::ui::strings;
 
 impl State {
     /// The beat whose text is shown: normally the last one reached.
@@ -65,37 +67,6 @@ impl State {
         .filter(|i| *i < self.lesson.beats.len())
     }
 
-    /// The question to show at the playhead. An unanswered question disappears once the run reveals
-    /// the result or the story moves on.
-    pub fn question(&self) -> Option<usize> {
-        // The story asks no questions during card sorting.
-        let event = self.head.event.filter(|_| self.cards.sorting.is_none())?;
-        let asked = |q: &Option<(u32, u32)>| q.is_some_and(|q| q.0 <= event);
-        let last = self.show.questions.iter().rposition(asked)?;
-        let (asked, shown) = self.show.questions.get(last).copied().flatten()?;
-        let stays = match self.said.get(last).is_some_and(Option::is_some) {
-            // An answered question stays while the story discusses it.
-            true => self.must_look(last) || !self.told_since(shown),
-            false => !self.answered(last) && !self.told_since(asked),
-        };
-        stays.then_some(last)
-    }
-
-    /// Whether a beat lies after this event, up to the playhead.
-    fn told_since(&self, event: u32) -> bool {
-        let told = |beat: &usize| match self.show.beats.get(*beat) {
-            Some(Ok(at)) => *at > event && Some(*at) <= self.head.event,
-            _ => false,
-        };
-        self.show.story.iter().any(told)
-    }
-
-    /// Whether the run on screen has shown the answer of a question.
-    pub fn answered(&self, question: usize) -> bool {
-        let place = self.show.questions.get(question).copied().flatten();
-        place.is_some_and(|(_, shown)| Some(shown) <= self.head.event)
-    }
-
     /// The verdict up to the playhead. Hidden while the learner is asked for an observation.
     pub fn verdict(&self) -> Option<Rc<Headline>> {
         if self.looking().is_some() { None } else { self.show.verdict(self.head) }
@@ -110,5 +81,75 @@ impl State {
     pub fn knows_outcome(&self) -> bool {
         let whole = self.show.headline.word.trim_end_matches('.');
         self.verdict().is_some_and(|now| now.word.starts_with(whole))
+    }
+
+    /// Moves forward or back in the story. Stops to reveal the result of an answered question, or
+    /// to ask an unanswered one.
+    pub(crate) fn turn_story(&mut self, forward: bool) {
+        if forward && let Some(question) = self.looking() {
+            // The learner skips the observation question, so reveal the result.
+            self.skip_look(question);
+            return;
+        }
+        let decides = self.question().filter(|q| {
+            forward && self.said.get(*q).is_some_and(Option::is_some) && !self.answered(*q)
+        });
+        let place = |state: &State, q: usize| state.show.questions.get(q).copied().flatten();
+        let toward = self.toward.filter(|_| forward);
+        let beat = toward.or_else(|| self.neighbour(forward));
+        let event_of = |state: &State, beat: usize| {
+            state.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied())
+        };
+        // If this run has a beat before the result, show that beat first.
+        let here = beat.filter(|b| self.show.story.contains(b)).and_then(|b| event_of(self, b));
+        let shown = decides.and_then(|q| place(self, q)).map(|p| p.1);
+        if let Some(shown) = shown.filter(|s| here.is_none_or(|h| h > *s)) {
+            self.jump_and_say(self.show.head(Some(shown)));
+            self.toward = toward;
+            return;
+        }
+        let before = self.head.event;
+        let mut since = before;
+        if let Some(name) = beat.and_then(|b| self.lesson.beats.get(b)).map(|b| b.variant.clone())
+            && beat.is_some_and(|b| !self.show.story.contains(&b))
+        {
+            // Keep a run that the learner has edited. The text then names the run it describes.
+            let untouched = own_edits(&self.lesson, self.variant) == self.edits;
+            let variant = self.lesson.variants.iter().position(|v| v.name == name);
+            if let Some(variant) = variant.filter(|_| untouched) {
+                self.take_edit(Action::Variant(variant));
+                since = None;
+            }
+        }
+        let target = match beat {
+            Some(beat) => event_of(self, beat),
+            None if forward => self.show.last(),
+            None => None,
+        };
+        // Each question belongs to one part of the story. Do not repeat a skipped question when a
+        // later beat returns to the same run.
+        let told = |other: &usize| beat.is_some_and(|b| *other < b);
+        let told = self.show.story.iter().filter(|b| told(b)).filter_map(|b| event_of(self, *b));
+        let since = since.max(told.max());
+        let asked = self.show.questions.iter().enumerate().find_map(|(i, place)| {
+            let (asked, _) = (*place)?;
+            let open = self.said.get(i).is_some_and(Option::is_none);
+            (open && since < Some(asked) && Some(asked) < target).then_some(asked)
+        });
+        match (asked.filter(|_| forward && self.level.is_none()), beat) {
+            (Some(asked), _) => {
+                self.jump_and_say(self.show.head(Some(asked)));
+                self.stopped = Some(strings::STOPPED_TO_ASK);
+                self.toward = beat;
+            }
+            (None, Some(beat)) => self.turn(beat),
+            (None, None) if forward => {
+                let last = self.beat();
+                self.jump_and_say(self.show.end());
+                // Other beats may occur later in this run. Keep showing the story's last beat.
+                self.told = last.filter(|l| self.show.story.contains(l));
+            }
+            (None, None) => self.jump_and_say(Playhead::default()),
+        }
     }
 }

@@ -1,10 +1,7 @@
-//! State of the learner's exercises: tasks, predictions and observations at the resource.
+//! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
 
-use super::announcer::Announcement;
-use super::answer::ResourceOutcome;
 use super::shown_run::simulated;
 use super::{State, own_edits};
-use crate::judge::Finding;
 use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
 use crate::run::{EditForm, NodeKind, Run};
 use crate::sim::Micros;
@@ -31,9 +28,9 @@ impl StepStatus {
     /// The text that stands for the status icon.
     pub fn label(self) -> &'static str {
         match self {
-            StepStatus::Given => "Done for you:",
-            StepStatus::Done => "Done:",
-            StepStatus::Open => "To do:",
+            StepStatus::Given => strings::STEP_GIVEN,
+            StepStatus::Done => strings::STEP_DONE,
+            StepStatus::Open => strings::STEP_OPEN,
         }
     }
 }
@@ -224,91 +221,4 @@ impl State {
 }
 
 /// Predictions.
-impl State {
-    /// The prediction that now asks for the learner's observation. Its result is visible, but
-    /// explanations stay hidden until the story continues.
-    pub fn looking(&self) -> Option<usize> {
-        let question = self.question().filter(|q| self.level.is_none() && self.must_look(*q))?;
-        let shown = self.show.questions.get(question).copied().flatten()?.1;
-        let told = |beat: &&usize| match self.show.beats.get(**beat) {
-            Some(Ok(event)) => *event > shown && Some(*event) <= self.head.event,
-            _ => false,
-        };
-        let went_on = self.turned.is_some() || self.show.story.iter().any(|b| told(&b));
-        (!went_on).then_some(question)
-    }
-
-    /// Whether a committed prediction has a visible result but still lacks the learner's
-    /// observation.
-    pub fn must_look(&self, question: usize) -> bool {
-        let said = self.said.get(question).is_some_and(Option::is_some);
-        let looked = self.looked.get(question).is_some_and(Option::is_some);
-        let asks = self.lesson.predictions.get(question).is_some_and(|p| p.look);
-        asks && said && !looked && !self.skipped.contains(&question) && self.answered(question)
-    }
-
-    /// Skips the observation question and reveals the result.
-    pub(crate) fn skip_look(&mut self, question: usize) {
-        self.skipped.push(question);
-        self.stopped = None;
-        let told = self.beat().and_then(|i| self.lesson.beats.get(i)).map(|b| b.title.clone());
-        self.done(told.unwrap_or_default());
-    }
-
-    /// When the playhead reaches an answer, first asks the learner what they observed. This holds
-    /// for playing, stepping and jumping.
-    pub(crate) fn ask_to_look(&mut self, before: &State) {
-        if self.looking().is_none() || before.looking().is_some() {
-            return;
-        }
-        self.stopped = Some(strings::STOPPED_TO_LOOK);
-        if let Announcement::Step { words, decision } = &mut self.spoken.1 {
-            *words = format!("{words} {}", strings::LOOK);
-            *decision = true;
-        }
-    }
-
-    pub(crate) fn look(&mut self, question: usize, seen: ResourceOutcome) {
-        if let Some(place) = self.looked.get_mut(question) {
-            *place = Some(seen);
-        }
-        let (was, _) = self.decided_by(question);
-        self.done(seen.feedback(was));
-    }
-
-    /// The outcome of a prediction's late write, and the event that decides the prediction.
-    pub fn decided_by(&self, question: usize) -> (ResourceOutcome, Option<u32>) {
-        let Some((_, shown)) = self.show.questions.get(question).copied().flatten() else {
-            return (ResourceOutcome::Nothing, None);
-        };
-        // Without an observation question, the event that shows the answer decides.
-        if !self.lesson.predictions.get(question).is_some_and(|p| p.look) {
-            return (ResourceOutcome::Nothing, Some(shown));
-        }
-        let findings = self.show.run.judgement.findings.iter().rev();
-        let late = findings.filter(|f| f.event().0 <= shown).find_map(|finding| match finding {
-            Finding::StaleAccepted { event } => Some((ResourceOutcome::Accepted, event.0)),
-            Finding::StaleRejected { event } => Some((ResourceOutcome::Rejected, event.0)),
-            _ => None,
-        });
-        late.map_or((ResourceOutcome::Nothing, Some(shown)), |(seen, event)| (seen, Some(event)))
-    }
-
-    /// The events where playback stops: beats if enabled, questions, and results that ask for an
-    /// observation.
-    pub fn halts(&self) -> Vec<u32> {
-        if self.level.is_some() || self.cards.sorting.is_some() {
-            // A task has no story and no questions, so playback never stops.
-            return Vec::new();
-        }
-        let mut halts = self.show.halts(self.stop_at_beats);
-        for (index, place) in self.show.questions.iter().enumerate() {
-            let said = self.said.get(index).is_some_and(Option::is_some);
-            let asks = self.lesson.predictions.get(index).is_some_and(|p| p.look);
-            halts.extend(place.filter(|_| said && asks).map(|p| p.1));
-        }
-        crate::sim::sort(&mut halts);
-        halts.dedup();
-        halts
-    }
-}
+impl State {}

@@ -1,4 +1,4 @@
-//! Texts for the branch list and saved work.
+//! Texts for the branch list.
 
 use crate::run::MOST_UNNAMED;
 
@@ -13,22 +13,6 @@ pub const FORGET: &str = "Forget my answers";
 pub const FORGOTTEN: &str = "Your predictions and tasks of this lesson are forgotten.";
 pub const NO_SUCH_RUN: &str = "this lesson has no such run any more";
 pub const LATEST: &str = "Show the latest";
-pub const KEEPS_NOTHING: &str = "This browser keeps nothing here: your runs and answers last until you close \
-     the page.";
-pub const KEEPS_NO_MORE: &str = "There is no more room in this browser’s storage: new runs and answers last \
-     until you close the page.";
-pub const SAVE_WORK: &str = "Save to a file";
-pub const LOAD_WORK: &str = "Load a file";
-pub const WORK_SAVED: &str = "Saved as lockscope-branches.json.";
-pub const NOT_SAVED: &str = "The browser did not allow saving.";
-pub const YOUR_WORK: &str = "Your work";
-pub const WORK_STAYS: &str = "Branches, undo, predictions and tasks go nowhere. They stay in this browser until it \
-     clears them; Safari does so after a week without a visit. A file holds the work of all lessons; loading one adds \
-     to what is here.";
-pub const UNREADABLE: &str = "the browser could not read the file";
-pub const NOT_UTF_8: &str = "its letters are not stored as UTF-8. Save it again with that encoding, or take the file as \
-     it was downloaded";
-pub const DISCARD: &str = "Discard it and begin anew";
 
 pub fn branch_name(
     title: &str,
@@ -105,17 +89,4 @@ pub fn revived(name: &str) -> String {
 
 pub fn act_on(act: &str, name: &str) -> String {
     format!("{act}: {name}")
-}
-
-pub fn keeps_foreign(why: &str) -> String {
-    format!(
-        "What is stored in this browser under Lockscope’s name cannot be read ({why}). It is left as it \
-         is, and new runs and answers last until you close the page."
-    )
-}
-
-pub fn not_imported(why: &str) -> String {
-    format!(
-        "Nothing was loaded: {why}. “{LOAD_WORK}” reads what “{SAVE_WORK}” has written, such as lockscope-branches.json."
-    )
 }

@@ -22,7 +22,6 @@ pub const UNDONE: &str = "Undone. The run before is back.";
 pub const REDONE: &str = "Done again.";
 pub const ADDED: &str = "Edit added. Undo brings the run before back.";
 pub const EDITS_FULL: &str = "A run has at most 200 edits: take one away first.";
-pub const FIND: &str = "Find the millisecond";
 pub const DRAG: &str = "drag to change";
 
 /// The one-word name of an edit's time value.
@@ -70,7 +69,7 @@ pub fn starts_at(at: Micros) -> String {
 }
 
 /// The accessible name of a drag handle.
-pub fn handle(label: &str, value: Micros) -> String {
+pub fn drag_handle(label: &str, value: Micros) -> String {
     format!("{label}: {}. Drag, or use the arrow keys.", narrate::span(value))
 }
 

@@ -1,12 +1,8 @@
-//! Texts for the lesson page: its title, and problems with the opened link.
+//! Notices about an opened link that is damaged, outdated or only partly usable.
 
-use super::header::NAME;
 use super::tasks::level;
 use crate::lesson::Level;
 
-pub const PRESENT: &str = "Present";
-pub const LINK_COPIED: &str = "Link copied.";
-pub const LINK_NOT_COPIED: &str = "The browser did not allow copying. “Export” shows the link.";
 pub const LINK_TITLE: &str = "About this link";
 pub const LINK_DAMAGED: &str = "This link was changed or cut off on its way. Here is what could be read of it; \
      ask for the link again if something is missing.";
@@ -15,10 +11,6 @@ pub const EDITS_OF_OTHER_VERSION: &str =
 pub const LESSON_CHANGED: &str = "The lesson has changed since this link was made: the run is not quite the one that was shared.";
 pub const BEYOND_THE_END: &str =
     "The link leads to a step beyond the end of this run, so here is its end.";
-
-pub fn page_title(lesson: &str, step: usize) -> String {
-    format!("{lesson}, step {step} · {NAME}")
-}
 
 pub fn newer_link(version: u32, known: u32) -> String {
     format!(

@@ -8,7 +8,6 @@ pub const SHOW: &str = "Show";
 pub const EARLIER: &str = "Show earlier";
 pub const NOTHING_YET: &str = "Nothing yet.";
 pub const EVENTS: &str = "Event by event";
-pub const PERSPECTIVE_ASLEEP: &str = "It sees nothing: it does not run.";
 
 pub fn go_to(step: usize) -> String {
     format!("Go to step {step}")

@@ -1,4 +1,4 @@
-//! The texts of the page, in files named after the views that show them. Text about a run comes
+//! The texts of the page, in files named after the features that use them. Text about a run comes
 //! from the narrator, and lesson text from the lesson file.
 #![allow(missing_docs, reason = "the words say what they are")]
 
@@ -6,48 +6,62 @@ mod branches;
 mod cards;
 mod comparison;
 mod debate;
+mod debate_label;
 mod diagram;
 mod dialog;
 mod edits;
 mod evidence;
 mod exhaustive;
+mod export;
 mod fault_menu;
+mod go_to_step;
 mod header;
 mod help;
 mod inspector;
 mod link_notices;
 mod loading;
 mod log;
+mod perspective;
 mod prediction;
 mod presenter;
 mod program;
+mod saved_work;
 mod selection;
+mod settings;
 mod story;
 mod tasks;
 mod threshold;
 mod transport;
+mod why;
 
 pub use branches::*;
 pub use cards::*;
 pub use comparison::*;
 pub use debate::*;
+pub use debate_label::*;
 pub use diagram::*;
 pub use dialog::*;
 pub use edits::*;
 pub use evidence::*;
 pub use exhaustive::*;
+pub use export::*;
 pub use fault_menu::*;
+pub use go_to_step::*;
 pub use header::*;
 pub use help::*;
 pub use inspector::*;
 pub use link_notices::*;
 pub use loading::*;
 pub use log::*;
+pub use perspective::*;
 pub use prediction::*;
 pub use presenter::*;
 pub use program::*;
+pub use saved_work::*;
 pub use selection::*;
+pub use settings::*;
 pub use story::*;
 pub use tasks::*;
 pub use threshold::*;
 pub use transport::*;
+pub use why::*;

@@ -10,6 +10,16 @@ pub const DECIDES: &str = "The step that decides it:";
 pub const COMMITTED: &str = "Noted. The run decides.";
 pub const RUN_DECIDES: &str = "Go on: the run decides.";
 pub const NONE_OF_THESE: &str = "In this run, none of the answers.";
+pub const SAW_ACCEPTED: &str = "It accepted the late write";
+pub const SAW_REJECTED: &str = "It rejected the late write";
+pub const SAW_NOTHING: &str = "No late write came";
+pub const SAID_ACCEPTED: &str = "accepted";
+pub const SAID_REJECTED: &str = "rejected";
+pub const SAID_NOTHING: &str = "no late write";
+pub const WAS_ACCEPTED: &str = "It was accepted.";
+pub const WAS_REJECTED: &str = "It was rejected.";
+pub const WAS_NOTHING: &str = "No late write came.";
+pub const SO_IT_WAS: &str = "So it was.";
 
 pub fn your_why(why: &str) -> String {
     format!("Your why: “{why}”")
@@ -25,4 +35,8 @@ pub fn run_says(answer: &str) -> String {
 
 pub fn sure(percent: u32) -> String {
     format!("{percent} %")
+}
+
+pub fn observed(said: &str, outcome: &str) -> String {
+    format!("You said: {said}. {outcome}")
 }

@@ -8,6 +8,7 @@ pub const VOTE_AGAIN: &str = "Now vote again.";
 pub const DISCUSSED: &str = "Vote again";
 pub const RUN_DECIDES_NOW: &str = "Let the run decide";
 pub const SKIP_VOTE: &str = "Skip";
+pub const PRESENT: &str = "Present";
 
 pub fn hands(own: u32, all: u32) -> String {
     format!("{own} of {all} hands")

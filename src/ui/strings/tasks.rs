@@ -16,6 +16,9 @@ pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
 pub const FINISHED: &str = "You have done this lesson";
 pub const STILL_YOURS: &str = "Still to do by yourself";
+pub const STEP_GIVEN: &str = "Done for you:";
+pub const STEP_DONE: &str = "Done:";
+pub const STEP_OPEN: &str = "To do:";
 
 pub fn level(level: Option<Level>) -> &'static str {
     match level {

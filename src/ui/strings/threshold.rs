@@ -15,6 +15,7 @@ pub const YET_REJECTED: &str =
 pub const YET_STALE: &str =
     "What turns at this millisecond is whether the write comes after the newer grant.";
 pub const OPEN_RUN: &str = "Open";
+pub const FIND: &str = "Find the millisecond";
 
 /// Milliseconds with a gap at the thousands: `11 284 ms`.
 pub fn milliseconds(time: Micros) -> String {

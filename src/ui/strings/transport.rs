@@ -16,6 +16,10 @@ pub const STOPPED_TO_LOOK: &str = "Stopped. What happened at the resource?";
 pub const STOPPED_TO_ASK: &str = "Stopped for your prediction.";
 pub const POSITION: &str = "Position in the run";
 pub const NOTHING_MORE_SEEN: &str = "Nothing more happens that it could see.";
+pub const BY_BEAT: &str = "Beat";
+pub const BY_EVENT: &str = "Event";
+pub const BY_DECISION: &str = "Decision";
+pub const TRANSPORT: &str = "Transport";
 
 pub fn at_speed(quarters: u32) -> String {
     format!("Speed {}.", speed(quarters))

@@ -12,7 +12,7 @@ use yew::{
 };
 
 use super::widgets::{PLAY, icon};
-use super::{edits, selection};
+use super::{drag, selection};
 use crate::diagram::{Fate, Picture, Shape, defs, header};
 use crate::lesson::{Block, Inline};
 use crate::narrate;
@@ -57,7 +57,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let least = state.drag.as_ref().map_or(0, Drag::height);
     let size = (picture.width, picture.height.max(least), picture.header_height);
     let player = props.player.as_ref();
-    let drag_handles = player.map(|player| edits::drag_handles(state, &props.to, player, &open));
+    let drag_handles = player.map(|player| drag::drag_handles(state, &props.to, player, &open));
     let (all, step) = (state.show.stops.len(), state.show.step(state.head));
     let name = strings::diagram_name(step, all);
     let hash = format!("{:016x}", state.show.hash());

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
 use yew::{Callback, Html, Properties, component, props, use_state_eq};
 
-use super::dialog::{dialog, whole};
+use super::dialog::{dialog, select_on_focus};
 use super::widgets::{Choice, ChoiceProps};
 use crate::narrate;
 use crate::run::{EditForm, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers};
@@ -61,7 +61,7 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
                 <label class="stack">
                     { strings::LENGTH }
                     <input type="number" autofocus={matches!(props.act, Some(Act::Pause | Act::Cut | Act::Clock))} {oninput}
-                        onfocus={whole()} value={(*length).clone()} min="0.001" max="600" step="any" inputmode="decimal" />
+                        onfocus={select_on_focus()} value={(*length).clone()} min="0.001" max="600" step="any" inputmode="decimal" />
                 </label>
             </div>
             <div role="alert">if *wrong { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>

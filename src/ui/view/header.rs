@@ -4,7 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, MouseEvent};
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state_eq};
 
-use super::dialog::{help, settings};
+use super::help::help;
+use super::settings::settings;
 use super::widgets::logo;
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, Listener};

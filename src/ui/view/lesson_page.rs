@@ -13,16 +13,17 @@ use super::comparison::comparison_dialog;
 use super::debate::claims_dialog;
 use super::debate_label::use_trial;
 use super::diagram::{Diagram, lead};
-use super::dialog::{ExportDialog, ExportProps, go};
 use super::exhaustive::{SearchDriver, use_search_driver};
+use super::export::{ExportDialog, ExportProps};
 use super::fault_menu::{FaultMenu, FaultMenuProps};
+use super::go_to_step::go;
 use super::handout::use_handout;
 use super::header::{Header, HeaderProps};
 use super::log::Log;
 use super::program::Program;
 use super::side_panels::{self, SidePanels};
 use super::story::story_column;
-use super::{inspector, presenter, selection, threshold, transport};
+use super::{inspector, perspective, presenter, threshold, topology, transport};
 use crate::sim::ProcId;
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
@@ -183,7 +184,7 @@ fn Head(props: &HeadProps) -> Html {
     let present = Callback::from(move |_: MouseEvent| to.dispatch(Action::Present));
     let more = html! {
         <>
-            <button type="button" class="quietly" aria-haspopup="dialog" onclick={on_take}>{ strings::TAKE }</button>
+            <button type="button" class="quietly" aria-haspopup="dialog" onclick={on_take}>{ strings::EXPORT }</button>
             <button type="button" class="quietly to-wall" onclick={present}>{ strings::PRESENT }</button>
         </>
     };
@@ -319,7 +320,7 @@ fn body(
     let at_rest = (!state.playing).then(|| state.clone());
     let side = side_panels::SidePanelsProps { at_rest, player: player.clone(), to: to.clone() };
     let stage = if in_perspective || state.selection.view != View::Diagram {
-        selection::other(selection::OtherPictureProps { state: shown, to: sender, on_break })
+        topology::other(topology::OtherPictureProps { state: shown, to: sender, on_break })
     } else {
         let (nodes, player) = (nodes.clone(), Some(player));
         let props =
@@ -342,7 +343,7 @@ fn body(
         <main class="work" id="lesson" tabindex="-1">
             <div class="words" id="words" tabindex="-1">
                 if in_perspective {
-                    { selection::perspective_card(state, to) }
+                    { perspective::perspective_card(state, to) }
                 } else {
                     { story_column(&StateProps { state: state.clone(), to: to.clone() }, driver) }
                 }
@@ -354,7 +355,7 @@ fn body(
     }
 }
 
-const TABS: [&str; 4] = [strings::STORY, "Knows", strings::PROGRAM, strings::HAPPENED];
+const TABS: [&str; 4] = [strings::STORY, strings::KNOWS_TAB, strings::PROGRAM, strings::HAPPENED];
 
 /// Renders the side panels as tabs on a narrow page.
 fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<SearchDriver>) -> Html {
@@ -380,7 +381,7 @@ fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<Sear
     });
     let (state, to) = (props.state.clone(), props.to.clone());
     let panel = match now {
-        0 if state.selection.perspective.is_some() => selection::perspective_card(&state, &to),
+        0 if state.selection.perspective.is_some() => perspective::perspective_card(&state, &to),
         0 => story_column(&StateProps { state, to }, driver),
         1 => inspector::knowledge(props),
         2 => part::<Program>("program", StateProps { state, to }),

@@ -7,7 +7,8 @@ use yew::{
 };
 
 use super::evidence::behind;
-use super::selection::{answer, sees};
+use super::selection::on_select;
+use super::why::answer;
 use super::widgets::{Choice, ChoiceProps};
 use crate::narrate;
 use crate::run::Run;
@@ -211,7 +212,7 @@ fn Entry(props: &EntryProps) -> Html {
                 <span>{ narrate::sentence_then(&props.run, EventId(event)) }</span>
             </button>
             if props.lit {
-                <button type="button" class="plain ask" onclick={sees(&props.to, SelectAction::Why(Some(event)))}>{ strings::ASK_WHY }</button>
+                <button type="button" class="plain ask" onclick={on_select(&props.to, SelectAction::Why(Some(event)))}>{ strings::ASK_WHY }</button>
                 { behind(&props.run, EventId(event)) }
             }
         </li>

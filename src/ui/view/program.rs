@@ -6,7 +6,8 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, component, props, use_effect_with};
 
 use super::inspector::known;
-use super::selection::{perspective_button, sees};
+use super::perspective::perspective_button;
+use super::selection::on_select;
 use super::widgets::{Choice, ChoiceProps};
 use crate::narrate;
 use crate::run::NodeKind;
@@ -60,7 +61,7 @@ pub fn Program(props: &StateProps) -> Html {
                     { doing.map_or(otherwise, |d| &d.1) }
                 </p>
                 if stuck {
-                    <button type="button" class="plain" onclick={sees(&props.to, SelectAction::WhyNode(client))}>{ strings::WHY_NOT }</button>
+                    <button type="button" class="plain" onclick={on_select(&props.to, SelectAction::WhyNode(client))}>{ strings::WHY_NOT }</button>
                 }
                 { perspective_button(state, &props.to, client) }
             </div>
@@ -122,7 +123,7 @@ fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
                 (false, true) => Some("lit"),
                 (false, false) => None,
             };
-            let onclick = sees(&props.to, SelectAction::Line(client, task, i));
+            let onclick = on_select(&props.to, SelectAction::Line(client, task, i));
             html! {
                 <li key={i} {class} aria-current={current.then_some("step")}>
                     if in_perspective || line.trim().is_empty() {

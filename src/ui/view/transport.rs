@@ -26,8 +26,11 @@ const DOTS: &str = "M4 9.5h.5v.5H4zM9.5 9.5h.5v.5h-.5zM15 9.5h.5v.5H15z";
 /// The height of the scrubber's thumbnail.
 const STRIP: i32 = 32;
 
-const SIZES: [(StepSize, &str); 3] =
-    [(StepSize::Beat, "Beat"), (StepSize::Event, "Event"), (StepSize::Decision, "Decision")];
+const SIZES: [(StepSize, &str); 3] = [
+    (StepSize::Beat, strings::BY_BEAT),
+    (StepSize::Event, strings::BY_EVENT),
+    (StepSize::Decision, strings::BY_DECISION),
+];
 
 /// The transport bar's inputs.
 pub struct TransportProps {
@@ -52,7 +55,7 @@ pub fn transport(props: &TransportProps) -> Html {
         ScrubberProps { state: state.clone(), to: to.clone(), nodes: props.nodes.clone() };
     let scrubber = part::<Scrubber>("scrubber", scrubber);
     html! {
-        <section class="transport" aria-label="Transport" id="transport">
+        <section class="transport" aria-label={strings::TRANSPORT} id="transport">
             if !props.narrow { { verdict(state) } }
             <div class="controls">
                 <div class="buttons">

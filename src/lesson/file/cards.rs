@@ -1,0 +1,41 @@
+//! Parses the cards to sort in the front matter.
+
+use super::toml_reader::{FrontMatterReader, TomlValue};
+use crate::lesson::model::{Card, Class};
+
+/// The maximum number of cards in a lesson. Learners would not sort more.
+pub const MOST_CARDS: usize = 16;
+
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn cards(&mut self, value: &TomlValue<'_>) -> Option<Vec<Card>> {
+        let cards = self.list(value, "tables `[[card]]`", Self::card)?;
+        if cards.len() > MOST_CARDS {
+            let message = format!("found {} cards, expected at most {MOST_CARDS}", cards.len());
+            self.wrong(value.span().start, message);
+        }
+        for tray in Class::ALL {
+            if !cards.iter().any(|c| c.tray == tray) {
+                let message = format!("found no card for the tray `{}`", tray.word());
+                self.wrong(value.span().start, format!("{message}, expected one for each"));
+            }
+        }
+        Some(cards)
+    }
+
+    fn card(&mut self, value: &TomlValue<'_>) -> Option<Card> {
+        let mut f = self.table(value, "this card")?;
+        let text = self.required(&mut f, "text", Self::words);
+        let tray = self.required(&mut f, "tray", Self::class);
+        let variant = self.required(&mut f, "variant", Self::line);
+        let misconception = self.required(&mut f, "misconception", Self::misconception);
+        let why = self.required(&mut f, "why", Self::words);
+        self.rest(f);
+        Some(Card {
+            text: text?,
+            tray: tray?,
+            variant: variant?,
+            misconception: misconception?,
+            why: why?,
+        })
+    }
+}

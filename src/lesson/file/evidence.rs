@@ -1,0 +1,28 @@
+//! Parses the evidence entries in the front matter.
+
+use super::toml_reader::{FrontMatterReader, TomlValue, one_of};
+use crate::lesson::model::Evidence;
+use crate::systems::Basis;
+
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {
+        self.list(value, "tables `[[evidence]]`", |reader, value| {
+            let mut f = reader.table(value, "this evidence")?;
+            let id = reader.required(&mut f, "id", Self::id);
+            let kind = reader.required(&mut f, "kind", Self::basis);
+            let says = reader.required(&mut f, "says", Self::words);
+            let place = reader.required(&mut f, "where", Self::words);
+            reader.rest(f);
+            Some(Evidence { id: id?, kind: kind?, says: says?, place: place? })
+        })
+    }
+
+    fn basis(&mut self, value: &TomlValue<'_>) -> Option<Basis> {
+        let text = self.words(value)?;
+        let basis = Basis::ALL.into_iter().find(|b| b.word() == text);
+        if basis.is_none() {
+            self.unexpected(value, &one_of(&Basis::ALL.map(Basis::word)));
+        }
+        basis
+    }
+}

@@ -1,0 +1,14 @@
+//! Texts for the settings dialog.
+
+pub const SETTINGS: &str = "Settings";
+pub const THEME: &str = "Colours";
+pub const THEMES: &[(&str, &str)] =
+    &[("auto", "As the system"), ("light", "Light"), ("dark", "Dark")];
+pub const MOTION: &str = "Motion";
+pub const MOTIONS: &[(&str, &str)] = &[("auto", "As the system"), ("reduced", "Reduced")];
+pub const VERBOSITY: &str = "Tell a screen reader";
+pub const VERBOSITIES: &[(&str, &str)] =
+    &[("off", "Nothing"), ("decisions", "Decisions"), ("events", "Every event")];
+pub const LETTERS: &str = "Single-letter keys";
+pub const STOP_AT_BEATS: &str = "Stop at beats";
+pub const FORGETS: &str = "This browser keeps nothing: settings last until you close the page.";
