@@ -5,10 +5,11 @@ use std::time::Instant;
 
 use lockscope::lesson::Lesson;
 
+use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
 use crate::wasm::Profile;
 use crate::workspace::{concurrently, dist, root, seconds, tested};
-use crate::{Failure, evidence, index_page, lessons, prerequisites, sizes, wasm};
+use crate::{evidence, index_page, lessons, prerequisites, sizes, wasm};
 
 /// Runs the subcommand.
 pub fn command(arguments: &[String]) -> Result<(), Failure> {

@@ -6,6 +6,7 @@
 
 mod build;
 mod evidence;
+mod failure;
 mod files;
 mod http;
 mod index_page;
@@ -19,6 +20,8 @@ mod workspace;
 
 use std::process::ExitCode;
 
+use failure::Failure;
+
 const HELP: &str = "\
 cargo xtask COMMAND
 
@@ -31,23 +34,6 @@ cargo xtask COMMAND
                           Stages, in this order: STAGES.
   help                    Show this text.
 ";
-
-/// Why a command failed.
-#[derive(Debug)]
-pub enum Failure {
-    /// The command line makes no sense; exit code 2.
-    Usage(String),
-    /// The work was tried and failed; exit code 1.
-    Work(String),
-    /// The work failed and has printed its own last line; exit code 1.
-    Told,
-}
-
-impl From<String> for Failure {
-    fn from(message: String) -> Self {
-        Failure::Work(message)
-    }
-}
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

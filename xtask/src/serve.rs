@@ -3,9 +3,10 @@
 use std::net::TcpListener;
 use std::time::Instant;
 
+use crate::failure::Failure;
 use crate::wasm::Profile;
 use crate::workspace::{dist, root, seconds};
-use crate::{Failure, build, http};
+use crate::{build, http};
 
 const DEFAULT_PORT: u16 = 8080;
 

@@ -4,11 +4,12 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use crate::failure::Failure;
 use crate::workspace::{
     cargo, compile_lockscope, concurrently, program, root, run, run_lines, seconds, shown,
     xtask_path,
 };
-use crate::{Failure, build, prerequisites};
+use crate::{build, prerequisites};
 
 /// How many checks a stage made, and how they went.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
