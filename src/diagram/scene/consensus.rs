@@ -111,7 +111,8 @@ pub(super) fn lost_after_exit(run: &Run) -> Set<MsgId> {
             ends.insert(event.node, EventId(index as u32));
         }
     }
-    let messages = run.record.messages.iter().enumerate().filter(|_| run.names().deployment.is_consensus());
+    let messages =
+        run.record.messages.iter().enumerate().filter(|_| run.names().deployment.is_consensus());
     let late = messages.filter(|(_, info)| {
         let ended = ends.get(&info.to).zip(info.lost);
         info.delivered.is_none() && ended.is_some_and(|(end, lost)| *end < lost)
@@ -208,7 +209,8 @@ pub(super) fn hide_behind_held(
     slow: Micros,
     flights: &mut Vec<Flight>,
 ) -> Vec<(EventId, EventId)> {
-    let member = |node: ProcId| run.names().deployment.is_consensus() && run.names().member(node).is_some();
+    let member =
+        |node: ProcId| run.names().deployment.is_consensus() && run.names().member(node).is_some();
     let mut held: Table<(ProcId, ProcId), EventId> = Table::new();
     let mut waits = Vec::new();
     flights.retain(|flight| {

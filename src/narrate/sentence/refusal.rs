@@ -255,7 +255,9 @@ impl Narrator<'_> {
             {
                 format!("{me} learns that it had no lock to release.")
             }
-            Outcome::Refused if ask == Ask::Release && self.run.names().deployment.is_independent() => {
+            Outcome::Refused
+                if ask == Ask::Release && self.run.names().deployment.is_independent() =>
+            {
                 format!("{me} learns that too few of the servers had {lock} as its own.")
             }
             Outcome::Ok if ask == Ask::Acquire => {
@@ -297,7 +299,9 @@ impl Narrator<'_> {
             Outcome::Timeout if self.run.names().deployment.is_independent() => {
                 "too few of the servers answered its last try".into()
             }
-            Outcome::Lost if self.run.names().deployment.is_independent() => "its last try took too long".into(),
+            Outcome::Lost if self.run.names().deployment.is_independent() => {
+                "its last try took too long".into()
+            }
             Outcome::Refused => format!("its last request for {name} was refused"),
             Outcome::Timeout if causes::put_off(self.run, id).is_some() => {
                 return Some(format!("{me} waits no longer for {name}: its time is over."));

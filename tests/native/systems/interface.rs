@@ -89,8 +89,10 @@ fn every_example_grants_a_lock_and_is_narrated_and_drawn() {
             for (key, value) in example.settings {
                 case = case.set(key, value);
             }
-            let run =
-                Run::of(compile(&case.scenario, &case.edits, &registry()).expect(system.name()));
+            let run = Run::of(
+                compile(&case.scenario, &case.edits, &registry())
+                    .unwrap_or_else(|e| panic!("{}: {e:?}", system.name())),
+            );
             assert!(run.judgement.verdict.grants > 0, "{}", system.name());
             assert!(run.unused_edits.is_empty(), "{}: an edit has no effect", system.name());
             check_own_events(&run);
