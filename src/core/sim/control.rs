@@ -33,10 +33,10 @@ impl<D: Domain> World<D> {
         self.kernel.now = self.kernel.now.max(at.min(self.kernel.plan.until));
     }
 
-    /// Injects a fault now. Returns false if the fault does not apply. A cut lasts until it is
-    /// healed. A cut with a duration must be planned before the run.
+    /// Injects a fault now. Returns false if the fault does not apply. Only planned faults get a
+    /// call of `end_fault`, so a cut lasts until it is healed.
     pub fn strike(&mut self, fault: &Fault<D>, sink: &mut dyn Sink<D>) -> bool {
-        !matches!(fault, Fault::Cut(_, Some(_))) && self.apply_fault(fault, 0, 0, sink)
+        self.apply_fault(fault, None, 0, sink)
     }
 
     /// Resumes a stopped process now.

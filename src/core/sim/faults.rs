@@ -10,11 +10,11 @@ use super::world::World;
 
 impl<D: Domain> World<D> {
     /// Applies a fault. Returns false if the fault does not apply in the current state.
-    /// `index` is the fault's position in the plan, and `edit` the index of its edit.
+    /// `index` is the fault's position in the plan, if it has one. `edit` is the index of its edit.
     pub(super) fn apply_fault(
         &mut self,
         fault: &Fault<D>,
-        index: u32,
+        index: Option<u32>,
         edit: usize,
         sink: &mut dyn Sink<D>,
     ) -> bool {
@@ -77,7 +77,8 @@ impl<D: Domain> World<D> {
     }
 
     /// Schedules the call of `end_fault` for a fault with a duration.
-    fn end_after(&mut self, index: u32, span: Micros) {
+    fn end_after(&mut self, index: Option<u32>, span: Micros) {
+        let Some(index) = index else { return };
         self.kernel.faults_left += 1;
         self.kernel.schedule(self.kernel.now.plus(span), Due::FaultEnd(index));
     }

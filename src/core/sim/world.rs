@@ -236,7 +236,7 @@ impl<D: Domain> World<D> {
                 let plan = self.kernel.plan.clone();
                 let (_, fault, edit) = &plan.faults[index as usize];
                 let first = EventId(self.kernel.next_event);
-                if self.apply_fault(fault, index, *edit, sink) {
+                if self.apply_fault(fault, Some(index), *edit, sink) {
                     self.kernel.used[*edit].get_or_insert(first);
                 }
             }
