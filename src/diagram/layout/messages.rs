@@ -4,6 +4,7 @@ use super::composer::Composer;
 use super::label_placement::{LabelSlots, LabelText, Placement, blocks, single};
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Fate, Point, Shape};
+use crate::diagram::scene::broadcasts::repeated;
 use crate::diagram::scene::crowd::MessageBundle;
 use crate::diagram::scene::model::{End, Flight};
 use crate::narrate;
@@ -182,7 +183,7 @@ impl Composer<'_> {
         self.space.draw(far[0], far[1]);
         self.space.draw(near[0], near[1]);
         let track = near.to_vec();
-        let text = single(&format!("{} ×{}", bundle.words, bundle.legs.len()));
+        let text = single(&repeated(&bundle.words, bundle.legs.len()));
         let slots = LabelSlots::Along { stretches: self.stretches(&track), track };
         let role = if bundle.wakes { Role::Ink } else { Role::Muted };
         let (event, from, y) = (bundle.event, bundle.from, near[0].y);

@@ -138,7 +138,7 @@ fn label_first(
         .iter()
         .map(|(words, count)| match count {
             1 => words.clone(),
-            _ => format!("{words} ×{count}"),
+            _ => repeated(words, *count),
         })
         .collect();
     let mut told = [false; 3];
@@ -156,4 +156,9 @@ fn label_first(
             flight.hushed = std::mem::replace(&mut told[fate], true);
         }
     }
+}
+
+/// The label of several equal messages: `OK ×3`.
+pub(crate) fn repeated(label: &str, count: usize) -> String {
+    format!("{label} ×{count}")
 }

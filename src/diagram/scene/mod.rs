@@ -1,7 +1,7 @@
 //! Finds what in a run deserves a mark. A scene knows times and nodes, but no pixels.
 
 mod bars;
-mod broadcasts;
+pub(super) mod broadcasts;
 pub(super) mod consensus;
 pub(super) mod crowd;
 mod exchanges;

@@ -3,9 +3,9 @@
 use super::builder::TopologyBuilder;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Fate, Point, Shape};
+use crate::diagram::scene::broadcasts::repeated;
 use crate::diagram::scene::consensus::heartbeats;
-use crate::diagram::scene::messages::message_label;
-use crate::diagram::scene::messages::slow;
+use crate::diagram::scene::messages::{message_label, slow};
 use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
@@ -120,7 +120,7 @@ impl TopologyBuilder<'_> {
                 words.push_str(&format!(" ({token})"));
             }
             if said.count > 1 {
-                words.push_str(&format!(" ×{}", said.count));
+                words = repeated(&words, said.count);
             }
             if said.held {
                 words.push_str(", held");
