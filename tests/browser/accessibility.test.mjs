@@ -175,21 +175,6 @@ test("the text can be spaced out without losing any", page(async ({ open }) => {
   assert.deepEqual(cut, []);
 }));
 
-test("without the program each lesson can still be read, in a page that needs nothing", page(async ({ open }) => {
-  const shell = await open("", { url, started: false, javaScriptEnabled: false });
-  const links = shell.getByRole("link", { name: /^Read and print: / });
-  assert.equal(await links.count(), LESSONS.length);
-  for (const href of await links.evaluateAll((all) => all.map((a) => a.href))) {
-    const tab = await open("", { url, started: false });
-    await tab.goto(href);
-    assert.equal(await tab.getByRole("heading", { level: 1 }).count(), 1);
-    assert.ok((await tab.locator("svg").count()) > 2, "with its pictures");
-    assert.ok((await sideways(tab)) <= 0);
-    await accessible(tab);
-    await tab.close();
-  }
-}));
-
 /** The dark scheme changes only colours, so it repeats only the rules that read colours. */
 const SCHEMES = { light: {}, dark: { runOnly: ["color-contrast", "link-in-text-block"] } };
 
@@ -228,8 +213,23 @@ async function checkProjector(open, id) {
   }
 }
 
-// These tests are the longest part of the suite and measure no time, so two run at once.
-describe("every lesson", { concurrency: 2 }, () => {
+// These tests are the longest part of the suite and measure no time, so several run at once.
+describe("every lesson", { concurrency: 3 }, () => {
+  test("without the program each lesson can still be read, in a page that needs nothing", page(async ({ open }) => {
+    const shell = await open("", { url, started: false, javaScriptEnabled: false });
+    const links = shell.getByRole("link", { name: /^Read and print: / });
+    assert.equal(await links.count(), LESSONS.length);
+    for (const href of await links.evaluateAll((all) => all.map((a) => a.href))) {
+      const tab = await open("", { url, started: false });
+      await tab.goto(href);
+      assert.equal(await tab.getByRole("heading", { level: 1 }).count(), 1);
+      assert.ok((await tab.locator("svg").count()) > 2, "with its pictures");
+      assert.ok((await sideways(tab)) <= 0);
+      await accessible(tab);
+      await tab.close();
+    }
+  }));
+
   for (const id of LESSONS) {
     const passes = `the lesson ${id} has no accessibility findings`;
     test(`${passes} at its beats, light and dark, wide and narrow`, page(({ open }) => checkBeats(open, id)));

@@ -54,7 +54,10 @@ const STAGES: [Stage; 8] = [
     Stage {
         name: "clippy-wasm",
         about: "no lint complains, for the browser",
-        check: || clippy(&["--package", "lockscope", "--target", prerequisites::WASM_TARGET]),
+        // With `--release`, the build stage reuses the compiled macros and build scripts.
+        check: || {
+            clippy(&["--package", "lockscope", "--release", "--target", prerequisites::WASM_TARGET])
+        },
         needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
     },
     Stage {
