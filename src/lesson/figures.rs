@@ -34,10 +34,7 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict("stale_accepted", "Stale attempts that the resource accepted."),
     verdict("stale_rejected", "Stale attempts that the resource rejected."),
-    verdict(
-        "stale_pending",
-        "Stale attempts that were not decided when the run ended, or whose attempts kept failing.",
-    ),
+    verdict("stale_pending", "Stale attempts that were not decided when the run ended."),
     verdict(
         "legit_rejected",
         "Operations rejected although their holder's truth was open and no newer grant existed.",
