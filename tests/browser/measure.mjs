@@ -52,7 +52,7 @@ async function slowly(url, ready) {
   return { text: Math.round(text), usable };
 }
 
-/** The script time of each animation frame while a lesson plays through, or for `most` milliseconds, in milliseconds. */
+/** Script time per frame in ms. Stops at the end of the lesson or after `most` ms. */
 async function frames(url, speed, most = 1e9) {
   const context = await browser.newContext(wide);
   const tab = await context.newPage();

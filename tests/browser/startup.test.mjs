@@ -58,7 +58,7 @@ test("without JavaScript the page says what it is and what it needs", page(async
   await shot(tab, "no-script");
 }));
 
-/** A server that answers for some files itself. */
+/** A server that overrides some files. */
 async function strangeServer(t, files, answer) {
   const server = await serveDist({
     intercept: (request, response) => {

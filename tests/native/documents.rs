@@ -12,7 +12,7 @@ use lockscope::sim::EventId;
 
 const SHELL: Shell<'_> = Shell { style: "../style.css", icon: "../favicon.svg", home: "../" };
 
-/// A lesson with one of everything that a sheet shows.
+/// A lesson with one of everything that a document shows.
 const SMALL: &str = r##"+++
 id = "small"
 title = "Small <b>&</b>"

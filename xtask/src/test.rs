@@ -28,7 +28,7 @@ struct Stage {
     name: &'static str,
     about: &'static str,
     check: fn() -> Finding,
-    /// What the stage needs from the machine; made sure of before the first stage runs.
+    /// The stage's prerequisites, checked before any stage runs.
     needs: fn() -> Result<(), String>,
 }
 
@@ -138,7 +138,7 @@ fn chosen(arguments: &[String]) -> Result<Vec<&'static Stage>, Failure> {
     }
 }
 
-/// Sees to everything that may be missing before the first long stage, so that nobody waits to learn it.
+/// Checks all prerequisites first, so a missing tool fails early.
 fn prepare(stages: &[&Stage]) -> Result<(), String> {
     for stage in stages {
         (stage.needs)().map_err(|problem| {

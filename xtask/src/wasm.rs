@@ -12,7 +12,7 @@ use crate::workspace::{
     about, compile_lockscope, program as run_program, root, seconds, xtask_path,
 };
 
-/// How much work goes into a fast and small program.
+/// The optimisation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
     /// Cargo's profile `quick`. It compiles quickly; the page is large and slower.

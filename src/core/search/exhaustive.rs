@@ -429,7 +429,7 @@ fn heard(compiled: &Compiled) -> (Fingerprint, Micros) {
     (sink, world.now())
 }
 
-/// The edits that stay: all but those that stop a process or set what the search sets.
+/// The edits to keep: all except process stops and the settings that the search varies.
 fn kept(compiled: &Compiled) -> Vec<String> {
     let sets = |edit: &Edit| edit.setting().is_some_and(|(key, ..)| [CHECK, ORDER].contains(&key));
     let stay = compiled.edits.iter().filter(|e| !e.is_stop() && !sets(e));

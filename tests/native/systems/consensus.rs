@@ -221,7 +221,7 @@ fn one_server_alone_decides_at_once_and_keeps_what_it_logged() {
     assert_eq!(ensemble.members[0].processed(), stamp(0, 2));
 }
 
-/// Source: `tests/golden/zookeeper/ensemble_leader_kill.jsonl`.
+/// Source: `tests/golden/zookeeper-3.8/ensemble_leader_kill.jsonl`.
 #[test]
 fn when_the_leader_is_killed_the_next_one_begins_an_epoch_and_followers_still_name_the_old_one() {
     let log = [LogEntry { stamp: stamp(1, 1), command: 1 }];
