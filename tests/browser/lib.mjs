@@ -21,7 +21,7 @@ export const ROOT = join(HERE, "..", "..");
 /** The built page; `cargo xtask build` writes it. */
 export const DIST = process.env.LOCKSCOPE_DIST ?? join(ROOT, "dist");
 /** The same page with the lessons of `tests/released`. Changes to current lessons then break no test. */
-export const TESTED = process.env.LOCKSCOPE_DIST ?? join(ROOT, "target", "tested-page");
+export const TESTED = join(ROOT, "target", "tested-page");
 /** Its lesson files, for the command line. */
 export const LESSONS = "tests/released/lessons";
 /** A sub-path that no build knows, so that an absolute reference cannot work by accident. */

@@ -8,20 +8,28 @@ use lockscope::lesson::Lesson;
 use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
 use crate::wasm::Profile;
-use crate::workspace::{concurrently, dist, root, seconds, tested};
+use crate::workspace::{concurrently, dev_page, dist, root, seconds, tested};
 use crate::{evidence, index_page, lessons, prerequisites, sizes, wasm};
+
+const RELEASED_LESSONS: &str = "tests/released/lessons";
 
 /// Runs the subcommand.
 pub fn command(arguments: &[String]) -> Result<(), Failure> {
-    if let Some(argument) = arguments.first() {
-        return Err(Failure::Usage(format!("build takes no arguments, but got \"{argument}\".")));
+    match arguments {
+        [] => Ok(release()?),
+        [flag] if flag == "--dev" => {
+            Ok(build(Profile::Dev, &[("lessons", &dev_page()), (RELEASED_LESSONS, &tested())])?)
+        }
+        _ => Err(Failure::Usage(format!(
+            "build takes only --dev, but got \"{}\".",
+            arguments.join(" ")
+        ))),
     }
-    Ok(release()?)
 }
 
 /// Writes `dist/`, and the same page with released lessons for the browser tests.
 pub fn release() -> Result<(), String> {
-    build(Profile::Release, &[("lessons", &dist()), ("tests/released/lessons", &tested())])
+    build(Profile::Release, &[("lessons", &dist()), (RELEASED_LESSONS, &tested())])
 }
 
 /// Builds the program, and writes one page for each pair of a lesson folder and an output folder.

@@ -25,7 +25,8 @@ use failure::Failure;
 const HELP: &str = "\
 cargo xtask COMMAND
 
-  build                   Write the page to dist/, ready for any static host at any sub-path.
+  build [--dev]           Write the page to dist/, ready for any static host at any sub-path.
+                          --dev writes an unoptimised page to target/dev-page/ instead.
   serve [--port N] [--dev|--release]
                           Build the page and serve it at http://127.0.0.1:8080.
                           --dev (the default) compiles quickly, without optimisation;

@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use crate::failure::Failure;
 use crate::wasm::Profile;
-use crate::workspace::{dist, root, seconds};
+use crate::workspace::{dev_page, dist, seconds};
 use crate::{build, http};
 
 const DEFAULT_PORT: u16 = 8080;
@@ -18,8 +18,7 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let listener = listen(options.port)?;
     let folder = match options.profile {
         Profile::Release => dist(),
-        // dist/ is what gets published, so a dev build never lands there.
-        Profile::Dev => root().join("target").join("dev-page"),
+        Profile::Dev => dev_page(),
     };
     build::build(options.profile, &[("lessons", &folder)])?;
     let address = listener.local_addr().map_err(|error| format!("the server: {error}."))?;

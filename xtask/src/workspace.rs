@@ -22,6 +22,11 @@ pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
+/// The unoptimised page. `dist/` is what gets published, so a dev build never lands there.
+pub fn dev_page() -> PathBuf {
+    root().join("target").join("dev-page")
+}
+
 /// The folder of the page that the browser tests open.
 pub fn tested() -> PathBuf {
     root().join("target").join("tested-page")
