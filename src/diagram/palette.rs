@@ -1,6 +1,6 @@
 //! The colours of the page and of the diagram: light, dark and print. Each meaning has one hue.
 //!
-//! The build writes them into `static/style.css` as it copies that file.
+//! The build writes them into `static/style/tokens.css` as it copies that file.
 
 /// The meaning of a mark. Colour only repeats what shape, pattern and label already show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
 use crate::wasm::Profile;
 use crate::workspace::{concurrently, dev_page, dist, root, seconds, tested};
-use crate::{evidence, index_page, lessons, prerequisites, sizes, wasm};
+use crate::{evidence, index_page, lessons, prerequisites, sizes, style_sheet, wasm};
 
 const RELEASED_LESSONS: &str = "tests/released/lessons";
 
@@ -60,7 +60,7 @@ fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
     let mut files = Files::new();
     let lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
     read_folder(&root().join("static"), "", &mut files)?;
-    index_page::colour_style_sheet(&mut files)?;
+    style_sheet::join(&mut files)?;
     lessons::pages(&lessons, &mut files)?;
     evidence::pages(&mut files)?;
     Ok((lessons, files))

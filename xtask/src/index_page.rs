@@ -1,8 +1,7 @@
-//! Fills in the templates of the page: `index.html`, and the colours of its style sheet.
+//! Fills in the template `index.html`.
 
 use std::fs;
 
-use lockscope::diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
 use lockscope::documents;
 use lockscope::lesson::Lesson;
 
@@ -59,37 +58,9 @@ fn value(name: &str, program: &Program, files: &Files) -> Result<String, String>
     }
 }
 
-/// Writes the palettes into `style.css`. Pages link to it by its hash, so this must come first.
-pub fn colour_style_sheet(files: &mut Files) -> Result<(), String> {
-    let sheet = files.get_mut("style.css").ok_or("static/style.css is missing.")?;
-    *sheet = coloured(&String::from_utf8_lossy(sheet))?.into_bytes();
-    Ok(())
-}
-
-/// Replaces each `/* {{palette::NAME}} */`. An unknown name is an error.
-fn coloured(template: &str) -> Result<String, String> {
-    let sheet = template
-        .replace("/* {{palette::LIGHT}} */", &custom_properties(&LIGHT))
-        .replace("/* {{palette::DARK}} */", &custom_properties(&DARK))
-        .replace("/* {{palette::PRINT}} */", &custom_properties(&PRINT));
-    match sheet.lines().find(|line| line.contains("{{")) {
-        Some(line) => Err(format!("static/style.css: nothing is known of \"{}\".", line.trim())),
-        None => Ok(sheet),
-    }
-}
-
-fn custom_properties(palette: &Palette) -> String {
-    let Palette { ground, surface, hairline, border, wash, roles: _ } = *palette;
-    let neutral =
-        [("ground", ground), ("surface", surface), ("hairline", hairline), ("border", border)];
-    let colours = neutral.into_iter().chain(Role::ALL.map(|role| (role.word(), palette.of(role))));
-    let colours: String = colours.map(|(name, rgb)| format!("--{name}: #{rgb:06x}; ")).collect();
-    format!("{colours}--wash: 0.{wash:02};")
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{DARK, LIGHT, PRINT, Role, coloured, fill};
+    use super::fill;
     use crate::files::Files;
     use crate::wasm::Program;
 
@@ -114,37 +85,5 @@ mod tests {
     fn an_unknown_or_unfinished_name_is_an_error() {
         assert!(filled("{{favicon.ico}}").unwrap_err().contains("{{favicon.ico}}"));
         assert!(filled("{{style.css").is_err());
-    }
-
-    const SHEET: &str = include_str!("../../static/style.css");
-
-    fn between<'a>(text: &'a str, from: &str, to: &str) -> &'a str {
-        text.split_once(from).unwrap().1.split_once(to).unwrap().0
-    }
-
-    #[test]
-    fn each_theme_gets_its_palette() {
-        let sheet = coloured(SHEET).unwrap();
-        for (selector, palette) in [
-            (":root {", LIGHT),
-            (":root:not([data-theme=\"light\"]) {", DARK),
-            (":root[data-theme=\"dark\"] {", DARK),
-            (":root:root:root {", PRINT),
-        ] {
-            for role in Role::ALL {
-                let property = format!("--{}: #{:06x};", role.word(), palette.of(role));
-                assert!(
-                    between(&sheet, selector, "}").contains(&property),
-                    "{selector} {property}"
-                );
-            }
-        }
-        assert!(coloured("/* {{palette::SEPIA}} */").unwrap_err().contains("SEPIA"));
-    }
-
-    #[test]
-    fn diagram_rules_take_their_colours_only_from_custom_properties() {
-        let rules = between(SHEET, ".f-none {", "/* ----");
-        assert_eq!(rules.matches('#').count(), rules.matches("url(\"#").count());
     }
 }

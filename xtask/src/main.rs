@@ -14,6 +14,7 @@ mod lessons;
 mod prerequisites;
 mod serve;
 mod sizes;
+mod style_sheet;
 mod test;
 mod wasm;
 mod workspace;

@@ -1,0 +1,100 @@
+//! Joins the files of `static/style/` into `style.css`, and fills in its colours.
+
+use lockscope::diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
+
+use crate::files::Files;
+
+/// Replaces the parts in `files` with `style.css`. Pages link to it by its hash, so this comes first.
+pub fn join(files: &mut Files) -> Result<(), String> {
+    let mut parts: Vec<_> = files.iter().filter(|(name, _)| is_part(name)).collect();
+    parts.sort_by_key(|&(name, _)| (rank(name), name));
+    let mut sheet = String::new();
+    for (name, bytes) in parts {
+        let part = coloured(&String::from_utf8_lossy(bytes));
+        sheet.push_str(&part.map_err(|error| format!("static/{name}: {error}"))?);
+        sheet.push('\n');
+    }
+    files.retain(|name, _| !is_part(name));
+    files.insert("style.css".into(), sheet.into_bytes());
+    Ok(())
+}
+
+fn is_part(name: &str) -> bool {
+    name.starts_with("style/") && name.rsplit('.').next() == Some("css")
+}
+
+/// Later rules win. So the shared rules come first, and the rules for print come last.
+fn rank(name: &str) -> u8 {
+    match name {
+        "style/tokens.css" => 0,
+        "style/base.css" => 1,
+        "style/controls.css" => 2,
+        "style/documents.css" => 4,
+        _ => 3,
+    }
+}
+
+/// Replaces each `/* {{palette::NAME}} */`. An unknown name is an error.
+fn coloured(template: &str) -> Result<String, String> {
+    let sheet = template
+        .replace("/* {{palette::LIGHT}} */", &custom_properties(&LIGHT))
+        .replace("/* {{palette::DARK}} */", &custom_properties(&DARK))
+        .replace("/* {{palette::PRINT}} */", &custom_properties(&PRINT));
+    match sheet.lines().find(|line| line.contains("{{")) {
+        Some(line) => Err(format!("nothing is known of \"{}\".", line.trim())),
+        None => Ok(sheet),
+    }
+}
+
+fn custom_properties(palette: &Palette) -> String {
+    let Palette { ground, surface, hairline, border, wash, roles: _ } = *palette;
+    let neutral =
+        [("ground", ground), ("surface", surface), ("hairline", hairline), ("border", border)];
+    let colours = neutral.into_iter().chain(Role::ALL.map(|role| (role.word(), palette.of(role))));
+    let colours: String = colours.map(|(name, rgb)| format!("--{name}: #{rgb:06x}; ")).collect();
+    format!("{colours}--wash: 0.{wash:02};")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{DARK, Files, LIGHT, PRINT, Role, coloured, join};
+
+    #[test]
+    fn parts_are_joined_in_cascade_order_and_not_published() {
+        let order = ["tokens", "base", "controls", "added", "story", "documents"];
+        let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
+        join(&mut files).unwrap();
+        assert_eq!(files.len(), 1);
+        assert!(String::from_utf8_lossy(&files["style.css"]).lines().eq(order));
+    }
+
+    fn between<'a>(text: &'a str, from: &str, to: &str) -> &'a str {
+        text.split_once(from).unwrap().1.split_once(to).unwrap().0
+    }
+
+    #[test]
+    fn each_theme_gets_its_palette() {
+        let sheet = coloured(include_str!("../../static/style/tokens.css")).unwrap();
+        for (selector, palette) in [
+            (":root {", LIGHT),
+            (":root:not([data-theme=\"light\"]) {", DARK),
+            (":root[data-theme=\"dark\"] {", DARK),
+            (":root:root:root {", PRINT),
+        ] {
+            for role in Role::ALL {
+                let property = format!("--{}: #{:06x};", role.word(), palette.of(role));
+                assert!(
+                    between(&sheet, selector, "}").contains(&property),
+                    "{selector} {property}"
+                );
+            }
+        }
+        assert!(coloured("/* {{palette::SEPIA}} */").unwrap_err().contains("SEPIA"));
+    }
+
+    #[test]
+    fn diagram_rules_take_their_colours_only_from_custom_properties() {
+        let rules = include_str!("../../static/style/diagram.css");
+        assert_eq!(rules.matches('#').count(), rules.matches("url(\"#").count());
+    }
+}
