@@ -126,8 +126,7 @@ fn link(
         seed: (seed != own_seed).then_some(seed),
         event,
         edits: (!lesson_args.edits.is_empty()).then_some(edits),
-        present: false,
-        view: None,
+        ..Link::default()
     };
     let nodes = node_ids(&lesson.scenario_of(variant), &Registry::standard());
     let base = options.base.split('#').next().unwrap_or_default();

@@ -12,6 +12,7 @@
 
 use super::edit_codec::{mark, shorten};
 use super::fnv::Fnv;
+use crate::sim::Micros;
 
 /// The version of the link format. New pieces in the edit codec do not need a new version.
 pub const VERSION: u32 = 1;
@@ -23,11 +24,18 @@ pub const VERSION: u32 = 1;
 /// verdicts do not count. Neither do features that no earlier link could express.
 pub const RULES: u32 = 3;
 
+/// The edition of every lesson file, link and piece of saved work that names none.
+pub const FIRST_EDITION: u32 = 1;
+
 /// The content of a link.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Link {
     /// The lesson's id.
     pub lesson: String,
+    /// Whether the lesson comes from the user's own file, and not from the site.
+    pub own_file: bool,
+    /// The lesson's edition, if the link names it. [`ParsedLink::edition`] covers the other links.
+    pub edition: Option<u32>,
     /// The variant's name. `None` for the first variant.
     pub variant: Option<String>,
     /// The task. `None` for the story.
@@ -36,10 +44,16 @@ pub struct Link {
     pub seed: Option<u64>,
     /// The last event that has happened.
     pub event: Option<u32>,
+    /// The playhead's time, if it stands between that event and the next.
+    pub time: Option<Micros>,
+    /// The position in the story: letters, digits, `-` and `.`.
+    pub part: Option<String>,
     /// All edits, if they differ from the variant's.
     pub edits: Option<Vec<String>>,
     /// Whether the page opens in presenter mode.
     pub present: bool,
+    /// Whether the page opens with the workbench.
+    pub workbench: bool,
     /// The view to show. `None` for the diagram.
     pub view: Option<String>,
 }
@@ -77,27 +91,48 @@ pub struct ParsedLink {
 }
 
 impl Link {
+    /// Ties the link to an edition. Omits the first edition where the link implies it.
+    #[must_use]
+    pub fn of_edition(self, edition: u32) -> Link {
+        let implied = edition == FIRST_EDITION && self.names_a_run();
+        Link { edition: (!implied).then_some(edition), ..self }
+    }
+
+    /// Whether the link has a parameter whose meaning depends on the lesson's runs.
+    fn names_a_run(&self) -> bool {
+        self.variant.is_some()
+            || self.level.is_some()
+            || self.seed.is_some()
+            || self.event.is_some()
+            || self.edits.is_some()
+    }
+
     /// The fragment, with its `#`. `nodes` are the ids of the variant's nodes, `run` is the run's hash.
     pub fn write(&self, nodes: &[String], run: u64) -> String {
         let mut parts = Vec::new();
         let mut say = |key: &str, value: Option<String>| {
             parts.extend(value.map(|value| format!("{key}={value}")));
         };
+        say("file", self.own_file.then(|| "1".into()));
+        say("edition", self.edition.map(|e| e.to_string()));
         say("run", self.variant.as_deref().map(encode));
         say("level", self.level.as_deref().map(encode));
         say("seed", self.seed.map(|s| s.to_string()));
         say("event", self.event.map(|e| e.to_string()));
+        say("time", self.time.map(|t| t.to_string()));
+        say("part", self.part.as_deref().map(encode));
         say("view", self.view.as_deref().map(encode));
         say("e", self.edits.as_ref().map(|e| shorten(e, nodes)));
         let lesson = &self.lesson;
         let present = if self.present { "&present=1" } else { "" };
-        if parts.is_empty() && !self.present {
+        let workbench = if self.workbench { "&workbench=1" } else { "" };
+        if parts.is_empty() && !self.present && !self.workbench {
             return format!("#/lesson/{lesson}");
         }
         let rest = parts.join("&");
         let marks = format!("{}.{}", checked(lesson, &rest), mark(run));
         let and = if rest.is_empty() { "" } else { "&" };
-        format!("#/lesson/{lesson}?v={VERSION}.{RULES}.{marks}{and}{rest}{present}")
+        format!("#/lesson/{lesson}?v={VERSION}.{RULES}.{marks}{and}{rest}{workbench}{present}")
     }
 
     /// Parses a fragment, with or without its `#`. Returns `None` if it is not a lesson link.
@@ -120,7 +155,8 @@ impl Link {
                 Some(("v", value)) => version = Some(value),
                 // Users add these parameters by hand, so the checksum excludes them.
                 Some(("present", on @ ("0" | "1"))) => reading.link.present = on == "1",
-                Some(("present", _)) => reading.unread.push(decode(pair)),
+                Some(("workbench", on @ ("0" | "1"))) => reading.link.workbench = on == "1",
+                Some(("present" | "workbench", _)) => reading.unread.push(decode(pair)),
                 Some(("theme", _)) => {}
                 Some((key, value)) => {
                     // For a repeated key, only the first value counts.
@@ -170,9 +206,22 @@ fn without_what_follows(mut text: &str) -> &str {
 }
 
 impl ParsedLink {
+    /// The edition that the link opens. `None` for the newest.
+    ///
+    /// A link with checksums was made on a run, even if it has no other parameter. That run was of
+    /// the first edition, because the links of later editions name theirs.
+    pub fn edition(&self) -> Option<u32> {
+        let made_on_a_run = self.link.names_a_run() || self.mark != Integrity::Unmarked;
+        self.link.edition.or(made_on_a_run.then_some(FIRST_EDITION))
+    }
+
     fn take(&mut self, key: &str, value: &str, pair: &str) {
         let link = &mut self.link;
         match key {
+            "file" if value == "1" => link.own_file = true,
+            "edition" => link.edition = value.parse().ok().filter(|e| *e >= FIRST_EDITION),
+            "time" => link.time = Micros::parse(value),
+            "part" if is_part(value) => link.part = Some(value.into()),
             "run" => link.variant = Some(decode(value)),
             "level" => link.level = Some(decode(value)),
             "view" => link.view = Some(decode(value)),
@@ -184,11 +233,21 @@ impl ParsedLink {
             "edits" => link.edits = Some(decode(value).split(';').map(String::from).collect()),
             _ => self.unread.push(decode(pair)),
         }
-        let lost = key == "seed" && link.seed.is_none() || key == "event" && link.event.is_none();
+        let lost = match key {
+            "edition" => link.edition.is_none(),
+            "seed" => link.seed.is_none(),
+            "event" => link.event.is_none(),
+            "time" => link.time.is_none(),
+            _ => false,
+        };
         if lost {
             self.unread.push(decode(pair));
         }
     }
+}
+
+fn is_part(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'.')
 }
 
 /// Parses an event number. An overflow saturates, which points beyond the end of any run.
@@ -268,6 +327,7 @@ pub fn decode(text: &str) -> String {
 mod tests {
     use super::{Integrity, Link, ParsedLink, RULES, VERSION, decode, encode, run_mark};
     use crate::run::lengthen;
+    use crate::sim::Micros;
 
     fn link() -> Link {
         Link {
@@ -279,6 +339,7 @@ mod tests {
             event: Some(7),
             edits: Some(vec!["at 3s pause client-a for 12s".into(), "drop a>b#1".into()]),
             present: true,
+            ..Link::default()
         }
     }
 
@@ -298,6 +359,40 @@ mod tests {
         assert_eq!(plain.write(&nodes(), 1), "#/lesson/x");
         let shown = Link { present: true, ..plain };
         assert_eq!(Link::read(&shown.write(&nodes(), 1)).unwrap().link, shown);
+    }
+
+    #[test]
+    fn a_link_carries_its_source_and_its_position_in_the_story() {
+        let link = Link {
+            own_file: true,
+            edition: Some(2),
+            time: Some(Micros(11_000_250)),
+            part: Some("beat-it.2".into()),
+            workbench: true,
+            edits: None,
+            ..link()
+        };
+        let text = link.write(&nodes(), 1);
+        assert_eq!(Link::read(&text).unwrap().link, link);
+        let closed = Link::read(&text.replace("&workbench=1", "")).unwrap();
+        assert!(matches!(closed.mark, Integrity::Whole { .. }));
+        let odd = ["edition=0", "time=-1s", "part=a/b", "workbench=yes", "file=2"];
+        assert_eq!(Link::read(&format!("/lesson/x?{}", odd.join("&"))).unwrap().unread, odd);
+    }
+
+    #[test]
+    fn only_a_link_without_a_run_opens_the_newest_edition() {
+        let opens = |query: &str| Link::read(&format!("/lesson/x?{query}")).unwrap().edition();
+        for query in ["", "present=1", "workbench=1&theme=dark", "view=topology", "part=end"] {
+            assert_eq!(opens(query), None, "{query}");
+        }
+        for query in ["run=a", "event=0", "edits=", "e=eop", "seed=1", "level=help", "v=1.2.a.b"] {
+            assert_eq!(opens(query), Some(1), "{query}");
+            assert_eq!(opens(&format!("{query}&edition=3")), Some(3), "{query}");
+        }
+        assert_eq!(link().of_edition(1), link());
+        assert_eq!(link().of_edition(2).edition, Some(2));
+        assert_eq!(Link::default().of_edition(1).edition, Some(1));
     }
 
     #[test]

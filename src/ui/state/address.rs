@@ -84,6 +84,7 @@ impl Route {
             edits: (edits != own_edits(lesson, state.variant)).then(|| edits.to_vec()),
             present: state.present,
             view: state.view_word(),
+            ..Link::default()
         };
         link.write(&nodes(lesson, state.variant), hash)
     }
