@@ -731,7 +731,7 @@ fn a_link_leads_to_the_run_that_was_asked_for() {
     let Route::Lesson { place, .. } = Route::parse(fragment) else { panic!("{fragment}") };
     let lesson = lockscope::lesson::read(Path::new(RACE)).expect("the race is there");
     let state = State::open(lesson, &place).expect("it runs");
-    assert_eq!(state.notes, Vec::<String>::new());
+    assert_eq!(state.notices.notes, Vec::<String>::new());
     let ran = lockscope(&[&["run", RACE, "--format", "json"], &edits[..]].concat(), b"").out;
     assert!(ran.contains(&format!("{:016x}", state.show.run.hash())));
     let kind = state.head.event.map(|e| event::kind(state.show.run.record.event(EventId(e))));

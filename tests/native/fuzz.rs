@@ -17,6 +17,7 @@ use lockscope::lesson::{self, Assertion, Lesson};
 use lockscope::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
 use lockscope::sim::Micros;
 use lockscope::systems::Registry;
+use lockscope::ui::state::action::{EditAction, PlaybackAction, WorkAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::saved_store::SavedStore;
 use lockscope::ui::state::saved_work::SavedWork;
@@ -432,7 +433,9 @@ fn links_open_with_what_can_be_followed() {
     for lesson in &lessons {
         for (index, _) in lesson.variants.iter().enumerate() {
             let Ok(mut state) = State::open(lesson.clone(), &Default::default()) else { continue };
-            state = state.after(Action::Variant(index)).after(Action::End);
+            state = state
+                .after(Action::Edit(EditAction::Variant(index)))
+                .after(Action::Playback(PlaybackAction::End));
             samples.push(Route::of(&state));
         }
     }
@@ -446,7 +449,7 @@ fn links_open_with_what_can_be_followed() {
                 panic!("the link of `{text}` leads nowhere")
             };
             let again = State::open(lesson.clone(), &place).expect("it opened before");
-            assert_eq!((&again.edits, &again.notes), (&state.edits, &Vec::new()), "{text}");
+            assert_eq!((&again.edits, &again.notices.notes), (&state.edits, &Vec::new()), "{text}");
             assert_eq!(again.show.run.hash(), state.show.run.hash(), "{text}");
         }
     });
@@ -473,9 +476,12 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
     let lesson =
         all_lessons().into_iter().find(|l| l.id == "lease-expiration").expect("it is there");
     let open = || State::open(lesson.clone(), &Default::default()).expect("it runs");
-    let state = open().after(Action::Defend(0)).after(Action::Add("at 5s crash client-b".into()));
-    let renamed = state.after(Action::Rename(state.branch, "mine é".into()));
-    let kept = [open(), renamed.clone(), renamed.after(Action::Undo)].map(|s| s.to_keep(1));
+    let state = open()
+        .after(Action::Edit(EditAction::Defend(0)))
+        .after(Action::Edit(EditAction::Add("at 5s crash client-b".into())));
+    let renamed = state.after(Action::Work(WorkAction::Rename(state.work.branch, "mine é".into())));
+    let kept = [open(), renamed.clone(), renamed.after(Action::Edit(EditAction::Undo))]
+        .map(|s| s.to_keep(1));
     let text = |kept: &SavedWork| {
         saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string()
     };

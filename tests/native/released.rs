@@ -126,7 +126,7 @@ fn every_released_link_opens_whole() {
         let head = [
             id,
             state.lesson.variants[state.variant].name.clone(),
-            state.level.map_or("story", |level| level.word()).into(),
+            state.tasks.level.map_or("story", |level| level.word()).into(),
             format!("seed {}", run.compiled.plan.seed),
             format!("event {}", state.head.event.map_or("-".into(), |event| event.to_string())),
         ];
@@ -135,7 +135,7 @@ fn every_released_link_opens_whole() {
         let was = u64::from_str_radix(hash, 16).expect("a hash");
         let same = run_mark(was) == run_mark(run.hash());
         let other = (RULES != RULES_THEN).then(|| strings::other_rules(RULES_THEN, RULES, same));
-        assert_eq!(state.notes, Vec::from_iter(other), "{address}");
+        assert_eq!(state.notices.notes, Vec::from_iter(other), "{address}");
     }
 }
 

@@ -18,6 +18,7 @@ use crate::diagram::{Picture, Shape};
 use crate::narrate;
 use crate::sim::Micros;
 use crate::ui::browser;
+use crate::ui::state::action::{DragAction, PlaybackAction};
 use crate::ui::state::model::Number;
 use crate::ui::state::playhead::{Playhead, StepSize};
 use crate::ui::state::shown_run::ShownRun;
@@ -180,25 +181,28 @@ impl Player {
         }
         // Answering a question can add a stop.
         inner.halts = state.halts();
-        let jumped = inner.jumps != state.jumps;
-        let rested = inner.playing && !state.playing && !jumped;
-        inner.jumps = state.jumps;
+        let jumped = inner.jumps != state.playback.jumps;
+        let rested = inner.playing && !state.playback.playing && !jumped;
+        inner.jumps = state.playback.jumps;
         inner.event = state.head.event;
-        inner.speed = f64::from(state.speed) / 4.0;
+        inner.speed = f64::from(state.playback.speed) / 4.0;
         inner.scale = f64::from(super::diagram_scroll::scale(state)) / 100.0;
         if jumped {
             inner.at = state.head.at.0 as f64;
         }
-        if inner.playing != state.playing {
-            inner.playing = state.playing;
+        if inner.playing != state.playback.playing {
+            inner.playing = state.playback.playing;
             inner.last = None;
             inner.slide = 0.0;
         }
         let at = Micros(inner.at as u64);
         if is_new || jumped || rested {
             self.draw(&inner);
-            let way =
-                if jumped { PlayheadMove::jumped(state.elsewhere) } else { PlayheadMove::Played };
+            let way = if jumped {
+                PlayheadMove::jumped(state.playback.elsewhere)
+            } else {
+                PlayheadMove::Played
+            };
             self.follow(&inner, way);
         }
         if inner.playing || inner.pull.is_some_and(|p| p.due) {
@@ -208,7 +212,7 @@ impl Player {
         }
         drop(inner);
         if rested && at != state.head.at {
-            self.to.dispatch(Action::Rested(at));
+            self.to.dispatch(Action::Playback(PlaybackAction::Rested(at)));
         }
     }
 
@@ -299,7 +303,7 @@ impl Player {
         self.moved.set(moved);
         last.into_iter().flatten().for_each(|action| self.to.dispatch(action));
         if moved {
-            self.to.dispatch(Action::LetGo);
+            self.to.dispatch(Action::Drag(DragAction::LetGo));
         }
         moved
     }
@@ -346,13 +350,18 @@ impl Player {
             self.request(inner);
         }
         match (pull.held, &inner.show) {
-            (DragTarget::Now, Some(show)) => {
-                [Some(Action::Seek(Micros(time_at(&show.picture, f64::from(y)) as u64))), None]
-            }
+            (DragTarget::Now, Some(show)) => [
+                Some(Action::Playback(PlaybackAction::Seek(Micros(time_at(
+                    &show.picture,
+                    f64::from(y),
+                ) as u64)))),
+                None,
+            ],
             (DragTarget::Now, None) => [None, None],
-            (DragTarget::Edge(number), _) => {
-                [grabs.then_some(Action::Grab(number)), Some(Action::Drag(y, pull.fine))]
-            }
+            (DragTarget::Edge(number), _) => [
+                grabs.then_some(Action::Drag(DragAction::Grab(number))),
+                Some(Action::Drag(DragAction::Move(y, pull.fine))),
+            ],
         }
     }
 
@@ -433,17 +442,17 @@ fn glide(inner: &mut Inner, passed: f64) -> Option<Action> {
         && show.time(halt).0 as f64 <= at
     {
         inner.at = show.time(halt).0 as f64;
-        return Some(Action::Arrived(halt));
+        return Some(Action::Playback(PlaybackAction::Arrived(halt)));
     }
     inner.at = at;
     let events = &show.run.record.events;
     let count = events.partition_point(|e| e.at.0 as f64 <= at) as u32;
     if at >= show.run.end.0 as f64 {
-        return Some(Action::Reached(show.last()?));
+        return Some(Action::Playback(PlaybackAction::Reached(show.last()?)));
     }
     if count > next {
         inner.event = Some(count - 1);
-        return Some(Action::Reached(count - 1));
+        return Some(Action::Playback(PlaybackAction::Reached(count - 1)));
     }
     None
 }
@@ -462,7 +471,11 @@ fn slide(inner: &mut Inner, passed: f64) -> Option<Action> {
     let event = halt.unwrap_or(next);
     inner.event = Some(event);
     inner.at = show.time(event).0 as f64;
-    Some(if halt.is_some() { Action::Arrived(event) } else { Action::Reached(event) })
+    Some(if halt.is_some() {
+        Action::Playback(PlaybackAction::Arrived(event))
+    } else {
+        Action::Playback(PlaybackAction::Reached(event))
+    })
 }
 
 fn flights(picture: &Picture) -> Vec<MovingMessage> {

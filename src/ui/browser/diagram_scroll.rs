@@ -125,7 +125,7 @@ const STRETCH: i32 = 200;
 
 /// The diagram's displayed size, in per cent of its layout size.
 pub fn scale(state: &State) -> i32 {
-    if state.present { browser::wall() } else { 100 }
+    if state.presenter.present { browser::wall() } else { 100 }
 }
 
 /// The vertical range to draw for a viewport.

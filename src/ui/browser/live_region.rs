@@ -9,6 +9,7 @@ use yew::NodeRef;
 
 use super::dispatch::{Dispatcher, Shared};
 use crate::ui::browser;
+use crate::ui::state::action::PageAction;
 use crate::ui::state::announcer::{Announcer, DueAnnouncement};
 use crate::ui::state::{Action, State};
 
@@ -33,14 +34,15 @@ impl LiveRegion {
 
     /// Queues the state's new announcement, if any. Called after every render.
     pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &Dispatcher) {
-        let (number, announcement) = &state.spoken;
+        let (number, announcement) = &state.notices.spoken;
         let before = self.heard.replace((*number, Some(state.clone()))).0;
         if before == *number {
             return;
         }
-        if state.notice.is_some() {
+        if state.notices.notice.is_some() {
             let to = to.clone();
-            let over = Timeout::new(NOTICE, move || to.dispatch(Action::Seen));
+            let over =
+                Timeout::new(NOTICE, move || to.dispatch(Action::Page(PageAction::HideNotice)));
             *self.notice.borrow_mut() = Some(over);
         }
         let verbosity = browser::settings().verbosity;

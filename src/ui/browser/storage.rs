@@ -11,6 +11,7 @@ use yew::{hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared};
 use super::{Listener, window};
+use crate::ui::state::action::WorkAction;
 use crate::ui::state::saved_store::{
     KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
@@ -101,7 +102,7 @@ fn write(state: &State, to: &Dispatcher) {
     let all = with_store(|store, local| store.keep(local, &state.lesson.id, &kept));
     // Also dispatch when the storage status changes, so that the page shows the warning.
     if all != kept || keeping() != was {
-        to.dispatch(Action::TakeOver(Rc::new(all)));
+        to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(all))));
     }
 }
 
@@ -116,7 +117,7 @@ fn flush() {
 #[hook]
 pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     let (now, sender) = (state.clone(), to.clone());
-    let due = (!state.playing && state.drag.is_none()).then_some(state.keeps);
+    let due = (!state.playback.playing && state.editing.drag.is_none()).then_some(state.work.keeps);
     use_effect_with(due, move |due| {
         if due.is_some_and(|keeps| keeps > 0) {
             NEXT.set(Some((Timeout::new(WAITS, flush), now, sender)));
@@ -132,7 +133,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
                     js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
                 if key.is_some_and(|key| key == OLD_KEY || key.strip_prefix(KEY) == Some(&id)) {
                     let kept = with_store(|store, local| store.recall(local, &id));
-                    sender.dispatch(Action::TakeOver(Rc::new(kept)));
+                    sender.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
                 }
             };
             let leave = |_: web_sys::Event| flush();
@@ -177,7 +178,7 @@ pub fn load_file(
             store.keep(local, id, &own);
             (store.load(local, &bytes), store.recall(local, id))
         });
-        to.dispatch(Action::TakeOver(Rc::new(kept)));
+        to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
         tell(came.map_or_else(
             |why| strings::not_imported(&why),
             |came| import_summary(&came, id, keeping().is_none()),
@@ -190,7 +191,7 @@ pub fn discard(state: &State, to: &Dispatcher) {
     with_store(|store, local| store.discard(local));
     write(state, to);
     // Trigger a render to remove the warning.
-    to.dispatch(Action::TakeOver(Rc::default()));
+    to.dispatch(Action::Work(WorkAction::TakeOver(Rc::default())));
 }
 
 /// The event's target as an input element.

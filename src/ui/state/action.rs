@@ -1,4 +1,5 @@
-//! The actions that change the state of an open lesson.
+//! The actions that change the state of an open lesson, as a tree with one enum for each feature.
+#![allow(missing_docs, reason = "the names say it")]
 
 use std::rc::Rc;
 
@@ -12,9 +13,25 @@ use crate::sim::{Micros, ProcId};
 
 /// Everything that can happen to a [`State`](super::State).
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the names say it")]
 pub enum Action {
-    Width(i32),
+    Playback(PlaybackAction),
+    Story(StoryAction),
+    Answer(AnswerAction),
+    Edit(EditAction),
+    Drag(DragAction),
+    Task(TaskAction),
+    Cards(CardsAction),
+    Debate(DebateAction),
+    Search(SearchAction),
+    Work(WorkAction),
+    Present(PresentAction),
+    Page(PageAction),
+    Select(SelectAction),
+}
+
+/// Moves the playhead, or changes how it moves.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PlaybackAction {
     Play,
     Pause,
     /// Playback passed this event.
@@ -28,19 +45,54 @@ pub enum Action {
     Step(StepSize, bool),
     Start,
     End,
-    Beat(usize),
     Size(StepSize),
     Speed(u32),
+}
+
+/// Moves through the story.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum StoryAction {
+    Beat(usize),
+    /// Moves forward or back in the story, and switches runs if needed.
+    Next(bool),
+    /// Runs a variant that the current text links to. The text stays.
+    Follow(usize),
+    /// Leaves the cards or the debate, and resumes the story.
+    Resume,
     StopAtBeats(bool),
-    Program(ProcId),
+}
+
+/// Answers a question of the story.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum AnswerAction {
+    Commit(usize, CommittedAnswer),
+    /// Records the learner's observation at the resource.
+    Look(usize, ResourceOutcome),
+}
+
+/// Changes the run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum EditAction {
     Defend(usize),
-    Break(Injection),
+    Inject(Injection),
     Add(String),
     Remove(usize),
+    /// Shows the run with these edits at this event.
+    Open(Vec<String>, u32),
+    Variant(usize),
+    /// Sends a token to the resource by hand.
+    Send(i64),
+    Undo,
+    Redo,
+}
+
+/// Changes a time of an edit: by pointer, key or field.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum DragAction {
     /// Starts dragging an edge of a pause.
     Grab(Number),
     /// Drags to this y coordinate. The flag requests millisecond precision.
-    Drag(i32, bool),
+    Move(i32, bool),
     LetGo,
     /// Cancels the drag and restores the previous state.
     Cancel,
@@ -50,50 +102,29 @@ pub enum Action {
     Type(Number, String),
     /// Applies the typed value.
     Enter(Number),
-    /// Finds the threshold duration of the edit with this index. `None` closes the result.
-    Find(Option<usize>),
-    /// Shows the run with these edits at this event.
-    Open(Vec<String>, u32),
-    Variant(usize),
-    Undo,
-    Redo,
-    Commit(usize, CommittedAnswer),
-    /// Selects a node and announces it.
-    Select(ProcId),
-    /// Shows and announces a notice.
-    Notice(&'static str),
-    /// Hides the notice.
-    Seen,
-    /// Blanks or restores the screen.
-    Blank(bool),
-    /// Enters presenter mode.
-    Present,
-    /// Leaves the vote, or else presenter mode.
-    Leave,
-    /// Moves to the next or previous beat in presenter mode, unless a vote comes first.
-    Turn(bool),
-    /// Updates the vote tally.
-    Count(HandCountChange),
-    /// Records the learner's observation at the resource.
-    Look(usize, ResourceOutcome),
+}
+
+/// Opens or solves a task.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum TaskAction {
     /// Switches to a task or to the story.
     Level(Option<Level>),
     /// Puts a task's solution in place of the edits.
     Solve,
-    /// Runs a variant that the current text links to. The text stays.
-    Follow(usize),
-    /// Moves forward or back in the story, and switches runs if needed.
-    Next(bool),
-    /// Changes the selection, the “why?” query, the view or the perspective.
-    See(SelectAction),
-    /// Sends a token to the resource by hand.
-    Send(i64),
+}
+
+/// Sorts the cards.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum CardsAction {
     /// Puts a card on top.
     Deal(usize),
     /// Puts the card on top into a tray.
     Sort(Class),
-    /// Leaves the cards or the debate, and resumes the story.
-    Story,
+}
+
+/// Moves through the debate, or tests a design.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum DebateAction {
     /// Opens a debate point with one of its runs.
     Point(usize, usize),
     /// Opens or closes the table of all claims.
@@ -104,8 +135,22 @@ pub enum Action {
     TryAttack,
     /// Shows an attack against the current design.
     ShowAttack(usize),
-    /// Dismisses the notes about the link.
-    Heard,
+}
+
+/// Sets the run against other runs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum SearchAction {
+    /// Finds the threshold duration of the edit with this index. `None` closes the result.
+    Threshold(Option<usize>),
+    /// Compares the current run with another. `None` closes the comparison.
+    Compare(Option<Against>),
+    /// Puts one of the two compared runs on screen.
+    Side(usize),
+}
+
+/// Changes the saved work.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum WorkAction {
     /// Puts a branch on screen.
     Branch(u64),
     /// Gives a branch a name.
@@ -118,15 +163,44 @@ pub enum Action {
     TakeOver(Rc<SavedWork>),
     /// Clears the learner's answers and solved tasks.
     Forget,
-    /// Compares the current run with another. `None` closes the comparison.
-    Compare(Option<Against>),
-    /// Puts one of the two compared runs on screen.
-    Side(usize),
+}
+
+/// Controls the class view.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PresentAction {
+    /// Enters presenter mode.
+    Enter,
+    /// Leaves the vote, or else presenter mode.
+    Leave,
+    /// Moves to the next or previous beat in presenter mode, unless a vote comes first.
+    Turn(bool),
+    /// Updates the vote tally.
+    Count(HandCountChange),
+    /// Blanks or restores the screen.
+    Blank(bool),
+}
+
+/// Changes the page around the run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PageAction {
+    Width(i32),
+    /// Shows and announces a notice.
+    Notice(&'static str),
+    /// Hides the notice.
+    HideNotice,
+    /// Dismisses the notes about the link.
+    HideLinkNotes,
+    /// Opens or closes the workbench.
+    Workbench(bool),
 }
 
 /// An action that changes the selection, view or perspective.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SelectAction {
+    /// Shows the program of a node.
+    Program(ProcId),
+    /// Selects a node and announces it.
+    Node(ProcId),
     /// Selects an event.
     Event(u32),
     /// Selects the latest event of a line of a program: node, task, line.

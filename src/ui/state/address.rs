@@ -73,16 +73,16 @@ impl Route {
     pub fn to(state: &State, edits: &[String], event: Option<u32>, hash: u64) -> String {
         let lesson = &state.lesson;
         let variant = lesson.variants.get(state.variant);
-        let named = variant.filter(|_| state.variant > 0 || state.level.is_some());
+        let named = variant.filter(|_| state.variant > 0 || state.tasks.level.is_some());
         let seed = lesson.scenario.seed;
         let link = Link {
             lesson: lesson.id.clone(),
             variant: named.map(|v| v.name.clone()),
-            level: state.level.map(|l| l.word().into()),
+            level: state.tasks.level.map(|l| l.word().into()),
             seed: (seed != state.own_seed).then_some(seed),
             event,
             edits: (edits != own_edits(lesson, state.variant)).then(|| edits.to_vec()),
-            present: state.present,
+            present: state.presenter.present,
             view: state.view_word(),
             ..Link::default()
         };

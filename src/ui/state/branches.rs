@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::action::{DragAction, WorkAction};
 use super::answer::CommittedAnswer;
 use super::playhead::Playhead;
 use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
@@ -26,14 +27,49 @@ pub(crate) enum SaveEffect {
 impl SaveEffect {
     pub(crate) fn of(action: &Action, before: &State) -> SaveEffect {
         match action {
-            Action::Nudge(number, _) => SaveEffect::Nudge(before.nudged == Some(*number)),
-            Action::TakeOver(_) => SaveEffect::Merge,
+            Action::Drag(DragAction::Nudge(number, _)) => {
+                SaveEffect::Nudge(before.editing.nudged == Some(*number))
+            }
+            Action::Work(WorkAction::TakeOver(_)) => SaveEffect::Merge,
             _ => SaveEffect::Other,
         }
     }
 }
 
 impl State {
+    pub(super) fn reduce_work(&mut self, action: WorkAction) {
+        match action {
+            WorkAction::Branch(id) => self.open_branch(id),
+            WorkAction::Rename(id, name) => {
+                self.keep_mut().branches.rename(id, &name);
+                let called = self.work.kept.branches.get(id).map(|b| self.name_of(b));
+                self.done(called.map_or_else(String::new, |n| strings::renamed(&n)));
+            }
+            // The current branch cannot be deleted.
+            WorkAction::Delete(id) if id == self.work.branch => {}
+            WorkAction::Delete(id) => {
+                if let Some(branch) = self.keep_mut().branches.delete(id) {
+                    self.done(strings::deleted(&self.name_of(&branch)));
+                    self.work.deleted = Some(branch);
+                }
+            }
+            WorkAction::Revive => {
+                if let Some(branch) = self.work.deleted.take() {
+                    self.done(strings::revived(&self.name_of(&branch)));
+                    self.keep_mut().branches.revive(branch);
+                }
+            }
+            WorkAction::TakeOver(kept) => self.take_over(&kept),
+            WorkAction::Forget => {
+                self.said.iter_mut().for_each(|s| *s = None);
+                self.looked.iter_mut().for_each(|l| *l = None);
+                self.cards.said.iter_mut().for_each(|c| *c = None);
+                self.tasks.solved.iter_mut().for_each(|s| *s = false);
+                self.done(strings::FORGOTTEN.into());
+            }
+        }
+    }
+
     /// The inputs that determine the current run.
     pub fn run_key(&self) -> RunKey {
         self.run_key_of(self.variant, self.lesson.scenario.seed, &self.edits)
@@ -59,29 +95,34 @@ impl State {
     /// that the story opens do not. Consecutive nudges of one value share a branch. Work merged
     /// from another tab needs no new write.
     pub(crate) fn keep_up(&mut self, before: &State, action: SaveEffect) {
-        if self.drag.is_some() {
+        if self.editing.drag.is_some() {
             return;
         }
-        let known =
-            if action == SaveEffect::Merge { self.kept.clone() } else { before.kept.clone() };
+        let known = if action == SaveEffect::Merge {
+            self.work.kept.clone()
+        } else {
+            before.work.kept.clone()
+        };
         let moved = self.variant != before.variant
             || self.lesson.scenario.seed != before.lesson.scenario.seed
             || self.edits != before.edits
-            || before.drag.is_some();
+            || before.editing.drag.is_some();
         if moved {
             self.change_branch(before, action);
         }
-        if self.knows_outcome() && self.kept.branches.get(self.branch).is_some_and(|b| !b.told) {
-            let id = self.branch;
+        if self.knows_outcome()
+            && self.work.kept.branches.get(self.work.branch).is_some_and(|b| !b.told)
+        {
+            let id = self.work.branch;
             self.keep_mut().branches.tell(id);
         }
         if action != SaveEffect::Merge {
             self.keep_answers(before);
         }
-        let undo = |s: &State| (s.past.len(), s.future.len());
+        let undo = |s: &State| (s.editing.past.len(), s.editing.future.len());
         let undone = moved || undo(self) != undo(before);
-        if undone || !Rc::ptr_eq(&self.kept, &known) {
-            self.keeps += 1;
+        if undone || !Rc::ptr_eq(&self.work.kept, &known) {
+            self.work.keeps += 1;
         }
         // Only the timestamp distinguishes this undo history from the tab's previous one, so always
         // advance it.
@@ -91,19 +132,19 @@ impl State {
     }
 
     fn keep_mut(&mut self) -> &mut SavedWork {
-        Rc::make_mut(&mut self.kept)
+        Rc::make_mut(&mut self.work.kept)
     }
 
     fn change_branch(&mut self, before: &State, action: SaveEffect) {
-        let (run_key, head, left) = (self.run_key(), self.head, before.branch);
+        let (run_key, head, left) = (self.run_key(), self.head, before.work.branch);
         let id = run_key.id();
         if id == left {
             return;
         }
         // After a drag, use the playhead from before the drag.
-        let was = before.drag.as_ref().map_or(before.head, |h| h.before_head());
+        let was = before.editing.drag.as_ref().map_or(before.head, |h| h.before_head());
         let goes_on = action == SaveEffect::Nudge(true);
-        let step = self.fresh.filter(|fresh| goes_on && *fresh == left);
+        let step = self.work.fresh.filter(|fresh| goes_on && *fresh == left);
         let theirs = self.cards.sorting.is_some() || self.is_lessons(&run_key);
         let from = self.lessons_run_key(left).filter(|_| !theirs && before.cards.sorting.is_none());
         let told = before.knows_outcome();
@@ -117,9 +158,9 @@ impl State {
             _ => branches.leave(left, was.event, was.at),
         }
         let new = !theirs && branches.visit(&run_key, head.event, head.at);
-        self.fresh = (new && matches!(action, SaveEffect::Nudge(_))).then_some(id);
-        self.branch = id;
-        self.deleted = None;
+        self.work.fresh = (new && matches!(action, SaveEffect::Nudge(_))).then_some(id);
+        self.work.branch = id;
+        self.work.deleted = None;
     }
 
     /// Whether a course is one of the lesson's own, unedited runs.
@@ -140,7 +181,7 @@ impl State {
 
     /// How many branches the learner has made.
     pub fn made(&self) -> usize {
-        let list = self.kept.branches.list();
+        let list = self.work.kept.branches.list();
         list.iter().filter(|b| !self.is_lessons(&b.run_key)).count()
     }
 
@@ -149,7 +190,7 @@ impl State {
         let Some(comparison) = self.comparison.clone() else { return };
         for side in comparison.sides.iter().filter(|s| s.run.is_ok()) {
             let id = side.run_key.id();
-            if self.kept.branches.get(id).is_some_and(|b| !b.told) {
+            if self.work.kept.branches.get(id).is_some_and(|b| !b.told) {
                 self.keep_mut().branches.tell(id);
             }
         }
@@ -165,9 +206,9 @@ impl State {
                 kept.answers.push(SavedAnswer { changed, ..answer });
             }
         }
-        let levels = self.lesson.tasks.iter().map(|t| t.level).zip(self.solved.clone());
+        let levels = self.lesson.tasks.iter().map(|t| t.level).zip(self.tasks.solved.clone());
         for (index, (level, yes)) in levels.collect::<Vec<_>>().into_iter().enumerate() {
-            if before.solved.get(index) != Some(&yes) {
+            if before.tasks.solved.get(index) != Some(&yes) {
                 let kept = self.keep_mut();
                 let changed = kept.tick();
                 kept.solved.retain(|s| s.level != level);
@@ -198,7 +239,7 @@ impl State {
     pub fn recall(mut self, kept: SavedWork, tabs: &[u64]) -> State {
         let run_key = self.run_key();
         let undo = kept.undo_for(tabs, run_key.id()).cloned();
-        self.kept = Rc::new(kept);
+        self.work.kept = Rc::new(kept);
         self.take_answers();
         self.visit(&run_key);
         if let Some(undo) = undo {
@@ -206,13 +247,13 @@ impl State {
             for list in &mut lists {
                 list.retain(|back| self.variant_of(&back.run_key).is_some());
             }
-            [self.past, self.future] = lists;
+            [self.editing.past, self.editing.future] = lists;
         }
         self
     }
 
     fn take_answers(&mut self) {
-        let kept = self.kept.clone();
+        let kept = self.work.kept.clone();
         for (index, prediction) in self.lesson.predictions.iter().enumerate() {
             let Some(answer) = kept.answers.iter().find(|a| a.id == prediction.id) else {
                 continue;
@@ -234,7 +275,7 @@ impl State {
         }
         for (index, task) in self.lesson.tasks.iter().enumerate() {
             let solved = kept.solved.iter().find(|s| s.level == task.level);
-            if let (Some(place), Some(solved)) = (self.solved.get_mut(index), solved) {
+            if let (Some(place), Some(solved)) = (self.tasks.solved.get_mut(index), solved) {
                 *place = solved.yes;
             }
         }
@@ -242,13 +283,13 @@ impl State {
 
     /// The work to save, including this tab's undo history.
     pub fn to_keep(&self, tab: u64) -> SavedWork {
-        let mut kept = (*self.kept).clone();
+        let mut kept = (*self.work.kept).clone();
         let changed = kept.tick();
         kept.keep_undo(Undo {
             tab,
-            now: self.branch,
-            past: self.past.clone(),
-            future: self.future.clone(),
+            now: self.work.branch,
+            past: self.editing.past.clone(),
+            future: self.editing.future.clone(),
             changed,
         });
         kept
@@ -256,13 +297,13 @@ impl State {
 
     /// Merges work from another tab or a file.
     fn take_over(&mut self, other: &SavedWork) {
-        let mut all = (*self.kept).clone();
+        let mut all = (*self.work.kept).clone();
         if !all.merge(other) {
             return;
         }
         // If the other copy lacks changes, it may have overwritten this tab's write. Save again.
-        self.keeps += u32::from(all.has_more_than(other));
-        self.kept = Rc::new(all);
+        self.work.keeps += u32::from(all.has_more_than(other));
+        self.work.kept = Rc::new(all);
         self.take_answers();
         // The current run stays a branch, even if another tab deleted it.
         self.visit(&self.run_key());
@@ -276,50 +317,15 @@ impl State {
         }
     }
 
-    /// Handles the actions for branches and saved work.
-    pub(crate) fn take_work(&mut self, action: Action) {
-        match action {
-            Action::Branch(id) => self.open_branch(id),
-            Action::Rename(id, name) => {
-                self.keep_mut().branches.rename(id, &name);
-                let called = self.kept.branches.get(id).map(|b| self.name_of(b));
-                self.done(called.map_or_else(String::new, |n| strings::renamed(&n)));
-            }
-            // The current branch cannot be deleted.
-            Action::Delete(id) if id != self.branch => {
-                if let Some(branch) = self.keep_mut().branches.delete(id) {
-                    self.done(strings::deleted(&self.name_of(&branch)));
-                    self.deleted = Some(branch);
-                }
-            }
-            Action::Revive => {
-                if let Some(branch) = self.deleted.take() {
-                    self.done(strings::revived(&self.name_of(&branch)));
-                    self.keep_mut().branches.revive(branch);
-                }
-            }
-            Action::TakeOver(kept) => self.take_over(&kept),
-            Action::Side(side) => self.open_side(side),
-            Action::Forget => {
-                self.said.iter_mut().for_each(|s| *s = None);
-                self.looked.iter_mut().for_each(|l| *l = None);
-                self.cards.said.iter_mut().for_each(|c| *c = None);
-                self.solved.iter_mut().for_each(|s| *s = false);
-                self.done(strings::FORGOTTEN.into());
-            }
-            _ => {}
-        }
-    }
-
     /// Opens a branch at its saved playhead. Undo restores the previous run.
     fn open_branch(&mut self, id: u64) {
-        let Some(branch) = self.kept.branches.get(id).cloned() else { return };
+        let Some(branch) = self.work.kept.branches.get(id).cloned() else { return };
         let name = self.name_of(&branch);
         self.open_run_key(name, branch.run_key, Playhead { event: branch.event, at: branch.at });
     }
 
     /// Opens one of two compared runs at the divergence.
-    fn open_side(&mut self, side: usize) {
+    pub(super) fn open_side(&mut self, side: usize) {
         let Some(comparison) = self.comparison.take() else { return };
         let Some(chosen) = comparison.sides.get(side) else { return };
         let head = comparison.head(side);
@@ -330,18 +336,18 @@ impl State {
     }
 
     fn open_run_key(&mut self, name: String, run_key: RunKey, head: Playhead) {
-        self.unopened = None;
+        self.work.unopened = None;
         let id = run_key.id();
         if self.variant_of(&run_key).is_none() {
             return self.cannot_open(id, &name, strings::NO_SUCH_RUN);
         }
-        let to = Snapshot { level: self.level, run_key, head };
-        let before = (self.snapshot(), self.wrong.take());
+        let to = Snapshot { level: self.tasks.level, run_key, head };
+        let before = (self.snapshot(), self.editing.wrong.take());
         if self.restore(to, &strings::branch_opened(&name)) {
             return self.remember(before.0);
         }
         // The error belongs to the branch, not to the edit field.
-        let why = std::mem::replace(&mut self.wrong, before.1);
+        let why = std::mem::replace(&mut self.editing.wrong, before.1);
         let why = why.map_or_else(String::new, |(edit, why)| format!("{edit}: {why}"));
         self.cannot_open(id, &name, &why);
     }
@@ -349,7 +355,7 @@ impl State {
     fn cannot_open(&mut self, id: u64, name: &str, why: &str) {
         let words = strings::not_opened(name, why);
         self.done(words.clone());
-        self.unopened = Some((id, words));
+        self.work.unopened = Some((id, words));
     }
 
     /// A branch's given name, or else a name built from its variant and edits.
@@ -362,15 +368,15 @@ impl State {
         if !branch.told {
             return None;
         }
-        if branch.id == self.branch {
+        if branch.id == self.work.branch {
             return Some((self.show.headline.tone, self.show.headline.word.clone()));
         }
-        if let Some(known) = self.verdicts.borrow().get(&branch.id) {
+        if let Some(known) = self.work.verdicts.borrow().get(&branch.id) {
             return known.clone();
         }
         let run = self.run_of(&branch.run_key).ok();
         let said = run.map(|run| narrate::headline(&run)).map(|h| (h.tone, h.word));
-        self.verdicts.borrow_mut().insert(branch.id, said.clone());
+        self.work.verdicts.borrow_mut().insert(branch.id, said.clone());
         said
     }
 

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use super::action::{CardsAction, EditAction, PresentAction, StoryAction, TaskAction};
 use super::model::Cards;
 use super::shown_run::own_edits;
 use super::{Action, State};
@@ -22,6 +23,13 @@ impl Cards {
 }
 
 impl State {
+    pub(super) fn reduce_cards(&mut self, action: CardsAction) {
+        match action {
+            CardsAction::Deal(card) => self.deal(card),
+            CardsAction::Sort(tray) => self.sort_card(tray),
+        }
+    }
+
     /// The top card and the tray that the learner chose for it.
     pub fn card(&self) -> Option<(&Card, Option<Class>)> {
         let top = self.cards.top;
@@ -98,7 +106,9 @@ impl State {
     /// saved position.
     pub(crate) fn settle_cards(&mut self, action: &Action) {
         match action {
-            Action::Story | Action::Next(_) | Action::Present => {
+            Action::Story(StoryAction::Resume)
+            | Action::Story(StoryAction::Next(_))
+            | Action::Present(PresentAction::Enter) => {
                 let Some(back) = self.cards.sorting.take() else { return };
                 let variant = self.variant_of(&back.run_key).unwrap_or(self.variant);
                 if self.variant != variant || self.edits != *back.run_key.edits {
@@ -107,7 +117,10 @@ impl State {
                 self.jump(back.head);
                 self.done(strings::BACK_TO_STORY.into());
             }
-            Action::Beat(_) | Action::Variant(_) | Action::Level(_) | Action::Follow(_) => {
+            Action::Story(StoryAction::Beat(_))
+            | Action::Edit(EditAction::Variant(_))
+            | Action::Task(TaskAction::Level(_))
+            | Action::Story(StoryAction::Follow(_)) => {
                 self.cards.sorting = None;
             }
             _ => {}

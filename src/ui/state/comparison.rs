@@ -26,8 +26,8 @@ impl Comparison {
         };
         let (title, sides, called) = match against {
             Against::Branch(id) => {
-                let other = state.kept.branches.get(*id)?;
-                let here = state.kept.branches.get(state.branch);
+                let other = state.work.kept.branches.get(*id)?;
+                let here = state.work.kept.branches.get(state.work.branch);
                 let name = here.map_or_else(|| name_of(&state.lesson, &own), |b| state.name_of(b));
                 let (one, two) =
                     (side(name, own), side(state.name_of(other), other.run_key.clone()));

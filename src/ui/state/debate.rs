@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use super::State;
+use super::action::DebateAction;
 use super::model::{DebatePosition, Trial};
 use super::shown_run::own_edits;
 use crate::lesson::{DebatePoint, RunOutcome};
@@ -19,6 +20,16 @@ impl Trial {
 
 /// The debate.
 impl State {
+    pub(super) fn reduce_debate(&mut self, action: DebateAction) {
+        match action {
+            DebateAction::Point(point, run) => self.hear(point, run),
+            DebateAction::AllClaims(on) => self.show_all_claims(on),
+            DebateAction::PinLabel => self.pin_label(),
+            DebateAction::TryAttack => self.try_attack(),
+            DebateAction::ShowAttack(attack) => self.show_attack(attack),
+        }
+    }
+
     /// The current point's index, the point, and the index of its shown run.
     pub fn heard(&self) -> Option<(usize, &DebatePoint, usize)> {
         let (index, shown) = self.debate.at.filter(|_| self.cards.sorting.is_some())?;
@@ -45,7 +56,7 @@ impl State {
 
     /// Opens or closes the table of all claims.
     pub(crate) fn show_all_claims(&mut self, on: bool) {
-        self.playing = false;
+        self.playback.playing = false;
         self.debate.table = on && !self.lesson.debate.is_empty();
     }
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::action::{DragAction, PageAction, WorkAction};
 use super::model::{Drag, Number};
 use super::playhead::Playhead;
 use super::shown_run::{ShownRun, picture, picture_frozen, simulated};
@@ -102,6 +103,18 @@ impl ShownRun {
 }
 
 impl State {
+    pub(super) fn reduce_drag(&mut self, action: DragAction) {
+        match action {
+            DragAction::Grab(number) => self.grab(number),
+            DragAction::Move(y, fine) => self.drag_to(y, fine),
+            DragAction::LetGo => self.let_go(),
+            DragAction::Cancel => self.cancel(),
+            DragAction::Nudge(number, by) => self.nudge(number, by),
+            DragAction::Type(number, text) => self.editing.typed = Some((number, text, false)),
+            DragAction::Enter(number) => self.enter(number),
+        }
+    }
+
     /// The current drag handles. The dragged handle stays under the pointer even when the run
     /// changes.
     pub fn drag_handles(&self) -> Vec<DragHandle> {
@@ -109,7 +122,7 @@ impl State {
             Some(_) => self.show.drag_handles(self.head.at),
             None => Vec::new(),
         };
-        let Some(drag) = &self.drag else { return drag_handles };
+        let Some(drag) = &self.editing.drag else { return drag_handles };
         let y = drag.map.y_of(drag.edge);
         match drag_handles.iter_mut().find(|g| g.number == drag.number) {
             Some(handle) => handle.point.y = y,
@@ -126,31 +139,21 @@ impl State {
     /// Ends a drag or a series of nudges when another action arrives.
     pub(crate) fn settle(&mut self, action: &Action) {
         match action {
-            Action::Width(_) | Action::Notice(_) | Action::Seen | Action::TakeOver(_) => return,
-            Action::Drag(..) | Action::Cancel => return,
+            Action::Page(PageAction::Width(_))
+            | Action::Page(PageAction::Notice(_))
+            | Action::Page(PageAction::HideNotice)
+            | Action::Work(WorkAction::TakeOver(_)) => return,
+            Action::Drag(DragAction::Move(..)) | Action::Drag(DragAction::Cancel) => return,
             _ => self.let_go(),
         }
-        let goes_on = matches!(action, Action::Nudge(number, _) if self.nudged == Some(*number));
+        let goes_on = matches!(action, Action::Drag(DragAction::Nudge(number, _)) if self.editing.nudged == Some(*number));
         if !goes_on {
-            self.nudged = None;
-        }
-    }
-
-    pub(crate) fn take_hand(&mut self, action: Action) {
-        match action {
-            Action::Grab(number) => self.grab(number),
-            Action::Drag(y, fine) => self.drag_to(y, fine),
-            Action::Cancel => self.cancel(),
-            Action::Nudge(number, by) => self.nudge(number, by),
-            Action::Type(number, text) => self.typed = Some((number, text, false)),
-            Action::Enter(number) => self.enter(number),
-            Action::Open(edits, event) => self.open_run(edits, event),
-            other => self.take_work(other),
+            self.editing.nudged = None;
         }
     }
 
     /// Shows the run with these edits at `event`, or at the deciding event if that is later.
-    fn open_run(&mut self, edits: Vec<String>, event: u32) {
+    pub(super) fn open_run(&mut self, edits: Vec<String>, event: u32) {
         self.edit(self.variant, edits, None, String::new());
         let event = event.max(self.show.decided);
         self.jump_and_say(self.show.head(Some(event)));
@@ -173,11 +176,11 @@ impl State {
         let Ok(beyond) = simulated(&self.lesson, self.variant, &edits) else { return };
         let edge = from.plus(value);
         let map = Rc::new(Frozen::of(&self.show.picture, edge, &beyond));
-        self.playing = false;
+        self.playback.playing = false;
         self.stopped = None;
-        self.typed = None;
+        self.editing.typed = None;
         let (show, before) = (self.show.clone(), self.snapshot());
-        self.drag = Some(Drag { number, edge, map, from, show, before });
+        self.editing.drag = Some(Drag { number, edge, map, from, show, before });
     }
 
     fn count_from(&self, span: EditNumber, start: Micros) -> Micros {
@@ -185,7 +188,7 @@ impl State {
     }
 
     fn drag_to(&mut self, y: i32, fine: bool) {
-        let Some(drag) = self.drag.clone() else { return };
+        let Some(drag) = self.editing.drag.clone() else { return };
         let grain = if fine { FINE } else { GRAIN };
         let asked = drag.map.time_of(y).0.saturating_sub(drag.from.0);
         let value = within(drag.number.span, Micros((asked + grain / 2) / grain * grain));
@@ -203,12 +206,12 @@ impl State {
         self.show = Rc::new(show);
         self.edits = edits;
         self.jump(head);
-        self.drag = Some(Drag { edge, ..drag });
+        self.editing.drag = Some(Drag { edge, ..drag });
     }
 
     /// Commits a drag: lays the diagram out again and records a single undo step.
     fn let_go(&mut self) {
-        let Some(drag) = self.drag.take() else { return };
+        let Some(drag) = self.editing.drag.take() else { return };
         if self.edits == *drag.before.run_key.edits {
             self.put_back(drag);
             return;
@@ -216,15 +219,15 @@ impl State {
         let mut show = (*self.show).clone();
         show.picture = Rc::new(picture(&show.run, show.picture.room));
         self.show = Rc::new(show);
-        self.jumps += 1;
-        self.wrong = None;
+        self.playback.jumps += 1;
+        self.editing.wrong = None;
         self.remember(drag.before);
         let words = self.told(drag.number);
         self.done(words);
     }
 
     fn cancel(&mut self) {
-        if let Some(drag) = self.drag.take() {
+        if let Some(drag) = self.editing.drag.take() {
             self.put_back(drag);
         }
     }
@@ -233,7 +236,7 @@ impl State {
         self.show = drag.show;
         self.edits.clone_from(&drag.before.run_key.edits);
         self.head = drag.before.head;
-        self.jumps += 1;
+        self.playback.jumps += 1;
     }
 
     fn edits_with(&self, number: Number, value: Micros) -> Option<Vec<String>> {
@@ -245,7 +248,7 @@ impl State {
 
     fn set(&mut self, number: Number, value: Micros) {
         let Some(edits) = self.edits_with(number, value) else { return };
-        self.typed = None;
+        self.editing.typed = None;
         if edits == self.edits {
             return;
         }
@@ -258,26 +261,29 @@ impl State {
         let Some(value) = self.show.number(number) else { return };
         let value = within(number.span, Micros(value.0.saturating_add_signed(by)));
         // Merge consecutive nudges into one undo step.
-        let first = (self.nudged == Some(number)).then(|| self.past.pop()).flatten();
-        let count = self.past.len();
+        let first =
+            (self.editing.nudged == Some(number)).then(|| self.editing.past.pop()).flatten();
+        let count = self.editing.past.len();
         self.set(number, value);
-        match (first, self.past.len() > count) {
+        match (first, self.editing.past.len() > count) {
             (Some(first), true) => {
-                if let Some(last) = self.past.last_mut() {
+                if let Some(last) = self.editing.past.last_mut() {
                     *last = first;
                 }
             }
-            (Some(first), false) => self.past.push(first),
+            (Some(first), false) => self.editing.past.push(first),
             (None, _) => {}
         }
-        self.nudged = Some(number);
+        self.editing.nudged = Some(number);
     }
 
     fn enter(&mut self, number: Number) {
-        let Some((typed, text, _)) = self.typed.clone().filter(|t| t.0 == number) else { return };
+        let Some((typed, text, _)) = self.editing.typed.clone().filter(|t| t.0 == number) else {
+            return;
+        };
         match read(number, &text) {
             Some(value) => self.set(number, value),
-            None => self.typed = Some((typed, text, true)),
+            None => self.editing.typed = Some((typed, text, true)),
         }
     }
 

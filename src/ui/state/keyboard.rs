@@ -1,6 +1,6 @@
 //! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
-use super::action::SelectAction;
+use super::action::{EditAction, PlaybackAction, PresentAction, SelectAction, StoryAction};
 use super::model::View;
 use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
@@ -89,29 +89,29 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         "ArrowRight" if !held => return act(step(state, size, true)),
         "ArrowLeft" if !held => return act(step(state, size, false)),
         _ if ctrl || alt || meta => return None,
-        "Home" => return act(Action::Start),
-        "End" => return act(Action::End),
+        "Home" => return act(Action::Playback(PlaybackAction::Start)),
+        "End" => return act(Action::Playback(PlaybackAction::End)),
         " " => return act(toggle(state)),
-        "PageDown" if state.present => return Some(KeyCommand::Turn(true)),
-        "PageUp" if state.present => return Some(KeyCommand::Turn(false)),
-        "Escape" if state.present => return Some(KeyCommand::Leave),
+        "PageDown" if state.presenter.present => return Some(KeyCommand::Turn(true)),
+        "PageUp" if state.presenter.present => return Some(KeyCommand::Turn(false)),
+        "Escape" if state.presenter.present => return Some(KeyCommand::Leave),
         "Escape" if state.selection.chosen.is_some() || state.selection.asked.is_some() => {
-            return act(Action::See(SelectAction::Clear));
+            return act(Action::Select(SelectAction::Clear));
         }
         "Escape" if state.selection.perspective.is_some() => {
-            return act(Action::See(SelectAction::Perspective(None)));
+            return act(Action::Select(SelectAction::Perspective(None)));
         }
         _ if !letters => return None,
         "k" | "K" => return act(toggle(state)),
-        "." | "b" | "B" if state.present => return Some(KeyCommand::Blank),
-        _ if state.present => return None,
+        "." | "b" | "B" if state.presenter.present => return Some(KeyCommand::Blank),
+        _ if state.presenter.present => return None,
         _ => {}
     }
     match key {
         "," => faster(state, false),
         "." => faster(state, true),
         "e" | "E" => Some(KeyCommand::Length),
-        "f" | "F" => act(Action::Defend(0)),
+        "f" | "F" => act(Action::Edit(EditAction::Defend(0))),
         "[" => neighbour(state, false),
         "]" => neighbour(state, true),
         "g" | "G" => Some(KeyCommand::Open(DialogKind::Go)),
@@ -125,11 +125,11 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         "3" => Some(KeyCommand::To(Panel::Program)),
         "4" => Some(KeyCommand::To(Panel::Knows)),
         "l" | "L" => Some(KeyCommand::Link),
-        "w" | "W" => act(Action::See(SelectAction::Why(None))),
+        "w" | "W" => act(Action::Select(SelectAction::Why(None))),
         "v" | "V" if state.selection.perspective.is_none() => {
-            act(Action::See(SelectAction::View(other_view(state))))
+            act(Action::Select(SelectAction::View(other_view(state))))
         }
-        "s" | "S" => act(Action::See(SelectAction::Perspective(other_perspective(state)))),
+        "s" | "S" => act(Action::Select(SelectAction::Perspective(other_perspective(state)))),
         _ => None,
     }
 }
@@ -137,13 +137,13 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
 /// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
 /// switch runs.
 pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
-    let told = state.level.is_none()
+    let told = state.tasks.level.is_none()
         && state.cards.sorting.is_none()
         && state.selection.perspective.is_none();
     match size {
-        StepSize::Beat if state.present => Action::Turn(forward),
-        StepSize::Beat if told => Action::Next(forward),
-        _ => Action::Step(size, forward),
+        StepSize::Beat if state.presenter.present => Action::Present(PresentAction::Turn(forward)),
+        StepSize::Beat if told => Action::Story(StoryAction::Next(forward)),
+        _ => Action::Playback(PlaybackAction::Step(size, forward)),
     }
 }
 
@@ -160,18 +160,22 @@ fn other_perspective(state: &State) -> Option<ProcId> {
 }
 
 fn toggle(state: &State) -> Action {
-    if state.playing { Action::Pause } else { Action::Play }
+    if state.playback.playing {
+        Action::Playback(PlaybackAction::Pause)
+    } else {
+        Action::Playback(PlaybackAction::Play)
+    }
 }
 
 fn faster(state: &State, more: bool) -> Option<KeyCommand> {
-    let now = SPEEDS.iter().position(|s| *s == state.speed)?;
+    let now = SPEEDS.iter().position(|s| *s == state.playback.speed)?;
     let next = if more { now + 1 } else { now.checked_sub(1)? };
-    SPEEDS.get(next).map(|speed| KeyCommand::Do(Action::Speed(*speed)))
+    SPEEDS.get(next).map(|speed| KeyCommand::Do(Action::Playback(PlaybackAction::Speed(*speed))))
 }
 
 fn neighbour(state: &State, forward: bool) -> Option<KeyCommand> {
     let nodes = state.nodes();
     let now = nodes.iter().position(|n| n.0 == state.program).unwrap_or(0);
     let next = if forward { now + 1 } else { now + nodes.len() - 1 } % nodes.len().max(1);
-    nodes.get(next).map(|n| KeyCommand::Do(Action::Select(n.0)))
+    nodes.get(next).map(|n| KeyCommand::Do(Action::Select(SelectAction::Node(n.0))))
 }

@@ -22,16 +22,8 @@ use crate::ui::strings;
 pub struct State {
     /// The lesson.
     pub lesson: Rc<Lesson>,
-    /// The current task, or `None` for the story.
-    pub level: Option<Level>,
-    /// For each task step, whether the task's initial run completes it.
-    pub given: Vec<bool>,
-    /// Whether each task is solved, by index. The page announces each success once.
-    pub solved: Vec<bool>,
     /// The beat that the learner was moving to when a question intervened.
     pub toward: Option<usize>,
-    /// The learner requested the shown solution instead of finding it.
-    pub shown_solution: bool,
     /// The variant that the learner started from. The variant determines the clients.
     pub variant: usize,
     /// All edits of the run on screen, the variant's own first.
@@ -42,19 +34,6 @@ pub struct State {
     pub show: Rc<ShownRun>,
     /// The playhead.
     pub head: Playhead,
-    /// Counts the changes of `head` that did not come from playing.
-    pub jumps: u32,
-    /// The last jump led to another time in another run.
-    pub elsewhere: bool,
-    /// The latest time that the learner has seen in this run. The scrubber's thumbnail hides the
-    /// rest.
-    pub seen: Micros,
-    /// Playback is running.
-    pub playing: bool,
-    /// The step size of the transport buttons.
-    pub size: StepSize,
-    /// The playback speed, in quarters of normal speed.
-    pub speed: u32,
     /// Whether playback stops at beats as well as questions.
     pub stop_at_beats: bool,
     /// The reason why playback stopped automatically.
@@ -79,6 +58,66 @@ pub struct State {
     pub program: ProcId,
     /// The lesson's original seed. The `lesson` field carries the current run's seed.
     pub own_seed: u64,
+    /// The open comparison of two runs.
+    pub comparison: Option<Rc<Comparison>>,
+    /// The open result of a threshold search.
+    pub found: Option<Rc<ThresholdResult>>,
+    /// The selection, view and perspective.
+    pub selection: Selection,
+    /// Whether the workbench is open.
+    pub workbench: bool,
+    /// What the page tells the learner beside the run.
+    pub notices: Notices,
+    /// The class view.
+    pub presenter: Presenter,
+    /// The progress of the tasks.
+    pub tasks: Tasks,
+    /// The saved work and its branches.
+    pub work: Work,
+    /// The edit in progress, and the history of edits.
+    pub editing: Editing,
+    /// How the playhead moves.
+    pub playback: Playback,
+}
+
+/// How the playhead moves.
+#[derive(Clone, Debug)]
+pub struct Playback {
+    /// Counts the changes of `head` that did not come from playing.
+    pub jumps: u32,
+    /// The last jump led to another time in another run.
+    pub elsewhere: bool,
+    /// The latest time that the learner has seen in this run. The scrubber's thumbnail hides the
+    /// rest.
+    pub seen: Micros,
+    /// Playback is running.
+    pub playing: bool,
+    /// The step size of the transport buttons.
+    pub size: StepSize,
+    /// The playback speed, in quarters of normal speed.
+    pub speed: u32,
+}
+
+/// The edit in progress, and the history of edits.
+#[derive(Clone, Default, Debug)]
+pub struct Editing {
+    /// The invalid edit and its error message.
+    pub wrong: Option<(String, String)>,
+    /// The drag in progress.
+    pub drag: Option<Drag>,
+    /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
+    pub nudged: Option<Number>,
+    /// The pending text in a time field, and whether it was rejected.
+    pub typed: Option<(Number, String, bool)>,
+    /// The undo stack, newest last.
+    pub past: Vec<Snapshot>,
+    /// The redo stack, newest last.
+    pub future: Vec<Snapshot>,
+}
+
+/// The saved work and its branches.
+#[derive(Clone, Default, Debug)]
+pub struct Work {
     /// The saved work, which outlives the page.
     pub kept: Rc<SavedWork>,
     /// The branch on screen.
@@ -93,28 +132,24 @@ pub struct State {
     pub verdicts: Verdicts,
     /// Counts the changes that need saving.
     pub keeps: u32,
-    /// The open comparison of two runs.
-    pub comparison: Option<Rc<Comparison>>,
-    /// Problems with the opened link, one sentence each.
-    pub notes: Vec<String>,
-    /// The invalid edit and its error message.
-    pub wrong: Option<(String, String)>,
-    /// The open result of a threshold search.
-    pub found: Option<Rc<ThresholdResult>>,
-    /// The drag in progress.
-    pub drag: Option<Drag>,
-    /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
-    pub nudged: Option<Number>,
-    /// The pending text in a time field, and whether it was rejected.
-    pub typed: Option<(Number, String, bool)>,
-    /// The undo stack, newest last.
-    pub past: Vec<Snapshot>,
-    /// The redo stack, newest last.
-    pub future: Vec<Snapshot>,
-    /// The latest screen reader announcement. The counter distinguishes identical announcements.
-    pub spoken: (u32, Announcement),
-    /// A short-lived visible notice.
-    pub notice: Option<&'static str>,
+}
+
+/// The progress of the tasks.
+#[derive(Clone, Default, Debug)]
+pub struct Tasks {
+    /// The current task, or `None` for the story.
+    pub level: Option<Level>,
+    /// For each task step, whether the task's initial run completes it.
+    pub given: Vec<bool>,
+    /// Whether each task is solved, by index. The page announces each success once.
+    pub solved: Vec<bool>,
+    /// The learner requested the shown solution instead of finding it.
+    pub shown_solution: bool,
+}
+
+/// The class view.
+#[derive(Clone, Default, Debug)]
+pub struct Presenter {
     /// Presenter mode is on.
     pub present: bool,
     /// The class's vote counts for each prediction.
@@ -123,8 +158,17 @@ pub struct State {
     pub vote: Option<usize>,
     /// The screen is black.
     pub blank: bool,
-    /// The selection, view and perspective.
-    pub selection: Selection,
+}
+
+/// What the page tells the learner beside the run.
+#[derive(Clone, Debug)]
+pub struct Notices {
+    /// Problems with the opened link, one sentence each.
+    pub notes: Vec<String>,
+    /// The latest screen reader announcement. The counter distinguishes identical announcements.
+    pub spoken: (u32, Announcement),
+    /// A short-lived visible notice.
+    pub notice: Option<&'static str>,
 }
 
 /// The kind of picture that shows the run.

@@ -4,7 +4,10 @@ use std::rc::Rc;
 
 use super::State;
 use super::announcer::Announcement;
-use super::model::{Cards, DebatePosition, HandCount, Selection, Verdicts, View};
+use super::model::{
+    Cards, DebatePosition, Editing, HandCount, Notices, Playback, Presenter, Selection, Tasks,
+    View, Work,
+};
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
 use super::shown_run::{ShownRun, own_edits, simulated};
@@ -63,60 +66,53 @@ impl State {
         notes_on(place, &show, &mut notes);
         let hand_counts = lesson.predictions.iter().map(|p| HandCount::of(p.answers.len()));
         let mut state = State {
+            workbench: false,
+            playback: Playback {
+                jumps: 0,
+                elsewhere: false,
+                seen: head.at,
+                playing: false,
+                size: StepSize::Event,
+                speed: 4,
+            },
+            editing: Editing { wrong, ..Editing::default() },
+            work: Work::default(),
+            tasks: Tasks {
+                level,
+                given: given(&lesson, level),
+                solved: vec![false; lesson.tasks.len()],
+                shown_solution: false,
+            },
+            presenter: Presenter {
+                present: place.present,
+                hand_counts: hand_counts.collect(),
+                ..Presenter::default()
+            },
+            notices: Notices { notes, spoken: (0, Announcement::Moving), notice: None },
             said: vec![None; lesson.predictions.len()],
-            hand_counts: hand_counts.collect(),
-            vote: None,
-            blank: false,
             selection: Selection { view: place.view, ..Selection::default() },
-            present: place.present,
-            notice: None,
             skipped: Vec::new(),
-            unopened: None,
             looked: vec![None; lesson.predictions.len()],
-            solved: vec![false; lesson.tasks.len()],
             toward: None,
-            shown_solution: false,
-            level,
             cards: Cards::of(lesson.cards.len()),
             debate: DebatePosition::default(),
             trial: None,
-            given: given(&lesson, level),
             lesson: Rc::new(lesson),
             variant,
             edits,
             written,
             show: Rc::new(show),
             head,
-            jumps: 0,
-            elsewhere: false,
-            seen: head.at,
-            playing: false,
-            size: StepSize::Event,
-            speed: 4,
             stop_at_beats: true,
             stopped: None,
             turned: None,
             told: None,
             program: ProcId(0),
             own_seed,
-            kept: Rc::default(),
-            branch: 0,
-            fresh: None,
-            deleted: None,
-            verdicts: Verdicts::default(),
-            keeps: 0,
             comparison: None,
-            notes,
-            wrong,
             found: None,
-            drag: None,
-            nudged: None,
-            typed: None,
-            past: Vec::new(),
-            future: Vec::new(),
-            spoken: (0, Announcement::Moving),
         };
-        state.branch = state.run_key().id();
+        state.work.branch = state.run_key().id();
         if let Some(id) = &place.perspective {
             state.look_through(id);
         }
@@ -127,7 +123,7 @@ impl State {
     fn look_through(&mut self, id: &str) {
         match self.show.run.names().nodes.iter().position(|n| n.id == id) {
             Some(node) => self.see_as(Some(ProcId(node as u16))),
-            None => self.notes.push(strings::no_node(id)),
+            None => self.notices.notes.push(strings::no_node(id)),
         }
     }
 }

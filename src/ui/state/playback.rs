@@ -1,12 +1,38 @@
 //! Playback state: playing, stepping, jumping and moving to a beat.
 
 use super::State;
+use super::action::PlaybackAction;
 use super::announcer::Announcement;
 use super::playhead::{Playhead, StepSize};
 use crate::run::event;
 use crate::ui::strings;
 
 impl State {
+    pub(super) fn reduce_playback(&mut self, action: PlaybackAction) {
+        match action {
+            PlaybackAction::Play => self.play(),
+            PlaybackAction::Pause => self.playback.playing = false,
+            PlaybackAction::Reached(event) => self.reach(event),
+            PlaybackAction::Arrived(event) => self.arrive(event),
+            PlaybackAction::Rested(at) => {
+                self.head.at = self.head.at.max(at.min(self.show.run.end))
+            }
+            PlaybackAction::Seek(at) => {
+                self.jump(self.show.head_at(at));
+                self.say(Announcement::Moving);
+            }
+            PlaybackAction::GoTo(event) => self.go_to(event),
+            PlaybackAction::Step(size, forward) => self.step(size, forward),
+            PlaybackAction::Start => self.jump_and_say(Playhead::default()),
+            PlaybackAction::End => self.jump_and_say(self.show.end()),
+            PlaybackAction::Size(size) => self.playback.size = size,
+            PlaybackAction::Speed(speed) => {
+                self.playback.speed = speed;
+                self.done(strings::at_speed(speed));
+            }
+        }
+    }
+
     pub(crate) fn play(&mut self) {
         if self.head.event == self.show.last() {
             self.jump(Playhead::default());
@@ -14,7 +40,7 @@ impl State {
         self.turned = None;
         self.told = None;
         self.stopped = None;
-        self.playing = true;
+        self.playback.playing = true;
     }
 
     pub(crate) fn reach(&mut self, event: u32) {
@@ -28,8 +54,8 @@ impl State {
         }
         if Some(event) == self.show.last() {
             self.head = self.show.end();
-            self.playing = false;
-            self.jumps += 1;
+            self.playback.playing = false;
+            self.playback.jumps += 1;
             let verdict = &self.show.headline;
             let words = match self.selection.perspective {
                 // A node never learns the verdict.
@@ -43,8 +69,8 @@ impl State {
     /// Stops playback at a beat or a question, and announces why.
     pub(crate) fn arrive(&mut self, event: u32) {
         self.reach(event);
-        self.playing = false;
-        self.jumps += 1;
+        self.playback.playing = false;
+        self.playback.jumps += 1;
         if self.looking().is_some() {
             // The beat's title would reveal the answer.
             self.stopped = Some(strings::STOPPED_TO_LOOK);
@@ -73,8 +99,8 @@ impl State {
         self.turned = None;
         self.told = None;
         self.selection.chosen = None;
-        self.playing = false;
-        self.jumps += 1;
+        self.playback.playing = false;
+        self.playback.jumps += 1;
     }
 
     /// Goes to an event and selects it.
@@ -109,7 +135,7 @@ impl State {
                 self.told = Some(beat);
             }
             Some(_) => {
-                self.playing = false;
+                self.playback.playing = false;
                 self.turned = Some(beat);
             }
             None => {}
@@ -117,7 +143,7 @@ impl State {
     }
 
     pub(crate) fn say(&mut self, announcement: Announcement) {
-        self.spoken = (self.spoken.0 + 1, announcement);
+        self.notices.spoken = (self.notices.spoken.0 + 1, announcement);
     }
 
     /// Announces a completed action.
@@ -128,7 +154,7 @@ impl State {
     /// The events where playback stops: beats if enabled, questions, and results that ask for an
     /// observation.
     pub fn halts(&self) -> Vec<u32> {
-        if self.level.is_some() || self.cards.sorting.is_some() {
+        if self.tasks.level.is_some() || self.cards.sorting.is_some() {
             // A task has no story and no questions, so playback never stops.
             return Vec::new();
         }

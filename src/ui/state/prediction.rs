@@ -1,12 +1,25 @@
 //! When a prediction is asked and answered, and what the learner observes at the resource.
 
 use super::State;
+use super::action::AnswerAction;
 use super::announcer::Announcement;
 use super::answer::ResourceOutcome;
 use crate::judge::Finding;
 use crate::ui::strings;
 
 impl State {
+    pub(super) fn reduce_answer(&mut self, action: AnswerAction) {
+        match action {
+            AnswerAction::Commit(question, said) => {
+                if let Some(place) = self.said.get_mut(question) {
+                    *place = Some(said);
+                }
+                self.done(strings::COMMITTED.into());
+            }
+            AnswerAction::Look(question, seen) => self.look(question, seen),
+        }
+    }
+
     /// The question to show at the playhead. An unanswered question disappears once the run reveals
     /// the result or the story moves on.
     pub fn question(&self) -> Option<usize> {
@@ -41,7 +54,8 @@ impl State {
     /// The prediction that now asks for the learner's observation. Its result is visible, but
     /// explanations stay hidden until the story continues.
     pub fn looking(&self) -> Option<usize> {
-        let question = self.question().filter(|q| self.level.is_none() && self.must_look(*q))?;
+        let question =
+            self.question().filter(|q| self.tasks.level.is_none() && self.must_look(*q))?;
         let shown = self.show.questions.get(question).copied().flatten()?.1;
         let told = |beat: &&usize| match self.show.beats.get(**beat) {
             Some(Ok(event)) => *event > shown && Some(*event) <= self.head.event,
@@ -75,7 +89,7 @@ impl State {
             return;
         }
         self.stopped = Some(strings::STOPPED_TO_LOOK);
-        if let Announcement::Step { words, decision } = &mut self.spoken.1 {
+        if let Announcement::Step { words, decision } = &mut self.notices.spoken.1 {
             *words = format!("{words} {}", strings::LOOK);
             *decision = true;
         }

@@ -3,7 +3,7 @@
 //! On a projector, every prediction first opens a vote by show of hands. The counts never leave the
 //! page.
 
-use super::action::HandCountChange;
+use super::action::{EditAction, HandCountChange, PlaybackAction, PresentAction, StoryAction};
 use super::model::HandCount;
 use super::playhead::Playhead;
 use super::{Action, State, own_edits};
@@ -38,28 +38,38 @@ impl HandCount {
 }
 
 impl State {
+    pub(super) fn reduce_present(&mut self, action: PresentAction) {
+        match action {
+            PresentAction::Enter => self.on_projector(true),
+            PresentAction::Leave => self.leave(),
+            PresentAction::Turn(forward) => self.turn_class(forward),
+            PresentAction::Count(count) => self.count(count),
+            PresentAction::Blank(on) => self.presenter.blank = on,
+        }
+    }
+
     /// Leaves the open vote, or else presenter mode.
     pub(crate) fn leave(&mut self) {
-        if self.vote.take().is_none() {
+        if self.presenter.vote.take().is_none() {
             self.on_projector(false);
         }
     }
 
     /// The last question that has votes and that the run has answered.
     pub fn voted(&self) -> Option<usize> {
-        let counted = |i: usize| self.hand_counts.get(i).is_some_and(|t| t.all(0) > 0);
-        (0..self.hand_counts.len()).rev().find(|i| counted(*i) && self.answered(*i))
+        let counted = |i: usize| self.presenter.hand_counts.get(i).is_some_and(|t| t.all(0) > 0);
+        (0..self.presenter.hand_counts.len()).rev().find(|i| counted(*i) && self.answered(*i))
     }
 
     pub(crate) fn on_projector(&mut self, on: bool) {
-        self.present = on;
+        self.presenter.present = on;
         if on {
             // The class sees the whole run, so reset the selection and the perspective.
             self.selection = super::model::Selection::default();
         }
-        self.vote = None;
-        self.playing = false;
-        self.jumps += 1;
+        self.presenter.vote = None;
+        self.playback.playing = false;
+        self.playback.jumps += 1;
     }
 
     /// Opens a vote if the action would skip a question. Returns whether a vote opened.
@@ -67,12 +77,14 @@ impl State {
         let target = match action {
             // Playback stops at every later question anyway, so only a question at the playhead
             // counts.
-            Action::Play => self.head.event,
-            Action::Step(size, true) => self.show.stepped(self.head, *size, true).event,
-            Action::End => self.show.last(),
+            Action::Playback(PlaybackAction::Play) => self.head.event,
+            Action::Playback(PlaybackAction::Step(size, true)) => {
+                self.show.stepped(self.head, *size, true).event
+            }
+            Action::Playback(PlaybackAction::End) => self.show.last(),
             _ => return false,
         };
-        let playing = *action == Action::Play;
+        let playing = *action == Action::Playback(PlaybackAction::Play);
         let Some(question) = self.passed(self.head.event, target, playing) else { return false };
         self.put(question);
         true
@@ -84,7 +96,7 @@ impl State {
         questions.find_map(|(i, question)| {
             let (asked, shown) = (*question)?;
             let open = self.said.get(i).is_some_and(Option::is_none)
-                && self.hand_counts.get(i).is_some_and(|t| !t.over);
+                && self.presenter.hand_counts.get(i).is_some_and(|t| !t.over);
             let reached = if arriving { Some(asked) <= target } else { Some(asked) < target };
             (open && reached && from < Some(shown)).then_some(i)
         })
@@ -99,22 +111,26 @@ impl State {
             let head: Playhead = self.show.head(Some(asked));
             self.jump_and_say(head);
         }
-        self.playing = false;
-        self.vote = Some(question);
+        self.playback.playing = false;
+        self.presenter.vote = Some(question);
     }
 
     /// Opens the vote when playback reaches a question in presenter mode.
     pub(crate) fn ask_class(&mut self, event: u32) {
-        if self.present {
-            self.vote = self.passed(self.head.event, Some(event), true);
+        if self.presenter.present {
+            self.presenter.vote = self.passed(self.head.event, Some(event), true);
         }
     }
 
     pub(crate) fn count(&mut self, count: HandCountChange) {
-        let Some(hand_count) = self.vote.and_then(|v| self.hand_counts.get_mut(v)) else { return };
+        let Some(hand_count) =
+            self.presenter.vote.and_then(|v| self.presenter.hand_counts.get_mut(v))
+        else {
+            return;
+        };
         hand_count.take(count);
         if hand_count.over {
-            self.vote = None;
+            self.presenter.vote = None;
         }
     }
 
@@ -130,11 +146,11 @@ impl State {
 
     /// Moves to the next or previous beat, and switches runs if needed.
     pub(crate) fn turn_class(&mut self, forward: bool) {
-        if self.vote.is_some() {
+        if self.presenter.vote.is_some() {
             if forward {
                 self.count(HandCountChange::Over);
             }
-            self.vote = None;
+            self.presenter.vote = None;
             return;
         }
         if self.turn_cards(forward) || self.turn_points(forward) {
@@ -154,7 +170,7 @@ impl State {
         };
         let mut from = self.head.event;
         if let Some(variant) = self.run_for(beat) {
-            self.take_edit(Action::Variant(variant));
+            self.reduce_edit(EditAction::Variant(variant));
             // The class has not seen this run yet, regardless of the playhead's position.
             from = None;
         }
@@ -183,7 +199,7 @@ impl State {
         };
         match next.filter(|card| *card < all) {
             Some(card) => self.deal(card),
-            None => self.settle_cards(&Action::Story),
+            None => self.settle_cards(&Action::Story(StoryAction::Resume)),
         }
         true
     }
@@ -203,7 +219,7 @@ impl State {
             Some(point) => self.hear(point, 0),
             // After the last point, jump to the end of its run instead of starting over.
             None if forward => self.jump_and_say(self.show.end()),
-            None => self.settle_cards(&Action::Story),
+            None => self.settle_cards(&Action::Story(StoryAction::Resume)),
         }
         true
     }

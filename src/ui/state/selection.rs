@@ -26,8 +26,14 @@ impl State {
         (view != View::Diagram).then(|| view.word().into())
     }
 
-    pub(crate) fn see(&mut self, see: SelectAction) {
-        match see {
+    pub(super) fn reduce_select(&mut self, action: SelectAction) {
+        match action {
+            SelectAction::Program(node) => self.program = node,
+            SelectAction::Node(node) => {
+                self.program = node;
+                let label = self.show.run.names().node(node).label.clone();
+                self.done(strings::selected(&label));
+            }
             SelectAction::Event(event) => self.choose(event),
             SelectAction::Line(node, task, line) => match self.event_of(node, task, line) {
                 Some(event) => self.choose(event),
@@ -79,7 +85,7 @@ impl State {
         if self.selection.perspective.is_some() {
             return self.done(strings::WHY_IS_FOG.into());
         }
-        self.playing = false;
+        self.playback.playing = false;
         let why = narrate::why(&self.show.run, EventId(wanted));
         let count = why.steps.len();
         let missing = why.missing.as_ref().map_or("", |m| m.words.as_str());
@@ -92,7 +98,7 @@ impl State {
         (self.selection.chosen, self.selection.asked) = (None, None);
         match node {
             Some(node) => {
-                self.playing = false;
+                self.playback.playing = false;
                 self.selection.view = View::Diagram;
                 self.program = node;
                 self.selection.perspective = Some(Rc::new(Perspective::of(&self.show.run, node)));

@@ -2,13 +2,24 @@
 
 use std::rc::Rc;
 
+use super::action::{EditAction, StoryAction};
 use super::playhead::Playhead;
-use super::{Action, State, own_edits};
+use super::{State, own_edits};
 use crate::lesson::{Variant, anchor};
 use crate::narrate::Headline;
 use crate::ui::strings;
 
 impl State {
+    pub(super) fn reduce_story(&mut self, action: StoryAction) {
+        match action {
+            StoryAction::Beat(beat) => self.turn(beat),
+            StoryAction::Next(forward) => self.turn_story(forward),
+            StoryAction::Follow(index) => self.follow(index),
+            StoryAction::Resume => {}
+            StoryAction::StopAtBeats(stop) => self.stop_at_beats = stop,
+        }
+    }
+
     /// The beat whose text is shown: normally the last one reached.
     pub fn beat(&self) -> Option<usize> {
         let event = self.head.event;
@@ -41,7 +52,7 @@ impl State {
     /// Whether the story text is shown. Tasks, cards, pending questions, a diverged run and a
     /// node's perspective all replace it.
     pub fn tells_story(&self) -> bool {
-        self.level.is_none()
+        self.tasks.level.is_none()
             && self.cards.sorting.is_none()
             && self.looking().is_none()
             && self.toward.is_none()
@@ -117,7 +128,7 @@ impl State {
             let untouched = own_edits(&self.lesson, self.variant) == self.edits;
             let variant = self.lesson.variants.iter().position(|v| v.name == name);
             if let Some(variant) = variant.filter(|_| untouched) {
-                self.take_edit(Action::Variant(variant));
+                self.reduce_edit(EditAction::Variant(variant));
                 since = None;
             }
         }
@@ -136,7 +147,7 @@ impl State {
             let open = self.said.get(i).is_some_and(Option::is_none);
             (open && since < Some(asked) && Some(asked) < target).then_some(asked)
         });
-        match (asked.filter(|_| forward && self.level.is_none()), beat) {
+        match (asked.filter(|_| forward && self.tasks.level.is_none()), beat) {
             (Some(asked), _) => {
                 self.jump_and_say(self.show.head(Some(asked)));
                 self.stopped = Some(strings::STOPPED_TO_ASK);

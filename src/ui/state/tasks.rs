@@ -1,5 +1,6 @@
 //! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
 
+use super::action::TaskAction;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
@@ -56,15 +57,22 @@ fn start(lesson: &Lesson, task: &LessonTask) -> usize {
 
 /// Tasks.
 impl State {
+    pub(super) fn reduce_task(&mut self, action: TaskAction) {
+        match action {
+            TaskAction::Level(level) => self.turn_to(level),
+            TaskAction::Solve => self.solve(),
+        }
+    }
+
     /// The task on screen, and its index.
     pub fn task(&self) -> Option<(usize, &LessonTask)> {
-        self.lesson.task(self.level?)
+        self.lesson.task(self.tasks.level?)
     }
 
     pub(crate) fn set_level(&mut self, level: Option<Level>) {
-        if level != self.level {
-            self.given = given(&self.lesson, level);
-            self.level = level;
+        if level != self.tasks.level {
+            self.tasks.given = given(&self.lesson, level);
+            self.tasks.level = level;
         }
     }
 
@@ -72,7 +80,7 @@ impl State {
     pub(crate) fn turn_to(&mut self, level: Option<Level>) {
         let lesson = self.lesson.clone();
         let task = level.and_then(|l| lesson.task(l));
-        if level == self.level || level.is_some() && task.is_none() {
+        if level == self.tasks.level || level.is_some() && task.is_none() {
             return;
         }
         let variant = task.map_or(0, |(_, t)| start(&lesson, t));
@@ -86,9 +94,9 @@ impl State {
         let show = &self.show;
         let Some(claim) = holds(&show.run, line) else { return false };
         match claim.comes_true(&show.run) {
-            Some(event) => show.time(event.0) <= self.seen,
+            Some(event) => show.time(event.0) <= self.playback.seen,
             // The learner knows the metrics after seeing the deciding event.
-            None if claim.is_figure() => show.time(show.decided) <= self.seen,
+            None if claim.is_figure() => show.time(show.decided) <= self.playback.seen,
             None => true,
         }
     }
@@ -97,7 +105,7 @@ impl State {
     pub fn status(&self, step: usize) -> StepStatus {
         let step_of =
             |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
-        let given = self.given.get(step).copied().unwrap_or(false);
+        let given = self.tasks.given.get(step).copied().unwrap_or(false);
         match self.task().and_then(step_of) {
             // The learner's edits can reopen a step that was complete at the start.
             Some(line) if given && holds(&self.show.run, &line).is_some() => StepStatus::Given,
@@ -114,8 +122,8 @@ impl State {
     /// Marks the task as solved and announces it, the first time the learner reaches the goal.
     pub(crate) fn notice_the_goal(&mut self) {
         let Some(index) = self.task().map(|t| t.0) else { return };
-        if self.solved.get(index) == Some(&false) && self.at_goal() {
-            self.solved[index] = true;
+        if self.tasks.solved.get(index) == Some(&false) && self.at_goal() {
+            self.tasks.solved[index] = true;
             self.done(strings::GOAL_REACHED.into());
         }
     }
@@ -126,12 +134,12 @@ impl State {
         let (variant, edits) = (start(&lesson, task), &task.solution);
         let edits = edits.iter().map(|e| e.text.clone()).collect();
         self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());
-        self.shown_solution = true;
+        self.tasks.shown_solution = true;
     }
 
     /// Whether the run on screen is the solution of the task, and not the learner's own work.
     pub fn shows_solution(&self) -> bool {
-        if !self.shown_solution {
+        if !self.tasks.shown_solution {
             return false;
         }
         self.task().is_some_and(|(_, task)| {
@@ -143,7 +151,7 @@ impl State {
     pub fn finished(&self) -> bool {
         self.said.iter().all(Option::is_some)
             && self.cards.done()
-            && (self.solved.is_empty() || self.solved.contains(&true))
+            && (self.tasks.solved.is_empty() || self.tasks.solved.contains(&true))
     }
 }
 

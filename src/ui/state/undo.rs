@@ -14,7 +14,7 @@ pub const MOST_UNDO: usize = 50;
 impl State {
     /// Captures the current run and position for undo.
     pub(crate) fn snapshot(&self) -> Snapshot {
-        Snapshot { level: self.level, run_key: self.run_key(), head: self.head }
+        Snapshot { level: self.tasks.level, run_key: self.run_key(), head: self.head }
     }
 
     /// Runs new edits if they are valid, and pushes the previous state onto the undo stack.
@@ -25,7 +25,7 @@ impl State {
         at: Option<Micros>,
         words: String,
     ) {
-        self.shown_solution = false;
+        self.tasks.shown_solution = false;
         let before = self.snapshot();
         let width = self.show.picture.room;
         match ShownRun::of(&self.lesson, variant, &edits, &self.written, width) {
@@ -39,46 +39,46 @@ impl State {
                 self.edits = edits;
                 self.jump(head);
                 self.remember(before);
-                self.wrong = None;
+                self.editing.wrong = None;
                 self.done(words);
             }
             Err((index, words)) => {
                 let text = edits.get(index).cloned().unwrap_or_default();
-                self.playing = false;
-                self.wrong = Some((text, words));
+                self.playback.playing = false;
+                self.editing.wrong = Some((text, words));
             }
         }
     }
 
     /// Pushes a snapshot onto the undo stack and clears the redo stack.
     pub(crate) fn remember(&mut self, before: Snapshot) {
-        self.past.push(before);
-        if self.past.len() > MOST_UNDO {
-            self.past.remove(0);
+        self.editing.past.push(before);
+        if self.editing.past.len() > MOST_UNDO {
+            self.editing.past.remove(0);
         }
-        self.future.clear();
-        self.typed = None;
+        self.editing.future.clear();
+        self.editing.typed = None;
     }
 
     pub(crate) fn undo(&mut self) {
-        let Some(back) = self.past.pop() else { return };
+        let Some(back) = self.editing.past.pop() else { return };
         let now = self.snapshot();
         if self.restore(back, strings::UNDONE) {
-            self.future.push(now);
+            self.editing.future.push(now);
         }
     }
 
     pub(crate) fn redo(&mut self) {
-        let Some(back) = self.future.pop() else { return };
+        let Some(back) = self.editing.future.pop() else { return };
         let now = self.snapshot();
         if self.restore(back, strings::REDONE) {
-            self.past.push(now);
+            self.editing.past.push(now);
         }
     }
 
     /// Restores a snapshot. Returns whether that succeeded.
     pub(crate) fn restore(&mut self, back: Snapshot, words: &str) -> bool {
-        self.shown_solution = false;
+        self.tasks.shown_solution = false;
         // A stored snapshot may name a variant that the lesson no longer has.
         let Some(variant) = self.variant_of(&back.run_key) else { return false };
         let now = self.lesson.scenario.seed;
@@ -95,15 +95,15 @@ impl State {
                 self.set_level(back.level.filter(|level| self.lesson.task(*level).is_some()));
                 let end = self.show.end();
                 self.jump(if back.head.event <= end.event { back.head } else { end });
-                self.wrong = None;
-                self.typed = None;
+                self.editing.wrong = None;
+                self.editing.typed = None;
                 self.done(words.into());
                 true
             }
             Err((index, words)) => {
                 self.set_seed(now);
-                self.playing = false;
-                self.wrong = Some((edits.get(index).cloned().unwrap_or_default(), words));
+                self.playback.playing = false;
+                self.editing.wrong = Some((edits.get(index).cloned().unwrap_or_default(), words));
                 false
             }
         }

@@ -9,7 +9,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, storage};
-use crate::ui::state::action::Against;
+use crate::ui::state::action::{Against, PageAction, SearchAction, WorkAction};
 use crate::ui::state::{Action, branches};
 use crate::ui::strings;
 
@@ -25,14 +25,14 @@ pub fn Branches(props: &StateProps) -> Html {
     let told = use_state_eq(String::new);
     // The paging offset: the number of newer branches to skip.
     let later = use_state_eq(|| 0);
-    let list = state.kept.branches.list();
+    let list = state.work.kept.branches.list();
     // A single run from the lesson needs no list.
-    let several = state.made() > 0 || list.len() > 1 || state.deleted.is_some();
+    let several = state.made() > 0 || list.len() > 1 || state.work.deleted.is_some();
     let end = list.len().saturating_sub(*later);
     let start = end.saturating_sub(if *later == 0 { LATEST } else { OLDER });
     // The current branch is always listed.
     let shown = list.iter().enumerate();
-    let shown = shown.filter(|(i, b)| (start..end).contains(i) || b.id == state.branch);
+    let shown = shown.filter(|(i, b)| (start..end).contains(i) || b.id == state.work.branch);
     let rows = shown.map(|(_, branch)| row(props, branch));
     let turn = |word: String, to: usize| {
         let later = later.clone();
@@ -45,7 +45,7 @@ pub fn Branches(props: &StateProps) -> Html {
     let revive = {
         let to = props.to.clone();
         Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Revive);
+            to.dispatch(Action::Work(WorkAction::Revive));
             browser::focus("branches-title");
         })
     };
@@ -61,7 +61,7 @@ pub fn Branches(props: &StateProps) -> Html {
                     if *later > 0 { { turn(strings::LATEST.into(), 0) } }
                 </p>
             }
-            if let Some(branch) = &state.deleted {
+            if let Some(branch) = &state.work.deleted {
                 <p class="quiet">
                     { strings::deleted(&state.name_of(branch)) }{ " " }
                     <button type="button" class="link" onclick={revive}>{ strings::UNDO }</button>
@@ -76,7 +76,7 @@ pub fn Branches(props: &StateProps) -> Html {
 fn row(props: &StateProps, branch: &Branch) -> Html {
     let (state, id) = (&props.state, branch.id);
     let name = state.name_of(branch);
-    let here = id == state.branch;
+    let here = id == state.work.branch;
     let verdict = state.verdict_of(branch);
     let word = verdict.as_ref().map_or(strings::NOT_SEEN, |v| v.1.as_str());
     let act = |word: &'static str, action: Action| {
@@ -103,12 +103,12 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
                 <ul class="branch-edits">{ for edits }</ul>
                 if !here {
                     <p class="pair">
-                        { act(strings::OPEN_RUN, Action::Branch(id)) }
-                        { act(strings::COMPARE, Action::Compare(Some(Against::Branch(id)))) }
-                        { act(strings::DELETE, Action::Delete(id)) }
+                        { act(strings::OPEN_RUN, Action::Work(WorkAction::Branch(id))) }
+                        { act(strings::COMPARE, Action::Search(SearchAction::Compare(Some(Against::Branch(id))))) }
+                        { act(strings::DELETE, Action::Work(WorkAction::Delete(id))) }
                     </p>
                 }
-                if let Some((_, words)) = state.unopened.as_ref().filter(|u| u.0 == id) {
+                if let Some((_, words)) = state.work.unopened.as_ref().filter(|u| u.0 == id) {
                     <p class="wrong">{ words }</p>
                 }
                 { part::<Rename>(format!("rename {id}"), RenameProps { props: props.clone(), id, name: name.clone() }) }
@@ -132,10 +132,10 @@ fn Rename(props: &RenameProps) -> Html {
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(field) = typed.cast::<HtmlInputElement>() {
-            to.dispatch(Action::Rename(id, field.value()));
+            to.dispatch(Action::Work(WorkAction::Rename(id, field.value())));
         }
     });
-    let named = props.props.state.kept.branches.get(id).and_then(|b| b.name.clone());
+    let named = props.props.state.work.kept.branches.get(id).and_then(|b| b.name.clone());
     let own = format!("name-{id:x}");
     let most = crate::run::LONGEST_NAME.to_string();
     html! {
@@ -179,7 +179,11 @@ fn save(props: &StateProps) -> Html {
     let (state, to) = (props.state.clone(), props.to.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let saved = storage::save_file(&state);
-        to.dispatch(Action::Notice(if saved { strings::WORK_SAVED } else { strings::NOT_SAVED }));
+        to.dispatch(Action::Page(PageAction::Notice(if saved {
+            strings::WORK_SAVED
+        } else {
+            strings::NOT_SAVED
+        })));
     });
     html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
 }
@@ -194,11 +198,11 @@ fn files(props: &StateProps, told: &yew::UseStateHandle<String>) -> Html {
         }
     });
     let to = props.to.clone();
-    let forget = Callback::from(move |_: MouseEvent| to.dispatch(Action::Forget));
+    let forget = Callback::from(move |_: MouseEvent| to.dispatch(Action::Work(WorkAction::Forget)));
     let state = &props.state;
     let answered = state.said.iter().any(Option::is_some)
         || state.cards.said.iter().any(Option::is_some)
-        || state.solved.contains(&true);
+        || state.tasks.solved.contains(&true);
     html! {
         <details class="files">
             <summary>{ strings::YOUR_WORK }</summary>

@@ -7,6 +7,7 @@ use crate::lesson::Class;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
+use crate::ui::state::action::{CardsAction, StoryAction};
 use crate::ui::{browser, strings};
 
 /// The wasteful tray always comes first, so the order gives no hint.
@@ -26,17 +27,17 @@ fn button(props: &StateProps, class: &'static str, words: &str, action: Action) 
 pub fn cards(props: &StateProps) -> Html {
     let state = &props.state;
     let all = state.lesson.cards.len();
-    let Some((card, said)) = state.card().filter(|_| state.level.is_none()) else {
+    let Some((card, said)) = state.card().filter(|_| state.tasks.level.is_none()) else {
         return html! {};
     };
     let top = state.cards.top;
-    let go = |words, to: usize| button(props, "plain", words, Action::Deal(to));
+    let go = |words, to: usize| button(props, "plain", words, Action::Cards(CardsAction::Deal(to)));
     let body = match said {
         None => html! {
             <div role="group" aria-label={strings::ASK_TRAY}>
                 <p>{ strings::ASK_TRAY }</p>
                 <p class="sorting">
-                    { for TRAYS.map(|t| button(props, "plain", strings::tray(t), Action::Sort(t))) }
+                    { for TRAYS.map(|t| button(props, "plain", strings::tray(t), Action::Cards(CardsAction::Sort(t)))) }
                 </p>
             </div>
         },
@@ -74,7 +75,7 @@ fn tray(props: &StateProps, tray: Class) -> Html {
     let cards = state.tray(tray).into_iter().map(|card| {
         html! {
             <li key={card}>
-                { button(props, "link", state.card_title(card), Action::Deal(card)) }
+                { button(props, "link", state.card_title(card), Action::Cards(CardsAction::Deal(card))) }
                 if !state.agrees(card) { <span class="quiet">{ strings::RUN_DIFFERS }</span> }
             </li>
         }
@@ -106,7 +107,7 @@ fn result(props: &StateProps) -> Html {
 pub fn back(props: &StateProps) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Story);
+        to.dispatch(Action::Story(StoryAction::Resume));
         browser::focus("words");
     });
     html! {

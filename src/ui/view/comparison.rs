@@ -9,6 +9,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::action::SearchAction;
 use crate::ui::state::model::Comparison;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
@@ -33,7 +34,8 @@ fn ComparisonDialog(props: &Props) -> Html {
     let comparison = &props.comparison;
     let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(WIDTH));
     let shut = props.to.clone();
-    let on_close = Callback::from(move |()| shut.dispatch(Action::Compare(None)));
+    let on_close =
+        Callback::from(move |()| shut.dispatch(Action::Search(SearchAction::Compare(None))));
     let sides = (0..2).map(|i| {
         let picture = pictures.as_ref().as_ref().and_then(|p| p.get(i)).map(node);
         side(props, i, picture)
@@ -55,7 +57,8 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
     let verdicts = props.comparison.verdicts();
     let verdict = verdicts.as_ref().and_then(|v| v.get(index));
     let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Side(index)));
+    let onclick =
+        Callback::from(move |_: MouseEvent| to.dispatch(Action::Search(SearchAction::Side(index))));
     html! {
         <section class="edge-side" aria-label={side.name.clone()}>
             <h3>{ tone(verdict.map(|v| v.tone)) }<span>{ &side.name }

@@ -10,6 +10,7 @@ use crate::lesson::{DebatePoint, RunOutcome};
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::action::{DebateAction, EditAction};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
@@ -23,7 +24,7 @@ fn to_point(
 ) -> Html {
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Point(at.0, at.1));
+        to.dispatch(Action::Debate(DebateAction::Point(at.0, at.1)));
         browser::focus_soon("point-title");
     });
     let now = props.state.heard().map(|(index, _, _)| index) == Some(at.0);
@@ -34,12 +35,14 @@ fn to_point(
 /// The debate card in the story column: the open point and the list of all points.
 pub fn debate(props: &StateProps) -> Html {
     let state = &props.state;
-    if state.lesson.debate.is_empty() || state.level.is_some() {
+    if state.lesson.debate.is_empty() || state.tasks.level.is_some() {
         return html! {};
     }
     let heard = state.heard();
     let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::AllClaims(true)));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Debate(DebateAction::AllClaims(true)))
+    });
     let all = html! { <p><button type="button" class="link" aria-haspopup="dialog" {onclick}>{ strings::ALL_CLAIMS }</button></p> };
     let body = match heard {
         Some((index, point, shown)) => html! {
@@ -94,7 +97,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
         let title = variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
         let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
         let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Point(index, i)));
+        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Debate(DebateAction::Point(index, i))));
         // The metrics come from the current run, not from the lesson file.
         let given = || documents::figures(&RunOutcome::of(&state.show.run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
@@ -174,17 +177,20 @@ pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
             Some((p, runs.clone().position(|r| r.variant.text == run)?))
         });
         match (shown, lesson.variants.iter().position(|v| v.name == run)) {
-            (Some((point, shown)), _) => sender.dispatch(Action::Point(point, shown)),
+            (Some((point, shown)), _) => {
+                sender.dispatch(Action::Debate(DebateAction::Point(point, shown)))
+            }
             (None, Some(variant)) => {
-                sender.dispatch(Action::AllClaims(false));
-                sender.dispatch(Action::Variant(variant));
+                sender.dispatch(Action::Debate(DebateAction::AllClaims(false)));
+                sender.dispatch(Action::Edit(EditAction::Variant(variant)));
             }
             (None, None) => {}
         }
         browser::focus_soon("point-title");
     });
     let shut = to.clone();
-    let on_close = Callback::from(move |()| shut.dispatch(Action::AllClaims(false)));
+    let on_close =
+        Callback::from(move |()| shut.dispatch(Action::Debate(DebateAction::AllClaims(false))));
     let body = html! { <div {onclick}>{ node(&table) }</div> };
     Some(dialog(strings::ALL_CLAIMS_TITLE.into(), "edge-dialog claims-dialog", on_close, body))
 }

@@ -9,6 +9,7 @@ use crate::documents;
 use crate::lesson::RunOutcome;
 use crate::ui::browser::dispatch::{Dispatcher, StateProps};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::DebateAction;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -18,7 +19,8 @@ pub fn use_trial(state: &State, to: &Dispatcher) {
     let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
     let to = to.clone();
     use_effect_with(tried, move |tried| {
-        let next = tried.map(|_| Timeout::new(0, move || to.dispatch(Action::TryAttack)));
+        let next = tried
+            .map(|_| Timeout::new(0, move || to.dispatch(Action::Debate(DebateAction::TryAttack))));
         move || drop(next)
     });
 }
@@ -26,7 +28,7 @@ pub fn use_trial(state: &State, to: &Dispatcher) {
 /// The label, the button that pins it, and what each attack did.
 pub fn label(props: &StateProps) -> Html {
     let state = &props.state;
-    let Some(pin) = state.lesson.pin.as_ref().filter(|_| state.level.is_none()) else {
+    let Some(pin) = state.lesson.pin.as_ref().filter(|_| state.tasks.level.is_none()) else {
         return html! {};
     };
     let trial = state.trial.as_deref();
@@ -40,7 +42,8 @@ pub fn label(props: &StateProps) -> Html {
     let on = state.lesson.defences.iter().zip(state.lesson.design(&state.edits));
     let on: Vec<&str> = on.filter(|(_, on)| *on).map(|(d, _)| d.title.as_str()).collect();
     let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::PinLabel));
+    let onclick =
+        Callback::from(move |_: MouseEvent| to.dispatch(Action::Debate(DebateAction::PinLabel)));
     let all = pin.attacks.len();
     let attacks =
         (0..all).map(|i| attack(props, i, trial.and_then(|t| t.outcomes.get(i).copied())));
@@ -79,7 +82,7 @@ fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html
     let harm = outcome.is_some_and(|o| o.harmed());
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::ShowAttack(index));
+        to.dispatch(Action::Debate(DebateAction::ShowAttack(index)));
         browser::focus("stage");
         browser::reveal("lesson");
     });

@@ -25,6 +25,7 @@ use crate::ui::browser::html::html;
 use crate::ui::browser::svg_layer::{self, Layer};
 use crate::ui::browser::svg_nodes::{node, nodes};
 use crate::ui::browser::{self, use_box, use_width};
+use crate::ui::state::action::{PageAction, PlaybackAction};
 use crate::ui::state::model::{Drag, Explanation, Number};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
@@ -48,13 +49,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let to = props.to.clone();
     use_effect_with(width, move |width| {
         if *width > 0 {
-            to.dispatch(Action::Width(*width));
+            to.dispatch(Action::Page(PageAction::Width(*width)));
         }
     });
     // The time value whose field is open beside its drag handle.
     let open = use_state_eq(|| None::<Number>);
     let picture = Shared(state.show.picture.clone());
-    let least = state.drag.as_ref().map_or(0, Drag::height);
+    let least = state.editing.drag.as_ref().map_or(0, Drag::height);
     let size = (picture.width, picture.height.max(least), picture.header_height);
     let player = props.player.as_ref();
     let drag_handles = player.map(|player| drag::drag_handles(state, &props.to, player, &open));
@@ -63,7 +64,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let hash = format!("{:016x}", state.show.hash());
     let at = state.head.event.map(|_| state.head.at);
     let on_break = props.on_break.clone();
-    let headers = if state.present {
+    let headers = if state.presenter.present {
         names(&picture, at, scale)
     } else {
         // Use the time of the last header change, so that the props stay equal between changes.
@@ -108,9 +109,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                     { part::<MovingLayer>("moving", MovingProps { picture, nodes: parts.clone() }) }
                 </svg>
             </section>
-            if !state.present { { selection::corner(state, &props.to) } }
+            if !state.presenter.present { { selection::corner(state, &props.to) } }
             { selection::chosen(state, &props.to) }
-            if at.is_none() && !state.playing && !state.present { { begin(&props.to) } }
+            if at.is_none() && !state.playback.playing && !state.presenter.present { { begin(&props.to) } }
         </div>
     }
 }
@@ -121,7 +122,7 @@ fn begin(to: &Dispatcher) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         // The button disappears, so focus the diagram, where the playback shortcuts work.
         browser::focus("stage");
-        to.dispatch(Action::Play);
+        to.dispatch(Action::Playback(PlaybackAction::Play));
     });
     html! {
         <button type="button" class="begin" {onclick}>{ icon(PLAY) }{ strings::PLAY_FROM_START }</button>
@@ -165,11 +166,11 @@ fn arrivals(picture: &Picture, at: Micros) -> Html {
 #[hook]
 fn use_viewport(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
     let scale = scale(state);
-    let jumps = use_mut_ref(|| state.jumps);
+    let jumps = use_mut_ref(|| state.playback.jumps);
     // A jump scrolls only after the render, so draw the destination range now.
-    let jumped = jumps.replace(state.jumps) != state.jumps;
+    let jumped = jumps.replace(state.playback.jumps) != state.playback.jumps;
     let at = state.head.at.0 as f64;
-    let way = PlayheadMove::jumped(state.elsewhere);
+    let way = PlayheadMove::jumped(state.playback.elsewhere);
     let follow = || parts.viewport.follow(&state.show.picture, at, f64::from(scale) / 100.0, way);
     let top = jumped.then(follow).flatten().unwrap_or(parts.viewport.top.get());
     let around = move |top: i32, viewport: &Viewport| {

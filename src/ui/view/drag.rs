@@ -10,6 +10,7 @@ use crate::run::EditNumber;
 use crate::ui::browser::animation::{DragTarget, Player};
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::DragAction;
 use crate::ui::state::drag::{DragHandle, read};
 use crate::ui::state::model::Number;
 use crate::ui::state::{Action, State};
@@ -37,7 +38,7 @@ pub fn drag_handles(
         let style = format!("left:{}px;top:{}px", handle.point.x + 18, handle.point.y - header + 8);
         let (shut, own) = (open.setter(), handle_id(handle.number));
         // Invalid input keeps the field open, with its error message.
-        let typed = state.typed.as_ref().filter(|t| t.0 == handle.number);
+        let typed = state.editing.typed.as_ref().filter(|t| t.0 == handle.number);
         let good = typed.is_none_or(|t| read(t.0, &t.1).is_some());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let key = event.key();
@@ -128,7 +129,7 @@ fn drag_handle(
 ) -> Html {
     let DragHandle { number, point, length, .. } = *handle;
     let header = state.show.picture.header_height;
-    let held = state.drag.as_ref().is_some_and(|h| h.number == number);
+    let held = state.editing.drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
     let (down, over, up) = (player.clone(), player.clone(), player.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
@@ -147,7 +148,7 @@ fn drag_handle(
         let (to, player) = (to.clone(), player.clone());
         Callback::from(move |_: PointerEvent| {
             player.forget();
-            to.dispatch(Action::Cancel);
+            to.dispatch(Action::Drag(DragAction::Cancel));
         })
     };
     let onclick = opens_field(number, player, open);
@@ -155,11 +156,11 @@ fn drag_handle(
         let (to, player) = (to.clone(), player.clone());
         Callback::from(move |event: KeyboardEvent| {
             let action = match (event.key().as_str(), step(&event)) {
-                ("ArrowDown" | "ArrowRight", step) => Action::Nudge(number, step),
-                ("ArrowUp" | "ArrowLeft", step) => Action::Nudge(number, -step),
+                ("ArrowDown" | "ArrowRight", step) => Action::Drag(DragAction::Nudge(number, step)),
+                ("ArrowUp" | "ArrowLeft", step) => Action::Drag(DragAction::Nudge(number, -step)),
                 ("Escape", _) => {
                     player.forget();
-                    Action::Cancel
+                    Action::Drag(DragAction::Cancel)
                 }
                 _ => return,
             };

@@ -9,6 +9,7 @@ use crate::run::EditNumber;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::{DragAction, EditAction, SearchAction};
 use crate::ui::state::drag::in_seconds;
 use crate::ui::state::model::Number;
 use crate::ui::state::{Action, State, own_edits};
@@ -33,8 +34,8 @@ pub fn edits(props: &StateProps) -> Html {
             <div class="panel-head">
                 <h2 id="edits-title" tabindex="-1">{ strings::EDITS }</h2>
                 <span class="pair">
-                    { act(strings::UNDO, Action::Undo, !state.past.is_empty()) }
-                    { act(strings::REDO, Action::Redo, !state.future.is_empty()) }
+                    { act(strings::UNDO, Action::Edit(EditAction::Undo), !state.editing.past.is_empty()) }
+                    { act(strings::REDO, Action::Edit(EditAction::Redo), !state.editing.future.is_empty()) }
                 </span>
             </div>
             if state.edits.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> }
@@ -51,7 +52,7 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let own = own_edits(&state.lesson, state.variant);
     let sender = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        sender.dispatch(Action::Remove(index));
+        sender.dispatch(Action::Edit(EditAction::Remove(index)));
         browser::focus("edits-title");
     });
     let numbers = state.show.numbers(index);
@@ -74,7 +75,7 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
             if !numbers.is_empty() {
                 <div class="numbers">
                     if sought {
-                        <button type="button" class="plain seek" aria-haspopup="dialog" onclick={on_click(to, Action::Find(Some(index)))}>
+                        <button type="button" class="plain seek" aria-haspopup="dialog" onclick={on_click(to, Action::Search(SearchAction::Threshold(Some(index))))}>
                             { strings::FIND }
                         </button>
                     }
@@ -107,7 +108,7 @@ pub(super) fn field(
 ) -> Html {
     let label = state.label(number);
     let value = state.show.number(number).unwrap_or_default();
-    let typed = state.typed.as_ref().filter(|t| t.0 == number);
+    let typed = state.editing.typed.as_ref().filter(|t| t.0 == number);
     let wrong = typed.is_some_and(|t| t.2);
     let shown = typed.map_or_else(|| in_seconds(value), |t| t.1.clone());
     let oninput = {
@@ -115,22 +116,22 @@ pub(super) fn field(
         Callback::from(move |event: InputEvent| {
             let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
             if let Some(field) = field {
-                to.dispatch(Action::Type(number, field.value()));
+                to.dispatch(Action::Drag(DragAction::Type(number, field.value())));
             }
         })
     };
     let onblur = {
         let to = to.clone();
-        Callback::from(move |_: FocusEvent| to.dispatch(Action::Enter(number)))
+        Callback::from(move |_: FocusEvent| to.dispatch(Action::Drag(DragAction::Enter(number))))
     };
     let onkeydown = {
         let to = to.clone();
         Callback::from(move |event: KeyboardEvent| {
             let action = match (event.key().as_str(), step(&event)) {
-                ("Enter", _) => Action::Enter(number),
-                ("Escape", _) => Action::Type(number, in_seconds(value)),
-                ("ArrowUp", step) => Action::Nudge(number, step),
-                ("ArrowDown", step) => Action::Nudge(number, -step),
+                ("Enter", _) => Action::Drag(DragAction::Enter(number)),
+                ("Escape", _) => Action::Drag(DragAction::Type(number, in_seconds(value))),
+                ("ArrowUp", step) => Action::Drag(DragAction::Nudge(number, step)),
+                ("ArrowDown", step) => Action::Drag(DragAction::Nudge(number, -step)),
                 _ => return,
             };
             event.prevent_default();
@@ -139,7 +140,7 @@ pub(super) fn field(
     };
     let button = |by: i64, name: String, path: &'static str| {
         html! {
-            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Nudge(number, by))}>
+            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Drag(DragAction::Nudge(number, by)))}>
                 <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg>
             </button>
         }
@@ -174,13 +175,13 @@ pub(super) fn step(event: &KeyboardEvent) -> i64 {
 pub fn runs(props: &StateProps) -> Html {
     let state = &props.state;
     // In a task, the learner must build the run.
-    if state.lesson.variants.len() < 2 || state.level.is_some() {
+    if state.lesson.variants.len() < 2 || state.tasks.level.is_some() {
         return html! {};
     }
     let to = props.to.clone();
     let on_choice = Callback::from(move |value: String| {
         if let Ok(index) = value.parse() {
-            to.dispatch(Action::Variant(index));
+            to.dispatch(Action::Edit(EditAction::Variant(index)));
         }
     });
     let nearest = state.show.variant;
@@ -202,9 +203,9 @@ pub fn runs(props: &StateProps) -> Html {
 fn Write(props: &StateProps) -> Html {
     let input = use_node_ref();
     let (to, field) = (props.to.clone(), input.clone());
-    let count = props.state.past.len();
+    let count = props.state.editing.past.len();
     // Keep the typed text until the edit is accepted. A link can also supply an invalid edit.
-    let unread = props.state.wrong.as_ref().map(|w| w.0.clone());
+    let unread = props.state.editing.wrong.as_ref().map(|w| w.0.clone());
     yew::use_effect_with(count, move |_| {
         if let Some(field) = field.cast::<HtmlInputElement>() {
             field.set_value(unread.as_deref().unwrap_or_default());
@@ -217,10 +218,10 @@ fn Write(props: &StateProps) -> Html {
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(field) = field.cast::<HtmlInputElement>() {
-            to.dispatch(Action::Add(field.value()));
+            to.dispatch(Action::Edit(EditAction::Add(field.value())));
         }
     });
-    let wrong = props.state.wrong.as_ref();
+    let wrong = props.state.editing.wrong.as_ref();
     html! {
         <form class="write" id="write" {onsubmit}>
             <label for="edit">{ strings::ADD_EDIT }</label>

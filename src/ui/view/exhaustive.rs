@@ -15,6 +15,7 @@ use crate::systems::Registry;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::{EditAction, PageAction};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -104,7 +105,7 @@ struct Props {
 
 /// The panel, in the story of a lesson that offers pauses.
 pub fn section(state: &Shared<State>, to: &Dispatcher, driver: &Shared<SearchDriver>) -> Html {
-    if state.level.is_some() || !state.offers("pause") {
+    if state.tasks.level.is_some() || !state.offers("pause") {
         return html! {};
     }
     let (state, to, driver) = (state.clone(), to.clone(), driver.clone());
@@ -272,8 +273,8 @@ fn way(
     let (to, state) = (props.to.clone(), props.state.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         let at = first_harm(&state, &edits);
-        to.dispatch(Action::Open(edits.clone(), at));
-        to.dispatch(Action::Notice(strings::HARM_OPENED));
+        to.dispatch(Action::Edit(EditAction::Open(edits.clone(), at)));
+        to.dispatch(Action::Page(PageAction::Notice(strings::HARM_OPENED)));
         // Scroll the diagram into view.
         browser::focus("stage");
         browser::reveal("lesson");

@@ -13,6 +13,7 @@ use crate::sim::{Micros, ProcId, Ratio};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::EditAction;
 use crate::ui::state::faults::{Injection, MenuChoice, OCCASIONS};
 use crate::ui::state::keyboard::Act;
 use crate::ui::state::{Action, State};
@@ -170,7 +171,13 @@ fn act_button(
             _ if !able => {}
             Some(span) => {
                 let choice = choice.clone();
-                to.dispatch(Action::Break(Injection { fault, button, node, choice, span }));
+                to.dispatch(Action::Edit(EditAction::Inject(Injection {
+                    fault,
+                    button,
+                    node,
+                    choice,
+                    span,
+                })));
                 on_close.emit(());
             }
             None => wrong.set(true),

@@ -6,6 +6,7 @@ use yew::{Callback, Html};
 use super::dialog::{dialog, select_on_focus};
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::PlaybackAction;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -18,7 +19,7 @@ pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Htm
         let number = browser::typed("go-step").and_then(|text| text.trim().parse::<usize>().ok());
         let Some(number) = number.filter(|n| *n <= all) else { return };
         let stop = number.checked_sub(1).and_then(|i| stops.show.stops.get(i)).copied();
-        to.dispatch(Action::GoTo(stop));
+        to.dispatch(Action::Playback(PlaybackAction::GoTo(stop)));
         done.emit(());
     });
     let body = html! {

@@ -10,6 +10,7 @@ use crate::run::NodeKind;
 use crate::sim::{EventId, ProcId};
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
+use crate::ui::state::action::SelectAction;
 use crate::ui::state::playhead::StepSize;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
@@ -35,7 +36,7 @@ pub fn knowledge(props: &StateProps) -> Html {
         let [knows, then] = known(state, node);
         let (old, label) = (&then.lines, &names.node(node).label);
         let (to, selected) = (props.to.clone(), state.program == node);
-        let choose = Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(node)));
+        let choose = Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(SelectAction::Node(node))));
         // The program panel shows the program's status. Repeat it here only if it is the sole line.
         let only = knows.lines.len() < 2;
         let lines = knows.lines.iter().filter(|l| only || l.0 != narrate::PROGRAM);

@@ -32,6 +32,7 @@ use crate::ui::browser::html::html;
 use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
+use crate::ui::state::action::{EditAction, PageAction, PresentAction, SelectAction, StoryAction};
 use crate::ui::state::address::Route;
 use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, command_for};
 use crate::ui::state::model::View;
@@ -72,7 +73,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     use_surroundings(&state, &to);
     use_trial(&state, &to);
     use_sight_of_story(&state, *tab == 0);
-    use_sight_of_picture(state.playing && narrow);
+    use_sight_of_picture(state.playback.playing && narrow);
     use_answer(state.selection.asked.is_some() && narrow, &tab);
     use_keys(&state, &to, &open, &tab);
     let close = {
@@ -85,7 +86,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     };
     // Keep the callback stable across steps, so that its consumers need not render again.
     let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
-        to.dispatch(Action::Program(node));
+        to.dispatch(Action::Select(SelectAction::Program(node)));
         setter.set(Some(OpenDialog::Dialog(DialogKind::Break(None))));
     });
     let dialog = dialog(*open, &state, &to, close);
@@ -96,12 +97,12 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
         narrow,
         on_break: opening(OpenDialog::Dialog(DialogKind::Break(None))),
     };
-    let class = if state.present { "lesson present" } else { "page lesson" };
+    let class = if state.presenter.present { "lesson present" } else { "page lesson" };
     let (paper, driver) = (use_handout(&state), use_search_driver());
     html! {
         <div {class}>
             { paper }
-            if state.present {
+            if state.presenter.present {
                 { presenter::view(&controls) }
             } else {
                 { part::<Head>("head", HeadProps { to: to.clone(), open: open.setter() }) }
@@ -112,7 +113,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
                 { body(&controls, &break_node, &tab, Shared((*player).clone()), &driver) }
             }
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
-            if let Some(words) = state.notice { <p class="notice" aria-hidden="true">{ words }</p> }
+            if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
             { dialog }
         </div>
     }
@@ -178,10 +179,12 @@ fn Head(props: &HeadProps) -> Html {
     let (to, open) = (&props.to, props.open.clone());
     let on_take = Callback::from(move |_: MouseEvent| open.set(Some(OpenDialog::ExportDialog)));
     let sender = to.clone();
-    let on_change =
-        Callback::from(move |()| sender.dispatch(Action::StopAtBeats(browser::settings().stops)));
+    let on_change = Callback::from(move |()| {
+        sender.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().stops)))
+    });
     let to = to.clone();
-    let present = Callback::from(move |_: MouseEvent| to.dispatch(Action::Present));
+    let present =
+        Callback::from(move |_: MouseEvent| to.dispatch(Action::Present(PresentAction::Enter)));
     let more = html! {
         <>
             <button type="button" class="quietly" aria-haspopup="dialog" onclick={on_take}>{ strings::EXPORT }</button>
@@ -193,18 +196,18 @@ fn Head(props: &HeadProps) -> Html {
 
 /// Lists the problems with the opened link until the learner dismisses them.
 fn notes(state: &State, to: &Dispatcher) -> Html {
-    if state.notes.is_empty() {
+    if state.notices.notes.is_empty() {
         return html! {};
     }
     let to = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Heard);
+        to.dispatch(Action::Page(PageAction::HideLinkNotes));
         browser::focus("lesson");
     });
     html! {
         <section class="note about-link" role="alert" aria-labelledby="about-link">
             <h2 id="about-link">{ strings::LINK_TITLE }</h2>
-            <ul>{ for state.notes.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
+            <ul>{ for state.notices.notes.iter().map(|words| html! { <li>{ words }</li> }) }</ul>
             <button type="button" class="plain" {onclick}>{ strings::CLOSE }</button>
         </section>
     }
@@ -216,7 +219,8 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
     use_store(state, to);
     {
         // The URL tracks the state, so that a reload or a copied link restores it.
-        let at_rest = (!state.playing && state.drag.is_none()).then(|| Route::of(state));
+        let at_rest =
+            (!state.playback.playing && state.editing.drag.is_none()).then(|| Route::of(state));
         use_effect_with(at_rest, |hash| {
             if let Some(hash) = hash {
                 browser::replace_hash_soon(hash.clone());
@@ -225,7 +229,7 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
         use_effect_with((), |()| browser::forget_address);
     }
     // The title also updates only when paused. Setting it takes as long as rendering a step.
-    let step = (!state.playing).then(|| state.show.step(state.head));
+    let step = (!state.playback.playing).then(|| state.show.step(state.head));
     use_effect_with((Shared(state.lesson.clone()), step), |(lesson, step)| {
         if let Some(step) = step {
             browser::set_title_soon(strings::page_title(&lesson.title, *step));
@@ -237,16 +241,16 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
         let to = to.clone();
         use_effect_with((), move |()| {
             browser::focus("lesson");
-            to.dispatch(Action::StopAtBeats(browser::settings().stops));
+            to.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().stops)));
         });
     }
     // In presenter mode, focus the element that should receive the next key.
-    use_effect_with((state.present, state.vote), move |(_, vote)| {
+    use_effect_with((state.presenter.present, state.presenter.vote), move |(_, vote)| {
         browser::focus_soon(if vote.is_some() { "vote-title" } else { "lesson" });
     });
     // Another run can show different text at the same event.
     let words = (state.head.event, state.beat(), state.show.variant);
-    let event = (state.present, state.vote, words, state.show.picture.width);
+    let event = (state.presenter.present, state.presenter.vote, words, state.show.picture.width);
     use_effect_with(event, |event| {
         if event.0 {
             browser::fit("fits");
@@ -256,7 +260,7 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
     let asked = state.stopped.is_some_and(|why| why != strings::STOPPED_TO_TELL);
     // If the story text is hidden, also reveal the navigation buttons above the question.
     let place = if state.tells_story() { "predict" } else { "told" };
-    use_effect_with((asked, state.jumps), move |(asked, _)| {
+    use_effect_with((asked, state.playback.jumps), move |(asked, _)| {
         if *asked {
             browser::reveal(place);
         }
@@ -317,7 +321,7 @@ fn body(
     let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
     let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
     let in_perspective = state.selection.perspective.is_some();
-    let at_rest = (!state.playing).then(|| state.clone());
+    let at_rest = (!state.playback.playing).then(|| state.clone());
     let side = side_panels::SidePanelsProps { at_rest, player: player.clone(), to: to.clone() };
     let stage = if in_perspective || state.selection.view != View::Diagram {
         topology::other(topology::OtherPictureProps { state: shown, to: sender, on_break })
@@ -420,8 +424,8 @@ struct KeyTargets {
 impl KeyTargets {
     fn press(&self, event: &KeyboardEvent, state: &Shared<State>) {
         let (key, target) = (event.key(), browser::belongs_to(event));
-        if state.blank {
-            self.to.dispatch(Action::Blank(false));
+        if state.presenter.blank {
+            self.to.dispatch(Action::Present(PresentAction::Blank(false)));
             return;
         }
         let control = event.ctrl_key() || event.meta_key();
@@ -430,7 +434,11 @@ impl KeyTargets {
         }
         if control && key.eq_ignore_ascii_case("z") && !browser::is_text_field(target.clone()) {
             event.prevent_default();
-            self.to.dispatch(if event.shift_key() { Action::Redo } else { Action::Undo });
+            self.to.dispatch(if event.shift_key() {
+                Action::Edit(EditAction::Redo)
+            } else {
+                Action::Edit(EditAction::Undo)
+            });
             return;
         }
         let press = Press {
@@ -452,7 +460,9 @@ impl KeyTargets {
             return;
         }
         event.prevent_default();
-        if command == KeyCommand::Do(Action::Next(true)) && state.neighbour(true).is_none() {
+        if command == KeyCommand::Do(Action::Story(StoryAction::Next(true)))
+            && state.neighbour(true).is_none()
+        {
             browser::reveal("closing");
         }
         if command == KeyCommand::Length {
@@ -470,15 +480,17 @@ impl KeyTargets {
 
     fn act(&self, command: KeyCommand, state: &State) {
         match command {
-            KeyCommand::Do(action @ Action::See(_)) => {
+            KeyCommand::Do(action @ Action::Select(_)) => {
                 self.to.dispatch(action);
                 // The focused element may disappear with the closed panel.
                 browser::keep_focus("stage");
             }
             KeyCommand::Do(action) => self.to.dispatch(action),
-            KeyCommand::Turn(forward) => self.to.dispatch(Action::Turn(forward)),
-            KeyCommand::Leave => self.to.dispatch(Action::Leave),
-            KeyCommand::Blank => self.to.dispatch(Action::Blank(true)),
+            KeyCommand::Turn(forward) => {
+                self.to.dispatch(Action::Present(PresentAction::Turn(forward)))
+            }
+            KeyCommand::Leave => self.to.dispatch(Action::Present(PresentAction::Leave)),
+            KeyCommand::Blank => self.to.dispatch(Action::Present(PresentAction::Blank(true))),
             KeyCommand::Open(sheet) => self.open.set(Some(OpenDialog::Dialog(sheet))),
             KeyCommand::To(what) => {
                 let (id, tab) = place_of(what);
@@ -494,7 +506,7 @@ impl KeyTargets {
                     let copied = browser::copy(link).await;
                     let words =
                         if copied { strings::LINK_COPIED } else { strings::LINK_NOT_COPIED };
-                    to.dispatch(Action::Notice(words));
+                    to.dispatch(Action::Page(PageAction::Notice(words)));
                 });
             }
         }

@@ -16,7 +16,7 @@ use crate::sim::{EventId, ProcId};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::state::action::SelectAction;
+use crate::ui::state::action::{PlaybackAction, SelectAction};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 use gloo_timers::callback::Timeout;
@@ -61,7 +61,7 @@ pub fn Log(props: &StateProps) -> Html {
     });
     let past = state.head.event.map_or(0, |e| list.partition_point(|s| *s <= e));
     let last = past.saturating_sub(PAGE * *back).max(past.min(PAGE));
-    let jumps = use_jumps(past, list.len(), state.playing);
+    let jumps = use_jumps(past, list.len(), state.playback.playing);
     let first = last.saturating_sub(if jumps { FEW } else { PAGE });
     let entries = list.get(first..last).unwrap_or_default();
     let newest = past.checked_sub(1).and_then(|i| list.get(i)).copied();
@@ -202,7 +202,8 @@ struct EntryProps {
 #[component]
 fn Entry(props: &EntryProps) -> Html {
     let (to, event) = (props.to.clone(), props.event);
-    let onclick = Callback::from(move |_| to.dispatch(Action::GoTo(Some(event))));
+    let onclick =
+        Callback::from(move |_| to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event)))));
     let at = props.run.record.events.get(event as usize).map(|e| e.at).unwrap_or_default();
     html! {
         <li class={props.lit.then_some("lit")}>
@@ -231,7 +232,7 @@ fn perspective_log(state: &State, to: &Dispatcher) -> Html {
     let first = told.len().saturating_sub(PAGE);
     let items = told.iter().enumerate().skip(first).map(|(index, seen)| {
         let (to, event) = (to.clone(), seen.since.0);
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(Some(event))));
+        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event)))));
         html! {
             <li key={index}>
                 <button type="button" aria-current={(newest == Some(index)).then_some("step")} {onclick}>

@@ -9,6 +9,7 @@ use crate::narrate;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
+use crate::ui::state::action::{AnswerAction, PlaybackAction, StoryAction};
 use crate::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
@@ -20,7 +21,9 @@ const LONGEST: &str = "200";
 /// Renders the prediction that is open at the playhead.
 pub fn prediction(props: &StateProps) -> Html {
     let state = &props.state;
-    let Some(index) = state.question().filter(|_| state.level.is_none()) else { return html! {} };
+    let Some(index) = state.question().filter(|_| state.tasks.level.is_none()) else {
+        return html! {};
+    };
     let Some(question) = state.lesson.predictions.get(index) else { return html! {} };
     let body = match state.said.get(index).and_then(Option::as_ref) {
         None => part::<QuestionForm>(
@@ -66,7 +69,7 @@ fn look(props: &StateProps, question: usize) -> Html {
     let buttons = ResourceOutcome::ALL.iter().map(|seen| {
         let (to, seen) = (props.to.clone(), *seen);
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Look(question, seen));
+            to.dispatch(Action::Answer(AnswerAction::Look(question, seen)));
             // The buttons go away; the focus stays in the card.
             browser::focus_soon("predict-title");
         });
@@ -75,7 +78,7 @@ fn look(props: &StateProps, question: usize) -> Html {
     let skip = {
         let to = props.to.clone();
         Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Next(true));
+            to.dispatch(Action::Story(StoryAction::Next(true)));
             browser::focus_soon("predict-title");
         })
     };
@@ -97,7 +100,9 @@ fn outcome(props: &StateProps, index: usize, question: &Predict) -> Html {
     let (was, decides) = state.decided_by(index);
     let looked = state.looked.get(index).copied().flatten();
     let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(decides)));
+    let onclick = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Playback(PlaybackAction::GoTo(decides)))
+    });
     html! {
         <>
             if let Some(seen) = looked { <p>{ seen.feedback(was) }</p> }
@@ -152,7 +157,10 @@ fn QuestionForm(props: &QuestionProps) -> Html {
             event.prevent_default();
             if let Some(answer) = chosen {
                 let why = browser::typed("own-why").unwrap_or_default().trim().to_string();
-                to.dispatch(Action::Commit(index, CommittedAnswer { answer, sure, why }));
+                to.dispatch(Action::Answer(AnswerAction::Commit(
+                    index,
+                    CommittedAnswer { answer, sure, why },
+                )));
                 // The form disappears with its button, so move the focus to the diagram.
                 browser::focus("stage");
             }

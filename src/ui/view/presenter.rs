@@ -11,7 +11,7 @@ use crate::lesson::Predict;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::state::action::HandCountChange;
+use crate::ui::state::action::{HandCountChange, PresentAction};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -22,7 +22,7 @@ const MORE: &str = "M4 10h12M10 4v12";
 /// The page as a class sees it.
 pub fn view(controls: &transport::TransportProps) -> Html {
     let (state, to) = (&controls.state, &controls.to);
-    let asked = state.vote.and_then(|i| Some((i, state.lesson.predictions.get(i)?)));
+    let asked = state.presenter.vote.and_then(|i| Some((i, state.lesson.predictions.get(i)?)));
     let body = match asked {
         Some((index, question)) => vote(state, to, index, question),
         None if state.cards.sorting.is_some() && state.heard().is_none() => {
@@ -38,7 +38,9 @@ pub fn view(controls: &transport::TransportProps) -> Html {
     };
     let lit = {
         let to = to.clone();
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::Blank(false)))
+        Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Present(PresentAction::Blank(false)))
+        })
     };
     html! {
         <>
@@ -46,12 +48,12 @@ pub fn view(controls: &transport::TransportProps) -> Html {
                 { body }
                 <div class="corner">
                     <p class="count">{ strings::step_of(state.show.step(state.head), state.show.stops.len()) }</p>
-                    { act(strings::PREVIOUS, BACK, Action::Turn(false)) }
-                    { act(strings::NEXT, FORWARD, Action::Turn(true)) }
-                    { act(strings::LEAVE, LEAVE, Action::Leave) }
+                    { act(strings::PREVIOUS, BACK, Action::Present(PresentAction::Turn(false))) }
+                    { act(strings::NEXT, FORWARD, Action::Present(PresentAction::Turn(true))) }
+                    { act(strings::LEAVE, LEAVE, Action::Present(PresentAction::Leave)) }
                 </div>
             </main>
-            if state.blank { <div class="blank" onclick={lit}></div> }
+            if state.presenter.blank { <div class="blank" onclick={lit}></div> }
         </>
     }
 }
@@ -114,7 +116,7 @@ fn lesson(controls: &transport::TransportProps) -> Html {
 fn outcome(state: &State) -> Html {
     let Some(index) = state.voted() else { return html! {} };
     let (Some(hand_count), Some(question)) =
-        (state.hand_counts.get(index), state.lesson.predictions.get(index))
+        (state.presenter.hand_counts.get(index), state.lesson.predictions.get(index))
     else {
         return html! {};
     };
@@ -134,7 +136,7 @@ fn outcome(state: &State) -> Html {
 
 /// Shows the question in large type, with count fields for two voting rounds.
 fn vote(state: &Shared<State>, to: &Dispatcher, index: usize, question: &Predict) -> Html {
-    let Some(hand_count) = state.hand_counts.get(index) else { return html! {} };
+    let Some(hand_count) = state.presenter.hand_counts.get(index) else { return html! {} };
     let rounds = if hand_count.again { 0..2 } else { 0..1 };
     let rows = question.answers.iter().enumerate().map(|(i, answer)| {
         let fields = rounds.clone().map(|round| {
@@ -146,7 +148,9 @@ fn vote(state: &Shared<State>, to: &Dispatcher, index: usize, question: &Predict
     });
     let act = |word: &'static str, count: HandCountChange| {
         let to = to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Count(count)));
+        let onclick = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Present(PresentAction::Count(count)))
+        });
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
     };
     let counted = hand_count.all(0) > 0;
@@ -168,12 +172,15 @@ fn field(to: &Dispatcher, answer: usize, hands: u32, open: bool, label: String) 
     let oninput = Callback::from(move |event: InputEvent| {
         let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
         let number = field.and_then(|f| f.value().parse().ok()).unwrap_or(0);
-        sender.dispatch(Action::Count(HandCountChange::Set(answer, number)));
+        sender
+            .dispatch(Action::Present(PresentAction::Count(HandCountChange::Set(answer, number))));
     });
     let add = |word: &'static str, path: &'static str, number: u32| {
         let to = to.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Count(HandCountChange::Set(answer, number)));
+            to.dispatch(Action::Present(PresentAction::Count(HandCountChange::Set(
+                answer, number,
+            ))));
         });
         let name = format!("{word} {label}");
         html! { <button type="button" class="plain" aria-label={name} {onclick}>{ icon(path) }</button> }

@@ -74,13 +74,15 @@ pub fn Program(props: &StateProps) -> Html {
 fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) -> Html {
     let choose = |node: ProcId| {
         let to = to.clone();
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::Program(node)))
+        Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Select(SelectAction::Program(node)))
+        })
     };
     if clients.len() > BUTTONS {
         let to = to.clone();
         let on_choice = Callback::from(move |word: String| {
             if let Ok(node) = word.parse() {
-                to.dispatch(Action::Program(ProcId(node)));
+                to.dispatch(Action::Select(SelectAction::Program(ProcId(node))));
             }
         });
         let options = clients.iter().map(|c| (c.0.0.to_string(), c.1.clone())).collect::<Vec<_>>();

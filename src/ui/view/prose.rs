@@ -6,6 +6,7 @@ use yew::{Callback, Html};
 use crate::lesson::{Beat, Block, Inline, LinkTarget, Variant};
 use crate::ui::browser::dispatch::Dispatcher;
 use crate::ui::browser::html::html;
+use crate::ui::state::action::{StoryAction, TaskAction};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
@@ -86,22 +87,32 @@ fn inlines(line: &[Inline], state: &State, to: &Dispatcher) -> Html {
         Inline::Link(target, inner) => {
             let lesson = &state.lesson;
             let (action, pressed) = match target {
-                LinkTarget::Beat(id) => {
-                    (lesson.beats.iter().position(|b| b.id == *id).map(Action::Beat), None)
-                }
+                LinkTarget::Beat(id) => (
+                    lesson
+                        .beats
+                        .iter()
+                        .position(|b| b.id == *id)
+                        .map(|value| Action::Story(StoryAction::Beat(value))),
+                    None,
+                ),
                 LinkTarget::Run(name) => {
                     let variant = lesson.variants.iter().position(|v| v.name == *name);
                     let now = variant.is_some_and(|v| own_edits(lesson, v) == state.edits)
                         && variant == Some(state.show.variant);
-                    (variant.map(Action::Follow), Some(now.to_string()))
+                    (
+                        variant.map(|value| Action::Story(StoryAction::Follow(value))),
+                        Some(now.to_string()),
+                    )
                 }
-                LinkTarget::Level(level) => (Some(Action::Level(Some(*level))), None),
+                LinkTarget::Level(level) => {
+                    (Some(Action::Task(TaskAction::Level(Some(*level)))), None)
+                }
                 LinkTarget::Lesson(_) => (None, None),
             };
             let sender = to.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
                 action.iter().for_each(|action| sender.dispatch(action.clone()));
-                if matches!(action, Some(Action::Level(_))) {
+                if matches!(action, Some(Action::Task(TaskAction::Level(_)))) {
                     // The task replaces this text, so focus its title.
                     browser::focus_soon("task-title");
                 }

@@ -11,7 +11,7 @@ use crate::narrate;
 use crate::sim::EventId;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
-use crate::ui::state::action::SelectAction;
+use crate::ui::state::action::{PlaybackAction, SelectAction};
 use crate::ui::state::model::{Explanation, View};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
@@ -23,7 +23,7 @@ const REACH: i32 = 14;
 pub fn on_select(to: &Dispatcher, see: SelectAction) -> Callback<MouseEvent> {
     let to = to.clone();
     Callback::from(move |_| {
-        to.dispatch(Action::See(see.clone()));
+        to.dispatch(Action::Select(see.clone()));
         browser::keep_focus("stage");
     })
 }
@@ -46,7 +46,7 @@ pub(super) fn selects<'m>(
     name: impl Fn(EventId) -> Option<u32>,
 ) {
     if let Some(event) = hit(marks, at, REACH).and_then(|mark| name(mark.event)) {
-        to.dispatch(Action::See(SelectAction::Event(event)));
+        to.dispatch(Action::Select(SelectAction::Event(event)));
     }
 }
 
@@ -90,7 +90,9 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
         matches!(&state.selection.asked, Some(Explanation::Event(why)) if why.event.0 == event);
     let go = {
         let to = to.clone();
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::GoTo(Some(event))))
+        Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event))))
+        })
     };
     html! {
         <section class="chosen" aria-label={strings::SELECTED_EVENT}>

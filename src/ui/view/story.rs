@@ -22,7 +22,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
-use crate::ui::state::action::Against;
+use crate::ui::state::action::{Against, EditAction, PageAction, SearchAction, StoryAction};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
@@ -31,8 +31,8 @@ use crate::ui::{browser, strings};
 pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
     let state = &props.state;
     // During an observation question, the learner should see the diagram without its explanation.
-    let sorting = state.level.is_none() && state.cards.sorting.is_some();
-    let story_told = state.level.is_none() && !sorting;
+    let sorting = state.tasks.level.is_none() && state.cards.sorting.is_some();
+    let story_told = state.tasks.level.is_none() && !sorting;
     let evidence = EvidenceProps {
         lesson: Shared(state.lesson.clone()),
         run: Shared(state.show.run.clone()),
@@ -42,7 +42,7 @@ pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
         <>
             { levels(props) }
             { task(props) }
-            if state.level.is_some() { { by_hand(props) } }
+            if state.tasks.level.is_some() { { by_hand(props) } }
             if sorting { { back(props) } }
             if story_told { { story(props) } }
             { prediction(props) }
@@ -51,7 +51,7 @@ pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
             { defences(props) }
             { label(props) }
             { edits(props) }
-            if state.level.is_none() { { by_hand(props) } }
+            if state.tasks.level.is_none() { { by_hand(props) } }
             <div class="folds">
                 <details id="runs">
                     <summary><h2>{ strings::RUNS }{ strings::made(state.made()) }</h2></summary>
@@ -91,7 +91,7 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
             wasm_bindgen_futures::spawn_local(async move {
                 let copied = browser::copy(text).await;
                 let words = if copied { strings::LINES_COPIED } else { strings::NOT_ALLOWED };
-                to.dispatch(Action::Notice(words));
+                to.dispatch(Action::Page(PageAction::Notice(words)));
             });
         });
         html! {
@@ -182,7 +182,7 @@ fn followed(state: &State, to: &Dispatcher, variant: &Variant, beat: &Beat) -> H
     let own = state.lesson.variants.iter().position(|v| v.name == beat.variant);
     let to_own = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        own.iter().for_each(|own| to_own.dispatch(Action::Follow(*own)));
+        own.iter().for_each(|own| to_own.dispatch(Action::Story(StoryAction::Follow(*own))));
         // The button disappears on click, so move the focus.
         browser::focus("words");
     });
@@ -207,7 +207,7 @@ fn strayed(state: &State, to: &Dispatcher, variant: usize) -> Html {
     let own = if exact { title(state.show.variant) } else { strings::YOUR_OWN_RUN };
     let to_other = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to_other.dispatch(Action::Variant(variant));
+        to_other.dispatch(Action::Edit(EditAction::Variant(variant)));
         // The button disappears on click, so move the focus.
         browser::focus("lesson");
     });
@@ -227,7 +227,7 @@ fn strayed(state: &State, to: &Dispatcher, variant: usize) -> Html {
 /// The takeaways, shown at the end of the run.
 fn closing(props: &StateProps) -> Html {
     let state = &props.state;
-    if !state.at_end() || state.level.is_some() {
+    if !state.at_end() || state.tasks.level.is_some() {
         return html! {};
     }
     let questions = state.lesson.recall.iter().enumerate().map(|(i, recall)| {
@@ -266,8 +266,8 @@ fn elsewhere(state: &State, to: &Dispatcher) -> Html {
     let title = lesson.variants.get(index).map_or("", |v| v.title.as_str());
     let to = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Variant(index));
-        to.dispatch(Action::Beat(beat));
+        to.dispatch(Action::Edit(EditAction::Variant(index)));
+        to.dispatch(Action::Story(StoryAction::Beat(beat)));
         browser::focus("words");
     });
     html! {
@@ -287,7 +287,7 @@ fn turns(state: &State, to: &Dispatcher) -> Html {
         let able = beat.is_some() || begins || ends;
         let onclick = Callback::from(move |_: MouseEvent| {
             if able {
-                to.dispatch(Action::Next(forward));
+                to.dispatch(Action::Story(StoryAction::Next(forward)));
             }
             if ends {
                 browser::reveal("closing");
@@ -327,10 +327,10 @@ fn defences(props: &StateProps) -> Html {
     let switches = state.lesson.defences.iter().enumerate().map(|(i, defence)| {
         let on = state.edits.contains(&defence.edit.text);
         let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Defend(i)));
+        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Edit(EditAction::Defend(i))));
         let to = props.to.clone();
         let compare = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Compare(Some(Against::Defence(i))));
+            to.dispatch(Action::Search(SearchAction::Compare(Some(Against::Defence(i)))));
         });
         html! {
             <div key={i} class="defence">

@@ -10,6 +10,7 @@ use crate::lesson::Level;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
+use crate::ui::state::action::{EditAction, TaskAction};
 use crate::ui::state::tasks::StepStatus;
 use crate::ui::{browser, strings};
 
@@ -21,8 +22,10 @@ pub fn levels(props: &StateProps) -> Html {
     let state = &props.state;
     let level = |level: Option<Level>| {
         let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Level(level)));
-        let pressed = (state.level == level).to_string();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            to.dispatch(Action::Task(TaskAction::Level(level)))
+        });
+        let pressed = (state.tasks.level == level).to_string();
         html! { <button type="button" aria-pressed={pressed} {onclick}>{ strings::level(level) }</button> }
     };
     let there = |l: &Level| state.lesson.task(*l).is_some();
@@ -68,10 +71,10 @@ pub fn task(props: &StateProps) -> Html {
         }
     });
     let reached = state.at_goal();
-    let solved = state.solved.get(index) == Some(&true);
+    let solved = state.tasks.solved.get(index) == Some(&true);
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Solve);
+        to.dispatch(Action::Task(TaskAction::Solve));
         // The button goes away; the focus stays in the card.
         browser::focus("task-title");
     });
@@ -83,7 +86,7 @@ pub fn task(props: &StateProps) -> Html {
     html! {
         <section class="card task" aria-labelledby="task-title">
             <p class="kicker">{ kicker(state, true) }</p>
-            <h1 id="task-title" tabindex="-1">{ strings::level(state.level) }</h1>
+            <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
             <p class="goal">{ &task.goal }</p>
             if !task.steps.is_empty() { <ol class="steps">{ for steps }</ol> }
             <p class="reached">{ sign(reached, word) }</p>
@@ -108,7 +111,7 @@ pub fn by_hand(props: &StateProps) -> Html {
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         if let Ok(token) = browser::typed("token").unwrap_or_default().parse() {
-            to.dispatch(Action::Send(token));
+            to.dispatch(Action::Edit(EditAction::Send(token)));
         }
     });
     html! {
@@ -125,10 +128,10 @@ pub fn yours(props: &StateProps) -> Html {
     let state = &props.state;
     let said = state.said.iter().filter(|s| s.is_some()).count();
     let all = state.said.len();
-    let tasks = state.lesson.tasks.iter().zip(&state.solved).map(|(task, solved)| {
+    let tasks = state.lesson.tasks.iter().zip(&state.tasks.solved).map(|(task, solved)| {
         let (to, level) = (props.to.clone(), Some(task.level));
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Level(level));
+            to.dispatch(Action::Task(TaskAction::Level(level)));
             browser::focus_soon("task-title");
         });
         html! {

@@ -13,6 +13,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::action::{EditAction, SearchAction};
 use crate::ui::state::address::Route;
 use crate::ui::state::model::ThresholdResult;
 use crate::ui::state::{Action, State};
@@ -44,7 +45,8 @@ fn ThresholdDialog(props: &Props) -> Html {
     let told = use_state_eq(|| "");
     let pictures = use_memo(found.clone(), |found| found.pictures(WIDTH));
     let shut = props.to.clone();
-    let on_close = Callback::from(move |()| shut.dispatch(Action::Find(None)));
+    let on_close =
+        Callback::from(move |()| shut.dispatch(Action::Search(SearchAction::Threshold(None))));
     let why = found.no_harm.as_ref().map(|why| {
         html! { <p>{ no_harm(why) }{ " " }{ found.edge.as_ref().map_or("", |e| instead(e.goal)) }</p> }
     });
@@ -93,7 +95,7 @@ fn side(
         let (to, place) = (props.to.clone(), place.clone());
         Callback::from(move |_: MouseEvent| {
             if let Some((edits, event)) = place.clone() {
-                to.dispatch(Action::Open(edits, event));
+                to.dispatch(Action::Edit(EditAction::Open(edits, event)));
             }
         })
     };

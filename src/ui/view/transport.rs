@@ -15,6 +15,7 @@ use crate::ui::browser::dispatch::{Dispatcher, Shared, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::nodes;
 use crate::ui::browser::use_width;
+use crate::ui::state::action::PlaybackAction;
 use crate::ui::state::keyboard::step;
 use crate::ui::state::playhead::StepSize;
 use crate::ui::state::{Action, SPEEDS, State};
@@ -43,9 +44,13 @@ pub struct TransportProps {
 
 pub fn transport(props: &TransportProps) -> Html {
     let (state, to) = (&props.state, &props.to);
-    let size = state.size;
-    let play = if state.playing { (strings::PAUSE, PAUSE) } else { (strings::PLAY, PLAY) };
-    let toggle = if state.playing { Action::Pause } else { Action::Play };
+    let size = state.playback.size;
+    let play = if state.playback.playing { (strings::PAUSE, PAUSE) } else { (strings::PLAY, PLAY) };
+    let toggle = if state.playback.playing {
+        Action::Playback(PlaybackAction::Pause)
+    } else {
+        Action::Playback(PlaybackAction::Play)
+    };
     let button = |name: &'static str, path: &'static str, class: &'static str, action: Action| {
         html! {
             <button type="button" {class} aria-label={name} title={name} onclick={on_click(to, action)}>{ icon(path) }</button>
@@ -59,10 +64,10 @@ pub fn transport(props: &TransportProps) -> Html {
             if !props.narrow { { verdict(state) } }
             <div class="controls">
                 <div class="buttons">
-                    { button(strings::TO_START, TO_START, "square", Action::Start) }
-                    { button(strings::BACK, BACK, "square", Action::Step(size, false)) }
+                    { button(strings::TO_START, TO_START, "square", Action::Playback(PlaybackAction::Start)) }
+                    { button(strings::BACK, BACK, "square", Action::Playback(PlaybackAction::Step(size, false))) }
                     { button(play.0, play.1, "square strong", toggle) }
-                    { button(strings::FORWARD, FORWARD, "square", Action::Step(size, true)) }
+                    { button(strings::FORWARD, FORWARD, "square", Action::Playback(PlaybackAction::Step(size, true))) }
                 </div>
                 if !props.narrow { { sizes(state, to) }{ speeds(state, to, true) } }
                 <button type="button" class="plain break" aria-haspopup="dialog" onclick={props.on_break.clone()}>
@@ -120,9 +125,9 @@ fn more(state: &State, to: &Dispatcher) -> Html {
 
 fn sizes(state: &State, to: &Dispatcher) -> Html {
     let buttons = SIZES.iter().map(|(size, word)| {
-        let pressed = (*size == state.size).to_string();
+        let pressed = (*size == state.playback.size).to_string();
         html! {
-            <button type="button" key={*word} aria-pressed={pressed} onclick={on_click(to, Action::Size(*size))}>{ *word }</button>
+            <button type="button" key={*word} aria-pressed={pressed} onclick={on_click(to, Action::Playback(PlaybackAction::Size(*size)))}>{ *word }</button>
         }
     });
     html! { <div class="segments" role="group" aria-label={strings::STEP_SIZE}>{ for buttons }</div> }
@@ -132,11 +137,11 @@ fn speeds(state: &State, to: &Dispatcher, unseen: bool) -> Html {
     let to = to.clone();
     let on_choice = Callback::from(move |value: String| {
         if let Ok(speed) = value.parse() {
-            to.dispatch(Action::Speed(speed));
+            to.dispatch(Action::Playback(PlaybackAction::Speed(speed)));
         }
     });
     let options: Vec<_> = SPEEDS.iter().map(|s| (s.to_string(), strings::speed(*s))).collect();
-    let value = state.speed.to_string();
+    let value = state.playback.speed.to_string();
     part::<Choice>(
         "speed",
         props!(ChoiceProps {
@@ -200,7 +205,7 @@ fn Scrubber(props: &ScrubberProps) -> Html {
             let Some(value) = input.map(|i| i.value_as_number()).filter(|v| v.is_finite()) else {
                 return;
             };
-            to.dispatch(Action::Seek(Micros(value.max(0.0) as u64)));
+            to.dispatch(Action::Playback(PlaybackAction::Seek(Micros(value.max(0.0) as u64))));
         })
     };
     let onkeydown = {
@@ -216,8 +221,8 @@ fn Scrubber(props: &ScrubberProps) -> Html {
             let action = match event.key().as_str() {
                 "ArrowRight" | "ArrowUp" => step(&state, size, true),
                 "ArrowLeft" | "ArrowDown" => step(&state, size, false),
-                "Home" => Action::Start,
-                "End" => Action::End,
+                "Home" => Action::Playback(PlaybackAction::Start),
+                "End" => Action::Playback(PlaybackAction::End),
                 _ => return,
             };
             event.prevent_default();
@@ -231,7 +236,7 @@ fn Scrubber(props: &ScrubberProps) -> Html {
     html! {
         <div class="scrubber">
             <div class="strip" ref={strip}>
-                if !in_perspective { { part::<Strip>("strip", StripProps { run: Shared(state.show.run.clone()), width, seen: state.seen }) } }
+                if !in_perspective { { part::<Strip>("strip", StripProps { run: Shared(state.show.run.clone()), width, seen: state.playback.seen }) } }
             </div>
             <input type="range" min="0" max={state.show.run.end.0.to_string()} step="1" ref={props.nodes.range.clone()}
                 aria-label={strings::POSITION} aria-valuetext={words} {oninput} {onkeydown} />

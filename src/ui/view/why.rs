@@ -20,7 +20,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
             let steps = why.steps.iter().enumerate().map(|(index, id)| {
                 let (to, event) = (to.clone(), id.0);
                 let onclick = Callback::from(move |_: MouseEvent| {
-                    to.dispatch(Action::See(SelectAction::Event(event)));
+                    to.dispatch(Action::Select(SelectAction::Event(event)));
                 });
                 let current = (state.selection.chosen == Some(event)).then_some("true");
                 html! {
@@ -58,7 +58,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
     let close = {
         let to = to.clone();
         Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::See(SelectAction::Clear));
+            to.dispatch(Action::Select(SelectAction::Clear));
             browser::focus("log");
         })
     };
@@ -79,7 +79,7 @@ fn missing(missing: &Missing, to: &Dispatcher) -> Html {
         let event = event?.0;
         let to = to.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::See(SelectAction::Event(event)));
+            to.dispatch(Action::Select(SelectAction::Event(event)));
         });
         Some(html! { <button type="button" class="plain" {onclick}>{ word }</button> })
     };

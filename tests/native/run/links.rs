@@ -5,6 +5,7 @@ use crate::support::{Draws, random_edit, released, replaying, seeds};
 use lockscope::lesson::{Lesson, Level};
 use lockscope::run::link::{RULES, VERSION};
 use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
+use lockscope::ui::state::action::{EditAction, PlaybackAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::{Action, Destination, State};
 
@@ -27,11 +28,11 @@ fn open(address: &str) -> State {
 fn busy() -> State {
     let mut state = open("#/lesson/lease-expiration?run=fixed");
     for edit in TWENTY {
-        state = state.after(Action::Add(edit.into()));
-        assert_eq!(state.wrong, None);
+        state = state.after(Action::Edit(EditAction::Add(edit.into())));
+        assert_eq!(state.editing.wrong, None);
     }
     assert!(state.edits.len() >= 20);
-    state.after(Action::End)
+    state.after(Action::Playback(PlaybackAction::End))
 }
 
 const TWENTY: [&str; 18] = [
@@ -62,7 +63,7 @@ fn twenty_edits_of_all_kinds_fit_into_three_hundred_characters() {
     assert!(address.len() <= 300, "{}: {address}", address.len());
     assert!(address.is_ascii() && !address.contains('%'), "{address}");
     let again = State::open(race(), &place(&address)).expect("it runs");
-    assert_eq!(again.notes, Vec::<String>::new());
+    assert_eq!(again.notices.notes, Vec::<String>::new());
     assert_eq!((&again.edits, again.head), (&state.edits, state.head));
     assert_eq!(again.show.run.hash(), state.show.run.hash());
     assert_eq!(Route::of(&again), address);
@@ -101,13 +102,13 @@ fn a_link_written_by_hand_goes_on_working() {
         "#/lesson/lease-expiration?edits=at+3s+crash+client-b;set+resource.check+token&event=20",
     );
     assert_eq!(state.edits, ["at 3s crash client-b", "set resource.check token"]);
-    assert_eq!((state.head.event, state.notes.len()), (Some(20), 0));
+    assert_eq!((state.head.event, state.notices.notes.len()), (Some(20), 0));
     let state = open("#/lesson/lease-expiration?edits=at+3s+crush+client-b;at+3s+crash+client-b");
     assert_eq!(state.edits, ["at 3s crash client-b"]);
     assert!(
-        state.notes[0].starts_with("Left out: “at 3s crush client-b”, character 7: "),
+        state.notices.notes[0].starts_with("Left out: “at 3s crush client-b”, character 7: "),
         "{:?}",
-        state.notes
+        state.notices.notes
     );
 }
 
@@ -115,7 +116,7 @@ fn a_link_written_by_hand_goes_on_working() {
 fn absurd_parts_of_a_link_are_said_in_words() {
     let state =
         open("#/lesson/lease-expiration?event=99999999999999&tempo=3&view=sideways&level=top");
-    let notes = state.notes.join(" ");
+    let notes = state.notices.notes.join(" ");
     assert!(notes.contains("beyond the end"), "{notes}");
     assert!(
         notes.contains("these parts of its address: tempo=3, view=sideways, level=top."),
@@ -124,7 +125,7 @@ fn absurd_parts_of_a_link_are_said_in_words() {
     assert_eq!(state.head.event, state.show.last());
     // The warning stays short, even for a very long URL.
     let long = (0..400).map(|n| format!("&k{n}={}", "x".repeat(500))).collect::<String>();
-    let notes = open(&format!("#/lesson/lease-expiration?{long}")).notes.join(" ");
+    let notes = open(&format!("#/lesson/lease-expiration?{long}")).notices.notes.join(" ");
     assert!(notes.chars().count() < 400, "{notes}");
 }
 
@@ -133,7 +134,7 @@ fn the_seed_travels_with_the_link() {
     let state = open("#/lesson/lease-expiration?seed=77");
     assert_eq!(state.show.run.compiled.plan.seed, 77);
     let again = open(&Route::of(&state));
-    assert_eq!((again.show.run.compiled.plan.seed, again.notes.len()), (77, 0));
+    assert_eq!((again.show.run.compiled.plan.seed, again.notices.notes.len()), (77, 0));
     assert_eq!(Route::of(&open("#/lesson/lease-expiration?seed=1")), "#/lesson/lease-expiration");
 }
 
@@ -142,14 +143,18 @@ fn a_link_that_was_cut_off_says_so_and_shows_what_is_left() {
     let address = Route::of(&busy());
     for cut in (address.find("&e=").expect("it has edits") + 4)..address.len() {
         let state = open(&address[..cut]);
-        assert!(state.notes[0].contains("changed or cut off"), "{cut}: {:?}", state.notes);
+        assert!(
+            state.notices.notes[0].contains("changed or cut off"),
+            "{cut}: {:?}",
+            state.notices.notes
+        );
     }
     let one = address.replacen("&e=K", "&e=~", 1);
     let state = open(&one);
     assert!(
-        state.notes.iter().any(|n| n.contains("edit 1 of 20, which cannot be read")),
+        state.notices.notes.iter().any(|n| n.contains("edit 1 of 20, which cannot be read")),
         "{:?}",
-        state.notes
+        state.notices.notes
     );
     assert_eq!(state.edits, busy().edits[1..]);
 }
@@ -158,7 +163,7 @@ fn a_link_that_was_cut_off_says_so_and_shows_what_is_left() {
 fn links_of_other_editions_open_with_the_reason() {
     let address = Route::of(&busy());
     let stamp = format!("v={VERSION}.{RULES}.");
-    let first = |address: &str| open(address).notes.join(" ");
+    let first = |address: &str| open(address).notices.notes.join(" ");
     let newer = first(&(address.replace(&stamp, "v=9.9.") + "&tempo=3"));
     assert!(newer.contains("newer edition") && newer.contains("tempo=3"), "{newer}");
     assert!(newer.contains("was left out"), "what it cannot read it does not guess: {newer}");
@@ -180,8 +185,8 @@ fn a_lesson_that_has_changed_opens_with_what_is_still_there() {
     let mut lesson = race();
     lesson.scenario.settings.insert("link.delay".into(), "80ms".into());
     let changed = State::open(lesson, &place(&address)).expect("it runs");
-    assert_eq!(changed.notes.len(), 1);
-    assert!(changed.notes[0].contains("lesson has changed"), "{:?}", changed.notes);
+    assert_eq!(changed.notices.notes.len(), 1);
+    assert!(changed.notices.notes[0].contains("lesson has changed"), "{:?}", changed.notices.notes);
     assert_eq!(changed.edits, state.edits);
 
     let mut lesson = race();
@@ -192,11 +197,11 @@ fn a_lesson_that_has_changed_opens_with_what_is_still_there() {
         &place("#/lesson/lease-expiration?v=1.1&run=fixed&level=help&event=9999"),
     )
     .expect("it runs");
-    let notes = moved.notes.join(" ");
+    let notes = moved.notices.notes.join(" ");
     for words in ["no task “Help me”", "no run “fixed”", "beyond the end"] {
         assert!(notes.contains(words), "{words}: {notes}");
     }
-    assert_eq!((moved.level, moved.variant), (None, 0));
+    assert_eq!((moved.tasks.level, moved.variant), (None, 0));
 }
 
 #[test]

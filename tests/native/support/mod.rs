@@ -15,6 +15,7 @@ use lockscope::run::{
 use lockscope::sim::{EventId, Halt, Micros, ProcId, Purpose, Table, World, keyed, up_to};
 use lockscope::systems::{COMMON, Locks, Registry, SettingKind};
 use lockscope::ui::state::Action;
+use lockscope::ui::state::action::EditAction;
 use lockscope::ui::state::faults::{Injection, MenuChoice};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
@@ -442,7 +443,7 @@ pub fn random_edit(draws: &mut Draws) -> String {
 pub fn inject(label: &str, node: ProcId, choice: MenuChoice, span: Micros) -> Action {
     let mut buttons = FAULTS.iter().flat_map(|row| row.buttons.iter().map(move |b| (row, b)));
     let (fault, button) = buttons.find(|b| b.1.label == label).expect("the menu has it");
-    Action::Break(Injection { fault, button, node, choice, span })
+    Action::Edit(EditAction::Inject(Injection { fault, button, node, choice, span }))
 }
 
 /// A random case whose edits all compile (a client may lack a `write` line to pause before).

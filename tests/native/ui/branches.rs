@@ -7,7 +7,9 @@ use crate::support::{inject, released};
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::Against;
+use lockscope::ui::state::action::{
+    Against, DragAction, EditAction, PlaybackAction, SearchAction, StoryAction, WorkAction,
+};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::faults::MenuChoice;
 use lockscope::ui::state::model::{Comparison, Number};
@@ -18,25 +20,25 @@ use lockscope::ui::strings;
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 
 fn names(state: &State) -> Vec<String> {
-    state.kept.branches.list().iter().map(|b| state.name_of(b)).collect()
+    state.work.kept.branches.list().iter().map(|b| state.name_of(b)).collect()
 }
 
 #[test]
 fn an_edit_keeps_the_old_future_as_a_branch() {
-    let state = race().after(Action::Seek(Micros::from_secs(5)));
+    let state = race().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
     let pause = inject("Pause now", ProcId(1), MenuChoice::None, Micros::from_secs(4));
     let broken = state.after(pause);
     assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
-    let old = broken.kept.branches.list()[0].clone();
+    let old = broken.work.kept.branches.list()[0].clone();
     assert_eq!((old.run_key, old.at), (state.run_key(), state.head.at));
-    assert_eq!(broken.branch, broken.run_key().id());
+    assert_eq!(broken.work.branch, broken.run_key().id());
     // The branch reopens at its saved playhead. Undo returns to the run shown before.
-    let back = broken.after(Action::Branch(old.id));
+    let back = broken.after(Action::Work(WorkAction::Branch(old.id)));
     assert_eq!((&back.edits, back.head), (&state.edits, state.head));
-    assert_eq!(back.after(Action::Undo).edits, broken.edits);
+    assert_eq!(back.after(Action::Edit(EditAction::Undo)).edits, broken.edits);
     // Repeating the same edits reuses the branch.
-    let again = after(back, [Action::Add(broken.edits[1].clone())]);
-    assert_eq!(again.kept.branches.list().len(), 2);
+    let again = after(back, [Action::Edit(EditAction::Add(broken.edits[1].clone()))]);
+    assert_eq!(again.work.kept.branches.list().len(), 2);
 }
 
 #[test]
@@ -52,68 +54,86 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
     assert_eq!(full.edits.len(), MOST_EDITS);
     assert!(strings::EDITS_FULL.contains(&MOST_EDITS.to_string()));
     let kill = inject("Kill", ProcId(0), MenuChoice::None, Micros::ZERO);
-    for action in [Action::Defend(0), kill, Action::Send(7)] {
+    for action in [Action::Edit(EditAction::Defend(0)), kill, Action::Edit(EditAction::Send(7))] {
         let tried = full.after(action);
-        assert_eq!((tried.notice, tried.edits.len()), (Some(strings::EDITS_FULL), MOST_EDITS));
-        assert_eq!(tried.spoken.1, Announcement::Done(strings::EDITS_FULL.into()));
+        assert_eq!(
+            (tried.notices.notice, tried.edits.len()),
+            (Some(strings::EDITS_FULL), MOST_EDITS)
+        );
+        assert_eq!(tried.notices.spoken.1, Announcement::Done(strings::EDITS_FULL.into()));
     }
 }
 
 #[test]
 fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends() {
     let all = race().lesson.beats.len() + 12;
-    let read = after(race(), (0..all).map(|_| Action::Next(true)));
+    let read = after(race(), (0..all).map(|_| Action::Story(StoryAction::Next(true))));
     assert!(read.variant > 0, "the story turned to other runs");
-    assert_eq!((read.kept.branches.list().len(), read.made()), (0, 0));
-    let made = after(race(), [Action::Add("at 5s crash client-b".into())]);
+    assert_eq!((read.work.kept.branches.list().len(), read.made()), (0, 0));
+    let made = after(race(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
     assert_eq!((names(&made).len(), made.made()), (2, 1));
-    let other = made.kept.branches.list()[0].id;
-    assert_eq!(made.verdict_of(made.kept.branches.list()[0]), None);
-    let compared = made.after(Action::Compare(Some(Against::Branch(other))));
-    let list = compared.kept.branches.list();
+    let other = made.work.kept.branches.list()[0].id;
+    assert_eq!(made.verdict_of(made.work.kept.branches.list()[0]), None);
+    let compared = made.after(Action::Search(SearchAction::Compare(Some(Against::Branch(other)))));
+    let list = compared.work.kept.branches.list();
     assert!(list.iter().all(|b| compared.verdict_of(b).is_some()), "both ends were on screen");
 }
 
 #[test]
 fn steps_of_one_number_and_one_drag_are_one_branch() {
-    let state = race().after(Action::End);
-    let nudged = after(state.clone(), (0..5).map(|_| Action::Nudge(LENGTH, 100_000)));
-    assert_eq!(nudged.kept.branches.list().len(), 2);
+    let state = race().after(Action::Playback(PlaybackAction::End));
+    let nudged =
+        after(state.clone(), (0..5).map(|_| Action::Drag(DragAction::Nudge(LENGTH, 100_000))));
+    assert_eq!(nudged.work.kept.branches.list().len(), 2);
     // Nudging another number starts a new branch. So does a nudge after any other action.
     let start = Number { edit: 0, span: EditNumber::Moment };
-    let other = after(nudged, [Action::Nudge(start, 100_000), Action::Nudge(start, 100_000)]);
-    assert_eq!(other.kept.branches.list().len(), 3);
+    let other = after(
+        nudged,
+        [
+            Action::Drag(DragAction::Nudge(start, 100_000)),
+            Action::Drag(DragAction::Nudge(start, 100_000)),
+        ],
+    );
+    assert_eq!(other.work.kept.branches.list().len(), 3);
     let handle =
         state.drag_handles().into_iter().find(|g| g.number == LENGTH).expect("it can be dragged");
-    let drag = (1..9).map(|n| Action::Drag(handle.point.y - 5 * n, false));
-    let dragged = after(state, [Action::Grab(LENGTH)].into_iter().chain(drag));
-    assert!(dragged.kept.branches.list().is_empty(), "as long as the hand holds it");
-    assert_eq!(dragged.after(Action::LetGo).kept.branches.list().len(), 2);
+    let drag = (1..9).map(|n| Action::Drag(DragAction::Move(handle.point.y - 5 * n, false)));
+    let dragged = after(state, [Action::Drag(DragAction::Grab(LENGTH))].into_iter().chain(drag));
+    assert!(dragged.work.kept.branches.list().is_empty(), "as long as the hand holds it");
+    assert_eq!(dragged.after(Action::Drag(DragAction::LetGo)).work.kept.branches.list().len(), 2);
 }
 
 #[test]
 fn branches_are_renamed_deleted_and_brought_back() {
-    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
-    let ids: Vec<u64> = state.kept.branches.list().iter().map(|b| b.id).collect();
-    let named = state.after(Action::Rename(ids[0], " the  worked example ".into()));
+    let state = after(
+        race(),
+        [
+            Action::Edit(EditAction::Defend(0)),
+            Action::Edit(EditAction::Add("at 5s crash client-b".into())),
+        ],
+    );
+    let ids: Vec<u64> = state.work.kept.branches.list().iter().map(|b| b.id).collect();
+    let named =
+        state.after(Action::Work(WorkAction::Rename(ids[0], " the  worked example ".into())));
     assert_eq!(names(&named)[0], "the worked example");
-    let deleted = named.after(Action::Delete(ids[0]));
+    let deleted = named.after(Action::Work(WorkAction::Delete(ids[0])));
     assert_eq!((names(&deleted).len(), deleted.edits.len()), (2, state.edits.len()));
-    assert_eq!(names(&deleted.after(Action::Revive)), names(&named));
+    assert_eq!(names(&deleted.after(Action::Work(WorkAction::Revive))), names(&named));
     // The branch on screen cannot be deleted.
-    assert_eq!(names(&named.after(Action::Delete(named.branch))).len(), 3);
-    let nameless = named.after(Action::Rename(ids[0], "  ".into()));
+    assert_eq!(names(&named.after(Action::Work(WorkAction::Delete(named.work.branch)))).len(), 3);
+    let nameless = named.after(Action::Work(WorkAction::Rename(ids[0], "  ".into())));
     assert_eq!(names(&nameless)[0], "A long pause");
 }
 
 #[test]
 fn a_verdict_is_told_only_of_what_was_seen() {
-    let state = race().after(Action::Defend(0));
-    let first = |s: &State| s.verdict_of(s.kept.branches.list()[0]).map(|v| v.0);
+    let state = race().after(Action::Edit(EditAction::Defend(0)));
+    let first = |s: &State| s.verdict_of(s.work.kept.branches.list()[0]).map(|v| v.0);
     assert_eq!(first(&state), None);
-    let seen = after(race(), [Action::End, Action::Defend(0)]);
+    let seen =
+        after(race(), [Action::Playback(PlaybackAction::End), Action::Edit(EditAction::Defend(0))]);
     assert_eq!(first(&seen), Some(Tone::Harm));
-    let second = seen.verdict_of(seen.kept.branches.list()[1]).map(|v| v.0);
+    let second = seen.verdict_of(seen.work.kept.branches.list()[1]).map(|v| v.0);
     assert_eq!(second, Some(Tone::Fenced), "whoever has seen a verdict sees the next one's");
 }
 
@@ -131,20 +151,20 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
     }
     let state = race().recall(kept, &[]);
     for (run_key, why) in [(gone, "no such run"), (bad, "character 7")] {
-        let tried = state.after(Action::Branch(run_key.id()));
-        let (id, told) = tried.unopened.clone().expect("it is said");
+        let tried = state.after(Action::Work(WorkAction::Branch(run_key.id())));
+        let (id, told) = tried.work.unopened.clone().expect("it is said");
         assert_eq!(id, run_key.id(), "where the button is");
         assert!(told.contains(why), "{told}");
-        assert_eq!(tried.spoken.1, Announcement::Done(told), "nothing else is said");
-        assert_eq!(tried.wrong, None, "nothing that was typed is wrong");
-        assert_eq!((&tried.edits, tried.past.len()), (&state.edits, 0));
-        assert_eq!(tried.kept.branches.list().len(), 2);
+        assert_eq!(tried.notices.spoken.1, Announcement::Done(told), "nothing else is said");
+        assert_eq!(tried.editing.wrong, None, "nothing that was typed is wrong");
+        assert_eq!((&tried.edits, tried.editing.past.len()), (&state.edits, 0));
+        assert_eq!(tried.work.kept.branches.list().len(), 2);
     }
 }
 
 #[test]
 fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
-    for state in [race(), race().after(Action::Defend(0))] {
+    for state in [race(), race().after(Action::Edit(EditAction::Defend(0)))] {
         let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = comparison.runs().expect("both run");
         let divergence = comparison.divergence.expect("they part");
@@ -170,7 +190,9 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         };
         assert_eq!(text(&one), text(&other), "one scale");
         // Opening one side puts the playhead at the divergence.
-        let opened = state.after(Action::Compare(Some(Against::Defence(0)))).after(Action::Side(1));
+        let opened = state
+            .after(Action::Search(SearchAction::Compare(Some(Against::Defence(0)))))
+            .after(Action::Search(SearchAction::Side(1)));
         assert_eq!(opened.head.at, divergence.at);
         assert!(opened.comparison.is_none());
     }
@@ -178,8 +200,8 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
 
 #[test]
 fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
-    let state = after(race(), [Action::Add("at 5s crash client-b".into())]);
-    let first = state.kept.branches.list()[0].id;
+    let state = after(race(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
+    let first = state.work.kept.branches.list()[0].id;
     let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
     let divergence = comparison.divergence.expect("they part");
     assert_eq!(divergence.at, Micros::from_secs(5));
@@ -191,11 +213,11 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let [one, other] = comparison.runs().expect("both run");
     let count = divergence.here.expect("something happens").0 as usize;
     assert_eq!(one.record.events[..count], other.record.events[..count]);
-    let itself = Comparison::of(&state, &Against::Branch(state.branch)).expect("it is there");
+    let itself = Comparison::of(&state, &Against::Branch(state.work.branch)).expect("it is there");
     assert_eq!((itself.divergence, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
     // Runs with the same nodes but different programs also diverge.
-    let other = after(race(), [Action::Variant(2)]);
+    let other = after(race(), [Action::Edit(EditAction::Variant(2))]);
     let mine = race();
     assert!(Divergence::of(&mine.show.run, &other.show.run).is_some());
 }
@@ -216,7 +238,7 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
 
 #[test]
 fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
-    let fixed = race().after(Action::Variant(1));
+    let fixed = race().after(Action::Edit(EditAction::Variant(1)));
     let pause = "pause client-a before write#1 for 12s";
     assert_eq!(fixed.edits, [pause, "set resource.check token"]);
     let own = fixed.edits.clone();

@@ -8,6 +8,7 @@ use lockscope::judge::IntervalKind;
 use lockscope::lesson::{self, Lesson, RunOutcome};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
+use lockscope::ui::state::action::{DebateAction, EditAction, PresentAction, StoryAction};
 use lockscope::ui::state::{Action, Destination, State};
 
 const FILE: &str = "16-redlock-under-fire";
@@ -132,36 +133,38 @@ fn no_run_of_the_lesson_has_two_majorities_at_one_time() {
 
 #[test]
 fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood() {
-    let told = open(FILE).after(Action::Next(true)).after(Action::Next(true));
+    let told = open(FILE)
+        .after(Action::Story(StoryAction::Next(true)))
+        .after(Action::Story(StoryAction::Next(true)));
     let (beat, head) = (told.beat(), told.head);
     let (k6, point) = told.lesson.point("K6").expect("it is there");
     let asleep = point.runs.iter().position(|r| r.variant.text == "asleep").expect("it is there");
-    let heard = told.after(Action::Point(k6, asleep));
+    let heard = told.after(Action::Debate(DebateAction::Point(k6, asleep)));
     assert_eq!(heard.heard().map(|(i, p, run)| (i, p.id.as_str(), run)), Some((k6, "K6", asleep)));
     assert_eq!(heard.lesson.variants[heard.variant].name, "asleep");
     assert!(heard.decided() && !heard.tells_story());
-    let words = format!("{:?}", heard.spoken.1);
+    let words = format!("{:?}", heard.notices.spoken.1);
     assert!(words.contains("K6, Martin Kleppmann: A pause while answers"), "{words}");
     // The point's figures come from the run on screen.
     let verdict = &heard.show.run.judgement.verdict;
     assert_eq!((verdict.broken_promises, verdict.outlived), (0, 1));
     // A defence changes that run, and the point stays selected.
-    let fenced = heard.after(Action::Defend(4));
+    let fenced = heard.after(Action::Edit(EditAction::Defend(4)));
     assert!(fenced.heard().is_some() && !fenced.show.run.judgement.verdict.harmed());
-    let back = fenced.after(Action::Story);
+    let back = fenced.after(Action::Story(StoryAction::Resume));
     assert_eq!((back.beat(), back.head, back.variant), (beat, head, told.variant));
     assert!(back.heard().is_none());
     // A point or run that does not exist cannot be selected.
-    assert!(told.after(Action::Point(99, 0)).heard().is_none());
-    assert!(told.after(Action::Point(k6, 99)).heard().is_none());
+    assert!(told.after(Action::Debate(DebateAction::Point(99, 0))).heard().is_none());
+    assert!(told.after(Action::Debate(DebateAction::Point(k6, 99))).heard().is_none());
 }
 
 #[test]
 fn before_a_class_the_points_come_after_the_last_part_of_the_story() {
-    let mut state = open(FILE).after(Action::Present);
+    let mut state = open(FILE).after(Action::Present(PresentAction::Enter));
     let mut heard = Vec::new();
     for _ in 0..80 {
-        state = state.after(Action::Turn(true));
+        state = state.after(Action::Present(PresentAction::Turn(true)));
         heard.extend(state.heard().map(|(i, _, _)| i));
     }
     heard.dedup();
@@ -169,9 +172,9 @@ fn before_a_class_the_points_come_after_the_last_part_of_the_story() {
 }
 
 fn tried(mut state: State) -> State {
-    state = state.after(Action::PinLabel);
+    state = state.after(Action::Debate(DebateAction::PinLabel));
     while state.tries() {
-        state = state.after(Action::TryAttack);
+        state = state.after(Action::Debate(DebateAction::TryAttack));
     }
     state
 }
@@ -182,15 +185,15 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     let trial = pinned.trial.clone().expect("it was pinned");
     assert!(!trial.stays());
     assert_eq!(trial.outcomes.len(), 6);
-    let words = format!("{:?}", pinned.spoken.1);
+    let words = format!("{:?}", pinned.notices.spoken.1);
     assert!(words.contains("fell off: 6 of 6 attacks did harm"), "{words}");
     // One action shows the successful attack on the same design. The trial's result is kept.
-    let shown = pinned.after(Action::ShowAttack(4));
+    let shown = pinned.after(Action::Debate(DebateAction::ShowAttack(4)));
     assert_eq!(shown.lesson.variants[shown.variant].name, "paused");
     assert!(shown.show.run.judgement.verdict.harmed() && shown.decided());
     assert_eq!(shown.trial, pinned.trial);
     // Changing the design discards the trial, so the label must be pinned again.
-    let other = shown.after(Action::Defend(0));
+    let other = shown.after(Action::Edit(EditAction::Defend(0)));
     assert!(other.trial.is_none());
     let durable = tried(other);
     let harmed: Vec<bool> = durable
@@ -202,23 +205,31 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
         .map(RunOutcome::harmed)
         .collect();
     assert_eq!(harmed, [true, false, true, true, true, true]);
-    assert!(!durable.after(Action::ShowAttack(1)).show.run.judgement.verdict.harmed());
+    assert!(
+        !durable
+            .after(Action::Debate(DebateAction::ShowAttack(1)))
+            .show
+            .run
+            .judgement
+            .verdict
+            .harmed()
+    );
 }
 
 #[test]
 fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
-    let pinned = tried(open(FILE).after(Action::Defend(4)));
+    let pinned = tried(open(FILE).after(Action::Edit(EditAction::Defend(4))));
     assert!(pinned.trial.clone().expect("it was pinned").stays());
-    let words = format!("{:?}", pinned.spoken.1);
+    let words = format!("{:?}", pinned.notices.spoken.1);
     assert!(words.contains("stays: none of the 6 attacks did harm"), "{words}");
     assert!(words.contains("no proof"), "{words}");
     // Taking the defence away takes the label away.
-    assert!(pinned.after(Action::Defend(4)).trial.is_none());
+    assert!(pinned.after(Action::Edit(EditAction::Defend(4))).trial.is_none());
     // In a lesson without a label there is nothing to pin.
     let mut plain = lesson();
     plain.pin = None;
     let plain = State::open(plain, &Destination::default()).expect("it runs");
-    assert!(plain.after(Action::PinLabel).trial.is_none());
+    assert!(plain.after(Action::Debate(DebateAction::PinLabel)).trial.is_none());
 }
 
 #[test]

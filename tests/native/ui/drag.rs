@@ -6,6 +6,7 @@ use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
+use lockscope::ui::state::action::{DragAction, PlaybackAction, EditAction};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::drag::{DragHandle, in_seconds, seconds};
 use lockscope::ui::state::faults::MenuChoice;
@@ -31,13 +32,13 @@ fn length(state: &State) -> Micros {
 
 #[test]
 fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_hand() {
-    let open = race().after(Action::End);
+    let open = race().after(Action::Playback(PlaybackAction::End));
     let from = handle(&open, LENGTH).point.y;
     let top = handle(&open, START).point.y + 8;
-    let mut state = open.after(Action::Grab(LENGTH));
+    let mut state = open.after(Action::Drag(DragAction::Grab(LENGTH)));
     let mut verdicts = Vec::new();
     for y in (top..from).rev().step_by(3).chain(top..from + 200) {
-        state = state.after(Action::Drag(y, false));
+        state = state.after(Action::Drag(DragAction::Move(y, false)));
         let edge = handle(&state, LENGTH).point.y;
         assert!((edge - y).abs() <= 4, "the hand is at {y}, the edge at {edge}");
         // The diagram ends the pause at the drag handle.
@@ -47,7 +48,7 @@ fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_h
         assert!(length(&state).0.is_multiple_of(10_000));
     }
     assert!(verdicts.contains(&Tone::Calm) && verdicts.contains(&Tone::Harm));
-    let fine = state.after(Action::Drag(from - 33, true));
+    let fine = state.after(Action::Drag(DragAction::Move(from - 33, true)));
     assert!(!length(&fine).0.is_multiple_of(10_000) || length(&fine).0.is_multiple_of(1_000));
 }
 
@@ -64,9 +65,10 @@ impl PauseEnd for lockscope::ui::state::shown_run::ShownRun {
 
 #[test]
 fn what_lies_above_the_hand_does_not_move() {
-    let open = race().after(Action::End);
+    let open = race().after(Action::Playback(PlaybackAction::End));
     let from = handle(&open, LENGTH).point.y;
-    let drag = [Action::Grab(LENGTH), Action::Drag(from - 120, false)];
+    let drag =
+        [Action::Drag(DragAction::Grab(LENGTH)), Action::Drag(DragAction::Move(from - 120, false))];
     let dragged = after(open.clone(), drag);
     let (old, new) = (&open.show.picture, &dragged.show.picture);
     let edge = dragged.show.pause_end();
@@ -79,34 +81,39 @@ fn what_lies_above_the_hand_does_not_move() {
 
 #[test]
 fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
-    let open = race().after(Action::End);
+    let open = race().after(Action::Playback(PlaybackAction::End));
     let hash = open.show.run.hash();
     let from = handle(&open, LENGTH).point.y;
-    let moves: Vec<Action> = (1..40).map(|n| Action::Drag(from - 4 * n, false)).collect();
-    let held = after(open.clone(), [Action::Grab(LENGTH)].into_iter().chain(moves));
+    let moves: Vec<Action> =
+        (1..40).map(|n| Action::Drag(DragAction::Move(from - 4 * n, false))).collect();
+    let held =
+        after(open.clone(), [Action::Drag(DragAction::Grab(LENGTH))].into_iter().chain(moves));
     assert_ne!(held.show.run.hash(), hash);
-    assert!(held.past.is_empty());
+    assert!(held.editing.past.is_empty());
 
-    let done = held.after(Action::LetGo);
-    assert_eq!(done.past.len(), 1);
-    assert!(done.drag.is_none());
-    let Announcement::Done(words) = &done.spoken.1 else { panic!("what was done is said") };
+    let done = held.after(Action::Drag(DragAction::LetGo));
+    assert_eq!(done.editing.past.len(), 1);
+    assert!(done.editing.drag.is_none());
+    let Announcement::Done(words) = &done.notices.spoken.1 else { panic!("what was done is said") };
     assert!(words.starts_with("Length of the pause of Client A: "), "{words}");
-    let undone = done.after(Action::Undo);
+    let undone = done.after(Action::Edit(EditAction::Undo));
     assert_eq!(undone.show.run.hash(), hash);
     assert_eq!(undone.edits, open.edits);
-    assert_eq!(undone.after(Action::Redo).edits, done.edits);
+    assert_eq!(undone.after(Action::Edit(EditAction::Redo)).edits, done.edits);
 
-    let cancelled = held.after(Action::Cancel);
+    let cancelled = held.after(Action::Drag(DragAction::Cancel));
     assert_eq!((cancelled.edits.clone(), cancelled.head), (open.edits.clone(), open.head));
     assert_eq!(cancelled.show.picture, open.show.picture);
-    assert!(cancelled.past.is_empty());
+    assert!(cancelled.editing.past.is_empty());
 
     // A drag that returns to its start changes nothing.
-    let back = after(held.clone(), [Action::Drag(from, true), Action::LetGo]);
-    assert_eq!((back.edits, back.past.len()), (open.edits.clone(), 0));
+    let back = after(
+        held.clone(),
+        [Action::Drag(DragAction::Move(from, true)), Action::Drag(DragAction::LetGo)],
+    );
+    assert_eq!((back.edits, back.editing.past.len()), (open.edits.clone(), 0));
     // Any other action ends the drag first.
-    assert_eq!(held.after(Action::Start).past.len(), 1);
+    assert_eq!(held.after(Action::Playback(PlaybackAction::Start)).editing.past.len(), 1);
 }
 
 #[test]
@@ -116,53 +123,86 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
         let event = &open.show.run.record.events[*e as usize];
         lockscope::run::event::kind(event) == "resume"
     }));
-    let at = open.after(Action::GoTo(told.event));
+    let at = open.after(Action::Playback(PlaybackAction::GoTo(told.event)));
     let y = handle(&at, LENGTH).point.y;
-    let shorter =
-        after(at.clone(), [Action::Grab(LENGTH), Action::Drag(y - 60, false), Action::LetGo]);
+    let shorter = after(
+        at.clone(),
+        [
+            Action::Drag(DragAction::Grab(LENGTH)),
+            Action::Drag(DragAction::Move(y - 60, false)),
+            Action::Drag(DragAction::LetGo),
+        ],
+    );
     assert_eq!(shorter.head.at, at.head.at.min(shorter.show.run.end));
-    let longer =
-        after(at.clone(), [Action::Grab(LENGTH), Action::Drag(y + 60, false), Action::LetGo]);
+    let longer = after(
+        at.clone(),
+        [
+            Action::Drag(DragAction::Grab(LENGTH)),
+            Action::Drag(DragAction::Move(y + 60, false)),
+            Action::Drag(DragAction::LetGo),
+        ],
+    );
     assert_eq!(longer.head.at, longer.show.pause_end());
     // If the learner has seen the end of the run, the page shows the new end.
-    let end = after(open.clone(), [Action::End, Action::Grab(LENGTH), Action::Drag(y - 90, false)]);
+    let end = after(
+        open.clone(),
+        [
+            Action::Playback(PlaybackAction::End),
+            Action::Drag(DragAction::Grab(LENGTH)),
+            Action::Drag(DragAction::Move(y - 90, false)),
+        ],
+    );
     assert!(end.at_end());
-    assert_eq!(end.seen, end.show.run.end);
+    assert_eq!(end.playback.seen, end.show.run.end);
     // A pause that the playhead has not reached has no drag handles.
     assert!(open.drag_handles().is_empty());
 }
 
 #[test]
 fn dragging_the_start_moves_the_whole_pause() {
-    let open = race().after(Action::End);
+    let open = race().after(Action::Playback(PlaybackAction::End));
     let y = handle(&open, START).point.y;
-    let moved =
-        after(open.clone(), [Action::Grab(START), Action::Drag(y - 20, false), Action::LetGo]);
+    let moved = after(
+        open.clone(),
+        [
+            Action::Drag(DragAction::Grab(START)),
+            Action::Drag(DragAction::Move(y - 20, false)),
+            Action::Drag(DragAction::LetGo),
+        ],
+    );
     let at = moved.show.number(START).expect("it has a start");
     assert!(at < Micros::from_millis(1_200), "{at}");
     assert_eq!(moved.edits[0], format!("at {at} pause client-a for 12s"));
     assert_eq!(length(&moved), Micros::from_secs(12));
     // Dragged past the client's lifetime, the pause has no effect. Its handle still follows the
     // pointer.
-    let far = after(open.clone(), [Action::Grab(START), Action::Drag(y + 9_000, false)]);
+    let far = after(
+        open.clone(),
+        [Action::Drag(DragAction::Grab(START)), Action::Drag(DragAction::Move(y + 9_000, false))],
+    );
     assert!(far.show.run.unused_edits.contains(&0));
     assert!((handle(&far, START).point.y - y - 9_000).abs() <= 1);
-    assert_eq!(far.after(Action::Cancel).edits, open.edits);
+    assert_eq!(far.after(Action::Drag(DragAction::Cancel)).edits, open.edits);
 }
 
 #[test]
 fn steps_of_one_number_are_one_thing_to_undo() {
-    let open = race().after(Action::End);
-    let steps = (0..60).map(|_| Action::Nudge(LENGTH, 100_000));
+    let open = race().after(Action::Playback(PlaybackAction::End));
+    let steps = (0..60).map(|_| Action::Drag(DragAction::Nudge(LENGTH, 100_000)));
     let state = after(open.clone(), steps);
     assert_eq!(length(&state), Micros::from_secs(18));
-    assert_eq!(state.past.len(), 1);
-    let other =
-        after(state.clone(), [Action::Nudge(START, -100_000), Action::Nudge(LENGTH, 1_000)]);
-    assert_eq!(other.past.len(), 3);
-    assert_eq!(state.after(Action::Undo).edits, open.edits);
+    assert_eq!(state.editing.past.len(), 1);
+    let other = after(
+        state.clone(),
+        [
+            Action::Drag(DragAction::Nudge(START, -100_000)),
+            Action::Drag(DragAction::Nudge(LENGTH, 1_000)),
+        ],
+    );
+    assert_eq!(other.editing.past.len(), 3);
+    assert_eq!(state.after(Action::Edit(EditAction::Undo)).edits, open.edits);
     // A nudge stops at the smallest allowed value.
-    let least = after(open.clone(), [Action::Nudge(LENGTH, -900_000_000)]);
+    let least = after(open.clone(), [Action::Drag(DragAction::Nudge(LENGTH, -900_000_000))]);
     assert_eq!(length(&least), Micros::from_millis(1));
 }
 
@@ -170,20 +210,26 @@ fn steps_of_one_number_are_one_thing_to_undo() {
 fn a_number_is_typed_and_what_cannot_be_read_stays() {
     let open = race();
     let typed = |text: &str| {
-        after(open.clone(), [Action::Type(LENGTH, text.into()), Action::Enter(LENGTH)])
+        after(
+            open.clone(),
+            [
+                Action::Drag(DragAction::Type(LENGTH, text.into())),
+                Action::Drag(DragAction::Enter(LENGTH)),
+            ],
+        )
     };
     for (text, time) in [("20", 20_000), ("11,284", 11_284), (" 0.5 s", 500), ("250ms", 250)] {
         let state = typed(text);
         assert_eq!(length(&state), Micros::from_millis(time), "{text}");
-        assert_eq!((state.typed, state.past.len()), (None, 1), "{text}");
+        assert_eq!((state.editing.typed, state.editing.past.len()), (None, 1), "{text}");
         assert_eq!(state.head, open.head);
     }
     for text in ["", "0", "-3", "twelve", "601", "1e3", "12.0000001"] {
         let state = typed(text);
-        assert_eq!(state.typed, Some((LENGTH, text.to_string(), true)));
+        assert_eq!(state.editing.typed, Some((LENGTH, text.to_string(), true)));
         assert_eq!(state.edits, open.edits, "{text}");
     }
-    assert_eq!(typed("12").past.len(), 0, "the same number is no change");
+    assert_eq!(typed("12").editing.past.len(), 0, "the same number is no change");
 }
 
 #[test]
@@ -210,16 +256,16 @@ fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapp
     assert_eq!(found.pictures(430).map(|p| p.len()), Some(2));
     for harmful in [false, true] {
         let (edits, event) = found.place(harmful).expect("there is a run");
-        let shown = open.after(Action::Open(edits, event));
+        let shown = open.after(Action::Edit(EditAction::Open(edits, event)));
         assert_eq!(shown.show.run.judgement.verdict.harmed(), harmful);
         assert!(shown.head.event >= Some(event) && shown.decided());
-        assert_eq!(shown.past.len(), 1);
+        assert_eq!(shown.editing.past.len(), 1);
     }
 }
 
 #[test]
 fn behind_the_check_harm_comes_only_between_too_late_and_rejected() {
-    let fixed = race().after(Action::Defend(0));
+    let fixed = race().after(Action::Edit(EditAction::Defend(0)));
     let found = ThresholdResult::of(&fixed, 0).expect("the run has a pause");
     // B reads without its token; from 9.201 s to 11.3 s the late write lands before B's own.
     assert!(found.no_harm.is_none());
@@ -239,7 +285,7 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
     let span = Micros::from_secs(2);
     let mut tried = 0;
     for step in open.show.stops.clone() {
-        let state = open.after(Action::GoTo(Some(step)));
+        let state = open.after(Action::Playback(PlaybackAction::GoTo(Some(step))));
         let before = |word| {
             state.next_time(a, word)?;
             Some(inject("Pause just before that", a, MenuChoice::Instruction(word), span))
@@ -261,7 +307,7 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
         ];
         for fault in faults.into_iter().flatten() {
             let broken = state.after(fault.clone());
-            assert_eq!(broken.wrong, None, "{fault:?}");
+            assert_eq!(broken.editing.wrong, None, "{fault:?}");
             let done = (step + 1) as usize;
             let past = |s: &State| s.show.run.record.events[..done].to_vec();
             assert!(past(&state) == past(&broken), "{fault:?} at {step}");

@@ -4,7 +4,10 @@ use super::support::{opened, race};
 use crate::support::{inject, lessons, released};
 use lockscope::run::{FAULTS, MenuSlot};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::HandCountChange;
+use lockscope::ui::state::action::{
+    AnswerAction, EditAction, HandCountChange, PageAction, PlaybackAction, PresentAction,
+    SelectAction, StoryAction,
+};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::CommittedAnswer;
 use lockscope::ui::state::faults::MenuChoice;
@@ -31,18 +34,18 @@ fn every_key_of_the_table_does_what_it_says() {
     let act = |action| Some(KeyCommand::Do(action));
     let opens = |act| Some(KeyCommand::Open(DialogKind::Break(act)));
     for (keys, expected) in [
-        (" ", act(Action::Play)),
-        ("ArrowRight", act(Action::Step(StepSize::Event, true))),
-        ("shift+ArrowLeft", act(Action::Step(StepSize::Decision, false))),
-        ("ctrl+ArrowRight", act(Action::Next(true))),
-        ("apple alt+ArrowRight", act(Action::Next(true))),
-        ("ctrl+ArrowLeft", act(Action::Next(false))),
+        (" ", act(Action::Playback(PlaybackAction::Play))),
+        ("ArrowRight", act(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))),
+        ("shift+ArrowLeft", act(Action::Playback(PlaybackAction::Step(StepSize::Decision, false)))),
+        ("ctrl+ArrowRight", act(Action::Story(StoryAction::Next(true)))),
+        ("apple alt+ArrowRight", act(Action::Story(StoryAction::Next(true)))),
+        ("ctrl+ArrowLeft", act(Action::Story(StoryAction::Next(false)))),
         ("alt+ArrowLeft", None),
         ("apple ctrl+ArrowLeft", None),
         ("meta+ArrowLeft", None),
         ("ctrl+Home", None),
-        ("Home", act(Action::Start)),
-        ("End", act(Action::End)),
+        ("Home", act(Action::Playback(PlaybackAction::Start))),
+        ("End", act(Action::Playback(PlaybackAction::End))),
         ("ArrowDown", None),
         ("PageDown", None),
         ("Escape", None),
@@ -53,13 +56,13 @@ fn every_key_of_the_table_does_what_it_says() {
         }
     }
     for (keys, expected) in [
-        ("k", act(Action::Play)),
-        ("K", act(Action::Play)),
-        (",", act(Action::Speed(2))),
-        (".", act(Action::Speed(8))),
-        ("f", act(Action::Defend(0))),
-        ("]", act(Action::Select(ProcId(1)))),
-        ("[", act(Action::Select(ProcId(3)))),
+        ("k", act(Action::Playback(PlaybackAction::Play))),
+        ("K", act(Action::Playback(PlaybackAction::Play))),
+        (",", act(Action::Playback(PlaybackAction::Speed(2)))),
+        (".", act(Action::Playback(PlaybackAction::Speed(8)))),
+        ("f", act(Action::Edit(EditAction::Defend(0)))),
+        ("]", act(Action::Select(SelectAction::Node(ProcId(1))))),
+        ("[", act(Action::Select(SelectAction::Node(ProcId(3))))),
         ("g", Some(KeyCommand::Open(DialogKind::Go))),
         ("i", opens(None)),
         ("p", opens(Some(Act::Pause))),
@@ -79,12 +82,15 @@ fn every_key_of_the_table_does_what_it_says() {
 
 #[test]
 fn on_a_projector_the_keys_of_a_presenter_work_and_no_others() {
-    let state = race().after(Action::Present);
+    let state = race().after(Action::Present(PresentAction::Enter));
     for (key, expected) in [
         ("PageDown", Some(KeyCommand::Turn(true))),
         ("PageUp", Some(KeyCommand::Turn(false))),
         ("Escape", Some(KeyCommand::Leave)),
-        ("ArrowRight", Some(KeyCommand::Do(Action::Step(StepSize::Event, true)))),
+        (
+            "ArrowRight",
+            Some(KeyCommand::Do(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))),
+        ),
     ] {
         assert_eq!(press(&state, key, false), expected, "{key}");
     }
@@ -102,19 +108,19 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
     for lesson in lessons() {
         let (title, count) = (lesson.title.clone(), lesson.predictions.len());
         assert!(count > 0, "{title}");
-        let mut state = opened(lesson).after(Action::Present);
+        let mut state = opened(lesson).after(Action::Present(PresentAction::Enter));
         let mut asked = Vec::new();
         // Each beat, each question and the end take one press. Needing more would mean that the
         // presenter is stuck.
         for _ in 0..60 {
-            state = state.after(Action::Turn(true));
-            if let Some(question) = state.vote {
+            state = state.after(Action::Present(PresentAction::Turn(true)));
+            if let Some(question) = state.presenter.vote {
                 assert!(!state.answered(question), "{title}: the run has answered it already");
                 let (at, _) = state.show.questions[question].expect("it belongs to this run");
                 assert!(state.head.event >= Some(at), "{title}: it is asked at its moment");
                 asked.push(question);
-                state = state.after(Action::Count(HandCountChange::Over));
-                assert_eq!(state.vote, None);
+                state = state.after(Action::Present(PresentAction::Count(HandCountChange::Over)));
+                assert_eq!(state.presenter.vote, None);
             }
         }
         assert!(state.at_end(), "{title}: turning leads to the end");
@@ -123,7 +129,7 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
         once.dedup();
         assert_eq!(asked, once, "{title}: nobody is asked twice");
         for _ in 0..60 {
-            state = state.after(Action::Turn(false));
+            state = state.after(Action::Present(PresentAction::Turn(false)));
         }
         assert_eq!(state.head.event, None, "{title}: and back to its beginning");
     }
@@ -131,16 +137,25 @@ fn a_class_is_asked_before_any_way_on_passes_a_prediction() {
 
 #[test]
 fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
-    let mut state = race().after(Action::Present);
+    let mut state = race().after(Action::Present(PresentAction::Enter));
     let (at, _) = state.show.questions.iter().flatten().min().copied().expect("it asks");
-    state = state.after(Action::Play).after(Action::Arrived(at));
-    assert!(state.vote.is_some() && !state.playing);
+    state = state
+        .after(Action::Playback(PlaybackAction::Play))
+        .after(Action::Playback(PlaybackAction::Arrived(at)));
+    assert!(state.presenter.vote.is_some() && !state.playback.playing);
     // Any forward action reopens the question. Closing the question does not move the playhead.
-    for action in [Action::Play, Action::Step(StepSize::Event, true), Action::End] {
-        let left = state.after(Action::Leave);
-        assert!(left.vote.is_none() && left.present);
+    for action in [
+        Action::Playback(PlaybackAction::Play),
+        Action::Playback(PlaybackAction::Step(StepSize::Event, true)),
+        Action::Playback(PlaybackAction::End),
+    ] {
+        let left = state.after(Action::Present(PresentAction::Leave));
+        assert!(left.presenter.vote.is_none() && left.presenter.present);
         let again = left.after(action);
-        assert_eq!((again.vote, again.head.event, again.playing), (state.vote, Some(at), false));
+        assert_eq!(
+            (again.presenter.vote, again.head.event, again.playback.playing),
+            (state.presenter.vote, Some(at), false)
+        );
     }
     for count in [
         HandCountChange::Set(0, 12),
@@ -148,23 +163,31 @@ fn playing_before_a_class_stops_to_ask_and_a_vote_lets_it_go_on() {
         HandCountChange::Again,
         HandCountChange::Set(0, 17),
     ] {
-        state = state.after(Action::Count(count));
+        state = state.after(Action::Present(PresentAction::Count(count)));
     }
-    let question = state.vote.expect("it is open");
-    assert_eq!((state.hand_counts[question].all(0), state.hand_counts[question].all(1)), (17, 17));
-    state = state.after(Action::Count(HandCountChange::Over)).after(Action::Play);
-    assert!(state.playing && state.vote.is_none());
-    let last = state.after(Action::End);
+    let question = state.presenter.vote.expect("it is open");
+    assert_eq!(
+        (
+            state.presenter.hand_counts[question].all(0),
+            state.presenter.hand_counts[question].all(1)
+        ),
+        (17, 17)
+    );
+    state = state
+        .after(Action::Present(PresentAction::Count(HandCountChange::Over)))
+        .after(Action::Playback(PlaybackAction::Play));
+    assert!(state.playback.playing && state.presenter.vote.is_none());
+    let last = state.after(Action::Playback(PlaybackAction::End));
     assert_eq!(last.voted(), Some(question));
     // A learner who reads alone is never stopped by a vote.
-    assert_eq!(race().after(Action::End).vote, None);
+    assert_eq!(race().after(Action::Playback(PlaybackAction::End)).presenter.vote, None);
 }
 
 #[test]
 fn what_is_done_to_a_run_is_said_in_twelve_words() {
     let state = race()
-        .after(Action::Step(StepSize::Event, true))
-        .after(Action::Step(StepSize::Event, true));
+        .after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))
+        .after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)));
     let (a, b, span) = (ProcId(0), ProcId(2), Micros::from_millis(12_345));
     let clicks = FAULTS.iter().flat_map(|fault| fault.buttons).map(|button| {
         let choice = match button.slot {
@@ -180,35 +203,44 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
     });
     let mut actions: Vec<Action> = clicks.collect();
     actions.extend([
-        Action::Defend(0),
-        Action::Add("at 3s crash client-b".into()),
-        Action::Remove(0),
-        Action::Select(b),
-        Action::Speed(8),
+        Action::Edit(EditAction::Defend(0)),
+        Action::Edit(EditAction::Add("at 3s crash client-b".into())),
+        Action::Edit(EditAction::Remove(0)),
+        Action::Select(SelectAction::Node(b)),
+        Action::Playback(PlaybackAction::Speed(8)),
     ]);
     for action in actions {
         let after = state.after(action.clone());
-        let Announcement::Done(words) = &after.spoken.1 else { panic!("{action:?} says nothing") };
+        let Announcement::Done(words) = &after.notices.spoken.1 else {
+            panic!("{action:?} says nothing")
+        };
         let count = words.split_whitespace().count();
         assert!(count <= 12, "{count} words: {words}");
-        assert_eq!(after.wrong, None, "{action:?}");
+        assert_eq!(after.editing.wrong, None, "{action:?}");
         assert!(!words.contains('{'), "an unknown placeholder: {words}");
     }
 }
 
 #[test]
 fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
-    let state = race().after(Action::Step(StepSize::Decision, true));
-    let Announcement::Step { words, decision: true } = &state.spoken.1 else {
+    let state = race().after(Action::Playback(PlaybackAction::Step(StepSize::Decision, true)));
+    let Announcement::Step { words, decision: true } = &state.notices.spoken.1 else {
         panic!("it decides")
     };
     assert!(words.ends_with('.'), "{words}");
-    let before = state.spoken.0;
-    let state = state.after(Action::Seek(Micros::from_secs(5)));
-    assert_eq!(state.spoken, (before + 1, Announcement::Moving));
+    let before = state.notices.spoken.0;
+    let state = state.after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
+    assert_eq!(state.notices.spoken, (before + 1, Announcement::Moving));
     let grant = state.show.decisions[0];
-    let state = state.after(Action::Start).after(Action::Play).after(Action::Reached(grant));
-    assert!(matches!(state.spoken.1, Announcement::Passed { .. }), "{:?}", state.spoken.1);
+    let state = state
+        .after(Action::Playback(PlaybackAction::Start))
+        .after(Action::Playback(PlaybackAction::Play))
+        .after(Action::Playback(PlaybackAction::Reached(grant)));
+    assert!(
+        matches!(state.notices.spoken.1, Announcement::Passed { .. }),
+        "{:?}",
+        state.notices.spoken.1
+    );
 }
 
 #[test]
@@ -222,7 +254,7 @@ fn going_on_tells_every_beat_and_asks_and_decides_every_question() {
             if let Some(question) = state.question() {
                 if state.said[question].is_none() {
                     let said = CommittedAnswer { answer: 0, sure: 50, why: String::new() };
-                    state = state.after(Action::Commit(question, said));
+                    state = state.after(Action::Answer(AnswerAction::Commit(question, said)));
                 }
                 decided[question] |= state.answered(question);
             }
@@ -230,7 +262,7 @@ fn going_on_tells_every_beat_and_asks_and_decides_every_question() {
             if told.last() == Some(&(beats - 1)) && state.at_end() {
                 break;
             }
-            state = state.after(Action::Next(true));
+            state = state.after(Action::Story(StoryAction::Next(true)));
         }
         told.dedup();
         let mut all = told.clone();
@@ -247,14 +279,14 @@ fn before_a_class_every_part_of_the_story_is_told_once_and_every_question_is_ask
     for lesson in lessons() {
         let id = lesson.id.clone();
         let (beats, questions) = (lesson.beats.len(), lesson.predictions.len());
-        let mut state = opened(lesson).after(Action::Present);
+        let mut state = opened(lesson).after(Action::Present(PresentAction::Enter));
         let (mut told, mut asked) = (Vec::new(), Vec::new());
         for _ in 0..3 * (beats + questions) {
-            state = state.after(Action::Turn(true));
-            if let Some(question) = state.vote {
+            state = state.after(Action::Present(PresentAction::Turn(true)));
+            if let Some(question) = state.presenter.vote {
                 assert!(!state.answered(question), "{id}: question {question} is answered");
                 asked.push(question);
-                state = state.after(Action::Count(HandCountChange::Over));
+                state = state.after(Action::Present(PresentAction::Count(HandCountChange::Over)));
                 continue;
             }
             if state.at_end() && state.beat() == Some(beats - 1) && told.len() >= beats {
@@ -280,12 +312,13 @@ fn a_run_of_few_lanes_takes_the_room_of_the_page_again_after_one_of_many() {
     let place =
         |name: &str| herd.variants.iter().position(|v| v.name == name).expect("it is there");
     let (few, many) = (0, place("fifty"));
-    let mut state = opened(herd).after(Action::Width(640));
+    let mut state = opened(herd).after(Action::Page(PageAction::Width(640)));
     let alone = state.show.picture.clone();
-    for act in [Action::Variant(many), Action::Variant(few)] {
+    for act in [Action::Edit(EditAction::Variant(many)), Action::Edit(EditAction::Variant(few))] {
         state = state.after(act);
     }
     assert_eq!(state.show.picture, alone);
-    state = state.after(Action::Variant(many)).after(Action::Undo);
+    state =
+        state.after(Action::Edit(EditAction::Variant(many))).after(Action::Edit(EditAction::Undo));
     assert_eq!(state.show.picture, alone);
 }

@@ -10,6 +10,9 @@ use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
+use lockscope::ui::state::action::{
+    AnswerAction, CardsAction, EditAction, PlaybackAction, TaskAction, WorkAction,
+};
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::playhead::Playhead;
 use lockscope::ui::state::saved_store::{
@@ -32,7 +35,7 @@ fn reload(state: &State, browser: &Browser, tab: u64) -> State {
         variant: Some(state.run_key().variant),
         edits: Some(state.edits.clone()),
         event: state.head.event,
-        level: state.level,
+        level: state.tasks.level,
         ..Destination::default()
     };
     let kept = found(browser, &state.lesson.id);
@@ -47,40 +50,63 @@ fn keep(state: &State, browser: &Browser, tab: u64) -> SavedWork {
 #[test]
 fn everything_survives_a_reload() {
     let said = CommittedAnswer { answer: 1, sure: 90, why: "“because”\n".into() };
-    let acts = (0..MOST_UNDO + 8).map(|n| Action::Add(format!("at {}ms send resource 1", 100 + n)));
+    let acts = (0..MOST_UNDO + 8)
+        .map(|n| Action::Edit(EditAction::Add(format!("at {}ms send resource 1", 100 + n))));
     let mut state = after(
         race(),
-        [Action::Commit(0, said.clone()), Action::Look(0, ResourceOutcome::Rejected)],
+        [
+            Action::Answer(AnswerAction::Commit(0, said.clone())),
+            Action::Answer(AnswerAction::Look(0, ResourceOutcome::Rejected)),
+        ],
     );
-    state = after(state, acts.chain([Action::Undo, Action::Undo]));
-    let level = [Action::Level(Some(Level::Help)), Action::Solve, Action::End];
+    state =
+        after(state, acts.chain([Action::Edit(EditAction::Undo), Action::Edit(EditAction::Undo)]));
+    let level = [
+        Action::Task(TaskAction::Level(Some(Level::Help))),
+        Action::Task(TaskAction::Solve),
+        Action::Playback(PlaybackAction::End),
+    ];
     let solved = after(state.clone(), level);
     for state in [state, solved] {
         let browser = Browser::default();
         keep(&state, &browser, 7);
         let again = reload(&state, &browser, 7);
-        assert_eq!(again.kept.branches.list(), state.kept.branches.list());
+        assert_eq!(again.work.kept.branches.list(), state.work.kept.branches.list());
         assert_eq!(again.said[0], Some(said.clone()));
         assert_eq!(again.looked[0], Some(ResourceOutcome::Rejected));
-        assert_eq!(again.solved, state.solved);
-        assert_eq!((again.past.len(), again.future.len()), (state.past.len(), state.future.len()));
+        assert_eq!(again.tasks.solved, state.tasks.solved);
+        assert_eq!(
+            (again.editing.past.len(), again.editing.future.len()),
+            (state.editing.past.len(), state.editing.future.len())
+        );
         let (mut one, mut two) = (state, again);
-        while !one.past.is_empty() {
-            (one, two) = (one.after(Action::Undo), two.after(Action::Undo));
-            assert_eq!((&one.edits, one.head, one.level), (&two.edits, two.head, two.level));
+        while !one.editing.past.is_empty() {
+            (one, two) = (
+                one.after(Action::Edit(EditAction::Undo)),
+                two.after(Action::Edit(EditAction::Undo)),
+            );
+            assert_eq!(
+                (&one.edits, one.head, one.tasks.level),
+                (&two.edits, two.head, two.tasks.level)
+            );
         }
-        assert!(two.past.is_empty() && one.future.len() == two.future.len());
-        assert_eq!(one.after(Action::Redo).edits, two.after(Action::Redo).edits);
+        assert!(
+            two.editing.past.is_empty() && one.editing.future.len() == two.editing.future.len()
+        );
+        assert_eq!(
+            one.after(Action::Edit(EditAction::Redo)).edits,
+            two.after(Action::Edit(EditAction::Redo)).edits
+        );
     }
 }
 
 #[test]
 fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
     let said = CommittedAnswer { answer: 1, sure: 50, why: String::new() };
-    let state = race().after(Action::Commit(0, said));
+    let state = race().after(Action::Answer(AnswerAction::Commit(0, said)));
     let browser = Browser::default();
     keep(&state, &browser, 1);
-    let forgot = state.after(Action::Forget);
+    let forgot = state.after(Action::Work(WorkAction::Forget));
     keep(&forgot, &browser, 1);
     assert_eq!(reload(&forgot, &browser, 1).said[0], None);
 }
@@ -90,13 +116,13 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
     let lesson = released("03-efficiency-or-correctness");
     let first = State::open(lesson.clone(), &Destination::default()).expect("it runs");
     let acts = [
-        Action::Deal(0),
-        Action::Sort(Class::Correctness),
-        Action::Deal(3),
-        Action::Sort(Class::Efficiency),
+        Action::Cards(CardsAction::Deal(0)),
+        Action::Cards(CardsAction::Sort(Class::Correctness)),
+        Action::Cards(CardsAction::Deal(3)),
+        Action::Cards(CardsAction::Sort(Class::Efficiency)),
     ];
     let sorted = after(first, acts);
-    assert!(sorted.kept.branches.list().is_empty());
+    assert!(sorted.work.kept.branches.list().is_empty());
     let browser = Browser::default();
     keep(&sorted, &browser, 1);
     let kept = found(&browser, &lesson.id);
@@ -107,64 +133,76 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
 
 #[test]
 fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
-    let made = after(race(), [Action::Add("at 5s crash client-b".into()), Action::Defend(0)]);
+    let made = after(
+        race(),
+        [
+            Action::Edit(EditAction::Add("at 5s crash client-b".into())),
+            Action::Edit(EditAction::Defend(0)),
+        ],
+    );
     let browser = Browser::default();
     keep(&made, &browser, 1);
     let mut state = made;
     // Save after each action, as the page does when the learner pauses between actions.
     let steps = [
-        (Action::Undo, [1, 1]),
-        (Action::Redo, [2, 0]),
-        (Action::Undo, [1, 1]),
-        (Action::Undo, [0, 2]),
+        (Action::Edit(EditAction::Undo), [1, 1]),
+        (Action::Edit(EditAction::Redo), [2, 0]),
+        (Action::Edit(EditAction::Undo), [1, 1]),
+        (Action::Edit(EditAction::Undo), [0, 2]),
     ];
     for (step, lists) in steps {
-        let keeps = state.keeps;
+        let keeps = state.work.keeps;
         state = state.after(step);
-        assert!(state.keeps > keeps);
+        assert!(state.work.keeps > keeps);
         keep(&state, &browser, 1);
         let again = reload(&state, &browser, 1);
-        assert_eq!([again.past.len(), again.future.len()], lists);
+        assert_eq!([again.editing.past.len(), again.editing.future.len()], lists);
     }
 }
 
 #[test]
 fn two_tabs_on_one_storage_lose_nothing() {
     let said = |answer| CommittedAnswer { answer, sure: 70, why: String::new() };
-    let one = after(race(), [Action::Defend(0), Action::Commit(0, said(0))]);
+    let one = after(
+        race(),
+        [Action::Edit(EditAction::Defend(0)), Action::Answer(AnswerAction::Commit(0, said(0)))],
+    );
     let two = after(
         race(),
         [
-            Action::Add("at 5s crash client-b".into()),
-            Action::Level(Some(Level::Help)),
-            Action::Solve,
-            Action::End,
+            Action::Edit(EditAction::Add("at 5s crash client-b".into())),
+            Action::Task(TaskAction::Level(Some(Level::Help))),
+            Action::Task(TaskAction::Solve),
+            Action::Playback(PlaybackAction::End),
         ],
     );
     // Both tabs read before either wrote. The second writer merges the stored work into its own.
     let browser = Browser::default();
     keep(&one, &browser, 1);
     let merged = keep(&two, &browser, 2);
-    let two = two.after(Action::TakeOver(Rc::new(merged)));
+    let two = two.after(Action::Work(WorkAction::TakeOver(Rc::new(merged))));
     let hear = |state: &State, browser: &Browser| {
-        state.after(Action::TakeOver(Rc::new(found(browser, &state.lesson.id))))
+        state.after(Action::Work(WorkAction::TakeOver(Rc::new(found(browser, &state.lesson.id)))))
     };
-    let (keeps, one) = (one.keeps, hear(&one, &browser));
+    let (keeps, one) = (one.work.keeps, hear(&one, &browser));
     assert_eq!(
-        one.keeps, keeps,
+        one.work.keeps, keeps,
         "what was heard need not be written again, or two tabs would never rest"
     );
-    assert_eq!(one.kept.branches, two.kept.branches);
-    assert!(one.kept.branches.list().len() >= 4);
-    assert_eq!((&one.said, &one.solved), (&two.said, &two.solved));
-    assert!(one.said[0].is_some() && one.solved.contains(&true));
+    assert_eq!(one.work.kept.branches, two.work.kept.branches);
+    assert!(one.work.kept.branches.list().len() >= 4);
+    assert_eq!((&one.said, &one.tasks.solved), (&two.said, &two.tasks.solved));
+    assert!(one.said[0].is_some() && one.tasks.solved.contains(&true));
     // Each tab has its own undo list.
     let (again_one, again_two) = (reload(&one, &browser, 1), reload(&two, &browser, 2));
-    assert_eq!((again_one.past.len(), again_two.past.len()), (one.past.len(), two.past.len()));
+    assert_eq!(
+        (again_one.editing.past.len(), again_two.editing.past.len()),
+        (one.editing.past.len(), two.editing.past.len())
+    );
     // A tab whose work was overwritten saves again.
     let over = Browser::default();
-    keep(&race().after(Action::Defend(1)), &over, 3);
-    assert_eq!(hear(&one, &over).keeps, keeps + 1);
+    keep(&race().after(Action::Edit(EditAction::Defend(1))), &over, 3);
+    assert_eq!(hear(&one, &over).work.keeps, keeps + 1);
 }
 
 /// A page and a fresh browser storage that hold the work of these states.
@@ -182,41 +220,60 @@ fn came(state: &State, new: usize) -> Imported {
 
 #[test]
 fn branches_go_into_a_file_and_come_back_elsewhere() {
-    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
-    let state = state.after(Action::Rename(state.branch, "mine".into()));
+    let state = after(
+        race(),
+        [
+            Action::Edit(EditAction::Defend(0)),
+            Action::Edit(EditAction::Add("at 5s crash client-b".into())),
+        ],
+    );
+    let state = state.after(Action::Work(WorkAction::Rename(state.work.branch, "mine".into())));
     let (mut store, browser) = page(&[&state]);
     let file = store.file(&browser);
     assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
-    let other = race().after(Action::Add("at 9s crash client-a".into()));
+    let other = race().after(Action::Edit(EditAction::Add("at 9s crash client-a".into())));
     let (mut store, browser) = page(&[&other]);
     let load = |store: &mut SavedStore, file: &str| store.load(&browser, file.as_bytes());
     let loaded = load(&mut store, &file);
     assert_eq!(loaded, Ok(vec![came(&state, 2)]), "the run that both began with is one");
     let all = reload(&other, &browser, 1);
-    assert_eq!(all.kept.branches.list().len(), 4);
+    assert_eq!(all.work.kept.branches.list().len(), 4);
     assert_eq!(load(&mut store, &format!("\u{feff}{file}")), Ok(vec![]), "nothing is new");
-    assert_eq!(found(&browser, &state.lesson.id), *all.kept);
-    assert_eq!(all.past.len(), other.past.len(), "a file says nothing of what a tab can undo");
+    assert_eq!(found(&browser, &state.lesson.id), *all.work.kept);
+    assert_eq!(
+        all.editing.past.len(),
+        other.editing.past.len(),
+        "a file says nothing of what a tab can undo"
+    );
 }
 
 #[test]
 fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
-    let state = after(race(), [Action::Defend(0), Action::Add("at 5s crash client-b".into())]);
-    let gone = state.kept.branches.list()[1].id;
-    let state = state.after(Action::Rename(gone, "mine".into()));
+    let state = after(
+        race(),
+        [
+            Action::Edit(EditAction::Defend(0)),
+            Action::Edit(EditAction::Add("at 5s crash client-b".into())),
+        ],
+    );
+    let gone = state.work.kept.branches.list()[1].id;
+    let state = state.after(Action::Work(WorkAction::Rename(gone, "mine".into())));
     let (mut store, browser) = page(&[&state]);
     let file = store.file(&browser);
-    let deleted = state.after(Action::Delete(gone));
-    assert!(deleted.kept.branches.get(gone).is_none());
+    let deleted = state.after(Action::Work(WorkAction::Delete(gone)));
+    assert!(deleted.work.kept.branches.get(gone).is_none());
     store.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
     let later = store.file(&browser);
     assert_eq!(store.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
     // The import restores the deleted branch, even in a tab that knows of the deletion.
     let all = store.recall(&browser, &state.lesson.id);
-    let taken = deleted.after(Action::TakeOver(Rc::new(all.clone())));
-    assert_eq!(taken.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(), Some("mine"));
+    let taken = deleted.after(Action::Work(WorkAction::TakeOver(Rc::new(all.clone()))));
+    assert_eq!(
+        taken.work.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(),
+        Some("mine")
+    );
     keep(&taken, &browser, 1);
-    assert_eq!(reload(&taken, &browser, 1).kept.branches.list().len(), 3);
+    assert_eq!(reload(&taken, &browser, 1).work.kept.branches.list().len(), 3);
     // Importing a file exported after the deletion deletes nothing.
     assert_eq!(store.load(&browser, later.as_bytes()), Ok(vec![]));
     assert_eq!(store.recall(&browser, &state.lesson.id).branches, all.branches);
@@ -224,7 +281,7 @@ fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
 
 #[test]
 fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
-    let state = after(race(), [Action::Defend(0)]);
+    let state = after(race(), [Action::Edit(EditAction::Defend(0))]);
     let (mut store, browser) = page(&[&state]);
     let name = format!("{KEY}{}", state.lesson.id);
     let text = browser.get(&name).expect("it was written");
@@ -263,11 +320,11 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         );
         page.keep(&foreign, &state.lesson.id, &state.to_keep(1));
         assert_eq!(foreign.get(&name).as_ref(), Some(&spoilt));
-        assert_eq!(page.recall(&foreign, &state.lesson.id).branches, state.kept.branches);
+        assert_eq!(page.recall(&foreign, &state.lesson.id).branches, state.work.kept.branches);
         page.discard(&foreign);
         assert_eq!(
             (&page.keeping, found(&foreign, &state.lesson.id).branches),
-            (&StorageStatus::All, state.kept.branches.clone())
+            (&StorageStatus::All, state.work.kept.branches.clone())
         );
     }
     for cut in (0..text.len()).step_by(7) {

@@ -5,7 +5,9 @@ use super::support::{after, open, opened, spoilt};
 use crate::support::{inject, lessons, released};
 use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::SelectAction;
+use lockscope::ui::state::action::{
+    AnswerAction, CardsAction, EditAction, PlaybackAction, SelectAction, StoryAction, TaskAction,
+};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
@@ -29,21 +31,21 @@ fn every_lesson_has_help_and_a_challenge_that_only_a_change_fulfils() {
     for lesson in lessons() {
         let file = lesson.id.as_str();
         for level in Level::ALL {
-            let state = opened(lesson.clone()).after(Action::Level(Some(level)));
+            let state = opened(lesson.clone()).after(Action::Task(TaskAction::Level(Some(level))));
             let (index, task) = state.task().expect(file);
             assert_eq!(variant(&state), task.variant, "{file}");
             // Watching to the end is not enough.
-            let watched = state.after(Action::End);
-            assert!(!watched.at_goal() && !watched.solved[index], "{file} {level:?}");
+            let watched = state.after(Action::Playback(PlaybackAction::End));
+            assert!(!watched.at_goal() && !watched.tasks.solved[index], "{file} {level:?}");
             // The solution loads at once, but counts only after the learner has watched it.
-            let solved = watched.after(Action::Solve);
+            let solved = watched.after(Action::Task(TaskAction::Solve));
             assert!(solved.shows_solution() && !solved.at_goal(), "{file} {level:?}");
-            let seen = solved.after(Action::End);
-            assert!(seen.at_goal() && seen.solved[index], "{file} {level:?}");
+            let seen = solved.after(Action::Playback(PlaybackAction::End));
+            assert!(seen.at_goal() && seen.tasks.solved[index], "{file} {level:?}");
             // One undo restores the previous edits.
-            let back = seen.after(Action::Undo);
+            let back = seen.after(Action::Edit(EditAction::Undo));
             assert_eq!(back.edits, state.edits, "{file} {level:?}");
-            assert!(!back.at_goal() && back.solved[index], "{file} {level:?}");
+            assert!(!back.at_goal() && back.tasks.solved[index], "{file} {level:?}");
         }
     }
 }
@@ -52,17 +54,31 @@ fn every_lesson_has_help_and_a_challenge_that_only_a_change_fulfils() {
 fn playing_alone_finishes_no_lesson() {
     for lesson in lessons() {
         let file = lesson.id.clone();
-        let state = after(opened(lesson), [Action::Play, Action::End]);
+        let state = after(
+            opened(lesson),
+            [Action::Playback(PlaybackAction::Play), Action::Playback(PlaybackAction::End)],
+        );
         assert!(state.at_end() && !state.finished(), "{file}");
         let said = || CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-        let all = (0..state.said.len()).map(|i| Action::Commit(i, said()));
+        let all = (0..state.said.len()).map(|i| Action::Answer(AnswerAction::Commit(i, said())));
         let answered = after(state, all);
         assert!(!answered.finished(), "{file}");
-        let sorted = (0..answered.lesson.cards.len())
-            .flat_map(|i| [Action::Deal(i), Action::Sort(answered.lesson.cards[i].tray)]);
+        let sorted = (0..answered.lesson.cards.len()).flat_map(|i| {
+            [
+                Action::Cards(CardsAction::Deal(i)),
+                Action::Cards(CardsAction::Sort(answered.lesson.cards[i].tray)),
+            ]
+        });
         let sorted = after(answered.clone(), sorted);
         assert!(!sorted.finished(), "{file}");
-        let done = after(sorted, [Action::Level(Some(Level::Help)), Action::Solve, Action::End]);
+        let done = after(
+            sorted,
+            [
+                Action::Task(TaskAction::Level(Some(Level::Help))),
+                Action::Task(TaskAction::Solve),
+                Action::Playback(PlaybackAction::End),
+            ],
+        );
         assert!(done.finished(), "{file}");
     }
 }
@@ -73,42 +89,57 @@ fn steps_are_given_open_or_done_as_far_as_the_run_was_seen() {
         let steps = state.task().map_or(0, |(_, t)| t.steps.len());
         (0..steps).map(|i| state.status(i)).collect::<Vec<_>>()
     };
-    let state = open(BREAK_IT).after(Action::Level(Some(Level::Help)));
+    let state = open(BREAK_IT).after(Action::Task(TaskAction::Level(Some(Level::Help))));
     use StepStatus::{Done, Given, Open};
     assert_eq!(step_statuses(&state), [Given, Open, Open, Open]);
-    let state = state.after(Action::Solve);
+    let state = state.after(Action::Task(TaskAction::Solve));
     assert_eq!(step_statuses(&state), [Given, Open, Open, Open]);
     // At 7.2 s A has resumed, and its write is in flight.
-    let state = state.after(Action::Seek(Micros::from_millis(7_220)));
+    let state = state.after(Action::Playback(PlaybackAction::Seek(Micros::from_millis(7_220))));
     assert_eq!(step_statuses(&state), [Given, Done, Done, Open]);
-    let state = state.after(Action::End);
+    let state = state.after(Action::Playback(PlaybackAction::End));
     assert_eq!(step_statuses(&state), [Given, Done, Done, Done]);
     // Steps stay done after a rewind.
-    assert_eq!(step_statuses(&state.after(Action::Start)), [Given, Done, Done, Done]);
+    assert_eq!(
+        step_statuses(&state.after(Action::Playback(PlaybackAction::Start))),
+        [Given, Done, Done, Done]
+    );
 }
 
 #[test]
 fn a_goal_is_said_once() {
-    let state = after(open(RACE), [Action::Level(Some(Level::Challenge)), Action::Solve]);
-    let reached = state.after(Action::End);
-    let words = |state: &State| format!("{:?}", state.spoken.1);
+    let state = after(
+        open(RACE),
+        [Action::Task(TaskAction::Level(Some(Level::Challenge))), Action::Task(TaskAction::Solve)],
+    );
+    let reached = state.after(Action::Playback(PlaybackAction::End));
+    let words = |state: &State| format!("{:?}", state.notices.spoken.1);
     assert!(words(&reached).contains("Goal reached"), "{}", words(&reached));
-    let again = after(reached, [Action::Start, Action::End]);
+    let again = after(
+        reached,
+        [Action::Playback(PlaybackAction::Start), Action::Playback(PlaybackAction::End)],
+    );
     assert!(!words(&again).contains("Goal reached"), "{}", words(&again));
 }
 
 #[test]
 fn a_level_survives_the_address_and_the_undo_list() {
-    let state = after(open(FENCING), [Action::Level(Some(Level::Help)), Action::Send(41)]);
+    let state = after(
+        open(FENCING),
+        [Action::Task(TaskAction::Level(Some(Level::Help))), Action::Edit(EditAction::Send(41))],
+    );
     let address = Route::of(&state);
     let Route::Lesson { place, .. } = Route::parse(&address) else { panic!("{address}") };
     let again = State::open(released(FENCING), &place).expect("it runs");
-    assert_eq!((again.level, &again.edits, again.head), (state.level, &state.edits, state.head));
+    assert_eq!(
+        (again.tasks.level, &again.edits, again.head),
+        (state.tasks.level, &state.edits, state.head)
+    );
     assert_eq!(again.status(0), StepStatus::Given);
     assert_eq!(again.status(1), StepStatus::Done);
-    let story = after(state, [Action::Undo, Action::Undo]);
-    assert_eq!((story.level, variant(&story)), (None, "base"));
-    assert_eq!(story.after(Action::Redo).level, Some(Level::Help));
+    let story = after(state, [Action::Edit(EditAction::Undo), Action::Edit(EditAction::Undo)]);
+    assert_eq!((story.tasks.level, variant(&story)), (None, "base"));
+    assert_eq!(story.after(Action::Edit(EditAction::Redo)).tasks.level, Some(Level::Help));
     // A link with only a level opens the starting run of that level's task.
     let place = Destination { level: Some(Level::Help), ..Destination::default() };
     let bare = State::open(released(FENCING), &place).expect("it runs");
@@ -116,13 +147,13 @@ fn a_level_survives_the_address_and_the_undo_list() {
     // A lesson that has no such task opens with its story.
     let mut plain = released(BREAK_IT);
     plain.tasks.clear();
-    assert_eq!(State::open(plain, &place).expect("it runs").level, None);
+    assert_eq!(State::open(plain, &place).expect("it runs").tasks.level, None);
 }
 
 #[test]
 fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
-    let state = open(FENCING).after(Action::Level(Some(Level::Help)));
-    let state = after(state, [41, 43, 42].map(Action::Send));
+    let state = open(FENCING).after(Action::Task(TaskAction::Level(Some(Level::Help))));
+    let state = after(state, [41, 43, 42].map(|value| Action::Edit(EditAction::Send(value))));
     assert_eq!(
         state.edits[1..],
         [
@@ -135,7 +166,13 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
     assert_eq!(state.head.at, Micros::from_secs(4));
     assert!(state.at_goal() && state.finished() != state.said.iter().any(Option::is_none));
     // During a run, the token is sent at the playhead. Earlier events do not change.
-    let race = after(open(FENCING), [Action::Seek(Micros::from_millis(10_500)), Action::Send(42)]);
+    let race = after(
+        open(FENCING),
+        [
+            Action::Playback(PlaybackAction::Seek(Micros::from_millis(10_500))),
+            Action::Edit(EditAction::Send(42)),
+        ],
+    );
     assert_eq!(race.edits[1], "at 10500ms send resource 42");
 }
 
@@ -143,8 +180,17 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
 fn play(state: State) -> State {
     let next = state.head.event.map_or(0, |e| e + 1);
     match state.halts().into_iter().find(|h| *h >= next) {
-        Some(halt) => after(state, [Action::Play, Action::Arrived(halt)]),
-        None => after(state, [Action::Play, Action::End]),
+        Some(halt) => after(
+            state,
+            [
+                Action::Playback(PlaybackAction::Play),
+                Action::Playback(PlaybackAction::Arrived(halt)),
+            ],
+        ),
+        None => after(
+            state,
+            [Action::Playback(PlaybackAction::Play), Action::Playback(PlaybackAction::End)],
+        ),
     }
 }
 
@@ -157,24 +203,29 @@ fn the_resource_is_looked_at_before_anything_is_explained() {
         state = play(state);
     }
     let said = CommittedAnswer { answer: 1, sure: 90, why: "41 is lower".into() };
-    let mut state =
-        state.after(Action::Commit(late_write, said.clone())).after(Action::StopAtBeats(false));
+    let mut state = state
+        .after(Action::Answer(AnswerAction::Commit(late_write, said.clone())))
+        .after(Action::Story(StoryAction::StopAtBeats(false)));
     assert_eq!(state.looking(), None);
     // Playback stops at the answer even when stops at beats are off.
     state = play(state);
     assert_eq!(state.looking(), Some(late_write));
     assert!(state.answered(late_write) && !state.decided());
-    let looked = state.after(Action::Look(late_write, ResourceOutcome::Rejected));
+    let looked =
+        state.after(Action::Answer(AnswerAction::Look(late_write, ResourceOutcome::Rejected)));
     assert_eq!((looked.looking(), looked.decided()), (None, true));
     assert_eq!(looked.said[late_write], Some(said));
-    let words = format!("{:?}", looked.spoken.1);
+    let words = format!("{:?}", looked.notices.spoken.1);
     assert!(words.contains("You said: rejected. It was accepted."), "{words}");
     let (was, event) = looked.decided_by(late_write);
     assert_eq!(was, ResourceOutcome::Accepted);
     assert_eq!(event.map(|e| looked.show.time(e)), Some(Micros::from_millis(13_250)));
     // The learner may continue without reporting an observation.
-    let on = after(state, [Action::StopAtBeats(true), Action::End]);
-    assert_eq!(on.after(Action::Beat(8)).looking(), None);
+    let on = after(
+        state,
+        [Action::Story(StoryAction::StopAtBeats(true)), Action::Playback(PlaybackAction::End)],
+    );
+    assert_eq!(on.after(Action::Story(StoryAction::Beat(8))).looking(), None);
 }
 
 /// The questions at which the story stops, in order, if the learner answers none.
@@ -182,7 +233,7 @@ fn asked_on_the_way(file: &str) -> Vec<usize> {
     let mut state = open(file);
     let mut asked = Vec::new();
     for _ in 0..60 {
-        state = state.after(Action::Next(true));
+        state = state.after(Action::Story(StoryAction::Next(true)));
         asked.extend(state.question().filter(|_| state.toward.is_some()));
     }
     assert!(state.at_end(), "{file}: the story comes to its end");
@@ -195,23 +246,24 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
         Destination { edits: Some(vec!["at 0s ".repeat(20_000)]), ..Destination::default() };
     let state = State::open(released(RACE), &place).expect("it runs");
     assert_eq!(state.edits, lockscope::ui::state::own_edits(&state.lesson, 0));
-    let [words] = state.notes.as_slice() else { panic!("one sentence") };
+    let [words] = state.notices.notes.as_slice() else { panic!("one sentence") };
     assert!(words.starts_with("Left out: “at 0s at 0s") && words.len() < 700, "{words}");
 }
 
 #[test]
 fn a_perspective_survives_the_address() {
-    let state = open(FENCING).after(Action::See(SelectAction::Perspective(Some(ProcId(1)))));
+    let state = open(FENCING).after(Action::Select(SelectAction::Perspective(Some(ProcId(1)))));
     let placed = |address: &str| match Route::parse(address) {
         Route::Lesson { place, .. } => State::open(released(FENCING), &place).expect("it runs"),
         other => panic!("{other:?}"),
     };
     let again = placed(&Route::of(&state));
     assert_eq!(again.selection.perspective.as_ref().map(|e| e.node), Some(ProcId(1)));
-    assert!(again.notes.is_empty(), "{:?}", again.notes);
+    assert!(again.notices.notes.is_empty(), "{:?}", again.notices.notes);
     let strange = placed("#/lesson/fencing-tokens?view=as-nobody");
     assert!(
-        strange.selection.perspective.is_none() && strange.notes[0].contains("no node “nobody”")
+        strange.selection.perspective.is_none()
+            && strange.notices.notes[0].contains("no node “nobody”")
     );
 }
 
@@ -226,7 +278,7 @@ fn the_longest_edit_that_the_page_itself_makes_survives_the_address() {
     assert!(broken.edits.last().expect("it was made").len() > 500);
     let Route::Lesson { place, .. } = Route::parse(&Route::of(&broken)) else { panic!("a lesson") };
     let again = State::open(released("13-herd"), &place).expect("it runs");
-    assert_eq!((&again.edits, &again.notes), (&broken.edits, &Vec::new()));
+    assert_eq!((&again.edits, &again.notices.notes), (&broken.edits, &Vec::new()));
 }
 
 #[test]
@@ -241,7 +293,7 @@ fn an_open_question_goes_once_the_story_has_told_what_it_asks() {
     for file in ["07-what-a-fence-does-not-do", "09-renewal-is-not-ownership"] {
         let mut state = open(file);
         for _ in 0..60 {
-            state = state.after(Action::Next(true));
+            state = state.after(Action::Story(StoryAction::Next(true)));
             if state.toward.is_none() {
                 let beat = state.beat().and_then(|b| state.show.beats[b].clone().ok());
                 let open = state.question().and_then(|q| state.show.questions[q]);
@@ -255,21 +307,21 @@ fn an_open_question_goes_once_the_story_has_told_what_it_asks() {
 fn a_learner_who_steps_to_an_answer_is_asked_what_there_is_to_see_and_may_go_on() {
     let mut state = open(FENCING);
     while state.question().is_none() {
-        state = state.after(Action::Next(true));
+        state = state.after(Action::Story(StoryAction::Next(true)));
     }
     let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-    state = state.after(Action::Commit(0, said));
+    state = state.after(Action::Answer(AnswerAction::Commit(0, said)));
     while state.looking().is_none() {
-        state = state.after(Action::Step(StepSize::Event, true));
+        state = state.after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)));
     }
     assert_eq!(state.stopped, Some(strings::STOPPED_TO_LOOK));
-    let Announcement::Step { words, decision: true } = &state.spoken.1 else {
-        panic!("{:?}", state.spoken)
+    let Announcement::Step { words, decision: true } = &state.notices.spoken.1 else {
+        panic!("{:?}", state.notices.spoken)
     };
     assert!(words.ends_with(strings::LOOK), "{words}");
-    let back = state.after(Action::Next(false));
+    let back = state.after(Action::Story(StoryAction::Next(false)));
     assert!(back.looking().is_none() && back.beat() < state.beat(), "the way back is there");
-    let told = state.after(Action::Next(true));
+    let told = state.after(Action::Story(StoryAction::Next(true)));
     assert_eq!((told.looking(), told.head), (None, state.head), "the same place, with its words");
     assert!(told.answered(0) && !told.must_look(0));
 }
@@ -277,10 +329,12 @@ fn a_learner_who_steps_to_an_answer_is_asked_what_there_is_to_see_and_may_go_on(
 #[test]
 fn in_a_task_nothing_is_asked_and_the_verdict_is_not_kept_back() {
     let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-    let task = [Action::Level(Some(Level::Help)), Action::Solve];
-    let state = after(after(open(BREAK_IT), [Action::Commit(1, said)]), task);
+    let task =
+        [Action::Task(TaskAction::Level(Some(Level::Help))), Action::Task(TaskAction::Solve)];
+    let state = after(after(open(BREAK_IT), [Action::Answer(AnswerAction::Commit(1, said))]), task);
     assert!(state.halts().is_empty());
-    let state = after(state, [Action::Defend(0), Action::End]);
+    let state =
+        after(state, [Action::Edit(EditAction::Defend(0)), Action::Playback(PlaybackAction::End)]);
     assert_eq!((state.looking(), state.decided()), (None, true));
 }
 
@@ -298,15 +352,27 @@ fn a_link_runs_a_variant_and_its_words_stay() {
     let state = open(RACE);
     let beat = state.lesson.beats.iter().position(|b| b.id == "five-ways").expect("it is there");
     let index = |name: &str| state.lesson.variants.iter().position(|v| v.name == name).expect(name);
-    let mut state = after(state.clone(), [Action::Variant(index("partition")), Action::Beat(beat)]);
+    let mut state = after(
+        state.clone(),
+        [
+            Action::Edit(EditAction::Variant(index("partition"))),
+            Action::Story(StoryAction::Beat(beat)),
+        ],
+    );
     for name in ["base", "starved", "frozen", "delayed", "partition"] {
-        state = state.after(Action::Follow(index(name)));
+        state = state.after(Action::Story(StoryAction::Follow(index(name))));
         assert_eq!((state.beat(), state.strayed()), (Some(beat), None), "{name}");
         assert!(state.speaks_of_this_run(beat), "{name}");
         assert_eq!(state.head.at, Micros::from_millis(13_250), "{name}");
     }
     // A variant without beats shows the beat that links to it, even after further playback.
-    let starved = after(state, [Action::Follow(index("starved")), Action::End]);
+    let starved = after(
+        state,
+        [
+            Action::Story(StoryAction::Follow(index("starved"))),
+            Action::Playback(PlaybackAction::End),
+        ],
+    );
     assert_eq!((starved.beat(), starved.strayed()), (Some(beat), None));
 }
 
@@ -404,21 +470,21 @@ fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
 
 #[test]
 fn why_at_the_very_end_asks_about_the_last_event() {
-    let ended = open(RACE).after(Action::End);
-    let asked = ended.after(Action::See(SelectAction::Why(None)));
+    let ended = open(RACE).after(Action::Playback(PlaybackAction::End));
+    let asked = ended.after(Action::Select(SelectAction::Why(None)));
     assert_eq!(asked.selection.chosen, ended.show.last());
     assert!(
         asked.selection.asked.is_some()
-            && format!("{:?}", asked.spoken.1).contains("How it came about"),
+            && format!("{:?}", asked.notices.spoken.1).contains("How it came about"),
         "{:?}",
-        asked.spoken
+        asked.notices.spoken
     );
 }
 
 #[test]
 fn a_client_whose_program_is_over_can_be_broken_no_more() {
-    let going = open(RACE).after(Action::Seek(Micros::from_secs(5)));
-    let ended = going.after(Action::End);
+    let going = open(RACE).after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
+    let ended = going.after(Action::Playback(PlaybackAction::End));
     for client in [ProcId(0), ProcId(1)] {
         assert!(!going.show.world(going.head).has_ended(client));
         assert!(ended.show.world(ended.head).has_ended(client));
