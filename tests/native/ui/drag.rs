@@ -6,7 +6,7 @@ use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{DragAction, PlaybackAction, EditAction};
+use lockscope::ui::state::action::{DragAction, EditAction, PlaybackAction};
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::drag::{DragHandle, in_seconds, seconds};
 use lockscope::ui::state::faults::MenuChoice;
