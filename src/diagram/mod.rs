@@ -22,6 +22,7 @@ pub mod palette;
 mod perspective;
 mod picture;
 mod scene;
+mod story;
 mod text_width;
 mod topology;
 
@@ -31,6 +32,7 @@ pub use layout::{layout, layout_both, layout_frozen};
 pub use paint::crop::{Still, blank, still};
 pub use paint::header::header;
 pub use paint::legend::legend_in_words;
+pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;
 pub use paint::svg::{escape, still_svg, svg};
@@ -38,7 +40,8 @@ pub use paint::thumbnail::{thumbnail, thumbnail_x};
 pub use palette::Role;
 pub use perspective::layout_perspective;
 pub use picture::{
-    Anchor, Area, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture, Point, Scale,
-    Shape, Words,
+    Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
+    Point, Scale, Shape, Words,
 };
+pub use story::{StoryLayout, layout_story};
 pub use topology::{Spot, Topology, topology};

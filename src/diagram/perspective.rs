@@ -80,7 +80,17 @@ fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
         let (proc, kind) = (ProcId(index as u16), node.kind);
         let statuses = Vec::new();
         let roles = Vec::new();
-        Lane { node: proc, kind, x, header, label, grouped: false, statuses, roles }
+        Lane {
+            node: proc,
+            folded: Vec::new(),
+            kind,
+            x,
+            header,
+            label,
+            grouped: false,
+            statuses,
+            roles,
+        }
     });
     (lanes.collect(), width)
 }
@@ -209,6 +219,7 @@ impl PerspectiveBuilder<'_> {
         }
         self.marks.extend(marks);
         Picture {
+            durations: Vec::new(),
             width: self.width,
             room: self.width,
             height: bottom,

@@ -179,7 +179,17 @@ pub(super) fn lanes(
         let own = scene.role_changes.iter().filter(|change| change.node == proc);
         let roles = own.map(|change| (change.at, change.role)).collect();
         let kind = node.kind;
-        lanes.push(Lane { node: proc, kind, x, header, label, grouped, statuses, roles });
+        lanes.push(Lane {
+            node: proc,
+            folded: Vec::new(),
+            kind,
+            x,
+            header,
+            label,
+            grouped,
+            statuses,
+            roles,
+        });
     }
     let of = |kind: NodeKind, label: String, statuses| group_header(&lanes, kind, label, statuses);
     let crowd_label = format!("{} clients", names.of_kind(NodeKind::Client).count());

@@ -5,6 +5,7 @@ pub(super) mod crop;
 pub(super) mod header;
 mod icons;
 pub(super) mod legend;
+pub(super) mod pointers;
 pub(super) mod primitives;
 pub(super) mod shapes;
 pub(super) mod svg;

@@ -28,6 +28,22 @@ impl Area {
         Area { left, top, right: left + wide, bottom: top + high }
     }
 
+    /// The square that reaches this far from a point.
+    pub(crate) fn around(at: Point, reach: i32) -> Area {
+        Area::sized(at.x - reach, at.y - reach, 2 * reach, 2 * reach)
+    }
+
+    /// The smallest box that holds both.
+    #[must_use]
+    pub fn union(&self, other: &Area) -> Area {
+        Area {
+            left: self.left.min(other.left),
+            top: self.top.min(other.top),
+            right: self.right.max(other.right),
+            bottom: self.bottom.max(other.bottom),
+        }
+    }
+
     /// Whether two boxes share more than an edge.
     pub fn meets(&self, other: &Area) -> bool {
         self.left < other.right

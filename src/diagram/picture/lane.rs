@@ -39,6 +39,8 @@ impl GroupHeader {
 pub struct Lane {
     /// The node that the lane shows.
     pub node: ProcId,
+    /// The other servers of its group, if the lane stands for all of them.
+    pub folded: Vec<ProcId>,
     /// The kind of node.
     pub kind: NodeKind,
     /// The x coordinate of the lifeline.

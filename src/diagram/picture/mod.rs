@@ -5,12 +5,16 @@ mod lane;
 mod shape;
 
 use super::palette::Role;
-use crate::sim::{EventId, Micros};
+use crate::run::Run;
+use crate::sim::{EventId, Micros, ProcId};
 
 pub use geometry::{Area, Point};
 pub use lane::{GroupHeader, Lane, LaneStatus};
 pub use shape::{Anchor, Fate, Shape, Words};
 pub(super) use shape::{NOBODY, SEAT, TICK, more_words, seat_width, seats_width};
+
+/// The words of an event stand at most this far above or below it.
+const NEAR: i32 = 64;
 
 /// How large text and signs are.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -81,6 +85,17 @@ pub struct Knot {
     pub y: i32,
 }
 
+/// The place of a duration that an edit sets. The page lays a number field over it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DurationSlot {
+    /// The index of the edit.
+    pub edit: usize,
+    /// The first event that the edit caused.
+    pub event: EventId,
+    /// The box around the duration's words. No other label or sign reaches into it.
+    pub area: Area,
+}
+
 /// A run, laid out.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Picture {
@@ -104,9 +119,36 @@ pub struct Picture {
     pub shared: Vec<(EventId, EventId)>,
     /// The map between time and height, from the start of the run to its end.
     pub knots: Vec<Knot>,
+    /// The durations of pauses and delays. Only the story's picture has them.
+    pub durations: Vec<DurationSlot>,
 }
 
 impl Picture {
+    /// The lane that shows a node. Several servers may share one.
+    pub fn lane(&self, node: ProcId) -> Option<&Lane> {
+        self.lanes.iter().find(|lane| lane.node == node || lane.folded.contains(&node))
+    }
+
+    /// The centre and radius of an event's sign, or else the event's place on its lane.
+    pub(super) fn spot(&self, run: &Run, event: EventId) -> (Point, i32) {
+        let shown = self.shows(event);
+        let own = self.marks.iter().filter(|mark| mark.event == shown);
+        own.filter_map(|mark| mark.shape.icon()).max_by_key(|icon| icon.1).unwrap_or_else(|| {
+            let event = run.record.events.get(event.0 as usize);
+            let x = event.and_then(|e| self.lane(e.node)).map_or(self.width / 2, |lane| lane.x);
+            (Point { x, y: self.y_of(event.map_or(run.end, |e| e.at)) }, 8)
+        })
+    }
+
+    /// What must be in sight when an event happens: its sign with its words, or else its place on
+    /// its lane.
+    pub fn news(&self, run: &Run, event: EventId) -> Area {
+        let (at, radius) = self.spot(run, event);
+        let (shown, near) = (self.shows(event), self.marks_between(at.y - NEAR, at.y + NEAR));
+        near.filter(|mark| mark.event == shown && matches!(mark.shape, Shape::Words(_)))
+            .fold(Area::around(at, radius), |area, mark| area.union(&mark.bounds))
+    }
+
     /// The height at which a moment lies.
     pub fn y_of(&self, at: Micros) -> i32 {
         y_of(&self.knots, at).unwrap_or(self.header_height)

@@ -79,7 +79,7 @@ impl ShownRun {
         let mut drag_handles = Vec::new();
         for edit in 0..self.run.compiled.edits.len() {
             let Some((id, start, node, length)) = self.pause(edit) else { continue };
-            let Some(lane) = self.picture.lanes.get(usize::from(node.0)) else { continue };
+            let Some(lane) = self.picture.lane(node) else { continue };
             let end = start.plus(length);
             let rest = self.run.record.events.iter().skip(id.0 as usize);
             let resumed = rest.filter(|e| e.node == node && matches!(e.what, What::Resume));

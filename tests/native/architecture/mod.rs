@@ -12,7 +12,7 @@ const LAYERS: [(&str, &str); 4] = [
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
-        "palette text_width picture hit_test scene layout paint topology perspective mod",
+        "palette text_width picture hit_test scene layout story paint topology perspective mod",
     ),
     ("src/ui", "strings state browser view mod"),
 ];
