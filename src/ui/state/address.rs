@@ -32,6 +32,7 @@ impl Route {
             return Route::Home;
         }
         let Some(reading) = Link::read(text) else { return Route::Unknown(decode(text)) };
+        let edition = reading.edition();
         let (link, mut unread) = (reading.link, reading.unread);
         let perspective = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
         let view = match link.view.as_deref() {
@@ -49,11 +50,16 @@ impl Route {
             unread.push(format!("level={word}"));
         }
         let place = Destination {
+            own_file: link.own_file,
+            edition,
             variant: link.variant,
             edits: link.edits,
             short: reading.short,
             seed: link.seed,
             event: link.event,
+            time: link.time,
+            part: link.part,
+            workbench: link.workbench,
             present: link.present,
             view,
             perspective,
@@ -102,6 +108,7 @@ mod tests {
         let edits = vec!["set x y".into(), "drop a>b#1".into()];
         let (variant, level) = (Some("c".into()), Some(Level::Help));
         let all = Destination {
+            edition: Some(1),
             variant,
             edits: Some(edits),
             event: Some(7),

@@ -15,7 +15,7 @@ use super::tasks::given;
 use crate::lesson::{Lesson, Level};
 use crate::run::link::{Integrity, RULES, VERSION, run_mark};
 use crate::run::{MOST_EDITS, Run, lengthen, node_ids};
-use crate::sim::ProcId;
+use crate::sim::{Micros, ProcId};
 use crate::systems::Registry;
 use crate::ui::strings;
 
@@ -25,6 +25,10 @@ const FIRST_WIDTH: i32 = 640;
 /// A link's destination within a lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Destination {
+    /// Whether the lesson comes from the user's own file.
+    pub own_file: bool,
+    /// The lesson's edition, or `None` for the newest.
+    pub edition: Option<u32>,
     /// The variant's name, unless it is the first variant.
     pub variant: Option<String>,
     /// All edits, if they differ from the variant's own.
@@ -35,6 +39,12 @@ pub struct Destination {
     pub seed: Option<u64>,
     /// The last event that has happened.
     pub event: Option<u32>,
+    /// The playhead's time, if it stands between that event and the next.
+    pub time: Option<Micros>,
+    /// The position in the story.
+    pub part: Option<String>,
+    /// Whether the workbench is open.
+    pub workbench: bool,
     /// Whether presenter mode is on.
     pub present: bool,
     /// The view to show.
