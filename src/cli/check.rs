@@ -46,7 +46,8 @@ struct CheckTotals {
     unreadable: bool,
     out: String,
     errors: Vec<String>,
-    ids: Vec<(String, String)>,
+    /// The id, edition and file of each lesson so far.
+    seen: Vec<(String, u32, String)>,
 }
 
 impl CheckTotals {
@@ -104,15 +105,18 @@ impl CheckTotals {
     }
 
     fn lesson(&mut self, file: &str, lesson: &Lesson) {
-        if let Some((_, other)) = self.ids.iter().find(|i| i.0 == lesson.id && i.1 != file) {
+        let twin = self.seen.iter().find(|(id, edition, other)| {
+            *id == lesson.id && *edition == lesson.edition && other != file
+        });
+        if let Some((.., other)) = twin {
             let message = format!(
-                "{file}:1:1: found the id `{}` of {other} again, expected another id or one of the files",
+                "{file}:1:1: found the id `{}` of {other} again, expected another id, another `edition` or one of the files",
                 lesson.id
             );
             self.failed += 1;
             self.refuse(vec![message]);
         }
-        self.ids.push((lesson.id.clone(), file.into()));
+        self.seen.push((lesson.id.clone(), lesson.edition, file.into()));
         let mut checked = lesson::check(lesson);
         check_real_servers(lesson, &mut checked);
         self.passed += checked.passed;

@@ -83,7 +83,10 @@ impl Prose<'_> {
             Inline::Emphasis(inner) => tag("em", "", self.inlines(inner)),
             Inline::Strong(inner) => tag("strong", "", self.inlines(inner)),
             Inline::Code(text) => said("code", "", text),
-            Inline::Link(target, inner) => self.link(self.address(target), self.inlines(inner)),
+            Inline::Link(target, inner) => match self.address(target) {
+                Some(to) => self.link(to, self.inlines(inner)),
+                None => tag("span", "", self.inlines(inner)),
+            },
             Inline::Evidence(id) => self.mark(id),
         }
     }
@@ -103,17 +106,20 @@ impl Prose<'_> {
     }
 
     /// The URL of a link target, relative to the static lesson pages.
-    fn address(&self, target: &LinkTarget) -> String {
+    fn address(&self, target: &LinkTarget) -> Option<String> {
         let own = &self.lesson.id;
-        match target {
+        Some(match target {
+            LinkTarget::Live(_) => return None,
             LinkTarget::Beat(id) => format!("#{id}"),
             LinkTarget::Lesson(id) => format!("{id}.html"),
-            LinkTarget::Run(name) => format!("../#/lesson/{own}?run={name}"),
+            LinkTarget::Run(name) | LinkTarget::Search(name) => {
+                format!("../#/lesson/{own}?run={name}")
+            }
             LinkTarget::Level(level) => {
                 let task = self.lesson.task(*level).map_or("", |(_, t)| t.variant.as_str());
                 format!("../#/lesson/{own}?run={task}&level={}", level.word())
             }
-        }
+        })
     }
 
     /// The sources for claims that no run can show, numbered like the footnote marks.

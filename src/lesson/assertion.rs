@@ -8,14 +8,17 @@
 //! no reject client-a                             an event that must not happen
 //! setting resource.check token                   a setting, from the start to the end
 //! at most 2 faults                               a limit on the number of faults
+//! 0 of 81 pauses do harm                         the result of the exhaustive search
 //! ```
 
 use std::fmt;
 
 use super::figures::{FIGURES, figures};
 use crate::judge::Testimony;
-use crate::run::{Names, Run, event};
+use crate::run::{self, Names, Run, event};
+use crate::search::{ExhaustiveSearch, SearchGoal};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
+use crate::systems::Registry;
 
 /// A reference to an event by kind, node and occurrence number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,6 +58,8 @@ enum AssertionForm {
     Setting(String, String),
     /// At most this many edits are faults.
     AtMost(usize),
+    /// The exhaustive search tries so many pauses, and so many of them do harm.
+    Pauses { harmful: usize, tried: usize },
 }
 
 impl EventRef {
@@ -175,6 +180,7 @@ impl Assertion {
             },
             AssertionForm::Happen(events) => happen(events, run),
             AssertionForm::Setting(key, value) => set(key, value, run),
+            AssertionForm::Pauses { harmful, tried } => pauses_do_harm(*harmful, *tried, run),
             AssertionForm::AtMost(most) => {
                 let given = run.compiled.edits.iter().filter(|edit| edit.fault.is_fault).count();
                 if given <= *most { Ok(()) } else { Err(format!("{given} faults")) }
@@ -188,6 +194,11 @@ impl Assertion {
             AssertionForm::Happen(events) => events.last().and_then(|(event, _)| event.find(run)),
             _ => None,
         }
+    }
+
+    /// Whether testing the assertion takes an exhaustive search, which simulates many runs.
+    pub fn is_search(&self) -> bool {
+        matches!(self.0, AssertionForm::Pauses { .. })
     }
 
     /// Whether the assertion tests the run's final figures.
@@ -224,6 +235,9 @@ impl AssertionForm {
             s.demand("faults")?;
             return Ok(AssertionForm::AtMost(most));
         }
+        if second == "of" && s.peek_text().starts_with(|c: char| c.is_ascii_digit()) {
+            return AssertionForm::scan_pauses(s);
+        }
         let joins = ["", "and", "or"].contains(&second);
         if second.starts_with(char::is_alphabetic) && !joins && s.peek_text() != "not" {
             return AssertionForm::scan_event(s, names);
@@ -249,6 +263,16 @@ impl AssertionForm {
             }
             error
         })
+    }
+
+    fn scan_pauses(s: &mut Scanner<'_>) -> Result<AssertionForm, LineError> {
+        let harmful = s.number("how many pauses do harm, a whole number")? as usize;
+        s.demand("of")?;
+        let tried = s.number("how many pauses the search tries, a whole number")? as usize;
+        for word in ["pauses", "do", "harm"] {
+            s.demand(word)?;
+        }
+        Ok(AssertionForm::Pauses { harmful, tried })
     }
 
     fn scan_event(s: &mut Scanner<'_>, names: &Names) -> Result<AssertionForm, LineError> {
@@ -399,6 +423,26 @@ fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {
         _ => None,
     });
     later.map_or(Ok(()), |(new, at)| Err(format!("{key} becomes {new} at {at}")))
+}
+
+fn pauses_do_harm(harmful: usize, tried: usize, run: &Run) -> Result<(), String> {
+    let compile =
+        |edits: &[String]| run::compile(&run.compiled.scenario, edits, &Registry::standard());
+    let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
+    let mut search =
+        ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).map_err(|errors| {
+            let why = errors.first().map_or("", |error| &error.message);
+            format!("the search cannot start: {why}")
+        })?;
+    search.finish();
+    if search.exhausted || search.untried_places + search.untried_schedules > 0 {
+        return Err(format!("the search reached its limit after {} pauses", search.tried));
+    }
+    let found = search.rows[search.own].harmful;
+    if (found, search.tried) == (harmful, tried) {
+        return Ok(());
+    }
+    Err(format!("{found} of {} pauses do harm", search.tried))
 }
 
 /// A moment as assertions write it: `10.05s`.

@@ -1,7 +1,7 @@
 //! Common misconceptions about locks. Wrong answers to predictions refer to them.
 
 /// The misconceptions from `M1` on, each phrased as a learner would state it.
-pub const MISCONCEPTIONS: [&str; 20] = [
+pub const MISCONCEPTIONS: [&str; 22] = [
     "A lock is a lock: what a mutex does in one process, this one does between machines.",
     "If the work is done twice, that does no harm.",
     "A client that looks at its lease right before it writes is safe.",
@@ -22,6 +22,8 @@ pub const MISCONCEPTIONS: [&str; 20] = [
     "Locking by a quorum of servers is always unsafe, or never, whatever it is used for.",
     "A process that stood still notices it when it goes on.",
     "More workers always get more done.",
+    "While a process is paused, its clock stands still.",
+    "What is sent in time arrives in time.",
 ];
 
 /// The text of the misconception with this id.

@@ -5,6 +5,7 @@
 //! reaches a page as markup. Both builds share beat anchors ([`anchor`]), assertions ([`Assertion`])
 //! and run thumbnails.
 
+mod answer_order;
 mod assertion;
 mod attack;
 mod debate;
@@ -12,12 +13,14 @@ mod exercise;
 mod figures;
 #[cfg(not(target_arch = "wasm32"))]
 mod file;
+pub mod live;
 mod misconception;
 mod model;
 mod packed;
 mod position;
 mod text;
 mod thumbnail;
+mod unmet;
 
 pub use assertion::{Assertion, EventRef, anchor};
 pub use attack::{Design, RunOutcome};
@@ -30,10 +33,11 @@ pub use file::{
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
-    BASE, Beat, Card, CaseReport, Class, Cue, Defence, Evidence, Lesson, RealServer, Teach, Typed,
-    Variant,
+    BASE, Beat, Card, CaseReport, Class, Cue, Deed, Defence, Evidence, Lesson, NextLesson,
+    RealServer, Teach, Typed, Variant,
 };
 pub use packed::unpack;
 pub use position::{SourcePosition, SourceText};
 pub use text::{Block, Inline, LinkTarget};
 pub use thumbnail::{MarkKind, Thumbnail, ThumbnailLane, ThumbnailMark};
+pub use unmet::unmet;

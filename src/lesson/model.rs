@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::debate::{DebatePoint, Pin, Ruling};
 use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
-use super::text::Block;
+use super::text::{Block, LinkTarget};
 use crate::judge::Verdict;
 use crate::run::{self, ClientSpec, Compiled, Scenario, ScenarioError};
 use crate::sim::Table;
@@ -19,6 +19,14 @@ pub const BASE: &str = "base";
 pub struct Lesson {
     /// The name in links and file names: `lease-expiration`.
     pub id: String,
+    /// The edition, from 1. Links and saved work open the edition that they were made on.
+    pub edition: u32,
+    /// The site's newest edition, if this one is outdated. The site build fills it in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub newest_edition: Option<u32>,
+    /// The lesson that follows in the course. The site build fills it in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<NextLesson>,
     /// The lesson number, from the start of the file name. A case study has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub number: Option<u32>,
@@ -34,7 +42,10 @@ pub struct Lesson {
     pub faults: Vec<String>,
     /// The opening sentence: a concrete incident.
     pub hook: String,
-    /// One sentence to say aloud at the end.
+    /// An interviewer's question, which `say` answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ask: Option<String>,
+    /// Two or three sentences to say aloud at the end.
     pub say: String,
     /// The scenario that all variants share.
     pub scenario: Scenario,
@@ -80,8 +91,20 @@ pub struct Lesson {
     /// The text before the first beat.
     #[serde(default)]
     pub intro: Vec<Block>,
-    /// Beats: pieces of the story, each anchored to an event.
+    /// Beats: pieces of the story, each anchored to an event. The deeper ones come last.
     pub beats: Vec<Beat>,
+    /// The summary that ends the story: the list below `# Remember`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub remember: Vec<Block>,
+}
+
+/// The lesson that follows another one.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct NextLesson {
+    /// The lesson's id.
+    pub id: String,
+    /// The lesson's title.
+    pub title: String,
 }
 
 /// The kind of lock, defined by the consequence of its failure.
@@ -211,6 +234,24 @@ pub struct Beat {
     pub variant: String,
     /// The body text.
     pub blocks: Vec<Block>,
+    /// What the learner does before the story goes on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deed: Option<Deed>,
+    /// Whether the beat stands below `# Go deeper`, outside the story.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub deeper: bool,
+}
+
+/// An action that a beat asks of the learner.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Deed {
+    /// The variant that the button leads to.
+    pub variant: String,
+    /// The label of the main button.
+    pub button: String,
+    /// An assertion. Any run that fulfils it completes the deed, as the button does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub goal: Option<SourceText>,
 }
 
 /// A case to sort by the consequence of doing its work twice. Its run determines the answer.
@@ -329,6 +370,25 @@ impl Variant {
 }
 
 impl Lesson {
+    /// The beats of the story, without those below `# Go deeper`.
+    pub fn story(&self) -> &[Beat] {
+        &self.beats[..self.beats.partition_point(|beat| !beat.deeper)]
+    }
+
+    /// The names of the live numbers, each once, in the order of the text.
+    pub fn live_names(&self) -> Vec<&str> {
+        let blocks = self.intro.iter().chain(self.beats.iter().flat_map(|beat| &beat.blocks));
+        let mut names = Vec::new();
+        for (target, _) in blocks.flat_map(Block::links) {
+            if let LinkTarget::Live(name) = target
+                && !names.contains(&name.as_str())
+            {
+                names.push(name.as_str());
+            }
+        }
+        names
+    }
+
     /// The point with this name, and its index.
     pub fn point(&self, id: &str) -> Option<(usize, &DebatePoint)> {
         self.debate.iter().enumerate().find(|(_, point)| point.id == id)

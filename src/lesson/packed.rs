@@ -4,7 +4,8 @@
 use super::debate::{DebatePoint, Pin, PointRun, Ruling};
 use super::exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 use super::model::{
-    Beat, Card, CaseReport, Class, Defence, Evidence, Lesson, RealServer, Teach, Typed, Variant,
+    Beat, Card, CaseReport, Class, Deed, Defence, Evidence, Lesson, NextLesson, RealServer, Teach,
+    Typed, Variant,
 };
 use super::position::{SourcePosition, SourceText};
 use super::text::{Block, Inline, LinkTarget};
@@ -192,10 +193,13 @@ packed! {
     Lesson {
         id, number, title, minutes, class, covers, faults, hook, say, scenario, variants, defences, predictions, recall, tasks,
         cards, debate, rulings = "verdict", pin, evidence, machines, report, teach, intro, beats,
+        edition, newest_edition, next, ask, remember,
     }
+    NextLesson { id, title }
     Variant { name, title, settings, clients, cells, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
-    Beat { id, title, at, variant, blocks }
+    Beat { id, title, at, variant, blocks, deed, deeper }
+    Deed { variant, button, goal }
     Predict { id, question, at, variant, answers, shown, look, why }
     Answer { text, when, misconception }
     Recall { question, answer, from }
@@ -277,6 +281,8 @@ impl Packed for LinkTarget {
             "beat" => Ok(LinkTarget::Beat(id)),
             "lesson" => Ok(LinkTarget::Lesson(id)),
             "run" => Ok(LinkTarget::Run(id)),
+            "live" => Ok(LinkTarget::Live(id)),
+            "search" => Ok(LinkTarget::Search(id)),
             "level" => Packed::read(value).map(LinkTarget::Level),
             _ => expected("a kind of link"),
         }

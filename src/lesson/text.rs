@@ -50,9 +50,37 @@ pub enum LinkTarget {
     Run(String),
     /// A task of the same lesson.
     Level(Level),
+    /// A number that the learner can change: a setting, or the kind of an edit.
+    Live(String),
+    /// The exhaustive search on a variant, by the variant's name.
+    Search(String),
 }
 
 impl Block {
+    /// The words without markup and citations. A space separates the items of a list.
+    pub fn plain_text(&self) -> String {
+        let parts: Vec<String> = match self {
+            Block::Paragraph(line) => return line.iter().map(Inline::plain_text).collect(),
+            Block::Code(text) => return text.clone(),
+            Block::List(items) | Block::Steps(items) => {
+                items.iter().flatten().map(Block::plain_text).collect()
+            }
+            Block::Quote(inner) => inner.iter().map(Block::plain_text).collect(),
+        };
+        parts.join(" ")
+    }
+
+    /// The target and the content of each link, in order.
+    pub fn links(&self) -> Vec<(&LinkTarget, &[Inline])> {
+        let mut links = Vec::new();
+        self.visit(&mut |inline| {
+            if let Inline::Link(target, inner) = inline {
+                links.push((target, inner.as_slice()));
+            }
+        });
+        links
+    }
+
     /// Whether the block contains a link that runs this variant.
     pub fn links_to(&self, variant: &str) -> bool {
         self.any(&|i| matches!(i, Inline::Link(LinkTarget::Run(name), _) if name == variant))
@@ -74,21 +102,39 @@ impl Block {
     }
 
     fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
+        let mut found = false;
+        self.visit(&mut |inline| found |= is(inline));
+        found
+    }
+
+    fn visit<'b>(&'b self, tell: &mut dyn FnMut(&'b Inline)) {
         match self {
-            Block::Paragraph(line) => line.iter().any(|i| i.any(is)),
-            Block::List(items) | Block::Steps(items) => items.iter().flatten().any(|b| b.any(is)),
-            Block::Quote(inner) => inner.iter().any(|b| b.any(is)),
-            Block::Code(_) => false,
+            Block::Paragraph(line) => line.iter().for_each(|i| i.visit(tell)),
+            Block::List(items) | Block::Steps(items) => {
+                items.iter().flatten().for_each(|b| b.visit(tell))
+            }
+            Block::Quote(inner) => inner.iter().for_each(|b| b.visit(tell)),
+            Block::Code(_) => {}
         }
     }
 }
 
 impl Inline {
-    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
-        let within = match self {
-            Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link(_, inner) => inner,
-            _ => return is(self),
-        };
-        is(self) || within.iter().any(|i| i.any(is))
+    /// The words without markup and citations.
+    pub fn plain_text(&self) -> String {
+        let mut words = String::new();
+        self.visit(&mut |inline| {
+            if let Inline::Text(text) | Inline::Code(text) = inline {
+                words.push_str(text);
+            }
+        });
+        words
+    }
+
+    fn visit<'b>(&'b self, tell: &mut dyn FnMut(&'b Inline)) {
+        tell(self);
+        if let Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link(_, inner) = self {
+            inner.iter().for_each(|i| i.visit(tell));
+        }
     }
 }

@@ -2,16 +2,20 @@
 
 use super::debate::MOST_PINNED;
 use super::source::Located;
+use super::toml_reader::short;
 use crate::judge::Finding;
 use crate::lesson::assertion::{Assertion, EventRef, anchor};
 use crate::lesson::attack::{Design, RunOutcome};
 use crate::lesson::debate::Pin;
 use crate::lesson::exercise::{LessonTask, Level, Predict};
+use crate::lesson::live::{self, LiveValue};
 use crate::lesson::model::{Beat, Card, Class, Lesson, Variant};
 use crate::lesson::position::SourceText;
+use crate::lesson::text::{Block, Inline, LinkTarget};
 use crate::narrate;
-use crate::run::{Run, ScenarioError};
-use crate::sim::{EventId, list};
+use crate::run::{Run, ScenarioError, compile};
+use crate::sim::{EventId, instead, list};
+use crate::systems::Registry;
 
 /// The result of checking a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -77,9 +81,7 @@ impl Checked {
 
     fn assertions(&mut self, lesson: &Lesson, variant: &Variant, run: &Run) {
         for line in &variant.expect {
-            let result = Assertion::parse(&line.text, run.names())
-                .map_err(|e| e.to_string())
-                .and_then(|assertion| assertion.test(run));
+            let result = holds(line, run);
             let words = |given: String| {
                 let text = line.text.split_whitespace().collect::<Vec<_>>().join(" ");
                 format!("in the run of `{}`: {given}; expected `{text}`", variant.name)
@@ -93,7 +95,12 @@ impl Checked {
         let beats: Vec<&Beat> = lesson.beats.iter().filter(|b| b.variant == variant.name).collect();
         for (index, beat) in beats.iter().enumerate() {
             let before = index.checked_sub(1).and_then(|i| beats.get(i)).copied();
-            self.count(&beat.at, beat_stands(beat, before, run));
+            self.count(&beat.at, beat_stands(beat, before.filter(|_| !beat.deeper), run));
+            self.deed(lesson, beat, run);
+            self.live_numbers(&beat.blocks, beat, run);
+        }
+        if let Some(first) = lesson.beats.first().filter(|beat| beat.variant == variant.name) {
+            self.live_numbers(&lesson.intro, first, run);
         }
         for prediction in lesson.predictions.iter().filter(|p| p.variant == variant.name) {
             self.prediction(prediction, run);
@@ -109,6 +116,33 @@ impl Checked {
         }
     }
 
+    /// Checks that a deed changes the run, and that only the changed run fulfils its goal.
+    fn deed(&mut self, lesson: &Lesson, beat: &Beat, before: &Run) {
+        let Some(deed) = &beat.deed else { return };
+        let Ok(after) = lesson.compile(&deed.variant, &[]).map(Run::of) else { return };
+        let (from, to) = (&beat.variant, &deed.variant);
+        let same = format!("`{from}` and `{to}` have the same run; expected the deed to change it");
+        let differ = before.record.events != after.record.events;
+        self.count(&beat.at, if differ { Ok(()) } else { Err(same) });
+        let Some(goal) = &deed.goal else { return };
+        let done =
+            format!("the run of `{from}` fulfils the goal already; expected something to do");
+        self.count(goal, if holds(goal, before).is_err() { Ok(()) } else { Err(done) });
+        let missed = |given| format!("in the run of `{to}`: {given}; expected `{}`", goal.text);
+        self.count(goal, holds(goal, &after).map_err(missed));
+    }
+
+    /// Checks the live numbers in text that is shown with this beat.
+    fn live_numbers(&mut self, blocks: &[Block], beat: &Beat, run: &Run) {
+        for (target, inner) in blocks.iter().flat_map(Block::links) {
+            let LinkTarget::Live(name) = target else { continue };
+            let text: String = inner.iter().map(Inline::plain_text).collect();
+            let link = format!("`[{}](live:{})`", short(&text), short(name));
+            let words = |why| format!("{link} in the run of `{}`: {why}", beat.variant);
+            self.count(&beat.at, live_number_stands(name, &text, run).map_err(words));
+        }
+    }
+
     /// Checks that the solution completes the task and the starting run does not. A `help` task
     /// must start with some steps done and some open.
     fn task(&mut self, lesson: &Lesson, task: &LessonTask) {
@@ -116,10 +150,6 @@ impl Checked {
         let start = lesson.compile_edited(&task.variant, &variant.edits).map(Run::of);
         let solved = lesson.compile_edited(&task.variant, &task.solution).map(Run::of);
         let (Ok(start), Ok(solved)) = (start, solved) else { return };
-        let holds = |line: &SourceText, run: &Run| {
-            let assertion = Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?;
-            assertion.test(run)
-        };
         let word = task.level.word();
         let steps = || task.steps.iter().map(|s| &s.done);
         for line in task.done.iter().chain(steps()) {
@@ -246,6 +276,30 @@ impl Checked {
         }
         let message = format!("{right} answers come true in the run; expected exactly one");
         self.count(&prediction.shown, if right == 1 { Ok(()) } else { Err(message) });
+    }
+}
+
+fn holds(line: &SourceText, run: &Run) -> Result<(), String> {
+    Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?.test(run)
+}
+
+/// Checks that a live number has the value that its text states, and that an edit can change it.
+fn live_number_stands(name: &str, text: &str, run: &Run) -> Result<(), String> {
+    let compiled = &run.compiled;
+    let Some(value) = live::value(run, name) else {
+        let kinds = compiled.edits.iter().map(|edit| edit.fault.word);
+        let names = kinds.chain(compiled.settings.specs().iter().map(|spec| spec.key));
+        let known: Vec<&str> = names.filter(|name| live::value(run, name).is_some()).collect();
+        return Err(format!("no such number{}", instead(name, "numbers", known.iter().copied())));
+    };
+    if LiveValue::parse(text) != Some(value) && text != value.to_string() {
+        return Err(format!("the value is {value}; expected that as the link's text"));
+    }
+    let edits: Vec<String> = compiled.edits.iter().map(ToString::to_string).collect();
+    let edits = live::with_value(run, &edits, name, value).unwrap_or(edits);
+    match compile(&compiled.scenario, &edits, &Registry::standard()) {
+        Ok(_) => Ok(()),
+        Err(_) => Err("no edit can change this setting; expected plain text".into()),
     }
 }
 

@@ -25,12 +25,14 @@ impl FrontMatterReader<'_, '_> {
     fn front(&mut self, table: &DeTable<'_>) -> Option<Lesson> {
         let mut f = Fields::root(table);
         let id = self.required_to_publish(&mut f, "id", Self::id);
+        let edition = self.optional(&mut f, "edition", Self::edition).unwrap_or(1);
         let title = self.required_to_publish(&mut f, "title", Self::words);
         let minutes = self.required_to_publish(&mut f, "minutes", Self::minutes);
         let class = self.required_to_publish(&mut f, "class", Self::class);
         let covers = self.optional(&mut f, "covers", Self::covers).unwrap_or_default();
         let faults = self.optional(&mut f, "faults", Self::faults).unwrap_or_default();
         let hook = self.required_to_publish(&mut f, "hook", Self::words);
+        let ask = self.optional(&mut f, "ask", Self::words);
         let say = self.required_to_publish(&mut f, "say", Self::words);
         let scenario = self.required(&mut f, "scenario", Self::scenario);
         let variants = self.required_to_publish(&mut f, "variants", Self::variants);
@@ -53,6 +55,9 @@ impl FrontMatterReader<'_, '_> {
         self.rest(f);
         Some(Lesson {
             id: id.unwrap_or_default(),
+            edition,
+            newest_edition: None,
+            next: None,
             number: None,
             title: title.unwrap_or_default(),
             minutes: minutes.unwrap_or_default(),
@@ -60,6 +65,7 @@ impl FrontMatterReader<'_, '_> {
             covers,
             faults,
             hook: hook.unwrap_or_default(),
+            ask,
             say: say.unwrap_or_default(),
             scenario: scenario?,
             variants: variants.unwrap_or_else(|| vec![default_base()]),
@@ -77,7 +83,16 @@ impl FrontMatterReader<'_, '_> {
             teach: teach.unwrap_or_default(),
             intro: Vec::new(),
             beats: Vec::new(),
+            remember: Vec::new(),
         })
+    }
+
+    fn edition(&mut self, value: &TomlValue<'_>) -> Option<u32> {
+        let edition = u32::try_from(self.whole(value)?).ok().filter(|n| *n > 0);
+        if edition.is_none() {
+            self.unexpected(value, "an edition: 1, 2, 3 and so on");
+        }
+        edition
     }
 
     fn minutes(&mut self, value: &TomlValue<'_>) -> Option<u32> {

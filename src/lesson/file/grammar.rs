@@ -196,4 +196,9 @@ pub const ASSERTIONS: &[Form] = &[
         "at most 2 faults",
         "No more edits than that break something: settings, restarts, repairs and tokens by hand do not.",
     ),
+    form(
+        "NUMBER of NUMBER pauses do harm",
+        "0 of 81 pauses do harm",
+        "What `lockscope search` counts under the variant's own resource check; only in `expect`.",
+    ),
 ];

@@ -25,6 +25,7 @@ const fn key(
 /// Keys of the front matter.
 pub const KEYS: &[Key] = &[
     key("id", "id", None, "The lesson's name; a file `NN-ID.md` has to bear it."),
+    key("edition", "number from 1", Some("1"), "Rises when a released lesson is rewritten."),
     key("title", "text", None, "The title."),
     key("minutes", "number 1 to 60", None, "How long it takes."),
     key("class", "correctness or efficiency", None, "What two holders would do: harm, or waste."),
@@ -36,7 +37,8 @@ pub const KEYS: &[Key] = &[
         "The kinds of fault that the page offers.",
     ),
     key("hook", "text", None, "One sentence that opens the lesson: a concrete incident."),
-    key("say", "text", None, "One sentence to say aloud at the end."),
+    key("ask", "text", Some("none"), "An interviewer’s question, which `say` answers."),
+    key("say", "text", None, "Two or three sentences to say aloud at the end."),
     key("scenario.system", "text", None, "The lock service, one of `systems`."),
     key("scenario.until", "duration", Some("60s"), "The latest end of the run."),
     key("scenario.seed", "number", Some("1"), "The key of all randomness."),
@@ -106,7 +108,7 @@ pub const KEYS: &[Key] = &[
     key("predict[].answers[].when", "assertion", None, "What makes it come true in a run."),
     key(
         "predict[].answers[].misconception",
-        "M1 to M20",
+        "M1 to M22",
         Some("none"),
         "Where a wrong answer comes from; every one that does not come true names it.",
     ),
@@ -143,7 +145,7 @@ pub const KEYS: &[Key] = &[
         None,
         "Whose run shows it; its title is what the card is called.",
     ),
-    key("card[].misconception", "M1 to M20", None, "Where the other tray comes from."),
+    key("card[].misconception", "M1 to M22", None, "Where the other tray comes from."),
     key("card[].why", "text", None, "Why, in a sentence or two."),
     key("debate[].id", "four letters or digits", None, "The name of a point, such as K4."),
     key("debate[].by", "text", None, "Who makes it; two people speak."),

@@ -4,11 +4,10 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
+use super::heading::{self, BeatDraft};
 use super::source::Source;
-use super::toml_reader::{is_id, one_of, short};
+use super::toml_reader::{one_of, short};
 use crate::lesson::exercise::Level;
-use crate::lesson::model::{BASE, Beat};
-use crate::lesson::position::{SourcePosition, SourceText};
 use crate::lesson::text::{Block, Inline, LinkTarget};
 
 pub const MOST_BEATS: usize = 40;
@@ -17,23 +16,27 @@ pub const DEEPEST: usize = 12;
 const KNOWN: &str = "paragraphs, lists, quotes, code, *emphasis*, **strong**, `code`, links, \
                      marks `[^id]`, and headings `## Title {#id at=\"EVENT\"}`";
 
-/// A beat, with the byte offsets of its event and variant.
-#[derive(Debug)]
-pub struct BeatDraft {
-    pub beat: Beat,
-    pub at_byte: usize,
-    pub variant_byte: usize,
+/// The sections of a body, in their order.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Section {
+    Story,
+    Remember,
+    Deeper,
 }
 
-/// A lesson's body: the introduction and the beats.
+/// A lesson's body: the introduction, the beats and the summary.
 #[derive(Debug, Default)]
 pub struct LessonBody {
-    /// The number of headings, including invalid ones.
+    /// The number of beat headings, including invalid ones.
     pub headings: usize,
     /// A heading failed to parse, so its beat is missing.
     pub misread: bool,
     pub intro: Vec<Block>,
     pub beats: Vec<BeatDraft>,
+    pub remember: Vec<Block>,
+    /// The byte offsets of `# Remember` and `# Go deeper`.
+    pub remember_byte: Option<usize>,
+    pub deeper_byte: Option<usize>,
     /// Evidence citations and links to runs, each with its target and byte offset.
     pub evidence: Vec<(String, usize)>,
     pub runs: Vec<(String, usize)>,
@@ -50,6 +53,7 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
         stack: Vec::new(),
         too_deep: 0,
         body: LessonBody::default(),
+        section: Section::Story,
         heading: None,
         links: Vec::new(),
     };
@@ -59,6 +63,7 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
         reader.event(event, range);
     }
     reader.check_links();
+    reader.check_sections();
     reader.body
 }
 
@@ -93,6 +98,7 @@ struct MarkdownReader<'s, 't> {
     /// How many frames were refused because they nest too deeply.
     too_deep: usize,
     body: LessonBody,
+    section: Section,
     /// The byte range and text of the heading being parsed.
     heading: Option<(Range<usize>, String)>,
     /// Links to beats, with their byte offsets.
@@ -137,7 +143,7 @@ impl MarkdownReader<'_, '_> {
             Tag::Emphasis => OpenBlock::Emphasis,
             Tag::Strong => OpenBlock::Strong,
             Tag::Link { dest_url, .. } => OpenBlock::Link(self.target(&dest_url, range.start)),
-            Tag::Heading { level, .. } => return self.heading_start(level, range),
+            Tag::Heading { .. } => return self.heading_start(range),
             Tag::HtmlBlock => return,
             Tag::FootnoteDefinition(id) => {
                 let message = format!("found a footnote `[^{}]:` among the words", short(&id));
@@ -175,8 +181,8 @@ impl MarkdownReader<'_, '_> {
     }
 
     fn end(&mut self, tag: TagEnd) {
-        if let TagEnd::Heading(_) = tag {
-            return self.heading_end();
+        if let TagEnd::Heading(level) = tag {
+            return self.heading_end(level);
         }
         if matches!(tag, TagEnd::HtmlBlock) {
             return;
@@ -228,6 +234,13 @@ impl MarkdownReader<'_, '_> {
     fn block(&mut self, block: Block) {
         match (self.stack.last_mut(), self.body.beats.last_mut()) {
             (Some(frame), _) => frame.blocks.push(block),
+            (None, _) if self.section == Section::Remember => self.body.remember.push(block),
+            (None, Some(draft)) if self.section == Section::Deeper && !draft.beat.deeper => {
+                if let Some(byte) = self.body.deeper_byte.filter(|_| !self.body.misread) {
+                    let message = "found text right below `# Go deeper`, expected a beat's heading";
+                    self.source.wrong(byte, message);
+                }
+            }
             (None, Some(draft)) => draft.beat.blocks.push(block),
             (None, None) => self.body.intro.push(block),
         }
@@ -311,6 +324,16 @@ impl MarkdownReader<'_, '_> {
             self.body.runs.push((name.to_string(), self.base + byte));
             return Some(LinkTarget::Run(name.to_string()));
         }
+        if let Some(name) = to.strip_prefix("search:") {
+            self.body.runs.push((name.to_string(), self.base + byte));
+            return Some(LinkTarget::Search(name.to_string()));
+        }
+        if let Some(name) = to.strip_prefix("live:") {
+            if self.section == Section::Remember {
+                self.wrong(byte, "found a live number in `# Remember`, expected it in a beat");
+            }
+            return Some(LinkTarget::Live(name.to_string()));
+        }
         if let Some(id) = to.strip_prefix('#') {
             self.links.push((id.to_string(), byte));
             return Some(LinkTarget::Beat(id.to_string()));
@@ -326,7 +349,7 @@ impl MarkdownReader<'_, '_> {
                     None => format!("found a link to `{}`", short(to)),
                 };
                 let wanted = "expected `#ID` of a beat, `run:NAME` of a variant, \
-                              `level:help`, or the file of a \
+                              `search:NAME`, `live:NAME`, `level:help`, or the file of a \
                               lesson beside this one";
                 self.wrong(byte, format!("{message}; {wanted}"));
                 None
@@ -346,26 +369,40 @@ impl MarkdownReader<'_, '_> {
     }
 }
 
-/// Headings: every one begins a beat.
+/// Headings: every one begins a beat or a section.
 impl MarkdownReader<'_, '_> {
-    fn heading_start(&mut self, level: HeadingLevel, range: Range<usize>) {
+    fn heading_start(&mut self, range: Range<usize>) {
         if !self.stack.is_empty() {
             self.wrong(range.start, "found a heading in a list or quote, expected it on its own");
-        } else if level != HeadingLevel::H2 {
-            let message = format!("found a heading of level {}", level as usize);
-            self.wrong(range.start, format!("{message}, expected `## ` for a beat"));
         }
-        self.body.headings += 1;
         self.heading = Some((range, String::new()));
     }
 
-    fn heading_end(&mut self) {
+    fn heading_end(&mut self, level: HeadingLevel) {
         let Some((range, title)) = self.heading.take() else {
             return;
         };
-        let Some(mut draft) = self.attributes(&range) else {
+        if level == HeadingLevel::H1 && matches!(title.trim(), "Remember" | "Go deeper") {
+            return self.section_start(title.trim(), range.start);
+        }
+        if level != HeadingLevel::H2 {
+            let message = format!("found a heading of level {}", level as usize);
+            let expected = "expected `## ` for a beat, `# Remember` or `# Go deeper`";
+            self.wrong(range.start, format!("{message}, {expected}"));
+        } else if self.section == Section::Remember {
+            self.wrong(
+                range.start,
+                "found a beat in `# Remember`, expected `# Go deeper` above it",
+            );
+            self.section = Section::Deeper;
+        }
+        self.body.headings += 1;
+        let in_file = self.base + range.start..self.base + range.end;
+        let Some(mut draft) = heading::beat(self.source, in_file) else {
+            self.body.misread = true;
             return;
         };
+        draft.beat.deeper = self.section == Section::Deeper;
         // If text follows the braces, the Markdown parser leaves the braces in the title.
         let braces = title.find("{#").and_then(|a| Some((a, a + title[a..].find('}')? + 1)));
         let (before, behind) = braces.map_or((&*title, ""), |(a, b)| (&title[..a], &title[b..]));
@@ -385,69 +422,32 @@ impl MarkdownReader<'_, '_> {
         }
     }
 
-    /// Reads `{#id at="EVENT" variant="NAME"}` at the end of a heading.
-    fn attributes(&mut self, heading: &Range<usize>) -> Option<BeatDraft> {
-        let whole = self.source.text.get(self.base..)?.get(heading.clone())?;
-        let wanted = "expected `{#id at=\"EVENT\"}` at the end of the heading";
-        let braces = whole.rfind('{').zip(whole.rfind('}')).filter(|(a, b)| a < b);
-        let Some((from, to)) = braces else {
-            self.wrong(heading.start, format!("found no anchor, {wanted}"));
-            return None;
+    fn section_start(&mut self, title: &str, byte: usize) {
+        let (section, start) = match title {
+            "Remember" => (Section::Remember, &mut self.body.remember_byte),
+            _ => (Section::Deeper, &mut self.body.deeper_byte),
         };
-        let (mut id, mut at, mut variant) = (None, None, None);
-        let mut rest = whole.get(from + 1..to)?;
-        while !rest.trim_start().is_empty() {
-            rest = rest.trim_start();
-            let byte = heading.start + to - rest.len();
-            let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
-            if let Some(name) = rest[..end].strip_prefix('#') {
-                id = Some((name.to_string(), byte + 1));
-                rest = &rest[end..];
-                continue;
-            }
-            let quoted = rest.split_once("=\"").and_then(|(k, v)| Some((k, v.split_once('"')?)));
-            let Some((key, (value, after))) = quoted else {
-                let found = short(&rest[..end]);
-                self.wrong(byte, format!("found `{found}`, {wanted}"));
-                return None;
-            };
-            let value_byte = byte + key.len() + 2;
-            match key {
-                "at" => at = Some((value.to_string(), value_byte)),
-                "variant" => variant = Some((value.to_string(), value_byte)),
-                _ => {
-                    let found = short(key);
-                    let known = "expected `at` or `variant`";
-                    self.wrong(byte, format!("found the attribute `{found}`, {known}"));
-                }
-            }
-            rest = after;
+        *start = Some(self.base + byte);
+        if section <= self.section || self.body.headings == 0 {
+            let expected =
+                "expected the story's beats, then one `# Remember`, then one `# Go deeper`";
+            self.wrong(byte, format!("found `# {title}` out of order, {expected}"));
         }
-        self.draft(heading.start, id, at, variant, wanted)
+        self.section = section;
     }
 
-    fn draft(
-        &mut self,
-        heading: usize,
-        id: Option<(String, usize)>,
-        at: Option<(String, usize)>,
-        variant: Option<(String, usize)>,
-        wanted: &str,
-    ) -> Option<BeatDraft> {
-        let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
-            self.wrong(heading, format!("found no anchor, {wanted}"));
-            return None;
-        };
-        if !is_id(&id) {
-            let message = format!("found the id `{}`", short(&id));
-            self.wrong(id_byte, format!("{message}, expected lower-case letters, digits and `-`"));
+    fn check_sections(&mut self) {
+        if let Some(byte) = self.body.remember_byte
+            && !matches!(self.body.remember.as_slice(), [Block::List(lines)] if (3..=5).contains(&lines.len()))
+        {
+            let found = match self.body.remember.as_slice() {
+                [] => "nothing".into(),
+                [Block::List(lines)] => format!("a list of {}", lines.len()),
+                _ => "other text".into(),
+            };
+            let expected = "expected only a list of 3 to 5 lines that begin with `- `";
+            self.source.lack(byte, format!("found {found} below `# Remember`, {expected}"));
         }
-        let (variant, variant_byte) = variant.unwrap_or((BASE.to_string(), heading));
-        let place: SourcePosition = self.source.place(self.base + at_byte);
-        let at = SourceText { text: at, place };
-        let beat = Beat { id, title: String::new(), at, variant, blocks: Vec::new() };
-        let (at_byte, variant_byte) = (self.base + at_byte, self.base + variant_byte);
-        Some(BeatDraft { beat, at_byte, variant_byte })
     }
 }
 

@@ -8,6 +8,7 @@ mod defences;
 mod evidence;
 mod front_matter;
 mod grammar;
+mod heading;
 mod keys;
 mod markdown;
 mod pack;

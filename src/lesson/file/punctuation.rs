@@ -101,11 +101,14 @@ fn quote(c: char) -> Option<char> {
 fn heading(line: &str, out: &mut String) {
     let is_heading = line.trim_start_matches(is_space).starts_with('#');
     let braces = line.rfind('{').unwrap_or(line.len());
-    let mut title = false;
+    let (mut title, mut quoted) = (false, false);
     for (at, c) in line.char_indices() {
         title |= c != '#' && !is_space(c);
         let grammar = is_heading && (!title || at > braces);
+        quoted ^= grammar && quote(c) == Some('"');
         out.push(match quote(c) {
+            // A button's label keeps its apostrophes.
+            Some('\'') if quoted => c,
             Some(plain) if grammar => plain,
             None if grammar && is_space(c) => ' ',
             _ => c,

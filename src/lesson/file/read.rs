@@ -174,6 +174,7 @@ fn lesson(
     let lesson = Lesson {
         intro: words.intro.clone(),
         beats: words.beats.iter().map(|draft| draft.beat.clone()).collect(),
+        remember: words.remember.clone(),
         ..front(source, &tree, from)?
     };
     if !words.misread {

@@ -63,9 +63,13 @@ pub fn schema_of(registry: &Registry) -> String {
         },
         "duration": "A number and us, ms, s or m: 250ms, 1.5s, 2m; never negative.",
         "beat": "## TITLE {#ID at=\"EVENT\" variant=\"NAME\"}; without a variant, base.",
+        "deed": "do=\"VARIANT\" button=\"TEXT\" in a beat's braces; with goal=\"ASSERTION\", any run \
+                 that fulfils it will do.",
+        "sections": ["# Remember", "# Go deeper"],
         "markdown": ["paragraph", "list", "numbered list", "quote", "code block", "*emphasis*",
                      "**strong**", "`code`", "[link](#BEAT)", "[link](run:VARIANT)",
-                     "[link](level:LEVEL)", "[link](NN-ID.md)", "[^EVIDENCE]"],
+                     "[link](level:LEVEL)", "[link](NN-ID.md)", "[^EVIDENCE]",
+                     "[number](live:NAME)", "[link](search:VARIANT)"],
         "limits": limits(),
     });
     format!("{schema:#}")

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
+use super::heading::BeatDraft;
 use super::markdown::LessonBody;
 use super::scenario::copied;
 use super::source::Source;
@@ -13,7 +14,7 @@ use crate::lesson::assertion::{Assertion, EventRef};
 use crate::lesson::exercise::{LessonTask, Predict};
 use crate::lesson::model::{BASE, Lesson, Variant};
 use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
-use crate::sim::{LineError, instead, list};
+use crate::sim::{LineError, Scanner, instead, list};
 use crate::systems::Registry;
 
 /// Runs the checks that need a compiled scenario, and locates their errors in the file.
@@ -34,10 +35,10 @@ impl Checker<'_, '_, '_> {
             self.variant(lesson, variant, &names);
             self.linked(lesson, variant);
             for draft in words.beats.iter().filter(|d| d.beat.variant == variant.name) {
-                if let Err(error) = EventRef::parse(&draft.beat.at.text, &names) {
-                    let text = &draft.beat.at.text;
-                    let skipped: usize = text.chars().take(error.at).map(char::len_utf8).sum();
-                    self.source.wrong(draft.at_byte + skipped, error.message);
+                let at = &draft.beat.at.text;
+                self.attribute(EventRef::parse(at, &names).map(|_| ()), at, draft.at_byte);
+                if let Some(goal) = draft.beat.deed.as_ref().and_then(|deed| deed.goal.as_ref()) {
+                    self.attribute(condition(&goal.text, &names), &goal.text, draft.goal_byte);
                 }
             }
         }
@@ -45,6 +46,7 @@ impl Checker<'_, '_, '_> {
             if let Some(message) = unknown_variant(lesson, &draft.beat.variant) {
                 self.source.wrong(draft.variant_byte, message);
             }
+            self.deed(lesson, draft);
         }
         for (name, byte) in &words.runs {
             if let Some(message) = unknown_variant(lesson, name) {
@@ -72,6 +74,28 @@ impl Checker<'_, '_, '_> {
                 let message = format!("found the prediction `{}` twice", prediction.id);
                 self.wrong(&["predict", &index.to_string(), "id"], 0, message);
             }
+        }
+    }
+
+    /// Reports an error in the value of a heading's attribute, which starts at `byte`.
+    fn attribute(&mut self, parsed: Result<(), LineError>, text: &str, byte: usize) {
+        if let Err(error) = parsed {
+            let skipped: usize = text.chars().take(error.at).map(char::len_utf8).sum();
+            self.source.wrong(byte + skipped, error.message);
+        }
+    }
+
+    /// Checks that a deed is part of the story and leads to another variant.
+    fn deed(&mut self, lesson: &Lesson, draft: &BeatDraft) {
+        let Some(deed) = &draft.beat.deed else { return };
+        if draft.beat.deeper {
+            let message = "found a deed below `# Go deeper`, expected it in the story";
+            self.source.wrong(draft.heading_byte, message);
+        } else if let Some(message) = unknown_variant(lesson, &deed.variant) {
+            self.source.wrong(draft.do_byte, message);
+        } else if deed.variant == draft.beat.variant {
+            let message = "found the beat's own variant, expected the one that the deed leads to";
+            self.source.wrong(draft.do_byte, message);
         }
     }
 
@@ -124,11 +148,11 @@ impl Checker<'_, '_, '_> {
             }
         };
         for (number, line) in task.done.iter().enumerate() {
-            let parsed = Assertion::parse(&line.text, &compiled.names).map(|_| ());
+            let parsed = condition(&line.text, &compiled.names);
             self.line(parsed, &["task", &place, "done", &number.to_string()]);
         }
         for (number, step) in task.steps.iter().enumerate() {
-            let parsed = Assertion::parse(&step.done.text, &compiled.names).map(|_| ());
+            let parsed = condition(&step.done.text, &compiled.names);
             self.line(parsed, &["task", &place, "steps", &number.to_string(), "done"]);
         }
     }
@@ -220,7 +244,7 @@ impl Checker<'_, '_, '_> {
             self.line(event(&prediction.at.text, names), &["predict", &index, "at"]);
             self.line(event(&prediction.shown.text, names), &["predict", &index, "shown"]);
             for (number, answer) in prediction.answers.iter().enumerate() {
-                let parsed = Assertion::parse(&answer.when.text, names).map(|_| ());
+                let parsed = condition(&answer.when.text, names);
                 let path = ["predict", &index, "answers", &number.to_string(), "when"];
                 self.line(parsed, &path);
             }
@@ -239,6 +263,15 @@ impl Checker<'_, '_, '_> {
         let byte = if is_text { self.source.inside(literal, at) } else { literal.start };
         self.source.wrong(byte, message);
     }
+}
+
+/// Parses an assertion that the page tests after every edit. A search is too slow for that.
+fn condition(text: &str, names: &Names) -> Result<(), LineError> {
+    if Assertion::parse(text, names)?.is_search() {
+        let expected = "an assertion about one run; a count of pauses belongs in `expect`";
+        return Err(Scanner::new(text).expected(expected));
+    }
+    Ok(())
 }
 
 /// The names of a variant's scenario, compiled without the client programs.

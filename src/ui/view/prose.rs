@@ -84,6 +84,9 @@ fn inlines(line: &[Inline], state: &State, to: &Dispatcher) -> Html {
         Inline::Link(LinkTarget::Lesson(id), inner) => {
             html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
         }
+        Inline::Link(LinkTarget::Live(_) | LinkTarget::Search(_), inner) => {
+            inlines(inner, state, to)
+        }
         Inline::Link(target, inner) => {
             let lesson = &state.lesson;
             let (action, pressed) = match target {
@@ -107,7 +110,7 @@ fn inlines(line: &[Inline], state: &State, to: &Dispatcher) -> Html {
                 LinkTarget::Level(level) => {
                     (Some(Action::Task(TaskAction::Level(Some(*level)))), None)
                 }
-                LinkTarget::Lesson(_) => (None, None),
+                LinkTarget::Lesson(_) | LinkTarget::Live(_) | LinkTarget::Search(_) => (None, None),
             };
             let sender = to.clone();
             let onclick = Callback::from(move |_: MouseEvent| {

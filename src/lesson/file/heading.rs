@@ -1,0 +1,107 @@
+//! Parses the braces of a beat's heading: `{#id at="EVENT" variant="NAME" do="NAME" ...}`.
+
+use std::ops::Range;
+
+use super::source::Source;
+use super::toml_reader::{is_id, one_of, short};
+use crate::lesson::model::{BASE, Beat, Deed};
+use crate::lesson::position::SourceText;
+
+const KEYS: [&str; 5] = ["at", "variant", "do", "button", "goal"];
+const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
+
+/// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
+#[derive(Debug)]
+pub struct BeatDraft {
+    pub beat: Beat,
+    pub heading_byte: usize,
+    pub at_byte: usize,
+    pub variant_byte: usize,
+    pub do_byte: usize,
+    pub goal_byte: usize,
+}
+
+/// An attribute's value and its byte offset, if the heading has it.
+type Attribute<'t> = Option<(&'t str, usize)>;
+
+/// Reads the heading in this range of the file as a beat without title and text.
+pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
+    let heading_byte = heading.start;
+    let (id, [at, variant, leads_to, button, goal]) = attributes(source, heading)?;
+    let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
+        source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
+        return None;
+    };
+    if !is_id(id) {
+        let message = format!("found the id `{}`", short(id));
+        source.wrong(id_byte, format!("{message}, expected lower-case letters, digits and `-`"));
+    }
+    let beat = Beat {
+        id: id.into(),
+        title: String::new(),
+        at: SourceText { text: at.into(), place: source.place(at_byte) },
+        variant: variant.map_or(BASE, |(name, _)| name).into(),
+        blocks: Vec::new(),
+        deed: deed(source, leads_to, button, goal),
+        deeper: false,
+    };
+    let [variant_byte, do_byte, goal_byte] =
+        [variant, leads_to, goal].map(|found| found.map_or(heading_byte, |(_, byte)| byte));
+    Some(BeatDraft { beat, heading_byte, at_byte, variant_byte, do_byte, goal_byte })
+}
+
+fn deed(
+    source: &mut Source<'_>,
+    leads_to: Attribute<'_>,
+    button: Attribute<'_>,
+    goal: Attribute<'_>,
+) -> Option<Deed> {
+    let Some((variant, byte)) = leads_to else {
+        let (_, byte) = button.or(goal)?;
+        source.wrong(byte, "found a deed that leads to no run, expected `do=\"VARIANT\"`");
+        return None;
+    };
+    let Some((button, _)) = button.filter(|(words, _)| !words.trim().is_empty()) else {
+        source.wrong(byte, "found a deed without a button, expected `button=\"WORDS\"`");
+        return None;
+    };
+    let goal = goal.map(|(text, byte)| SourceText { text: text.into(), place: source.place(byte) });
+    Some(Deed { variant: variant.into(), button: button.into(), goal })
+}
+
+/// The id, and the values in the order of [`KEYS`].
+fn attributes<'t>(
+    source: &mut Source<'t>,
+    heading: Range<usize>,
+) -> Option<(Attribute<'t>, [Attribute<'t>; KEYS.len()])> {
+    let whole = source.text.get(heading.clone())?;
+    let (mut id, mut values) = (None, [None; KEYS.len()]);
+    let Some((from, to)) = whole.rfind('{').zip(whole.rfind('}')).filter(|(a, b)| a < b) else {
+        return Some((id, values));
+    };
+    let mut rest = whole.get(from + 1..to)?;
+    while !rest.trim_start().is_empty() {
+        rest = rest.trim_start();
+        let byte = heading.start + to - rest.len();
+        let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
+        if let Some(name) = rest[..end].strip_prefix('#') {
+            id = Some((name, byte + 1));
+            rest = &rest[end..];
+            continue;
+        }
+        let quoted = rest.split_once("=\"").and_then(|(k, v)| Some((k, v.split_once('"')?)));
+        let Some((key, (value, after))) = quoted else {
+            source.wrong(byte, format!("found `{}`, {WANTED}", short(&rest[..end])));
+            return None;
+        };
+        match KEYS.iter().position(|known| *known == key) {
+            Some(index) => values[index] = Some((value, byte + key.len() + 2)),
+            None => {
+                let (found, known) = (short(key), one_of(&KEYS));
+                source.wrong(byte, format!("found the attribute `{found}`, expected {known}"));
+            }
+        }
+        rest = after;
+    }
+    Some((id, values))
+}
