@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::answer::{CommittedAnswer, ResourceOutcome};
 use super::faults::Injection;
-use super::model::{Number, View};
+use super::model::{DialogKind, Number, Panel, Tab, View};
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
 use crate::lesson::{Class, Level};
@@ -75,10 +75,13 @@ pub enum AnswerAction {
 pub enum EditAction {
     Defend(usize),
     Inject(Injection),
+    /// Adds typed edits, separated by line breaks or semicolons.
     Add(String),
     Remove(usize),
-    /// Shows the run with these edits at this event.
-    Open(Vec<String>, u32),
+    /// Shows the run of this variant with these edits, at this event.
+    Open(usize, Vec<String>, u32),
+    /// Runs the same edits with this seed.
+    Seed(u64),
     Variant(usize),
     /// Sends a token to the resource by hand.
     Send(i64),
@@ -142,6 +145,8 @@ pub enum DebateAction {
 pub enum SearchAction {
     /// Finds the threshold duration of the edit with this index. `None` closes the result.
     Threshold(Option<usize>),
+    /// Finds the shortest pause that does harm, in this run or else in a run of the lesson.
+    ShortestPause,
     /// Compares the current run with another. `None` closes the comparison.
     Compare(Option<Against>),
     /// Puts one of the two compared runs on screen.
@@ -192,6 +197,12 @@ pub enum PageAction {
     HideLinkNotes,
     /// Opens or closes the workbench.
     Workbench(bool),
+    /// Opens the workbench at a tab.
+    Tab(Tab),
+    /// Opens the workbench at a panel, and focuses the panel.
+    Panel(Panel),
+    /// Opens a dialog. `None` closes it.
+    Dialog(Option<DialogKind>),
 }
 
 /// An action that changes the selection, view or perspective.

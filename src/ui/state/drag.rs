@@ -152,14 +152,6 @@ impl State {
         }
     }
 
-    /// Shows the run with these edits at `event`, or at the deciding event if that is later.
-    pub(super) fn open_run(&mut self, edits: Vec<String>, event: u32) {
-        self.edit(self.variant, edits, None, String::new());
-        let event = event.max(self.show.decided);
-        self.jump_and_say(self.show.head(Some(event)));
-        self.found = None;
-    }
-
     fn grab(&mut self, number: Number) {
         let Some((_, start, ..)) = self.show.pause(number.edit) else { return };
         let Some(value) = self.show.number(number) else { return };

@@ -48,7 +48,8 @@ impl State {
                 let gone = edits.remove(index);
                 self.edit(self.variant, edits, None, strings::removed(&gone));
             }
-            EditAction::Open(edits, event) => self.open_run(edits, event),
+            EditAction::Open(variant, edits, event) => self.open_run(variant, edits, event),
+            EditAction::Seed(seed) => self.reseed(seed),
             EditAction::Variant(index) => {
                 let Some(variant) = self.lesson.variants.get(index) else { return };
                 let title = variant.title.clone();
@@ -61,6 +62,32 @@ impl State {
         }
     }
 
+    /// Shows a run at `event`, or at the deciding event if that is later.
+    fn open_run(&mut self, variant: usize, edits: Vec<String>, event: u32) {
+        self.edit(variant, edits, None, String::new());
+        let event = event.max(self.show.decided);
+        self.jump_and_say(self.show.head(Some(event)));
+        (self.found, self.dialog) = (None, None);
+    }
+
+    fn reseed(&mut self, seed: u64) {
+        let (before, shown) = (self.snapshot(), self.show.clone());
+        let mut wanted = before.clone();
+        wanted.run_key.seed = Some(seed);
+        if self.restore(wanted, "") {
+            self.jump(shown.seen_in(&self.show, before.head));
+            self.remember(before);
+            let same = shown.run.record.events == self.show.run.record.events;
+            self.report(strings::seed_drawn(seed, same));
+        }
+    }
+
+    /// Announces a change of the run, and shows the same words in the workbench.
+    fn report(&mut self, words: String) {
+        self.tools.report = Some((self.run_key().id(), words.clone()));
+        self.done(words);
+    }
+
     /// Whether an action would exceed the limit on edits per run.
     fn is_full(&self, action: &EditAction) -> bool {
         let adds = match action {
@@ -71,6 +98,7 @@ impl State {
             EditAction::Add(_)
             | EditAction::Remove(_)
             | EditAction::Open(..)
+            | EditAction::Seed(_)
             | EditAction::Variant(_)
             | EditAction::Undo
             | EditAction::Redo => false,

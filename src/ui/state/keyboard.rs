@@ -1,7 +1,7 @@
 //! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
 use super::action::{EditAction, PlaybackAction, PresentAction, SelectAction, StoryAction};
-use super::model::View;
+use super::model::{Act, DialogKind, Panel, View};
 use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
 use crate::sim::ProcId;
@@ -18,38 +18,6 @@ pub struct Press<'a> {
     pub meta: bool,
     /// Whether this is an Apple keyboard, where the system reserves Ctrl with an arrow.
     pub apple: bool,
-}
-
-/// A dialog.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DialogKind {
-    /// The fault menu for the selected node, with an optional default fault.
-    Break(Option<Act>),
-    /// The dialog that jumps to a step by its number.
-    Go,
-}
-
-/// The fault that Enter injects in the fault menu.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Act {
-    /// Pauses the node.
-    Pause,
-    /// Crashes or restarts the node.
-    Crash,
-    /// Cuts or heals a link.
-    Cut,
-    /// Sets the node's clock.
-    Clock,
-}
-
-/// A panel that a digit key focuses, in digit order.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[allow(missing_docs, reason = "the names say it")]
-pub enum Panel {
-    Log,
-    Diagram,
-    Program,
-    Knows,
 }
 
 /// The command that a key triggers.
@@ -114,12 +82,12 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         "f" | "F" => act(Action::Edit(EditAction::Defend(0))),
         "[" => neighbour(state, false),
         "]" => neighbour(state, true),
-        "g" | "G" => Some(KeyCommand::Open(DialogKind::Go)),
-        "i" | "I" => Some(KeyCommand::Open(DialogKind::Break(None))),
-        "p" | "P" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Pause)))),
-        "c" | "C" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Crash)))),
-        "t" | "T" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Clock)))),
-        "x" | "X" => Some(KeyCommand::Open(DialogKind::Break(Some(Act::Cut)))),
+        "g" | "G" => Some(KeyCommand::Open(DialogKind::GoToStep)),
+        "i" | "I" => Some(KeyCommand::Open(DialogKind::Fault(None))),
+        "p" | "P" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Pause)))),
+        "c" | "C" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Crash)))),
+        "t" | "T" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Clock)))),
+        "x" | "X" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Cut)))),
         "1" => Some(KeyCommand::To(Panel::Log)),
         "2" => Some(KeyCommand::To(Panel::Diagram)),
         "3" => Some(KeyCommand::To(Panel::Program)),

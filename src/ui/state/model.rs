@@ -66,6 +66,10 @@ pub struct State {
     pub selection: Selection,
     /// Whether the workbench is open.
     pub workbench: bool,
+    /// What the workbench shows.
+    pub tools: Tools,
+    /// The open dialog.
+    pub dialog: Option<DialogKind>,
     /// What the page tells the learner beside the run.
     pub notices: Notices,
     /// The class view.
@@ -315,9 +319,13 @@ pub struct Comparison {
 /// The result of a threshold search.
 #[derive(Debug)]
 pub struct ThresholdResult {
-    /// The index of the edit whose length was varied.
-    pub edit: usize,
-    /// The label of the varied duration: `Length of the pause of Client A`.
+    /// The variant that the searched run starts from.
+    pub variant: usize,
+    /// Whether the search took a run of the lesson, because the run on screen has no pause.
+    pub borrowed: bool,
+    /// The longest length tried, if the fixes prevented all harm. The result is then without them.
+    pub fixed_up_to: Option<Micros>,
+    /// The fault whose length was varied: `the pause of Client A`.
     pub label: String,
     /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
     /// write.
@@ -328,4 +336,74 @@ pub struct ThresholdResult {
     pub stale: Option<Threshold>,
     /// The number of runs that the search took.
     pub runs: u32,
+}
+
+/// What the workbench shows.
+#[derive(Clone, Default, Debug)]
+pub struct Tools {
+    /// The id of the run that the last change led to, and that change in words.
+    pub report: Option<(u64, String)>,
+    /// The tab in front.
+    pub tab: Tab,
+    /// The panel that last asked for the focus. The counter distinguishes equal requests.
+    pub focus: (u32, Option<Panel>),
+}
+
+/// A tab of the workbench.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Tab {
+    /// Faults, fixes and searches.
+    #[default]
+    Change,
+    /// What each node knows, the program and the log.
+    Inspect,
+    /// The lesson's runs and the learner's branches.
+    Runs,
+    /// Real servers, rules, settings and help.
+    More,
+}
+
+/// A place that a key can focus.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Panel {
+    /// The event log.
+    Log,
+    /// The picture.
+    Diagram,
+    /// The program of the selected node.
+    Program,
+    /// What each node knows.
+    Knows,
+    /// The first duration in the list of faults.
+    Length,
+}
+
+/// A dialog.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DialogKind {
+    /// The fault menu for the selected node, with an optional default fault.
+    Fault(Option<Act>),
+    /// Jumps to a step by its number.
+    GoToStep,
+    /// Copies the link, and exports the run.
+    Share,
+    /// Lists the keys, and explains the picture.
+    Help,
+    /// Changes the settings.
+    Settings,
+    /// Tries every pause on the variant with this index.
+    EveryPause(usize),
+}
+
+/// The fault that Enter injects in the fault menu.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Act {
+    /// Pauses the node.
+    Pause,
+    /// Crashes or restarts the node.
+    Crash,
+    /// Cuts or heals a link.
+    Cut,
+    /// Sets the node's clock.
+    Clock,
 }

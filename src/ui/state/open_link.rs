@@ -6,7 +6,7 @@ use super::State;
 use super::announcer::Announcement;
 use super::model::{
     Cards, DebatePosition, Editing, HandCount, Notices, Playback, Presenter, Selection, Tasks,
-    View, Work,
+    Tools, View, Work,
 };
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
@@ -77,6 +77,8 @@ impl State {
         let hand_counts = lesson.predictions.iter().map(|p| HandCount::of(p.answers.len()));
         let mut state = State {
             workbench: false,
+            tools: Tools::default(),
+            dialog: None,
             playback: Playback {
                 jumps: 0,
                 elsewhere: false,

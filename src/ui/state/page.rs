@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use super::State;
-use super::action::PageAction;
+use super::action::{PageAction, PlaybackAction};
+use super::model::{Panel, Tab};
 use super::shown_run::picture;
 
 impl State {
@@ -22,6 +23,30 @@ impl State {
             PageAction::HideNotice => self.notices.notice = None,
             PageAction::HideLinkNotes => self.notices.notes.clear(),
             PageAction::Workbench(open) => self.workbench = open,
+            PageAction::Tab(tab) => self.open_tab(tab),
+            PageAction::Panel(panel) => {
+                match panel {
+                    Panel::Log | Panel::Program | Panel::Knows => self.open_tab(Tab::Inspect),
+                    Panel::Length => self.open_tab(Tab::Change),
+                    Panel::Diagram => {}
+                }
+                self.tools.focus = (self.tools.focus.0 + 1, Some(panel));
+            }
+            PageAction::Dialog(dialog) => {
+                // The run must not go on behind a dialog.
+                if dialog.is_some() && self.playback.playing {
+                    self.reduce_playback(PlaybackAction::Pause);
+                }
+                self.dialog = dialog;
+            }
+        }
+    }
+
+    /// Opens the workbench at a tab.
+    pub(super) fn open_tab(&mut self, tab: Tab) {
+        self.tools.tab = tab;
+        if !self.workbench {
+            self.reduce_page(PageAction::Workbench(true));
         }
     }
 }

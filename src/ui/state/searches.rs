@@ -14,7 +14,11 @@ const MOST_SOUGHT: usize = 4_000;
 impl State {
     pub(super) fn reduce_search(&mut self, action: SearchAction) {
         match action {
-            SearchAction::Threshold(edit) => self.find(edit),
+            SearchAction::Threshold(None) => self.found = None,
+            SearchAction::Threshold(Some(edit)) => {
+                self.find(&|state| ThresholdResult::of(state, edit))
+            }
+            SearchAction::ShortestPause => self.find(&ThresholdResult::shortest_pause),
             SearchAction::Compare(against) => {
                 self.playback.playing = false;
                 self.comparison =
@@ -26,13 +30,13 @@ impl State {
     }
 
     /// Runs the threshold search, if the run is short enough to simulate hundreds of times.
-    fn find(&mut self, edit: Option<usize>) {
+    fn find(&mut self, search: &dyn Fn(&State) -> Option<ThresholdResult>) {
         self.playback.playing = false;
-        if edit.is_some() && self.show.run.record.events.len() > MOST_SOUGHT {
+        if self.show.run.record.events.len() > MOST_SOUGHT {
             self.notices.notice = Some(strings::TOO_LONG_TO_SEARCH);
             self.done(strings::TOO_LONG_TO_SEARCH.into());
             return;
         }
-        self.found = edit.and_then(|edit| ThresholdResult::of(self, edit)).map(Rc::new);
+        self.found = search(self).map(Rc::new);
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::State;
 use super::action::SelectAction;
 use super::announcer::Announcement;
-use super::model::{Explanation, View};
+use super::model::{Explanation, Tab, View};
 use super::playhead::Playhead;
 use crate::narrate;
 use crate::run::event;
@@ -46,6 +46,7 @@ impl State {
             SelectAction::Why(event) => self.ask_why(event),
             SelectAction::WhyNode(node) => {
                 self.selection.asked = Some(Explanation::Node(node));
+                self.open_tab(Tab::Inspect);
                 let words = self.obstacles(node).into_iter().map(|m| m.words);
                 self.done(words.collect::<Vec<_>>().join(" "));
             }
@@ -92,6 +93,7 @@ impl State {
         self.selection.chosen = Some(wanted);
         self.done(strings::why_told(count, missing));
         self.selection.asked = Some(Explanation::Event(Rc::new(why)));
+        self.open_tab(Tab::Inspect);
     }
 
     pub(crate) fn see_as(&mut self, node: Option<ProcId>) {

@@ -86,8 +86,10 @@ pub struct PageSettings {
     pub verbosity: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
-    /// Whether playback stops at beats as well as questions.
-    pub stops: bool,
+    /// Whether the story waits for a press after every part.
+    pub wait: bool,
+    /// Whether the learner left the workbench open.
+    pub workbench: bool,
 }
 
 impl Default for PageSettings {
@@ -97,7 +99,8 @@ impl Default for PageSettings {
             motion: Motion::Auto,
             verbosity: Verbosity::Events,
             letters: true,
-            stops: true,
+            wait: false,
+            workbench: false,
         }
     }
 }
@@ -117,7 +120,8 @@ impl PageSettings {
                 "motion" => take(&mut settings.motion, word),
                 "telling" => take(&mut settings.verbosity, word),
                 "letters" => take(&mut settings.letters, word),
-                "stops" => take(&mut settings.stops, word),
+                "wait" => take(&mut settings.wait, word),
+                "workbench" => take(&mut settings.workbench, word),
                 _ => {}
             }
         }
@@ -126,7 +130,7 @@ impl PageSettings {
 
     /// The line that [`PageSettings::parse`] reads.
     pub fn line(self) -> String {
-        let PageSettings { theme, motion, verbosity, letters, stops } = self;
+        let PageSettings { theme, motion, verbosity, letters, wait, workbench } = self;
         let words = [
             VERSION,
             " theme=",
@@ -137,8 +141,10 @@ impl PageSettings {
             verbosity.word(),
             " letters=",
             letters.word(),
-            " stops=",
-            stops.word(),
+            " wait=",
+            wait.word(),
+            " workbench=",
+            workbench.word(),
         ];
         words.concat()
     }
@@ -159,9 +165,10 @@ mod tests {
         for (theme, _) in Theme::ALL {
             for (motion, _) in Motion::ALL {
                 for (verbosity, _) in Verbosity::ALL {
-                    for (letters, stops) in [(true, false), (false, true)] {
+                    for (letters, wait, workbench) in [(true, false, true), (false, true, false)] {
                         let (theme, motion, verbosity) = (*theme, *motion, *verbosity);
-                        let all = PageSettings { theme, motion, verbosity, letters, stops };
+                        let all =
+                            PageSettings { theme, motion, verbosity, letters, wait, workbench };
                         assert_eq!(PageSettings::parse(&all.line()), all);
                     }
                 }
@@ -171,7 +178,7 @@ mod tests {
 
     #[test]
     fn what_cannot_be_read_keeps_its_default() {
-        let parsed = PageSettings::parse("1 theme=pink letters=off = stops new=1");
+        let parsed = PageSettings::parse("1 theme=pink letters=off = wait stops=on new=1");
         assert_eq!(parsed, PageSettings { letters: false, ..PageSettings::default() });
         for strange in ["", "2 theme=dark", "theme=dark", "\u{0}"] {
             assert_eq!(PageSettings::parse(strange), PageSettings::default());

@@ -1,6 +1,7 @@
 //! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
 
 use super::action::TaskAction;
+use super::model::Tab;
 use super::shown_run::simulated;
 use super::{State, own_edits};
 use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
@@ -87,6 +88,9 @@ impl State {
         let words = task.map_or_else(|| strings::BACK_TO_STORY.into(), |(_, t)| t.goal.clone());
         self.edit(variant, own_edits(&lesson, variant), Some(Micros::ZERO), words);
         self.set_level(level);
+        if level.is_some() {
+            self.open_tab(Tab::Change);
+        }
     }
 
     /// Whether an assertion holds in the part of the run that the learner has seen.

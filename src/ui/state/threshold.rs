@@ -1,10 +1,10 @@
 //! Runs the threshold search for an edit's duration and prepares the result for display.
 
-use super::State;
 use super::model::ThresholdResult;
+use super::{State, own_edits};
 use crate::diagram::{self, Element, Layout, Still};
 use crate::narrate;
-use crate::run::{self, Run};
+use crate::run::{self, EditForm, FAULTS, Run};
 use crate::search::{Goal, NoThreshold, Threshold, find_threshold, find_threshold_between};
 use crate::sim::{EventId, Micros};
 use crate::systems::Registry;
@@ -14,14 +14,73 @@ const ABOVE: i32 = 44;
 /// The time shown before the first swapped arrow and after the last.
 const MARGIN: Micros = Micros::from_millis(60);
 
+/// Whether an edit stops a process or a task.
+fn is_pause(edit: &str) -> bool {
+    let stops = |word| FAULTS.iter().any(|f| f.word == word && matches!(f.form, EditForm::Stop(_)));
+    let mut words = edit.split_whitespace();
+    let keyword = if words.clone().next() == Some("at") { words.nth(2) } else { words.next() };
+    keyword.is_some_and(stops)
+}
+
+impl State {
+    /// Whether an edit belongs to one of the lesson's defence switches.
+    pub fn is_fix(&self, edit: &str) -> bool {
+        self.lesson.defences.iter().any(|defence| defence.edit.text == edit)
+    }
+
+    /// The variant and edits of the run on screen if it has a pause. Otherwise those of the
+    /// lesson's first run with a pause, with the learner's fixes and settings.
+    pub fn run_with_pause(&self) -> Option<(usize, Vec<String>)> {
+        if self.edits.iter().any(|edit| is_pause(edit)) {
+            return Some((self.variant, self.edits.clone()));
+        }
+        let variants = &self.lesson.variants;
+        let variant = variants.iter().position(|v| v.edits.iter().any(|e| is_pause(&e.text)))?;
+        let mut edits = own_edits(&self.lesson, variant);
+        if variants.get(self.variant)?.same_scene(&variants[variant]) {
+            for (text, edit) in self.edits.iter().zip(&self.show.run.compiled.edits) {
+                if edit.setting().is_some() && !edits.contains(text) {
+                    edits.push(text.clone());
+                }
+            }
+        }
+        Some((variant, edits))
+    }
+}
+
 impl ThresholdResult {
     /// Finds the threshold duration of the edit with this index in the current run.
     pub fn of(state: &State, edit: usize) -> Option<ThresholdResult> {
-        let variant = state.lesson.variants.get(state.variant)?;
-        let scenario = state.lesson.scenario_of(variant);
+        ThresholdResult::search(state, state.variant, &state.edits, edit)
+    }
+
+    /// Finds the shortest pause that does harm. If the fixes that are on prevent all harm, the
+    /// result says so and gives the threshold without them.
+    pub fn shortest_pause(state: &State) -> Option<ThresholdResult> {
+        let (variant, mut edits) = state.run_with_pause()?;
+        let borrowed = edits != state.edits;
+        let search = |edits: &[String]| {
+            let pause = edits.iter().position(|edit| is_pause(edit))?;
+            let found = ThresholdResult::search(state, variant, edits, pause)?;
+            Some(ThresholdResult { borrowed, ..found })
+        };
+        let found = search(&edits)?;
+        if let Some(NoThreshold::Never(longest)) = found.no_harm
+            && edits.iter().any(|edit| state.is_fix(edit))
+        {
+            edits.retain(|edit| !state.is_fix(edit));
+            if let Some(unfixed) = search(&edits).filter(|f| f.no_harm.is_none()) {
+                return Some(ThresholdResult { fixed_up_to: Some(longest), ..unfixed });
+            }
+        }
+        Some(found)
+    }
+
+    fn search(state: &State, variant: usize, edits: &[String], edit: usize) -> Option<Self> {
+        let scenario = state.lesson.scenario_of(state.lesson.variants.get(variant)?);
         let registry = Registry::standard();
         let compile = |edits: &[String]| run::compile(&scenario, edits, &registry);
-        let seek = |goal| find_threshold(&compile, &state.edits, edit, goal);
+        let seek = |goal| find_threshold(&compile, edits, edit, goal);
         let (mut edge, mut no_harm) = match seek(Goal::Harm) {
             Ok(edge) => (Some(edge), None),
             Err(why) => (None, Some(why)),
@@ -37,8 +96,7 @@ impl ThresholdResult {
             let window = stale.as_ref().zip(edge.as_ref()).map(|(s, e)| (s.safe, e.safe));
             if let Some(window) = window.filter(|w| w.0 < w.1)
                 && edge.as_ref().is_some_and(|e| Goal::Harm.is_met(&e.safe_run))
-                && let Ok(found) =
-                    find_threshold_between(&compile, &state.edits, edit, Goal::Harm, window)
+                && let Ok(found) = find_threshold_between(&compile, edits, edit, Goal::Harm, window)
             {
                 (edge, no_harm) = (Some(found), None);
             }
@@ -49,8 +107,11 @@ impl ThresholdResult {
         let same = |s: &Threshold| edge.as_ref().is_some_and(|e| e.harmful == s.harmful);
         let runs = edge.iter().chain(&stale).map(|e| e.runs).sum();
         let stale = stale.filter(|s| edge.is_some() && !same(s));
-        let number = super::model::Number { edit, span: run::EditNumber::Length };
-        Some(ThresholdResult { edit, label: state.label(number), edge, no_harm, stale, runs })
+        let given = compile(edits).ok()?;
+        let varied = given.edits.get(edit)?;
+        let label = narrate::edit_text(&given.names, varied, varied.fault.noun);
+        let (borrowed, fixed_up_to) = (false, None);
+        Some(ThresholdResult { variant, borrowed, fixed_up_to, label, edge, no_harm, stale, runs })
     }
 
     /// Both diagrams, cropped to the deciding moment, with the swapped arrow outlined.

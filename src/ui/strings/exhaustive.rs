@@ -1,10 +1,9 @@
 //! Texts for the exhaustive search.
 
-pub const PROVE_TITLE: &str = "Proof in the small";
 pub const PROVE: &str = "Try every pause";
-pub const PROVE_ABOUT: &str = "Once before every instruction, with every length that changes an order. Which of them do harm?";
+pub const PROVE_ABOUT: &str = "The search pauses each client before each of its instructions. It tries every length that changes the order of events.";
 pub const PROVE_STOP: &str = "Stop";
-pub const PROVE_AGAIN: &str = "Try again";
+pub const PROVE_AGAIN: &str = "Try every pause again";
 pub const PROVE_ON: &str = "Go on";
 /// The notice after opening a harmful schedule.
 pub const HARM_OPENED: &str =
@@ -66,4 +65,8 @@ pub fn all_tried(schedules: usize, runs: u64) -> String {
             .into();
     }
     format!("All {schedules} schedules are tried, in {runs} runs.")
+}
+
+pub fn every_pause_in(run: &str) -> String {
+    format!("{PROVE}: {run}")
 }

@@ -33,6 +33,7 @@ mod tasks;
 mod threshold;
 mod transport;
 mod why;
+mod workbench;
 
 pub use branches::*;
 pub use cards::*;
@@ -65,3 +66,4 @@ pub use tasks::*;
 pub use threshold::*;
 pub use transport::*;
 pub use why::*;
+pub use workbench::*;

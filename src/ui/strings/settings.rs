@@ -10,5 +10,5 @@ pub const VERBOSITY: &str = "Tell a screen reader";
 pub const VERBOSITIES: &[(&str, &str)] =
     &[("off", "Nothing"), ("decisions", "Decisions"), ("events", "Every event")];
 pub const LETTERS: &str = "Single-letter keys";
-pub const STOP_AT_BEATS: &str = "Stop at beats";
+pub const WAIT_AFTER_PARTS: &str = "Wait after every part";
 pub const FORGETS: &str = "This browser keeps nothing: settings last until you close the page.";

@@ -23,7 +23,7 @@ pub const STEP_OPEN: &str = "To do:";
 pub fn level(level: Option<Level>) -> &'static str {
     match level {
         None => "Show me",
-        Some(Level::Help) => "Help me",
+        Some(Level::Help) => "Exercise",
         Some(Level::Challenge) => "Challenge",
     }
 }

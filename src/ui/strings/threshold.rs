@@ -15,7 +15,8 @@ pub const YET_REJECTED: &str =
 pub const YET_STALE: &str =
     "What turns at this millisecond is whether the write comes after the newer grant.";
 pub const OPEN_RUN: &str = "Open";
-pub const FIND: &str = "Find the millisecond";
+pub const FIND_SHORTEST_PAUSE: &str = "Find the shortest pause that corrupts";
+pub const FIND: &str = "Find the shortest length that corrupts";
 
 /// Milliseconds with a gap at the thousands: `11 284 ms`.
 pub fn milliseconds(time: Micros) -> String {

@@ -8,7 +8,11 @@ use web_sys::{FocusEvent, HtmlDialogElement, HtmlInputElement, MouseEvent};
 use yew::{Callback, Html, Properties, component, use_effect_with, use_node_ref};
 
 use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Dispatcher, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::state::Action;
+use crate::ui::state::action::PageAction;
+use crate::ui::state::model::DialogKind;
 use crate::ui::{browser, strings};
 
 #[derive(Properties, PartialEq)]
@@ -22,6 +26,18 @@ pub struct DialogProps {
 /// A modal dialog around these contents.
 pub fn dialog(title: String, class: &'static str, on_close: Callback<()>, body: Html) -> Html {
     part::<Dialog>("dialog", DialogProps { title, on_close, class, body })
+}
+
+/// A button that opens a dialog.
+pub fn opener(to: &Dispatcher, kind: DialogKind, label: &'static str) -> Html {
+    let onclick = on_click(to, Action::Page(PageAction::Dialog(Some(kind))));
+    html! { <button type="button" class="plain" aria-haspopup="dialog" {onclick}>{ label }</button> }
+}
+
+/// Tells the state that its dialog has closed.
+pub fn close(to: &Dispatcher) -> Callback<()> {
+    let to = to.clone();
+    Callback::from(move |()| to.dispatch(Action::Page(PageAction::Dialog(None))))
 }
 
 /// A modal dialog that stays open while mounted.

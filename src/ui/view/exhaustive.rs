@@ -8,15 +8,17 @@ use gloo_timers::callback::Timeout;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, hook, use_effect_with, use_memo, use_state};
 
+use super::dialog::{close, dialog};
 use crate::narrate;
 use crate::run::{self, Run};
 use crate::search::{CheckResult, ExhaustiveSearch, SearchGoal};
 use crate::systems::Registry;
 use crate::ui::browser::component::part;
-use crate::ui::browser::dispatch::{Dispatcher, Shared};
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::state::action::{EditAction, PageAction};
-use crate::ui::state::{Action, State};
+use crate::ui::state::shown_run::simulated;
+use crate::ui::state::{Action, own_edits};
 use crate::ui::{browser, strings};
 
 /// The length of a slice, in milliseconds. A frame must fit one slice and all other work.
@@ -36,13 +38,13 @@ pub struct SearchDriver {
 }
 
 impl SearchDriver {
-    /// Starts a new search from the current run.
-    fn start(self: &Rc<Self>, state: &State) {
-        let given = &state.show.run.compiled;
+    /// Starts a new search from a run.
+    fn start(self: &Rc<Self>, run: &Run) {
+        let given = &run.compiled;
         let registry = Registry::standard();
         let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
         let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
-        // The current run compiles, with or without its pauses.
+        // The run compiles, with or without its pauses.
         *self.search.borrow_mut() = ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).ok();
         self.go_on();
         self.draw();
@@ -86,8 +88,7 @@ impl SearchDriver {
     }
 }
 
-/// The lesson page's search. The search stops when the page unmounts, because other lessons cannot
-/// use it.
+/// A search that stops when its component unmounts.
 #[hook]
 pub fn use_search_driver() -> Shared<SearchDriver> {
     let driver = Shared(use_memo((), |()| SearchDriver::default()));
@@ -98,23 +99,51 @@ pub fn use_search_driver() -> Shared<SearchDriver> {
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    state: Shared<State>,
+    /// The id of the button that starts and stops the search.
+    id: &'static str,
+    /// The run that the search starts from, and its variant.
+    run: Shared<Run>,
+    variant: usize,
     to: Dispatcher,
     driver: Shared<SearchDriver>,
 }
 
-/// The panel, in the story of a lesson that offers pauses.
-pub fn section(state: &Shared<State>, to: &Dispatcher, driver: &Shared<SearchDriver>) -> Html {
+/// The search on the run on screen, in a lesson that offers pauses.
+pub fn section(StateProps { state, to }: &StateProps, driver: &Shared<SearchDriver>) -> Html {
     if state.tasks.level.is_some() || !state.offers("pause") {
         return html! {};
     }
-    let (state, to, driver) = (state.clone(), to.clone(), driver.clone());
-    part::<ExhaustivePanel>("prove", Props { state, to, driver })
+    let (run, to, driver) = (Shared(state.show.run.clone()), to.clone(), driver.clone());
+    part::<ExhaustivePanel>("prove", Props { id: "prove", run, variant: state.variant, to, driver })
+}
+
+#[derive(Properties, PartialEq)]
+pub struct EveryPauseProps {
+    pub page: StateProps,
+    pub variant: usize,
+}
+
+/// A dialog that starts the search on one of the lesson's runs at once.
+#[component]
+pub fn EveryPause(props: &EveryPauseProps) -> Html {
+    let (lesson, to, variant) = (&props.page.state.lesson, &props.page.to, props.variant);
+    let driver = use_search_driver();
+    let run = use_memo(variant, |_| {
+        let run = simulated(lesson, variant, &own_edits(lesson, variant)).ok()?;
+        driver.0.start(&run);
+        Some(Shared(Rc::new(run)))
+    });
+    let (Some(run), Some(about)) = ((*run).clone(), lesson.variants.get(variant)) else {
+        return html! {};
+    };
+    let panel = Props { id: "prove-variant", run, variant, to: to.clone(), driver };
+    let body = part::<ExhaustivePanel>("prove", panel);
+    dialog(strings::every_pause_in(&about.title), "", close(to), body)
 }
 
 #[component]
 fn ExhaustivePanel(props: &Props) -> Html {
-    let driver = &props.driver;
+    let (driver, id) = (&props.driver, props.id);
     let frame = use_state(|| 0_u32);
     {
         // Each render installs a callback with its own counter value.
@@ -125,16 +154,16 @@ fn ExhaustivePanel(props: &Props) -> Html {
         use_effect_with((), move |()| move || *driver.drawn.borrow_mut() = None);
     }
     let held = driver.search.borrow();
-    let search = held.as_ref().filter(|p| p.counts(&props.state.show.run.compiled));
+    let search = held.as_ref().filter(|p| p.counts(&props.run.compiled));
     let going = driver.next.borrow().is_some() && search.is_some();
     if !going && driver.next.borrow().is_some() {
         // The run has changed, so cancel the obsolete search.
         *driver.next.borrow_mut() = None;
     }
     let press = {
-        let (driver, state) = (driver.clone(), props.state.clone());
+        let (driver, run) = (driver.clone(), props.run.clone());
         Callback::from(
-            move |_: MouseEvent| if going { driver.stop() } else { driver.0.start(&state) },
+            move |_: MouseEvent| if going { driver.stop() } else { driver.0.start(&run) },
         )
     };
     // A stopped search can resume. The resume button then disappears, so focus its neighbour.
@@ -144,7 +173,7 @@ fn ExhaustivePanel(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| {
             driver.0.go_on();
             driver.draw();
-            browser::focus("prove");
+            browser::focus(id);
         })
     });
     let word = match search {
@@ -153,13 +182,10 @@ fn ExhaustivePanel(props: &Props) -> Html {
         Some(_) => strings::PROVE_AGAIN,
     };
     html! {
-        // Keep the panel expanded after a search, even across tab switches.
-        <details class="prove" id="pauses" open={held.is_some()}>
-            <summary><h2>{ strings::PROVE_TITLE }</h2></summary>
-            <p class="quiet">{ strings::PROVE_ABOUT }</p>
+        <div class="prove">
             <p class="pair">
-                <button type="button" class="plain" id="prove" onclick={press}>{ word }</button>
-                <>if let Some(on) = on { <button type="button" class="plain" onclick={on}>{ strings::PROVE_ON }</button> }</>
+                <button type="button" class="link" {id} onclick={press}>{ word }</button>
+                <>if let Some(on) = on { <button type="button" class="link" onclick={on}>{ strings::PROVE_ON }</button> }</>
             </p>
             // Separate fragments preserve the identity and focus of the button above.
             <>{ for search.map(|search| progress(search, going)) }</>
@@ -167,7 +193,7 @@ fn ExhaustivePanel(props: &Props) -> Html {
             <>{ for search.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
             <>{ for search.filter(|p| p.tried > 0).map(|search| table(props, search)) }</>
             <>{ for search.filter(|_| !going).map(bounds) }</>
-        </details>
+        </div>
     }
 }
 
@@ -270,14 +296,11 @@ fn way(
         let label = strings::open_harm(word, count, &edits);
         (edits, label)
     };
-    let (to, state) = (props.to.clone(), props.state.clone());
+    let (to, run, variant) = (props.to.clone(), props.run.clone(), props.variant);
     let onclick = Callback::from(move |_: MouseEvent| {
-        let at = first_harm(&state, &edits);
-        to.dispatch(Action::Edit(EditAction::Open(edits.clone(), at)));
+        let at = first_harm(&run, &edits);
+        to.dispatch(Action::Edit(EditAction::Open(variant, edits.clone(), at)));
         to.dispatch(Action::Page(PageAction::Notice(strings::HARM_OPENED)));
-        // Scroll the diagram into view.
-        browser::focus("stage");
-        browser::reveal("lesson");
     });
     Some(html! {
         <li key={kind}>
@@ -287,8 +310,8 @@ fn way(
 }
 
 /// The event of the first harm in the run with these edits.
-fn first_harm(state: &State, edits: &[String]) -> u32 {
-    let scenario = &state.show.run.compiled.scenario;
+fn first_harm(searched: &Run, edits: &[String]) -> u32 {
+    let scenario = &searched.compiled.scenario;
     let compiled = run::compile(scenario, edits, &Registry::standard());
     let run = compiled.ok().map(Run::of);
     let found =
@@ -300,9 +323,10 @@ fn first_harm(state: &State, edits: &[String]) -> u32 {
 fn bounds(search: &ExhaustiveSearch) -> Html {
     let said = narrate::bounds(search).into_iter().map(|words| html! { <li>{ words }</li> });
     html! {
-        <>
-            <h3>{ strings::PROVE_BOUNDS }</h3>
+        <details>
+            <summary>{ strings::PROVE_BOUNDS }</summary>
+            <p class="quiet">{ strings::PROVE_ABOUT }</p>
             <ul class="bounds">{ for said }</ul>
-        </>
+        </details>
     }
 }

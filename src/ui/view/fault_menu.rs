@@ -15,7 +15,7 @@ use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
 use crate::ui::state::action::EditAction;
 use crate::ui::state::faults::{Injection, MenuChoice, OCCASIONS};
-use crate::ui::state::keyboard::Act;
+use crate::ui::state::model::Act;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 

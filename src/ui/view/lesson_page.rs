@@ -9,45 +9,32 @@ use yew::{
 };
 
 use super::branches::StorageWarning;
-use super::comparison::comparison_dialog;
-use super::debate::claims_dialog;
 use super::debate_label::use_trial;
 use super::diagram::{Diagram, lead};
-use super::exhaustive::{SearchDriver, use_search_driver};
-use super::export::{ExportDialog, ExportProps};
-use super::fault_menu::{FaultMenu, FaultMenuProps};
-use super::go_to_step::go;
 use super::handout::use_handout;
 use super::header::{Header, HeaderProps};
 use super::log::Log;
 use super::program::Program;
-use super::side_panels::{self, SidePanels};
 use super::story::story_column;
-use super::{inspector, perspective, presenter, threshold, topology, transport};
+use super::{inspector, perspective, presenter, topology, transport};
 use crate::sim::ProcId;
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
-use crate::ui::browser::dispatch::{Dispatcher, PageStore, Shared, StateProps};
+use crate::ui::browser::dispatch::{Dispatcher, PageStore, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
 use crate::ui::state::action::{EditAction, PageAction, PresentAction, SelectAction, StoryAction};
 use crate::ui::state::address::Route;
-use crate::ui::state::keyboard::{DialogKind, KeyCommand, Panel, Press, command_for};
-use crate::ui::state::model::View;
+use crate::ui::state::keyboard::{KeyCommand, Press, command_for};
+use crate::ui::state::model::{DialogKind, Panel, View};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
 #[derive(Properties, PartialEq)]
 pub struct LessonPageProps {
     pub state: Shared<State>,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-enum OpenDialog {
-    Dialog(DialogKind),
-    ExportDialog,
 }
 
 #[component]
@@ -57,7 +44,6 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     let to = model.dispatcher();
     let state = Shared(model.0.clone());
     let nodes = (*use_memo((), |()| Nodes::default())).clone();
-    let open = use_state_eq(|| None::<OpenDialog>);
     let narrow = use_media("(max-width: 71.24rem)");
 
     let player = {
@@ -75,42 +61,33 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     use_sight_of_story(&state, *tab == 0);
     use_sight_of_picture(state.playback.playing && narrow);
     use_answer(state.selection.asked.is_some() && narrow, &tab);
-    use_keys(&state, &to, &open, &tab);
-    let close = {
-        let setter = open.setter();
-        Callback::from(move |()| setter.set(None))
-    };
-    let opening = |what: OpenDialog| {
-        let setter = open.setter();
-        Callback::from(move |_: MouseEvent| setter.set(Some(what)))
-    };
-    // Keep the callback stable across steps, so that its consumers need not render again.
-    let break_node = use_callback((open.setter(), to.clone()), |node: ProcId, (setter, to)| {
+    use_keys(&state, &to, &tab);
+    let break_node = use_callback(to.clone(), |node: ProcId, to| {
         to.dispatch(Action::Select(SelectAction::Program(node)));
-        setter.set(Some(OpenDialog::Dialog(DialogKind::Break(None))));
+        to.dispatch(open(DialogKind::Fault(None)));
     });
-    let dialog = dialog(*open, &state, &to, close);
+    let dialog = super::dialogs::dialogs(&StateProps { state: state.clone(), to: to.clone() });
     let controls = transport::TransportProps {
         state: state.clone(),
         to: to.clone(),
         nodes: nodes.clone(),
         narrow,
-        on_break: opening(OpenDialog::Dialog(DialogKind::Break(None))),
+        on_break: on_click(&to, open(DialogKind::Fault(None))),
     };
     let class = if state.presenter.present { "lesson present" } else { "page lesson" };
-    let (paper, driver) = (use_handout(&state), use_search_driver());
+    let paper = use_handout(&state);
     html! {
         <div {class}>
             { paper }
             if state.presenter.present {
                 { presenter::view(&controls) }
             } else {
-                { part::<Head>("head", HeadProps { to: to.clone(), open: open.setter() }) }
+                { part::<Head>("head", HeadProps { to: to.clone() }) }
                 { notes(&state, &to) }
                 if keeping().is_some() {
                     { part::<StorageWarning>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
                 }
-                { body(&controls, &break_node, &tab, Shared((*player).clone()), &driver) }
+                { body(&controls, &break_node, &tab, Shared((*player).clone())) }
             }
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
             if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
@@ -169,18 +146,17 @@ fn use_answer(asks: bool, tab: &UseStateHandle<usize>) {
 #[derive(Properties, PartialEq)]
 struct HeadProps {
     to: Dispatcher,
-    open: UseStateSetter<Option<OpenDialog>>,
 }
 
 /// The header with the lesson's buttons. As a separate component, it skips rendering during
 /// playback.
 #[component]
 fn Head(props: &HeadProps) -> Html {
-    let (to, open) = (&props.to, props.open.clone());
-    let on_take = Callback::from(move |_: MouseEvent| open.set(Some(OpenDialog::ExportDialog)));
+    let to = &props.to;
+    let on_take = on_click(to, open(DialogKind::Share));
     let sender = to.clone();
     let on_change = Callback::from(move |()| {
-        sender.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().stops)))
+        sender.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().wait)))
     });
     let to = to.clone();
     let present =
@@ -241,7 +217,7 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
         let to = to.clone();
         use_effect_with((), move |()| {
             browser::focus("lesson");
-            to.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().stops)));
+            to.dispatch(Action::Story(StoryAction::StopAtBeats(browser::settings().wait)));
         });
     }
     // In presenter mode, focus the element that should receive the next key.
@@ -269,13 +245,8 @@ fn use_surroundings(state: &Shared<State>, to: &Dispatcher) {
 
 /// Listens for keys on the window, because undo must work with any focus or none.
 #[hook]
-fn use_keys(
-    state: &Shared<State>,
-    to: &Dispatcher,
-    open: &UseStateHandle<Option<OpenDialog>>,
-    tab: &UseStateHandle<usize>,
-) {
-    let hands = KeyTargets { to: to.clone(), open: open.setter(), tab: tab.setter() };
+fn use_keys(state: &Shared<State>, to: &Dispatcher, tab: &UseStateHandle<usize>) {
+    let hands = KeyTargets { to: to.clone(), tab: tab.setter() };
     use_effect_with(state.clone(), move |state| {
         let state = state.clone();
         let listener = browser::window().map(|window| {
@@ -289,40 +260,17 @@ fn use_keys(
     });
 }
 
-fn dialog(
-    open: Option<OpenDialog>,
-    state: &Shared<State>,
-    to: &Dispatcher,
-    on_close: Callback<()>,
-) -> Html {
-    let (state, to) = (state.clone(), to.clone());
-    match open {
-        None => comparison_dialog(&state, &to)
-            .or_else(|| claims_dialog(&state, &to))
-            .unwrap_or_else(|| threshold::threshold_dialog(&state, &to)),
-        Some(OpenDialog::Dialog(DialogKind::Break(act))) => {
-            let node = state.program;
-            part::<FaultMenu>("break", FaultMenuProps { state, to, node, act, on_close })
-        }
-        Some(OpenDialog::Dialog(DialogKind::Go)) => go(&state, &to, on_close),
-        Some(OpenDialog::ExportDialog) => {
-            part::<ExportDialog>("take", ExportProps { state, on_close })
-        }
-    }
-}
-
 fn body(
     controls: &transport::TransportProps,
     on_break: &Callback<ProcId>,
     tab: &UseStateHandle<usize>,
     player: Shared<Player>,
-    driver: &Shared<SearchDriver>,
 ) -> Html {
     let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
     let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
     let in_perspective = state.selection.perspective.is_some();
-    let at_rest = (!state.playback.playing).then(|| state.clone());
-    let side = side_panels::SidePanelsProps { at_rest, player: player.clone(), to: to.clone() };
+    let page = StateProps { state: state.clone(), to: to.clone() };
+    let side = super::workbench::workbench(&page, player.clone());
     let stage = if in_perspective || state.selection.view != View::Diagram {
         topology::other(topology::OtherPictureProps { state: shown, to: sender, on_break })
     } else {
@@ -339,7 +287,7 @@ fn body(
                 { stage }
                 { transport::transport(controls) }
                 { transport::verdict(state) }
-                { tabs(&beside, tab, driver) }
+                { tabs(&beside, tab) }
             </main>
         };
     }
@@ -349,12 +297,12 @@ fn body(
                 if in_perspective {
                     { perspective::perspective_card(state, to) }
                 } else {
-                    { story_column(&StateProps { state: state.clone(), to: to.clone() }, driver) }
+                    { story_column(&StateProps { state: state.clone(), to: to.clone() }) }
                 }
             </div>
             { stage }
             { transport::transport(controls) }
-            { part::<SidePanels>("side", side) }
+            { side }
         </main>
     }
 }
@@ -362,7 +310,7 @@ fn body(
 const TABS: [&str; 4] = [strings::STORY, strings::KNOWS_TAB, strings::PROGRAM, strings::HAPPENED];
 
 /// Renders the side panels as tabs on a narrow page.
-fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<SearchDriver>) -> Html {
+fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>) -> Html {
     let now = **chosen;
     let setter = chosen.setter();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -386,7 +334,7 @@ fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<Sear
     let (state, to) = (props.state.clone(), props.to.clone());
     let panel = match now {
         0 if state.selection.perspective.is_some() => perspective::perspective_card(&state, &to),
-        0 => story_column(&StateProps { state, to }, driver),
+        0 => story_column(&StateProps { state, to }),
         1 => inspector::knowledge(props),
         2 => part::<Program>("program", StateProps { state, to }),
         _ => part::<Log>("log", StateProps { state, to }),
@@ -408,7 +356,7 @@ fn tabs(props: &StateProps, chosen: &UseStateHandle<usize>, driver: &Shared<Sear
 const fn place_of(part: Panel) -> (&'static str, usize) {
     match part {
         Panel::Log => ("log", 3),
-        Panel::Diagram => ("stage", usize::MAX),
+        Panel::Diagram | Panel::Length => ("stage", usize::MAX),
         Panel::Program => ("program", 2),
         Panel::Knows => ("knows", 1),
     }
@@ -417,7 +365,6 @@ const fn place_of(part: Panel) -> (&'static str, usize) {
 /// The state handles that keyboard commands use.
 struct KeyTargets {
     to: Dispatcher,
-    open: UseStateSetter<Option<OpenDialog>>,
     tab: UseStateSetter<usize>,
 }
 
@@ -491,7 +438,7 @@ impl KeyTargets {
             }
             KeyCommand::Leave => self.to.dispatch(Action::Present(PresentAction::Leave)),
             KeyCommand::Blank => self.to.dispatch(Action::Present(PresentAction::Blank(true))),
-            KeyCommand::Open(sheet) => self.open.set(Some(OpenDialog::Dialog(sheet))),
+            KeyCommand::Open(sheet) => self.to.dispatch(open(sheet)),
             KeyCommand::To(what) => {
                 let (id, tab) = place_of(what);
                 if tab < TABS.len() {
@@ -511,4 +458,8 @@ impl KeyTargets {
             }
         }
     }
+}
+
+fn open(dialog: DialogKind) -> Action {
+    Action::Page(PageAction::Dialog(Some(dialog)))
 }

@@ -2,127 +2,38 @@
 //! switches.
 
 use web_sys::MouseEvent;
-use yew::{Callback, Html, Properties, component};
+use yew::{Callback, Html};
 
-use super::branches::Branches;
 use super::cards::{back, cards};
 use super::debate::debate;
-use super::debate_label::label;
-use super::edits::{edits, runs};
-use super::evidence::rule;
-use super::exhaustive::{self, SearchDriver};
 use super::prediction::prediction;
 use super::prose::{blocks, evidence, kicker, linked_variant};
-use super::tasks::{by_hand, levels, task, yours};
-use crate::documents::{reported, shell_lines};
-use crate::lesson::{Beat, Lesson, RealServer, Variant};
-use crate::run::{RuleRef, Run};
-use crate::systems::{RESOURCE_RULES, Rules};
-use crate::ui::browser::component::part;
-use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
+use super::tasks::{task, task_links};
+use crate::documents::reported;
+use crate::lesson::{Beat, Variant};
+use crate::ui::browser::dispatch::{Dispatcher, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
-use crate::ui::state::action::{Against, EditAction, PageAction, SearchAction, StoryAction};
+use crate::ui::state::action::{EditAction, StoryAction};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
 /// Renders the whole column. Stateless parts are plain functions, because each component adds to
 /// the download.
-pub fn story_column(props: &StateProps, driver: &Shared<SearchDriver>) -> Html {
+pub fn story_column(props: &StateProps) -> Html {
     let state = &props.state;
     // During an observation question, the learner should see the diagram without its explanation.
     let sorting = state.tasks.level.is_none() && state.cards.sorting.is_some();
     let story_told = state.tasks.level.is_none() && !sorting;
-    let evidence = EvidenceProps {
-        lesson: Shared(state.lesson.clone()),
-        run: Shared(state.show.run.clone()),
-        to: props.to.clone(),
-    };
     html! {
         <>
-            { levels(props) }
             { task(props) }
-            if state.tasks.level.is_some() { { by_hand(props) } }
             if sorting { { back(props) } }
             if story_told { { story(props) } }
             { prediction(props) }
             if state.question().is_none() { { cards(props) } { debate(props) } }
             if !sorting { { closing(props) } }
-            { defences(props) }
-            { label(props) }
-            { edits(props) }
-            if state.tasks.level.is_none() { { by_hand(props) } }
-            <div class="folds">
-                <details id="runs">
-                    <summary><h2>{ strings::RUNS }{ strings::made(state.made()) }</h2></summary>
-                    { runs(props) }
-                    { part::<Branches>("branches", props.clone()) }
-                </details>
-                { exhaustive::section(&props.state, &props.to, driver) }
-                { part::<Evidence>("grounds", evidence) }
-            </div>
         </>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct EvidenceProps {
-    lesson: Shared<Lesson>,
-    run: Shared<Run>,
-    to: Dispatcher,
-}
-
-/// The lesson's evidence: instructions for real servers, and rules with sources. Stepping does not
-/// change this component.
-#[component]
-fn Evidence(props: &EvidenceProps) -> Html {
-    html! { <>{ machines(&props.lesson, &props.to) }{ rules(&props.run) }</> }
-}
-
-/// Commands to try on the learner's own machine, with copy buttons.
-fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
-    if lesson.machines.is_empty() {
-        return html! {};
-    }
-    let each = |machine: &RealServer| {
-        let (to, text) = (to.clone(), machine.script());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let (to, text) = (to.clone(), text.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                let copied = browser::copy(text).await;
-                let words = if copied { strings::LINES_COPIED } else { strings::NOT_ALLOWED };
-                to.dispatch(Action::Page(PageAction::Notice(words)));
-            });
-        });
-        html! {
-            <>
-                <h3>{ &machine.title }</h3>
-                <p>{ &machine.needs }</p>
-                { node(&shell_lines(machine)) }
-                <button type="button" class="plain" {onclick}>{ strings::COPY_LINES }</button>
-            </>
-        }
-    };
-    html! {
-        <details class="rules">
-            <summary><h2>{ strings::MACHINE }</h2></summary>
-            { for lesson.machines.iter().map(each) }
-        </details>
-    }
-}
-
-/// The rules of the lock service and the resource, each with a badge that links to its evidence.
-fn rules(run: &Run) -> Html {
-    let list = |rules: &'static Rules| {
-        html! { <><h3>{ rules.title }</h3><ul>{ for RuleRef::each(rules).map(|g| rule(&g)) }</ul></> }
-    };
-    let of_system = run.names().rules.iter();
-    html! {
-        <details class="rules">
-            <summary><h2>{ strings::RULES }</h2></summary>
-            <p class="quiet"><a href="evidence/index.html" target="_blank" rel="noopener">{ strings::ALL_EVIDENCE }</a></p>
-            { for of_system.chain([&RESOURCE_RULES]).map(list) }
-        </details>
     }
 }
 
@@ -241,7 +152,7 @@ fn closing(props: &StateProps) -> Html {
     html! {
         <section class="card closing" id="closing" aria-label={strings::TAKE_ALONG}>
             if !state.lesson.predictions.is_empty() {
-                { yours(props) }
+                { task_links(props) }
             }
             if !state.lesson.recall.is_empty() {
                 <h2>{ strings::RECALL }</h2>
@@ -315,38 +226,5 @@ fn turns(state: &State, to: &Dispatcher) -> Html {
             <span class="quiet">{ place }</span>
             { turn(true, first) }
         </div>
-    }
-}
-
-/// Switches: each adds or removes one edit, and the same schedule runs again.
-fn defences(props: &StateProps) -> Html {
-    let state = &props.state;
-    if state.lesson.defences.is_empty() {
-        return html! {};
-    }
-    let switches = state.lesson.defences.iter().enumerate().map(|(i, defence)| {
-        let on = state.edits.contains(&defence.edit.text);
-        let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| to.dispatch(Action::Edit(EditAction::Defend(i))));
-        let to = props.to.clone();
-        let compare = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Search(SearchAction::Compare(Some(Against::Defence(i)))));
-        });
-        html! {
-            <div key={i} class="defence">
-                <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
-                    <span>{ &defence.title }</span>
-                    <span class="knob" aria-hidden="true"></span>
-                </button>
-                <button type="button" class="link versus-link" aria-haspopup="dialog" onclick={compare}
-                    aria-label={strings::compare_on_and_off(&defence.title)}>{ strings::COMPARE }</button>
-            </div>
-        }
-    });
-    html! {
-        <section class="defences" aria-labelledby="defences-title">
-            <h2 id="defences-title">{ strings::DEFENCES }<span class="quiet">{ " · " }{ strings::DEFENCES_NOTE }</span></h2>
-            <div>{ for switches }</div>
-        </section>
     }
 }

@@ -4,9 +4,7 @@
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html};
 
-use super::prose::kicker;
 use super::widgets::icon;
-use crate::lesson::Level;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
@@ -16,30 +14,6 @@ use crate::ui::{browser, strings};
 
 const TICK: &str = "M4 10.5l4 4 8-9";
 const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
-
-/// The buttons for the guidance levels, from worked example to goal only.
-pub fn levels(props: &StateProps) -> Html {
-    let state = &props.state;
-    let level = |level: Option<Level>| {
-        let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Task(TaskAction::Level(level)))
-        });
-        let pressed = (state.tasks.level == level).to_string();
-        html! { <button type="button" aria-pressed={pressed} {onclick}>{ strings::level(level) }</button> }
-    };
-    let there = |l: &Level| state.lesson.task(*l).is_some();
-    let tasks: Vec<Level> = Level::ALL.into_iter().filter(there).collect();
-    if tasks.is_empty() {
-        return html! {};
-    }
-    html! {
-        <div class="segments levels" role="group" aria-label={strings::LEVELS}>
-            { level(None) }
-            { for tasks.into_iter().map(|l| level(Some(l))) }
-        </div>
-    }
-}
 
 /// A status icon with equivalent text.
 fn sign(done: bool, word: &'static str) -> Html {
@@ -85,7 +59,6 @@ pub fn task(props: &StateProps) -> Html {
     };
     html! {
         <section class="card task" aria-labelledby="task-title">
-            <p class="kicker">{ kicker(state, true) }</p>
             <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
             <p class="goal">{ &task.goal }</p>
             if !task.steps.is_empty() { <ol class="steps">{ for steps }</ol> }
@@ -123,45 +96,25 @@ pub fn by_hand(props: &StateProps) -> Html {
     }
 }
 
-/// The closing checklist of completed and open exercises.
-pub fn yours(props: &StateProps) -> Html {
+/// Buttons that open the lesson's tasks, each with a mark once it is solved.
+pub fn task_links(props: &StateProps) -> Html {
     let state = &props.state;
-    let said = state.said.iter().filter(|s| s.is_some()).count();
-    let all = state.said.len();
-    let tasks = state.lesson.tasks.iter().zip(&state.tasks.solved).map(|(task, solved)| {
+    if state.lesson.tasks.is_empty() {
+        return html! {};
+    }
+    let links = state.lesson.tasks.iter().zip(&state.tasks.solved).map(|(task, solved)| {
         let (to, level) = (props.to.clone(), Some(task.level));
         let onclick = Callback::from(move |_: MouseEvent| {
             to.dispatch(Action::Task(TaskAction::Level(level)));
             browser::focus_soon("task-title");
         });
+        let current = (state.tasks.level == level).then_some("true");
         html! {
-            <li>
-                { sign(*solved, strings::done_or_open(*solved)) }
-                <button type="button" class="link" {onclick}>{ strings::level(level) }</button>
-            </li>
+            <button type="button" class="plain" aria-current={current} {onclick}>
+                if *solved { { sign(true, strings::STEP_DONE) }{ " " } }
+                { strings::level(level) }
+            </button>
         }
     });
-    let sorted = state.cards.said.iter().flatten().count();
-    let cards = state.lesson.cards.len();
-    let title = if state.finished() { strings::FINISHED } else { strings::STILL_YOURS };
-    html! {
-        <>
-            <h2>{ title }</h2>
-            <ul class="yours">
-                if all > 0 {
-                    <li>
-                        { sign(said == all, strings::done_or_open(said == all)) }
-                        <span>{ strings::predictions(said, all) }</span>
-                    </li>
-                }
-                if cards > 0 {
-                    <li>
-                        { sign(sorted == cards, strings::done_or_open(sorted == cards)) }
-                        <span>{ strings::cards_sorted(sorted, cards) }</span>
-                    </li>
-                }
-                { for tasks }
-            </ul>
-        </>
-    }
+    html! { <div class="acts task-links">{ for links }</div> }
 }

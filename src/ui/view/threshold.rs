@@ -10,7 +10,7 @@ use crate::run::Run;
 use crate::search::{Goal, NoThreshold};
 use crate::sim::Micros;
 use crate::ui::browser::component::part;
-use crate::ui::browser::dispatch::{Dispatcher, Shared};
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::action::{EditAction, SearchAction};
@@ -27,6 +27,16 @@ struct Props {
     state: Shared<State>,
     to: Dispatcher,
     found: Shared<ThresholdResult>,
+}
+
+/// The button that starts the search, if the run or the lesson has a pause.
+pub fn shortest_pause_button(props: &StateProps) -> Html {
+    let onclick = on_click(&props.to, Action::Search(SearchAction::ShortestPause));
+    html! {
+        if props.state.run_with_pause().is_some() {
+            <button type="button" class="link shortest-pause" aria-haspopup="dialog" {onclick}>{ strings::FIND_SHORTEST_PAUSE }</button>
+        }
+    }
 }
 
 /// Renders the dialog while a search result is open.
@@ -92,10 +102,10 @@ fn side(
     let headline = narrate::headline(run);
     let place = props.found.place(harmful);
     let open = {
-        let (to, place) = (props.to.clone(), place.clone());
+        let (to, place, variant) = (props.to.clone(), place.clone(), props.found.variant);
         Callback::from(move |_: MouseEvent| {
             if let Some((edits, event)) = place.clone() {
-                to.dispatch(Action::Edit(EditAction::Open(edits, event)));
+                to.dispatch(Action::Edit(EditAction::Open(variant, edits, event)));
             }
         })
     };
@@ -107,7 +117,7 @@ fn side(
             let link = browser::address(&Route::to(&state, &edits, Some(event), hash));
             wasm_bindgen_futures::spawn_local(async move {
                 let copied = browser::copy(link).await;
-                told.set(if copied { strings::COPIED } else { strings::NOT_ALLOWED });
+                told.set(if copied { strings::COPIED } else { strings::COPY_REFUSED });
             });
         })
     };

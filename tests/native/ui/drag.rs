@@ -251,12 +251,12 @@ fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapp
     // B is granted the lock at 10.35 s.
     assert_eq!(stale.harmful, Micros::from_millis(9_101));
     expect_test::expect!["One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it."].assert_eq(&found.turned().unwrap_or_default());
-    assert_eq!(found.label, "Length of the pause of Client A");
+    assert_eq!(found.label, "the pause of Client A");
     assert!(found.runs < 1_500, "{}", found.runs);
     assert_eq!(found.pictures(430).map(|p| p.len()), Some(2));
     for harmful in [false, true] {
         let (edits, event) = found.place(harmful).expect("there is a run");
-        let shown = open.after(Action::Edit(EditAction::Open(edits, event)));
+        let shown = open.after(Action::Edit(EditAction::Open(found.variant, edits, event)));
         assert_eq!(shown.show.run.judgement.verdict.harmed(), harmful);
         assert!(shown.head.event >= Some(event) && shown.decided());
         assert_eq!(shown.editing.past.len(), 1);
@@ -333,7 +333,7 @@ fn whatever_has_a_length_has_its_edge() {
         let place = Destination { variant: Some(variant.into()), ..Destination::default() };
         let state = State::open(race_lesson(), &place).expect("it runs");
         let found = ThresholdResult::of(&state, 0).expect("an answer");
-        assert_eq!(found.label, label);
+        assert_eq!(format!("Length of {}", found.label), label);
         let edge = found.edge.as_ref().expect("each of these does harm from some length on");
         assert!(!edge.safe_run.judgement.verdict.harmed(), "{variant}");
         assert!(edge.harmful_run.judgement.verdict.harmed(), "{variant}");

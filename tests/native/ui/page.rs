@@ -11,7 +11,8 @@ use lockscope::ui::state::action::{
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::answer::CommittedAnswer;
 use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::keyboard::{Act, DialogKind, KeyCommand, Panel, Press, command_for};
+use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
+use lockscope::ui::state::model::{Act, DialogKind, Panel};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::{Action, State};
 
@@ -32,7 +33,7 @@ fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
 fn every_key_of_the_table_does_what_it_says() {
     let state = race();
     let act = |action| Some(KeyCommand::Do(action));
-    let opens = |act| Some(KeyCommand::Open(DialogKind::Break(act)));
+    let opens = |act| Some(KeyCommand::Open(DialogKind::Fault(act)));
     for (keys, expected) in [
         (" ", act(Action::Playback(PlaybackAction::Play))),
         ("ArrowRight", act(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))),
@@ -63,7 +64,7 @@ fn every_key_of_the_table_does_what_it_says() {
         ("f", act(Action::Edit(EditAction::Defend(0)))),
         ("]", act(Action::Select(SelectAction::Node(ProcId(1))))),
         ("[", act(Action::Select(SelectAction::Node(ProcId(3))))),
-        ("g", Some(KeyCommand::Open(DialogKind::Go))),
+        ("g", Some(KeyCommand::Open(DialogKind::GoToStep))),
         ("i", opens(None)),
         ("p", opens(Some(Act::Pause))),
         ("c", opens(Some(Act::Crash))),
