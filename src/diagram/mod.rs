@@ -4,7 +4,10 @@
 //! primitives, and [`Primitive::element`] converts those to SVG elements. The page and the [`svg`]
 //! export therefore draw the same thing. [`still`] renders a crop of the picture at one moment.
 //!
-//! A mark passes through three folders. Files with the same name handle the same marks.
+//! [`layout_story`] returns a calmer picture of the same run. `story/` chooses and places its marks.
+//!
+//! A mark of the full picture passes through three folders. Files with the same name
+//! handle the same marks.
 //!
 //! | To change | open |
 //! |---|---|
@@ -41,7 +44,7 @@ pub use palette::Role;
 pub use perspective::layout_perspective;
 pub use picture::{
     Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
-    Point, Scale, Shape, Words,
+    Point, Scale, Shape, Style, Words,
 };
 pub use story::{StoryLayout, layout_story};
 pub use topology::{Spot, Topology, topology};

@@ -3,7 +3,7 @@
 
 use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
-use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Words};
+use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Style, Words};
 use super::text_width::{SIZE, fit, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
@@ -220,6 +220,7 @@ impl PerspectiveBuilder<'_> {
         self.marks.extend(marks);
         Picture {
             durations: Vec::new(),
+            style: Style::Full,
             width: self.width,
             room: self.width,
             height: bottom,

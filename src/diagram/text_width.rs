@@ -44,6 +44,9 @@ pub(super) fn width(text: &str, size: i32, strong: bool, mono: bool) -> i32 {
             (Some(_), _) if mono => MONO,
             (Some(known), _) => *known,
             (None, '\u{c0}'..='\u{1fff}') if c.is_alphabetic() => LETTER[usize::from(strong)],
+            (None, '\u{a0}' | '’') if !mono => table[usize::from(b',' - b' ')],
+            (None, '“' | '”') => table[usize::from(b'0' - b' ')],
+            (None, '−' | '×') => table[usize::from(b'+' - b' ')],
             _ => OTHER,
         }
     };

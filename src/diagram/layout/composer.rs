@@ -66,7 +66,7 @@ impl<'r> Composer<'r> {
             marks: Vec::new(),
             shared: scene.shared(),
             knots,
-            durations: Vec::new(),
+            ..Picture::default()
         };
         let limits = Area { left: left + 4, top: HEADER + 2, right: width - 4, bottom: height };
         let space = LabelSpace::new(limits);

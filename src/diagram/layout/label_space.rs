@@ -11,7 +11,7 @@ const DOTTED: i32 = 12;
 
 /// A candidate slot for a label.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct LabelSlot {
+pub(crate) struct LabelSlot {
     pub area: Area,
     pub anchor: Anchor,
     /// The index of the label form that fits this slot.
@@ -27,7 +27,7 @@ impl LabelSlot {
 }
 
 /// The occupied areas and lines of a picture.
-pub(super) struct LabelSpace {
+pub(crate) struct LabelSpace {
     limits: Area,
     boxes: Vec<Area>,
     /// Lines with their crossing penalty.
@@ -96,7 +96,7 @@ impl LabelSpace {
     }
 
     /// The total penalty of the lines that cross a box.
-    fn crossings(&self, area: &Area) -> i32 {
+    pub fn crossings(&self, area: &Area) -> i32 {
         let (mut seen, mut cost) = (Vec::<u32>::new(), 0);
         for row in self.rows(area.top, area.bottom) {
             for id in &self.line_rows[row] {
@@ -144,7 +144,7 @@ fn crosses((from, to): (Point, Point), area: &Area) -> bool {
 }
 
 /// The y coordinate of a line at `x`.
-pub(super) fn height(from: Point, to: Point, x: i32) -> i32 {
+pub(crate) fn height(from: Point, to: Point, x: i32) -> i32 {
     let run = i64::from(to.x - from.x);
     if run == 0 {
         return from.y;

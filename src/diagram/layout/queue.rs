@@ -106,10 +106,10 @@ impl Composer<'_> {
             let placement = Placement { priority: 1, y, needed };
             self.label(event, role, from, text, slots, placement);
         }
-        let most = self.scene.woken.iter().map(|w| w.count).max();
+        let most = self.scene.woken.iter().map(|w| w.clients.len()).max();
         for woken in &self.scene.woken {
             let line = |text: String, strong| TextLine { text, strong };
-            let first = line(format!("{} woken", woken.count), true);
+            let first = line(format!("{} woken", woken.clients.len()), true);
             let second = line(format!("{} in all", woken.all), false);
             let text = LabelText::Blocks(vec![vec![first, second]]);
             let y = self.y(woken.at);

@@ -79,7 +79,7 @@ impl Composer<'_> {
 }
 
 /// The shape of a sign's icon at a position.
-fn icon_shape(kind: SignKind, at: Point) -> Option<Shape> {
+pub(crate) fn icon_shape(kind: SignKind, at: Point) -> Option<Shape> {
     Some(match kind {
         SignKind::Accepted => Shape::Accepted { at },
         SignKind::StaleAccepted => Shape::StaleAccepted { at },

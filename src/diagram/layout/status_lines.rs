@@ -1,6 +1,7 @@
 //! Words the status line under each lane's name, such as `holds 42`, and fits it to the header.
 
 use super::short_names::cut_short;
+use crate::diagram::palette::Role;
 use crate::diagram::picture::LaneStatus;
 use crate::diagram::scene::Scene;
 use crate::diagram::scene::names::value;
@@ -97,7 +98,7 @@ impl LaneStatuses<'_> {
         let from = self.run.record.events.get(event.0 as usize).map_or(Micros::ZERO, |e| e.at);
         let lines = self.lines.entry(node).or_default();
         if lines.last().is_none_or(|s| s.text != text) {
-            lines.push(LaneStatus { from, event, text });
+            lines.push(LaneStatus { from, event, text, role: Role::Muted });
         }
     }
 
@@ -270,6 +271,7 @@ pub(super) fn crowd_statuses(scene: &Scene) -> Vec<LaneStatus> {
     let told = |woken: &Woken| LaneStatus {
         event: woken.event,
         from: woken.at,
+        role: Role::Muted,
         text: format!("{} woken so far", woken.all),
     };
     scene.woken.iter().map(told).collect()

@@ -3,7 +3,9 @@
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text};
 use crate::diagram::layout::measures::{HEADER, name_font};
 use crate::diagram::palette::Role;
-use crate::diagram::picture::{Anchor, Area, GroupHeader, Picture, Point, Words};
+use crate::diagram::picture::{
+    Anchor, Area, GroupHeader, LaneStatus, Picture, Point, Style, Words,
+};
 use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::judge::ServerRole;
 use crate::run::NodeKind;
@@ -13,8 +15,11 @@ use crate::sim::Micros;
 const INSET: i32 = 24;
 
 /// Draws the header: name boxes, status lines and the dotted line from the lock to its resource.
-/// Before the first event `at` is `None`, and no status is shown.
+/// Before the first event `at` is `None`, and the full picture shows no status.
 pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
+    if picture.style != Style::Full {
+        return story_header(picture, at.unwrap_or_default());
+    }
     let mut drawn = Vec::new();
     for pair in picture.lanes.windows(2) {
         let (from, to) = (&pair[0], &pair[1]);
@@ -43,6 +48,42 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
             drawn.push(text(&status, Ink::Role(Role::Muted)));
         }
     }
+    drawn
+}
+
+/// The story's header: one box for each name, and the short names of a group's lanes under its box.
+fn story_header(picture: &Picture, at: Micros) -> Vec<Primitive> {
+    let mut drawn = Vec::new();
+    for group in &picture.groups {
+        drawn.extend(name_box(picture.style, &group.area, &group.label, group.status(at)));
+    }
+    for lane in picture.lanes.iter().filter(|lane| !lane.label.is_empty()) {
+        if lane.grouped {
+            let at = Point { x: lane.x, y: lane.header.bottom - 2 };
+            drawn.push(text(
+                &Words::new(lane.label.clone(), at, Anchor::Middle),
+                Ink::Role(Role::Ink),
+            ));
+        } else {
+            drawn.extend(name_box(picture.style, &lane.header, &lane.label, lane.status_line(at)));
+        }
+    }
+    drawn
+}
+
+fn name_box(style: Style, area: &Area, name: &str, status: Option<&LaneStatus>) -> Vec<Primitive> {
+    let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
+    let (x, middle) = ((area.left + area.right) / 2, (area.top + area.bottom) / 2);
+    let line = |words: &str, y: i32, size: i32, role: Role| {
+        let fits = width_of(words, size, true, false) < area.right - area.left;
+        let words = Words::new(words.into(), Point { x, y }, Anchor::Middle);
+        text(&Words { size, strong: fits && role != Role::Muted, ..words }, Ink::Role(role))
+    };
+    let mut drawn = vec![
+        filled(area, Some(hairline), Fill::Ground, 8),
+        line(name, middle - 3, style.text(), Role::Ink),
+    ];
+    drawn.extend(status.map(|s| line(&s.text, middle + style.text(), style.status_text(), s.role)));
     drawn
 }
 

@@ -23,6 +23,13 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
             vec![level(*left, *right, *y, pen(role, 10, Dash::Solid))]
         }
         Shape::Fold { across, y } => across.iter().flat_map(|a| fold(*a, *y, role)).collect(),
+        Shape::Guide { from, to } => {
+            let pen = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
+            vec![Primitive::Line { from: *from, to: *to, pen }]
+        }
+        Shape::Dot { at, radius } => vec![dots(&[at.x], at.y, *radius, role)],
+        Shape::Dots { xs, y, radius } => vec![dots(xs, *y, *radius, role)],
+        Shape::Backing { area } => vec![filled(area, None, Fill::Ground, 3)],
         Shape::Band { area } => band(area, role),
         Shape::Fog { area } => vec![filled(area, None, Fill::Tint(role), 6)],
         Shape::Box { area } => {
@@ -73,6 +80,14 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Ballot { at, .. } => icon(shape, *at, role),
         _ => shape.icon().map_or_else(Vec::new, |(at, _)| icon(shape, at, role)),
     }
+}
+
+/// A row of dots as one path, because a crowd has more than a thousand of them.
+fn dots(xs: &[i32], y: i32, radius: i32, role: Role) -> Primitive {
+    let arc = |across: i32| format!("a{radius} {radius} 0 1 0 {across} 0");
+    let circle = arc(2 * radius) + &arc(-2 * radius);
+    let data = xs.iter().map(|x| format!("M{} {y}", x - radius) + &circle).collect();
+    Primitive::Path { data, pen: None, fill: Fill::Solid(role) }
 }
 
 fn plaque(area: &Area, words: &str, role: Role) -> Vec<Primitive> {

@@ -1,6 +1,7 @@
 //! Lanes and their headers: names, status lines and consensus roles over time.
 
 use super::geometry::Area;
+use crate::diagram::palette::Role;
 use crate::judge::ServerRole;
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId};
@@ -14,6 +15,8 @@ pub struct LaneStatus {
     pub event: EventId,
     /// `holds 42`, `42 → B`, `highest seen 42`.
     pub text: String,
+    /// The meaning, which selects the colour.
+    pub role: Role,
 }
 
 /// The shared header of a group of lanes.
@@ -61,6 +64,11 @@ impl Lane {
     /// The status line at that time.
     pub fn status(&self, at: Micros) -> &str {
         status_at(&self.statuses, at).map_or("", |s| s.text.as_str())
+    }
+
+    /// The status at that time, with its start and its meaning.
+    pub fn status_line(&self, at: Micros) -> Option<&LaneStatus> {
+        status_at(&self.statuses, at)
     }
 
     /// The time of the last status or role change up to `at`, or zero if there was none.

@@ -5,6 +5,7 @@ mod lane;
 mod shape;
 
 use super::palette::Role;
+use super::text_width::SIZE;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId};
 
@@ -24,6 +25,34 @@ pub enum Scale {
     Page,
     /// For a projector: the smallest text is 20 px.
     Wall,
+}
+
+/// Which of the two pictures of a run this is.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Style {
+    /// Every message, and the judge's intervals.
+    #[default]
+    Full,
+    /// Only what a story needs.
+    Story {
+        /// The font size of labels, in pixels.
+        text: i32,
+    },
+}
+
+impl Style {
+    /// The font size of labels.
+    pub fn text(self) -> i32 {
+        match self {
+            Style::Full => SIZE,
+            Style::Story { text } => text,
+        }
+    }
+
+    /// The font size of the line under a name.
+    pub(super) fn status_text(self) -> i32 {
+        (self.text() - 1).max(SIZE)
+    }
 }
 
 /// The layout options.
@@ -109,6 +138,8 @@ pub struct Picture {
     pub header_height: i32,
     /// How large text and signs are.
     pub scale: Scale,
+    /// Which of the two pictures this is.
+    pub style: Style,
     /// The lanes, from left to right.
     pub lanes: Vec<Lane>,
     /// The headers of lane groups.

@@ -72,6 +72,14 @@ pub enum Fate {
 pub enum Shape {
     /// A stretch of a lifeline; dashed while its process is dead.
     Lifeline { x: i32, top: i32, bottom: i32, dashed: bool },
+    /// A faint line: the lane of a client in a crowd, or a row of wake-ups.
+    Guide { from: Point, to: Point },
+    /// The point of a lifeline that words refer to. A large dot is a wake-up.
+    Dot { at: Point, radius: i32 },
+    /// The clients of a crowd that one change wakes: a dot each.
+    Dots { xs: Vec<i32>, y: i32, radius: i32 },
+    /// The background colour behind words that cross a lane.
+    Backing { area: Area },
     /// A moment on the time axis.
     Tick { left: i32, right: i32, y: i32 },
     /// Elided time: two wavy lines across each lane, from the left to the right of its marks.
@@ -247,7 +255,9 @@ impl Shape {
         let no_outline = |base| ShapeBehaviour { outlined: false, ..base };
         match self {
             Shape::Band { .. } => background(growing(0)),
-            Shape::Lifeline { .. } => no_outline(background(growing(1))),
+            Shape::Backing { .. } => no_outline(background(whole(4))),
+            Shape::Dot { .. } | Shape::Dots { .. } => whole(6),
+            Shape::Lifeline { .. } | Shape::Guide { .. } => no_outline(background(growing(1))),
             Shape::Tick { .. } => no_outline(background(whole(1))),
             Shape::Belief { .. }
             | Shape::Truth { .. }
@@ -311,7 +321,7 @@ impl Shape {
                 right: at.x + TICK * ballot.counts()[2] as i32,
                 bottom: at.y + TICK,
             },
-            Shape::Link { from, to, .. } => Area {
+            Shape::Link { from, to, .. } | Shape::Guide { from, to } => Area {
                 left: from.x.min(to.x) - 1,
                 top: from.y.min(to.y) - 1,
                 right: from.x.max(to.x) + 1,
@@ -348,6 +358,7 @@ impl Shape {
     fn area(&self) -> Option<Area> {
         Some(match self {
             Shape::Band { area }
+            | Shape::Backing { area }
             | Shape::Fog { area }
             | Shape::Box { area }
             | Shape::Belief { area }
@@ -359,6 +370,10 @@ impl Shape {
             | Shape::Valid { area }
             | Shape::Waiting { area } => *area,
             Shape::Round { legs, .. } | Shape::Fan { legs } => around(legs, 5),
+            Shape::Dots { xs, y, radius } => {
+                let dots = xs.iter().map(|x| Area::around(Point { x: *x, y: *y }, *radius));
+                dots.reduce(|all, dot| all.union(&dot))?
+            }
             Shape::Watch { ends, .. } => around(ends, 9),
             Shape::Seats { at, seats, more } => Area {
                 left: at.x,
@@ -383,6 +398,7 @@ impl Shape {
             | Shape::Restart { at } => (at, 9),
             Shape::Accepted { at } | Shape::StaleAccepted { at } => (at, 8),
             Shape::Duplicate { at } | Shape::Crash { at } => (at, 11),
+            Shape::Dot { at, radius } => (at, *radius),
             Shape::Rejected { at } => (at, 13),
             Shape::Corruption { at } => (at, 16),
             Shape::Heal { at } | Shape::Notice { at } => (at, 6),

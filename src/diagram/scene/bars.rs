@@ -6,7 +6,7 @@ use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId, Table};
 
 /// Belief and truth of each client; a belief is split where its truth ends.
-pub(super) fn bars(run: &Run) -> Vec<Bar> {
+pub(crate) fn bars(run: &Run) -> Vec<Bar> {
     let mut bars = Vec::new();
     let intervals = &run.judgement.intervals;
     let truths: Table<_, _> =

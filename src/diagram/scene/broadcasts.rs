@@ -8,7 +8,7 @@ use crate::run::{NodeKind, Run};
 use crate::sim::{Micros, MsgId, ProcId, Table};
 
 /// A client's request to several servers, and their replies.
-pub(super) struct Broadcast {
+pub(crate) struct Broadcast {
     pub client: ProcId,
     /// The kind of request, whether it is the first attempt, and the lock.
     pub ask: Option<(Ask, bool, LockId)>,
@@ -21,7 +21,7 @@ pub(super) struct Broadcast {
 }
 
 /// All fan-outs of a run, in time order. Empty unless the system is a majority lock.
-pub(super) fn broadcasts(run: &Run) -> Vec<Broadcast> {
+pub(crate) fn broadcasts(run: &Run) -> Vec<Broadcast> {
     let names = run.names();
     let mut broadcasts: Vec<Broadcast> = Vec::new();
     if !names.deployment.is_independent() {

@@ -15,7 +15,7 @@ pub(crate) fn slow(run: &Run) -> Micros {
 }
 
 /// All messages except the hidden ones, in the order of their ids.
-pub(super) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
+pub(crate) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
     let mut flights = Vec::new();
     let record = &run.record;
     let mut held: Table<MsgId, (Micros, EventId)> = Table::new();

@@ -1,6 +1,6 @@
 //! Finds what in a run deserves a mark. A scene knows times and nodes, but no pixels.
 
-mod bars;
+pub(super) mod bars;
 pub(super) mod broadcasts;
 pub(super) mod consensus;
 pub(super) mod crowd;
@@ -12,7 +12,7 @@ pub(super) mod names;
 pub(super) mod queue;
 pub(super) mod retries;
 pub(super) mod signs;
-mod spans;
+pub(super) mod spans;
 pub(super) mod votes;
 
 use crate::judge::Finding;

@@ -1,4 +1,4 @@
-//! How labels name a client, a session and the value of a cell.
+//! How labels name a client, a session and the value of a cell, and the order of the lanes.
 
 use crate::judge::CellId;
 use crate::narrate;
@@ -29,4 +29,33 @@ pub(crate) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> 
         return format!("{who}’s {} session", narrate::ordinal(which));
     }
     format!("{who}’s session")
+}
+
+/// The name of one of a node's tasks.
+pub(crate) fn task_name(run: &Run, node: ProcId, task: usize) -> String {
+    let tasks = run.names().tasks.get(usize::from(node.0));
+    tasks.and_then(|t| t.get(task)).cloned().unwrap_or_default()
+}
+
+/// Several nodes in few words: `A, B`, `Redis D, E`, or `Redis` for all servers of the group.
+pub(crate) fn listed(run: &Run, nodes: &[ProcId]) -> String {
+    let names = run.names();
+    let others = nodes.iter().filter(|node| names.member(**node).is_none());
+    let mut parts: Vec<String> = others.map(|node| short(run, *node)).collect();
+    let members: Vec<&str> = nodes.iter().filter_map(|node| names.member(*node)).collect();
+    if let Some(group) = names.group.filter(|_| !members.is_empty()) {
+        let all = members.len() == names.of_kind(NodeKind::Service).count();
+        parts.push(if all {
+            group.each.trim().into()
+        } else {
+            format!("{}{}", group.each, members.join(", "))
+        });
+    }
+    parts.join(", ")
+}
+
+/// The nodes from left to right. The lock service comes first, so that no write crosses its lane.
+pub(crate) fn lane_order(run: &Run) -> Vec<ProcId> {
+    let kinds = [NodeKind::Service, NodeKind::Client, NodeKind::Gateway, NodeKind::Resource];
+    kinds.into_iter().flat_map(|kind| run.names().of_kind(kind)).collect()
 }

@@ -26,12 +26,12 @@ pub(crate) struct QueueWatch {
     pub fired: Option<(EventId, Micros, Micros)>,
 }
 
-/// The number of clients that one change woke, and the running total.
-#[derive(Clone, Copy, Debug)]
+/// The clients that one change woke, and the running total.
+#[derive(Clone, Debug)]
 pub(crate) struct Woken {
     pub event: EventId,
     pub at: Micros,
-    pub count: u32,
+    pub clients: Vec<ProcId>,
     pub all: u32,
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn watches(run: &Run) -> Vec<QueueWatch> {
 }
 
 /// Counts the clients that each change woke. A new count starts whenever a client leaves a queue.
-pub(super) fn woken(run: &Run) -> Vec<Woken> {
+pub(crate) fn woken(run: &Run) -> Vec<Woken> {
     let mut woken: Vec<Woken> = Vec::new();
     let (mut all, mut anew) = (0, true);
     let mut stood: Table<LockId, usize> = Table::new();
@@ -88,13 +88,14 @@ pub(super) fn woken(run: &Run) -> Vec<Woken> {
                 let before = stood.insert(*lock, seats.len());
                 anew |= before.is_some_and(|before| seats.len() <= before);
             }
-            Some(Testimony::Wake(..)) => {
+            Some(Testimony::Wake(_, client)) => {
                 all += 1;
                 match woken.last_mut().filter(|_| !anew) {
                     Some(last) => {
-                        *last = Woken { event: id, at, count: last.count + 1, all };
+                        (last.event, last.at, last.all) = (id, at, all);
+                        last.clients.push(*client);
                     }
-                    None => woken.push(Woken { event: id, at, count: 1, all }),
+                    None => woken.push(Woken { event: id, at, clients: vec![*client], all }),
                 }
                 anew = false;
             }

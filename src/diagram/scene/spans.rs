@@ -18,7 +18,7 @@ pub(crate) struct LaneSpans {
 }
 
 impl LaneSpans {
-    pub(super) fn of(run: &Run, bars: &[Bar]) -> LaneSpans {
+    pub(crate) fn of(run: &Run, bars: &[Bar]) -> LaneSpans {
         let mut spans = LaneSpans::default();
         spans.collect(run);
         spans.collect_sections(run, bars);

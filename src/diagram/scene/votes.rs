@@ -34,7 +34,7 @@ pub(crate) struct VoteCount {
 }
 
 /// The lock records of all servers, in time order.
-pub(super) fn held_by(run: &Run) -> Vec<HeldBy> {
+pub(crate) fn held_by(run: &Run) -> Vec<HeldBy> {
     let mut open: Table<(ProcId, LockId), (HeldBy, Option<Micros>)> = Table::new();
     let mut all = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
@@ -79,7 +79,7 @@ pub(super) fn held_by(run: &Run) -> Vec<HeldBy> {
 }
 
 /// All vote counts of a run, in time order.
-pub(super) fn vote_counts(run: &Run) -> Vec<VoteCount> {
+pub(crate) fn vote_counts(run: &Run) -> Vec<VoteCount> {
     let mut asked: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
     let mut all: Vec<(VoteCount, LockId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {

@@ -3,10 +3,11 @@
 
 use super::sign::{Sign, SignKind};
 use crate::diagram::palette::Role;
+use crate::diagram::scene::names::task_name;
 use crate::judge::Testimony;
 use crate::narrate;
 use crate::run::{Edit, NodeKind, Run};
-use crate::sim::{CrashKind, Event, EventId, Limit, ProcId, What};
+use crate::sim::{CrashKind, Event, EventId, Limit, What};
 
 /// The sign of an event without testimony, if it has one.
 pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Option<Sign> {
@@ -51,9 +52,4 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
         }
         _ => None,
     }
-}
-
-fn task_name(run: &Run, node: ProcId, task: usize) -> String {
-    let tasks = run.names().tasks.get(usize::from(node.0));
-    tasks.and_then(|t| t.get(task)).cloned().unwrap_or_default()
 }

@@ -71,13 +71,13 @@ pub(super) fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding)
         Finding::Torn { event: id, section } => {
             let made =
                 Sign::new(*id, event, SignKind::Torn, Role::Danger, &["half of it", "written"]);
-            Some(Sign { node: section.client, ..made })
+            Some(Sign { node: section.client, of_finding: true, ..made })
         }
         Finding::InvariantBroken { event: id } => {
             let home = run.names().of_kind(NodeKind::Resource).next()?;
             let made =
                 Sign::new(*id, event, SignKind::Notice, Role::Danger, &["invariant", "broken"]);
-            Some(Sign { node: home, ..made })
+            Some(Sign { node: home, of_finding: true, ..made })
         }
         _ => None,
     }

@@ -40,6 +40,8 @@ pub(crate) struct Sign {
     pub strong: bool,
     /// The event was injected by hand, not sent by a node.
     pub by_hand: bool,
+    /// The sign shows a finding of the judge, not the event itself.
+    pub of_finding: bool,
     /// The label is required. Other labels are dropped if they do not fit.
     pub needed: bool,
 }
@@ -72,6 +74,7 @@ impl Sign {
                 SignKind::Accepted | SignKind::Rejected | SignKind::Corruption | SignKind::Torn
             ),
             by_hand: matches!(event.note(), Some(Testimony::Hand(..))),
+            of_finding: false,
             needed: kind != SignKind::Bare,
         }
     }

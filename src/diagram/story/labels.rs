@@ -1,0 +1,234 @@
+//! Places the words of notes. Each label takes the wording, line breaks and side that cost least.
+
+use super::canvas::Canvas;
+use super::plot::model::{Note, Subject};
+use super::rows::sign;
+use crate::diagram::picture::{Anchor, Area, DurationSlot, Point, Shape, Words};
+use crate::diagram::text_width::{fit, width};
+use crate::judge::Testimony;
+use crate::narrate;
+use crate::sim::{Micros, What};
+
+/// The least size of the field for a duration.
+const FIELD: (i32, i32) = (56, 24);
+/// Costs, in the unit of the penalties for crossing a line. Two pixels of distance cost one.
+const SHORTER: i32 = 5;
+const LINE_BREAK: i32 = 6;
+const OTHER_SIDE: i32 = 14;
+const ACROSS: i32 = 20;
+
+/// One way to set a label.
+#[derive(Clone)]
+struct Setting {
+    lines: Vec<String>,
+    area: Area,
+    anchor: Anchor,
+    /// The top left corner of the duration's field, from that of the label.
+    field: Point,
+    cost: i32,
+}
+
+impl Canvas<'_> {
+    /// Places a note's words at most `reach` from their best height. Returns whether they fit.
+    pub(super) fn label(&mut self, note: &Note, y: i32, reach: i32) -> bool {
+        let mut best: Option<Setting> = None;
+        // Words may follow their bar downwards, but not stand above it.
+        let (up, down) =
+            if note.subject == Subject::Bar { (4, reach + 16) } else { (reach, reach) };
+        for setting in self.settings(note, y) {
+            for shift in (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1).filter(|d| *d >= -up) {
+                let least = setting.cost + shift.abs() / 2;
+                if best.as_ref().is_some_and(|best| best.cost <= least) {
+                    break;
+                }
+                let Area { top, bottom, .. } = setting.area;
+                let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
+                let claim = padded(area);
+                if !self.space.is_free(&claim) {
+                    continue;
+                }
+                let crossings = self.space.crossings(&claim) + self.uprights.crossings(&claim);
+                let cost = least + crossings * if note.duration.is_some() { 3 } else { 1 };
+                if best.as_ref().is_none_or(|best| cost < best.cost) {
+                    best = Some(Setting { area, cost, ..setting.clone() });
+                }
+            }
+        }
+        best.map(|setting| self.write(note, setting)).is_some()
+    }
+
+    fn line_height(&self) -> i32 {
+        self.picture.style.text() + 3
+    }
+
+    /// The sides of a note: where its words begin or end, and what that side costs.
+    fn sides(&self, note: &Note, y: i32) -> [(Anchor, i32, i32); 3] {
+        let x = self.x(note.node);
+        // A sign leaves room for a ring around it.
+        let clear = sign(note, Point::default()).map_or(9, |sign| sign.bounds().right + 6);
+        let mut left = x - clear;
+        if self.plot.is_client(note.node) {
+            let taken =
+                |left: i32| self.uprights.crossings(&Area::sized(left - 13, y - 4, 15, 24)) > 0;
+            left = (0..12).map(|n| left - 4 * n).find(|left| !taken(*left)).unwrap_or(left);
+        }
+        let prefers_left = match note.subject {
+            Subject::Bar => !self.plot.crowd,
+            Subject::Arrow(other) | Subject::Watch(other) => self.x(other) < x,
+            _ => false,
+        };
+        let [right_cost, left_cost] =
+            if prefers_left { [2 * OTHER_SIDE, 0] } else { [0, OTHER_SIDE] };
+        let grouped = self.picture.lane(note.node).is_some_and(|lane| lane.grouped);
+        let right = self.group_edge(note.node) + if grouped { clear.max(13) } else { clear };
+        [
+            (Anchor::Start, right, right_cost),
+            (Anchor::End, left, left_cost),
+            (Anchor::Middle, x, ACROSS),
+        ]
+    }
+
+    /// The widths at which to break lines: up to the next bar, the next lane and the edge.
+    fn line_widths(&self, anchor: Anchor, x: i32) -> [i32; 3] {
+        let (picture, plot) = (&self.picture, self.plot);
+        let mut lanes = picture.lanes.iter().filter(|l| !(plot.crowd && plot.is_client(l.node)));
+        let (lane, edge) = match anchor {
+            Anchor::Start => (lanes.find(|l| l.x > x).map(|l| l.x - x), picture.width - x),
+            Anchor::End => (lanes.rfind(|l| l.x < x).map(|l| x - l.x), x),
+            Anchor::Middle => (Some(picture.width / 3), picture.width - 4),
+        };
+        let lane = lane.unwrap_or(edge);
+        [edge - 2, lane - 3, lane - 3 - self.bar_measures().0]
+    }
+
+    fn settings(&self, note: &Note, y: i32) -> Vec<Setting> {
+        let (size, line) = (self.picture.style.text(), self.line_height());
+        let measure = |text: &str| width(text, size, note.strong, false);
+        let (server, field_width) = (self.server_name(note), self.field_width(note));
+        let mut settings: Vec<Setting> = Vec::new();
+        for (anchor, x, side_cost) in self.sides(note, y) {
+            for (rank, wording) in (0..).zip(&note.wordings) {
+                for most in self.line_widths(anchor, x) {
+                    let lines = wrapped(&format!("{server}{wording}"), most, &measure);
+                    let cut = |text: &String| fit(text, self.picture.width - 8, size, note.strong);
+                    let lines: Vec<String> = lines.iter().map(cut).collect();
+                    let mut breaks = (lines.len() - wording.lines().count()) as i32;
+                    let mut wide = lines.iter().map(|text| measure(text)).max().unwrap_or(0);
+                    let mut high = line * lines.len() as i32;
+                    let mut field = Point::default();
+                    match field_width {
+                        Some(more) if lines.len() == 1 && wide + 3 + more <= most => {
+                            field.x = wide + 3;
+                            (wide, high) = (field.x + more, FIELD.1);
+                        }
+                        Some(more) => {
+                            field.y = high;
+                            (wide, high, breaks) = (wide.max(more), high + FIELD.1, breaks + 1);
+                        }
+                        None => {}
+                    }
+                    let left = match anchor {
+                        Anchor::Start => x,
+                        Anchor::End => x - wide,
+                        Anchor::Middle => (x - wide / 2).min(self.picture.width - wide - 2).max(2),
+                    };
+                    let top = match note.subject {
+                        Subject::Bar => y + 4,
+                        Subject::Arrow(_) | Subject::Watch(_) => y - high - 2,
+                        _ => y - high / 2,
+                    };
+                    let area = Area::sized(left, top, wide, high);
+                    let cost = side_cost + SHORTER * rank + LINE_BREAK * breaks;
+                    if settings.last().is_none_or(|last| last.area != area) {
+                        settings.push(Setting { lines, area, anchor, field, cost });
+                    }
+                }
+            }
+        }
+        settings
+    }
+
+    /// `Redis C: `, if a sign concerns one server and its words cannot stand at a lane of its own.
+    fn server_name(&self, note: &Note) -> String {
+        let run = self.plot.run;
+        let event = run.record.event(note.event);
+        let common = matches!(event.what, What::Set(_))
+            || matches!(
+                event.note(),
+                Some(Testimony::Grant { .. } | Testimony::Mint(..) | Testimony::Free(..))
+            );
+        let shares =
+            self.picture.lane(note.node).is_some_and(|l| l.grouped || !l.folded.is_empty());
+        let signed = matches!(note.subject, Subject::Sign(_) | Subject::Pause(_));
+        match shares && signed && !common && !self.plot.is_client(note.node) {
+            true => format!("{}: ", run.names().node(note.node).label),
+            false => String::new(),
+        }
+    }
+
+    fn field_width(&self, note: &Note) -> Option<i32> {
+        let words = narrate::span(note.duration?.1);
+        Some(FIELD.0.max(width(&words, self.picture.style.text(), true, false) + 8))
+    }
+
+    fn write(&mut self, note: &Note, Setting { lines, area, anchor, field, .. }: Setting) {
+        let (size, line, claim) = (self.picture.style.text(), self.line_height(), padded(area));
+        // A question may stop the run in the instant of a write, and must not show the write.
+        let event = self.plot.run.record.event(note.event);
+        let waits = matches!(event.note(), Some(Testimony::Write(..)))
+            && matches!(note.subject, Subject::Arrow(_))
+            && !self.plot.told.contains(&note.event);
+        let from = note.at.plus(Micros(u64::from(waits)));
+        if self.uprights.crossings(&claim) > 0 || self.plot.crowd {
+            self.put(note.event, note.role, from, Shape::Backing { area: claim });
+        }
+        let halo = self.space.crossings(&claim) > 0;
+        self.space.block(claim);
+        let words = |text: &str, x, top, anchor| {
+            let plain =
+                Words::new(text.replace('\u{a0}', " "), Point { x, y: top + size - 1 }, anchor);
+            Shape::Words(Words { size, strong: note.strong, halo, ..plain })
+        };
+        let anchor = if note.duration.is_some() { Anchor::Start } else { anchor };
+        let x = match anchor {
+            Anchor::Start => area.left,
+            Anchor::Middle => (area.left + area.right) / 2,
+            Anchor::End => area.right,
+        };
+        let centred = (FIELD.1 - line + 1) / 2;
+        let top = area.top + if field.x > 0 { centred } else { 0 };
+        for (row, text) in (0..).zip(&lines) {
+            self.put(note.event, note.role, from, words(text, x, top + row * line, anchor));
+        }
+        if let Some(((edit, lasts), wide)) = note.duration.zip(self.field_width(note)) {
+            let area = Area::sized(area.left + field.x, area.top + field.y, wide, FIELD.1);
+            let shape = words(&narrate::span(lasts), area.left + 2, area.top + centred, anchor);
+            self.put(note.event, note.role, from, shape);
+            self.picture.durations.push(DurationSlot { edit, event: note.event, area });
+        }
+    }
+}
+
+fn padded(area: Area) -> Area {
+    Area { left: area.left - 2, right: area.right + 2, ..area }
+}
+
+/// Breaks text at spaces into lines of at most this width, where its words allow that.
+fn wrapped(text: &str, most: i32, measure: &dyn Fn(&str) -> i32) -> Vec<String> {
+    let mut lines = Vec::new();
+    for paragraph in text.lines() {
+        let mut line = String::new();
+        for word in paragraph.split(' ') {
+            let longer = if line.is_empty() { word.into() } else { format!("{line} {word}") };
+            // A unit stays with its number, and a letter with the name before it.
+            let clings = word == "ms" || word.trim_end_matches([':', ',']).len() == 1;
+            if line.is_empty() || clings || measure(&longer) <= most {
+                line = longer;
+            } else {
+                lines.push(std::mem::replace(&mut line, word.into()));
+            }
+        }
+        lines.push(line);
+    }
+    lines
+}

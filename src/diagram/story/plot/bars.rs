@@ -1,0 +1,107 @@
+//! One bar for each client, with its words: what it has, or only thinks that it has.
+
+use super::draft::Plot;
+use super::model::{ClientBar, Standing, Subject};
+use crate::diagram::palette::Role;
+use crate::diagram::scene::messages::slow;
+use crate::judge::{Interval, IntervalKind, Mode, Testimony, TruthEnd};
+use crate::narrate;
+use crate::sim::{Micros, Table};
+
+impl Plot<'_> {
+    pub(super) fn client_bars(&mut self) {
+        let intervals = &self.run.judgement.intervals;
+        let of_kind = |kind| intervals.iter().filter(move |i| i.kind == kind);
+        let truths: Table<_, _> = of_kind(IntervalKind::Truth).map(|i| (i.grant, i)).collect();
+        let mut believed = Table::new();
+        let mut busy_until = None;
+        for belief in of_kind(IntervalKind::Belief) {
+            believed.entry(belief.grant).or_insert((belief, belief)).1 = belief;
+            // The first bar explains the others. A second holder at the same time is news.
+            let worded = busy_until.is_none_or(|until| belief.from < until && !self.crowd)
+                || self.run.names().locks.len() > 1
+                || self.told.contains(&belief.began);
+            self.belief(belief, truths.get(&belief.grant).copied(), worded);
+            busy_until = busy_until.max(Some(belief.to));
+        }
+        let slow = slow(self.run);
+        for truth in truths.values() {
+            self.unused(truth, believed.get(&truth.grant).copied(), slow);
+        }
+        for (index, section) in self.spans.sections.clone().into_iter().enumerate() {
+            let (client, event, from, to) = (section.node, section.event, section.from, section.to);
+            let words: &[&str] =
+                if index == 0 { &["works without a\u{a0}lock", "no lock"] } else { &[] };
+            self.bar(ClientBar { client, event, standing: Standing::Unlocked, from, to }, words);
+        }
+    }
+
+    fn belief(&mut self, belief: &Interval, truth: Option<&Interval>, worded: bool) {
+        let lost = truth.filter(|truth| !truth.open && truth.to < belief.to);
+        let turn = lost.map_or(belief.to, |truth| truth.to.max(belief.from));
+        let names = self.run.names();
+        let (lock, it) = match names.locks.len() {
+            1 => ("the\u{a0}lock", "it"),
+            _ => (names.lock(belief.lock), names.lock(belief.lock)),
+        };
+        let has = if belief.mode == Mode::Shared { "shares" } else { "has" };
+        let ttl = truth.filter(|_| self.bars.is_empty()).and_then(|truth| self.ttl(truth));
+        let ttl = ttl.map_or(String::new(), |ttl| format!("\nfor {}", narrate::span(ttl)));
+        let words = [&*format!("{has} {lock}{ttl}"), &format!("{has} {it}{ttl}")];
+        self.bar(ClientBar { to: turn, ..held(belief) }, if worded { &words } else { &[] });
+        if let Some(truth) = lost {
+            let ended = truth.ended.filter(|_| turn > belief.from);
+            let (event, still) = ended.map_or((belief.began, ""), |event| (event, "still "));
+            let bar = ClientBar { event, standing: Standing::Stale, from: turn, ..held(belief) };
+            let full = format!("{still}thinks it\nhas {lock}");
+            self.bar(bar, &[&full, &format!("{still}thinks it has\u{a0}{it}")]);
+        }
+    }
+
+    /// The TTL of a grant, if it comes to matter.
+    fn ttl(&self, truth: &Interval) -> Option<Micros> {
+        let note = |id| self.run.record.event(id).note();
+        match (note(truth.grant.0)?, note(truth.ended?)?) {
+            (Testimony::Grant { term, .. }, Testimony::Free(_, TruthEnd::Expired(_))) => {
+                term.filter(|_| self.run.names().group.is_none())
+            }
+            _ => None,
+        }
+    }
+
+    /// The parts of a grant before its first belief and after its last one. The usual travel time
+    /// of a grant or a release is left out.
+    fn unused(&mut self, truth: &Interval, beliefs: Option<(&Interval, &Interval)>, slow: Micros) {
+        let known = beliefs.map_or(truth.to, |(first, _)| first.from.min(truth.to));
+        if known.since(truth.from) > slow {
+            let words = ["has the lock,\nbut does not know", "has it, unaware"];
+            self.bar(ClientBar { to: known, ..held(truth) }, &words);
+        }
+        if let Some((_, last)) = beliefs.filter(|(_, last)| last.to.plus(slow) < truth.to) {
+            let bar =
+                ClientBar { event: last.ended.unwrap_or(last.began), from: last.to, ..held(truth) };
+            self.bar(bar, &["still has the\u{a0}lock", "still has\u{a0}it"]);
+        }
+    }
+
+    fn bar(&mut self, bar: ClientBar, wordings: &[&str]) {
+        if bar.from >= bar.to {
+            return;
+        }
+        self.bars.push(ClientBar { to: bar.to.min(self.run.end), ..bar });
+        if !wordings.is_empty() {
+            let note = self.say(bar.event, Subject::Bar, wordings);
+            (note.node, note.at) = (bar.client, bar.from);
+            note.role = match bar.standing {
+                Standing::Holds | Standing::Queued => Role::Hold,
+                Standing::Stale => Role::Stale,
+                Standing::Unlocked => Role::Muted,
+            };
+        }
+    }
+}
+
+fn held(interval: &Interval) -> ClientBar {
+    let Interval { client, began, from, to, .. } = *interval;
+    ClientBar { client, event: began, standing: Standing::Holds, from, to }
+}

@@ -1,0 +1,157 @@
+//! Reads, writes and their results, harm included.
+
+use super::draft::Plot;
+use super::model::{Arrow, Note, Subject};
+use crate::diagram::palette::Role;
+use crate::diagram::scene::names::{short, value};
+use crate::diagram::scene::signs::SignKind;
+use crate::judge::{CellId, Finding, Operation, Testimony, Write};
+use crate::run::NodeKind;
+use crate::sim::{EventId, Outcome};
+
+impl Plot<'_> {
+    pub(super) fn reads_and_writes(&mut self) {
+        let record = &self.run.record;
+        for (id, event) in (0..).map(EventId).zip(&record.events) {
+            let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
+            let carrying = |op: &Operation| Arrow { token: op.token, ..Arrow::NEWS };
+            let refusal = Arrow { role: Role::Fenced, ..Arrow::NEWS };
+            match note {
+                Testimony::Learn(served) => self.read(id, *served),
+                Testimony::Write(op, write) => {
+                    self.draw(event.message(), carrying(op));
+                    self.write(id, op, write);
+                }
+                Testimony::Claim(op) | Testimony::Forward(op, Some(_)) => {
+                    self.draw(event.message(), carrying(op));
+                }
+                Testimony::Reject(op, write, _) => {
+                    self.draw(write.map(|w| w.1).or_else(|| self.trigger(id)), carrying(op));
+                    self.draw(self.reply(id), refusal);
+                }
+                Testimony::Told(_, Outcome::Rejected) => self.draw(self.trigger(id), refusal),
+                Testimony::Told(_, outcome) if outcome.unknown() => {
+                    self.say(id, Subject::Moment, &["gets no answer", "no answer"]);
+                }
+                Testimony::Inquire(..) => self.draw(event.message(), Arrow::ROUTINE),
+                _ => {}
+            }
+        }
+    }
+
+    /// `X: `, where there are several cells.
+    fn cell_prefix(&self, cell: CellId) -> String {
+        let names = self.run.names();
+        if names.cells.len() > 1 { format!("{}: ", names.cell(cell)) } else { String::new() }
+    }
+
+    /// Only the answer to a read has news, so the request is left out.
+    fn read(&mut self, id: EventId, served: EventId) {
+        let answer = self.run.record.event(served);
+        let Some(Testimony::Serve(op, _, read)) = answer.note() else { return };
+        self.draw(self.reply(served), Arrow::ROUTINE);
+        self.draw(self.trigger(id), Arrow::ROUTINE);
+        let full = format!("reads {}{read}", self.cell_prefix(op.cell));
+        self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads {read}")]);
+    }
+
+    fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
+        let record = &self.run.record;
+        let Some(message) = record.event(id).message() else { return };
+        let sum = self.ledger.sum(op, write);
+        let full = format!("writes {}{sum}", self.cell_prefix(op.cell));
+        let brief =
+            if self.ledger.change(op, write).is_some() { sum } else { format!("writes {sum}") };
+        self.say(id, Subject::Arrow(record.message(message).to), &[&full, &brief]);
+    }
+
+    /// Marks accepted writes and harm. Harm stands at the event at which the judge finds it.
+    pub(super) fn results(&mut self) {
+        let run = self.run;
+        let mut findings = run.judgement.findings.as_slice();
+        // The harm that explains the present state of the resource.
+        let mut explained = None;
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            let found;
+            (found, findings) = findings.split_at(findings.partition_point(|f| f.event() <= id));
+            let worst = found.iter().filter_map(|f| self.harm(f)).min_by_key(|harm| harm.0);
+            let harm = worst.map(|harm| harm.1);
+            let mut harms = found.iter().filter(|f| f.is_harm());
+            let follows = harms.all(|f| matches!(f, Finding::InvariantBroken { .. }));
+            if let Some(Testimony::Accept(op, write, _, message)) = event.note() {
+                explained = harm.as_ref().filter(|harm| harm.role == Role::Danger).map(|_| id);
+                if self.has_room_for(id) || !found.is_empty() {
+                    self.draw(Some(*message), Arrow { token: op.token, ..Arrow::NEWS });
+                    let note = self.result(id, op, write, harm, found);
+                    self.notes.push(Note { message: Some(*message), node: event.node, ..note });
+                }
+            } else if let Some(harm) = harm {
+                match explained.filter(|_| follows) {
+                    Some(cause) => self.shared.push((id, cause)),
+                    None => self.notes.push(harm),
+                }
+            }
+        }
+    }
+
+    /// The new value of a cell, above the words for what is wrong with it.
+    fn result(
+        &self,
+        id: EventId,
+        op: &Operation,
+        write: &Write,
+        harm: Option<Note>,
+        found: &[Finding],
+    ) -> Note {
+        let (full, brief) = (value(self.run, "", op.cell, write.value), write.value.to_string());
+        let sign = |kind, words: &[&str]| Note::new(self.run, id, Subject::Sign(kind), words);
+        let stale = found.iter().any(|f| matches!(f, Finding::StaleAccepted { .. }));
+        let stale = stale.then(|| sign(SignKind::StaleAccepted, &["stale write"]));
+        let Some(mut note) = harm.or(stale.map(|note| note.stressed(Role::Stale))) else {
+            return sign(SignKind::Accepted, &[&full, &brief]).stressed(Role::Hold);
+        };
+        let ends = [(full, note.wordings.first()), (brief, note.wordings.last())];
+        let above =
+            |(value, words): (String, Option<&String>)| Some(format!("{value}\n{}", words?));
+        note.wordings = ends.into_iter().filter_map(above).collect();
+        note
+    }
+
+    /// The note for a harm, after its rank. The lowest rank says most about its event.
+    fn harm(&self, finding: &Finding) -> Option<(u8, Note)> {
+        let (run, id) = (self.run, finding.event());
+        let sign = |kind, words: &[&str]| {
+            Note::new(run, id, Subject::Sign(kind), words).stressed(Role::Danger)
+        };
+        Some(match finding {
+            Finding::LostUpdate { lost, .. } => {
+                let Testimony::Accept(op, write, ..) = run.record.event(*lost).note()? else {
+                    return None;
+                };
+                let change = self.ledger.change(op, write).filter(|change| *change != 0);
+                let what = change.map_or("write".into(), |n| n.to_string().replace('-', "−"));
+                let full = format!("{}’s {what} is\u{a0}gone", short(run, op.section.client));
+                (0, sign(SignKind::Corruption, &[&full, &format!("{what} gone")]))
+            }
+            Finding::Corruption { .. } => {
+                (1, sign(SignKind::Corruption, &["inconsistent data", "corrupt"]))
+            }
+            Finding::Torn { section, .. } => {
+                let note = sign(SignKind::Torn, &["half-finished update", "half done"]);
+                (2, Note { node: section.client, ..note })
+            }
+            Finding::Duplicate { .. } => {
+                (3, sign(SignKind::Duplicate, &["done twice"]).stressed(Role::Stale))
+            }
+            Finding::InvariantBroken { .. } => {
+                let words = self.ledger.breaches.get(&id).map_or("wrong data", String::as_str);
+                let note = sign(SignKind::Corruption, &[words]);
+                let cell = run.compiled.setup.invariant.as_ref().and_then(|rule| rule.first_var());
+                let home = cell.and_then(|cell| run.names().homes.get(cell).copied());
+                let home = home.or_else(|| run.names().of_kind(NodeKind::Resource).next());
+                (4, Note { node: home.unwrap_or(note.node), ..note })
+            }
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,82 @@
+//! The plot while it is collected. The file of each topic adds its own methods.
+
+use super::ledger::Ledger;
+use super::model::{Arrow, ClientBar, Note, Subject};
+use crate::diagram::scene::queue::Woken;
+use crate::diagram::scene::spans::LaneSpans;
+use crate::run::{NodeKind, Run};
+use crate::sim::{EventId, MsgId, ProcId, Set, What};
+
+/// An event follows the message that triggers it within this many causes.
+const CAUSES: usize = 4;
+
+/// What the story's picture shows of a run, without positions.
+pub(crate) struct Plot<'r> {
+    pub run: &'r Run,
+    pub told: Set<EventId>,
+    /// The clients are too many for routine arrows and words.
+    pub crowd: bool,
+    pub ledger: Ledger,
+    pub spans: LaneSpans,
+    pub notes: Vec<Note>,
+    /// One entry for each message of the run.
+    pub arrows: Vec<Option<Arrow>>,
+    pub bars: Vec<ClientBar>,
+    /// The wake-ups of a crowd.
+    pub woken: Vec<Woken>,
+    /// Events without a mark of their own, each with the event whose mark shows it.
+    pub shared: Vec<(EventId, EventId)>,
+}
+
+impl Plot<'_> {
+    pub fn is_client(&self, node: ProcId) -> bool {
+        self.run.names().node(node).kind == NodeKind::Client
+    }
+
+    /// Whether a routine event is shown.
+    pub(super) fn has_room_for(&self, event: EventId) -> bool {
+        !self.crowd || self.told.contains(&event)
+    }
+
+    /// Adds plain words at an event, and returns the note for further changes.
+    pub(super) fn say(&mut self, event: EventId, subject: Subject, wordings: &[&str]) -> &mut Note {
+        let index = self.notes.len();
+        self.notes.push(Note::new(self.run, event, subject, wordings));
+        &mut self.notes[index]
+    }
+
+    /// Gives a message an arrow, unless it has one.
+    pub(super) fn draw(&mut self, message: Option<MsgId>, arrow: Arrow) {
+        if let Some(message) = message {
+            self.arrows[message.0 as usize].get_or_insert(arrow);
+        }
+    }
+
+    /// The message whose arrival made a node act.
+    pub(super) fn trigger(&self, id: EventId) -> Option<MsgId> {
+        let record = &self.run.record;
+        let mut event = record.event(id);
+        for _ in 0..CAUSES {
+            let causes = || event.causes.iter().map(|cause| record.event(cause));
+            let arrival = causes().find(|c| matches!(c.what, What::Deliver(_)));
+            if let Some(arrival) = arrival.filter(|arrival| arrival.node == event.node) {
+                return arrival.message();
+            }
+            let before = causes().find(|c| (c.node, c.at) == (event.node, event.at))?;
+            event = before;
+        }
+        None
+    }
+
+    /// The trigger of an event, if this client sent it.
+    pub(super) fn request(&self, id: EventId, client: ProcId) -> Option<MsgId> {
+        self.trigger(id).filter(|message| self.run.record.message(*message).from == client)
+    }
+
+    /// The message that reports an event.
+    pub(super) fn reply(&self, id: EventId) -> Option<MsgId> {
+        let mut next = self.run.record.events[id.0 as usize..].iter().take(2 * CAUSES);
+        next.find(|e| matches!(e.what, What::Send(..)) && e.causes.iter().any(|c| c == id))?
+            .message()
+    }
+}

@@ -1,0 +1,119 @@
+//! Follows the numbers in the resource: what each write adds, and what a cell should hold.
+
+use crate::judge::{CellId, Cells, Finding, Judge, Operation, Section, Testimony, Write};
+use crate::run::Run;
+use crate::sim::{Binary, EventId, Expr, ProcId, Set, Table};
+
+/// The arithmetic of a run's writes.
+#[derive(Default)]
+pub(crate) struct Ledger {
+    /// For each write that was computed from its own cell: the value that its client had read.
+    bases: Table<(Section, u32), i64>,
+    /// The events after which a cell holds another value than it should, with the right value.
+    pub expected: Table<EventId, (CellId, i64)>,
+    /// What is wrong at each event that breaks the invariant.
+    pub breaches: Table<EventId, String>,
+}
+
+impl Ledger {
+    pub fn of(run: &Run) -> Ledger {
+        let mut ledger = Ledger::default();
+        ledger.add_up(run);
+        ledger.explain_breaches(run);
+        ledger
+    }
+
+    /// How much a write adds to the value that its client had read.
+    pub fn change(&self, op: &Operation, write: &Write) -> Option<i64> {
+        write.value.checked_sub(*self.bases.get(&(op.section, write.number))?)
+    }
+
+    /// `100 + 20`, or the bare value if the write does not build on a read.
+    pub fn sum(&self, op: &Operation, write: &Write) -> String {
+        match self.change(op, write) {
+            None | Some(0) => write.value.to_string(),
+            Some(change) => {
+                let sign = if change < 0 { '−' } else { '+' };
+                format!("{}\u{a0}{sign}\u{a0}{}", write.value - change, change.unsigned_abs())
+            }
+        }
+    }
+
+    /// After a lost update, a cell should hold its first value plus all accepted changes.
+    fn add_up(&mut self, run: &Run) {
+        let lost =
+            run.judgement.findings.iter().filter(|f| matches!(f, Finding::LostUpdate { .. }));
+        let first_loss = lost.map(Finding::event).next();
+        let mut read: Table<(ProcId, CellId), i64> = Table::new();
+        let mut totals: Vec<_> = run.compiled.setup.cells.iter().copied().map(Some).collect();
+        let mut counted = Set::new();
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            match event.note() {
+                Some(Testimony::Learn(served)) => {
+                    if let Some(Testimony::Serve(op, _, value)) = run.record.event(*served).note() {
+                        read.insert((event.node, op.cell), *value);
+                    }
+                }
+                Some(Testimony::Write(op, write)) if write.from == Cells::one(op.cell) => {
+                    // A second write after one read would count the first one's change again.
+                    if let Some(base) = read.remove(&(event.node, op.cell)) {
+                        self.bases.entry((op.section, write.number)).or_insert(base);
+                    }
+                }
+                Some(Testimony::Accept(op, write, ..)) => {
+                    let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
+                    if counted.insert((op.section, write.number)) {
+                        *total = total.and_then(|sum| sum.checked_add(self.change(op, write)?));
+                    }
+                    let after_loss = first_loss.is_some_and(|first| first <= id);
+                    if let Some(total) = total.filter(|sum| after_loss && *sum != write.value) {
+                        self.expected.insert(id, (op.cell, total));
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn explain_breaches(&mut self, run: &Run) {
+        let Some(invariant) = &run.compiled.setup.invariant else { return };
+        let mut judge = Judge::new(run.compiled.setup.clone());
+        let mut heard = 0;
+        for finding in &run.judgement.findings {
+            let Finding::InvariantBroken { event } = *finding else { continue };
+            (heard..=event.0).map(EventId).for_each(|id| judge.hear(id, run.record.event(id)));
+            heard = event.0 + 1;
+            let values = [judge.cells(), &[judge.done()]].concat();
+            if let Some(words) = self.breach(run, event, invariant, &values) {
+                self.breaches.insert(event, words);
+            }
+        }
+    }
+
+    /// Words the first false comparison of cells in `rule`.
+    fn breach(&mut self, run: &Run, id: EventId, rule: &Expr, values: &[i64]) -> Option<String> {
+        let Expr::Binary(operator, left, right) = rule else { return None };
+        if rule.eval(values) != 0 {
+            return None;
+        }
+        if matches!(operator, Binary::And | Binary::Or) {
+            return [left, right].into_iter().find_map(|part| self.breach(run, id, part, values));
+        }
+        let name = |side: &Expr| run.names().cells.get(side.first_var()?);
+        let (cell, is, bound) = (name(left)?, left.eval(values), right.eval(values));
+        Some(match (operator, &**left, name(right)) {
+            (Binary::Equal, Expr::Var(_), Some(other)) => format!("{cell} and {other} disagree"),
+            (Binary::Equal, Expr::Var(index), None) => {
+                self.expected.insert(id, (CellId(*index as u16), bound));
+                format!("{cell} is {is}, not\u{a0}{bound}")
+            }
+            (_, Expr::Binary(Binary::Add, ..), None) => match operator {
+                Binary::Equal => format!("{is} in all,\nnot {bound}"),
+                Binary::LessEqual => format!("{is} in all,\n{bound} allowed"),
+                Binary::GreaterEqual => format!("{is} in all,\n{bound} needed"),
+                _ => return None,
+            },
+            _ => return None,
+        })
+    }
+}

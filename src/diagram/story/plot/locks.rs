@@ -1,0 +1,201 @@
+//! What happens to a lock: grants, refusals, renewals, votes and ends. Repetitions are left out.
+
+use super::draft::Plot;
+use super::model::{Arrow, Note, Subject};
+use crate::diagram::palette::Role;
+use crate::diagram::scene::broadcasts::broadcasts;
+use crate::diagram::scene::names::short;
+use crate::diagram::scene::signs::{Sign, SignKind, signs};
+use crate::diagram::scene::votes::{VoteCount, vote_counts};
+use crate::judge::{Ask, Grant, ServerRole, SessionState, Testimony, TruthEnd};
+use crate::narrate;
+use crate::run::event;
+use crate::sim::{EventId, ProcId, Set, Table, What};
+
+/// How many renewals of one grant, or like vote counts in a row, are shown before the rest is not.
+const REPEATS: usize = 2;
+
+impl Plot<'_> {
+    /// Takes over the signs of the full picture that have news.
+    pub(super) fn signs(&mut self) {
+        for sign in signs(self.run) {
+            if !self.takes_over(&sign) {
+                continue;
+            }
+            let subject = if sign.kind == SignKind::Bare {
+                Subject::Moment
+            } else {
+                Subject::Sign(sign.kind)
+            };
+            let between = if sign.kind == SignKind::Rejected { "\n" } else { " " };
+            let words = sign.words.last().map(|lines| lines.join(between)).unwrap_or_default();
+            let mut note = Note::new(self.run, sign.event, subject, &[&words]);
+            (note.at, note.node, note.role) = (sign.at, sign.node, sign.role);
+            (note.message, note.strong) = (sign.message, sign.kind != SignKind::Bare);
+            match self.run.record.event(sign.event).note() {
+                Some(Testimony::Free(grant, why)) => self.word_end(&mut note, *grant, *why),
+                Some(Testimony::Reject(_, None, _) | Testimony::Mark(_)) => {
+                    note.message = self.trigger(sign.event);
+                }
+                _ => {}
+            }
+            self.notes.push(note);
+        }
+    }
+
+    fn takes_over(&self, sign: &Sign) -> bool {
+        let event = self.run.record.event(sign.event);
+        let has_own_words = sign.of_finding
+            || sign.kind == SignKind::Corruption
+            || matches!(event.note(), Some(Testimony::Accept(..)))
+            || matches!(event.what, What::PauseTask(..));
+        let minor = matches!(
+            event.note(),
+            Some(Testimony::Stand(ServerRole::Seeks) | Testimony::Session(SessionState::Resumed))
+        );
+        let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
+        wanted && !has_own_words && !sign.words.is_empty()
+    }
+
+    /// Words the end of a grant by its holder's name, because its token may not be shown.
+    fn word_end(&mut self, note: &mut Note, grant: Grant, why: TruthEnd) {
+        let run = self.run;
+        let granted = run.record.event(grant.0);
+        let Some(Testimony::Grant { client, term, .. }) = granted.note() else { return };
+        let (holder, deployment) = (short(run, *client), run.names().deployment);
+        note.wordings = match why {
+            TruthEnd::Removed(by) if self.is_client(by) => {
+                self.draw(self.request(note.event, by), Arrow::NEWS);
+                (note.role, note.message) = (Role::Danger, self.request(note.event, by));
+                vec![format!("{} deleted {holder}’s\u{a0}lock", short(run, by))]
+            }
+            _ if deployment.is_consensus() => return,
+            _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
+            TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
+                let ttl = narrate::span(at.since(granted.at));
+                vec![format!("after {ttl}\nthe lock expires"), "lock expires".into()]
+            }
+            TruthEnd::Expired(_) => vec![format!("{holder}’s lock expires"), "lock expires".into()],
+            _ => vec![format!("{holder}’s lock is\u{a0}gone")],
+        };
+    }
+
+    pub(super) fn lock_requests(&mut self) {
+        let run = self.run;
+        let mut refused: Set<(ProcId, Ask)> = Set::new();
+        let mut checked = Table::new();
+        let mut to_release = Set::new();
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
+            match *note {
+                Testimony::Grant { client, .. } if run.names().group.is_none() => {
+                    self.draw(self.request(id, client), Arrow::ROUTINE);
+                }
+                Testimony::Believe(lock, grant, _) => {
+                    let token = run.record.event(grant.0).note().and_then(Testimony::token);
+                    self.draw(self.trigger(id), Arrow { token, ..Arrow::ROUTINE });
+                    refused.retain(|refusal| refusal.0 != event.node);
+                    to_release.insert((event.node, lock));
+                }
+                Testimony::Mint(_, token) => {
+                    self.draw(self.trigger(id), Arrow::ROUTINE);
+                    self.draw(self.reply(id), Arrow { token: Some(token), ..Arrow::ROUTINE });
+                }
+                Testimony::Ask { ask: Ask::Release, lock, .. }
+                    if to_release.remove(&(event.node, lock)) =>
+                {
+                    self.draw(event.message(), Arrow::ROUTINE);
+                }
+                Testimony::Queue(_, client, _) if !run.names().deployment.is_consensus() => {
+                    let note = self.say(id, Subject::Moment, &["waits"]);
+                    (note.node, note.role) = (client, Role::Muted);
+                }
+                Testimony::Refuse(_, client, ask @ (Ask::Acquire | Ask::Renew), _)
+                    if refused.insert((client, ask)) =>
+                {
+                    self.mention(id);
+                }
+                Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
+                    self.mention(id)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Shows the first renewals of each grant, and the last one with their count.
+    pub(super) fn renewals(&mut self) {
+        let run = self.run;
+        let mut all: Table<Grant, Vec<(EventId, ProcId)>> = Table::new();
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            if let Some(Testimony::Extend(grant, .., by)) = event.note() {
+                all.entry(*grant).or_default().push((id, *by));
+            }
+        }
+        for (grant, renewals) in all {
+            let holder = event::grantee(&run.record, grant);
+            for (count, &(id, by)) in (1..).zip(&renewals) {
+                let notable = count <= REPEATS || count == renewals.len();
+                if !(notable && !self.crowd && run.names().group.is_none()
+                    || self.told.contains(&id))
+                {
+                    continue;
+                }
+                self.draw(self.request(id, by), Arrow::ROUTINE);
+                let words = match holder.filter(|holder| *holder != by) {
+                    Some(holder) => {
+                        format!("{} renews {}’s lock", short(run, by), short(run, holder))
+                    }
+                    None if count > REPEATS => format!("renewal {count}"),
+                    None => "renewed".into(),
+                };
+                self.say(id, Subject::Moment, &[&words]);
+            }
+        }
+    }
+
+    /// Shows each round of a majority lock as one request, one answer and the count.
+    pub(super) fn vote_counts(&mut self) {
+        let record = &self.run.record;
+        let mut requests = Table::new();
+        for broadcast in broadcasts(self.run) {
+            let Some(first) = broadcast.out.first().copied() else { continue };
+            let arrival = |id: &_| record.message(*id).delivered.unwrap_or(EventId(u32::MAX));
+            let quickest = broadcast.out.iter().copied().min_by_key(arrival).unwrap_or(first);
+            // One arrow stands for all, so it must not be the one to a server that is down.
+            self.arrows.swap(first.0 as usize, quickest.0 as usize);
+            requests.insert(record.message(first).sent, quickest);
+        }
+        let mut repeats: Table<ProcId, usize> = Table::new();
+        for count in vote_counts(self.run) {
+            let renews = matches!(
+                record.event(count.event).note(),
+                Some(Testimony::Count(_, Ask::Renew, ..))
+            );
+            let seen = repeats.entry(count.node).or_default();
+            // Failed attempts and successful renewals are what repeats.
+            *seen = if renews == count.left.is_some() { *seen + 1 } else { 0 };
+            let told = self.told.contains(&count.event) || self.told.contains(&count.asked);
+            if *seen <= REPEATS && !self.crowd || told {
+                self.draw(requests.get(&count.asked).copied(), Arrow::ROUTINE);
+                self.vote_count(&count, renews);
+            }
+        }
+    }
+
+    fn vote_count(&mut self, count: &VoteCount, renews: bool) {
+        let record = &self.run.record;
+        let answer = self.trigger(count.event);
+        self.draw(answer, Arrow::ROUTINE);
+        let [yes, _, of] = count.ballot.counts();
+        let late = if count.ballot.carried() && count.left.is_none() { ",\ntoo late" } else { "" };
+        let verb = if renews { "renewed" } else { "said\u{a0}yes" };
+        let share = format!("{yes}\u{a0}of\u{a0}{of}");
+        let wordings = [format!("{share} {verb}{late}"), format!("{share}{late}")];
+        self.say(count.event, Subject::Moment, &[&wordings[0], &wordings[1]]).strong = true;
+        if let Some(request) = record.event(count.asked).message() {
+            self.say(count.event, Subject::Votes(count.ballot), &[]).node =
+                record.message(request).to;
+        }
+    }
+}

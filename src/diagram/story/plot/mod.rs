@@ -1,0 +1,50 @@
+//! Chooses what the story's picture shows, and words it. A plot knows no pixels.
+
+mod bars;
+mod data;
+mod draft;
+mod faults;
+mod ledger;
+mod locks;
+pub(super) mod model;
+mod queue;
+pub(super) mod statuses;
+mod told;
+
+use crate::diagram::scene::bars::bars;
+use crate::diagram::scene::spans::LaneSpans;
+use crate::run::Run;
+use crate::sim::{EventId, sort, sort_by_key};
+use ledger::Ledger;
+
+pub(super) use draft::Plot;
+
+/// The plot of a run, with its notes and bars in time order.
+pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> {
+    let mut plot = Plot {
+        run,
+        told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
+        crowd,
+        ledger: Ledger::of(run),
+        spans: LaneSpans::of(run, &bars(run)),
+        notes: Vec::new(),
+        arrows: vec![None; run.record.messages.len()],
+        bars: Vec::new(),
+        woken: Vec::new(),
+        shared: Vec::new(),
+    };
+    plot.reads_and_writes();
+    plot.results();
+    plot.signs();
+    plot.lock_requests();
+    plot.renewals();
+    plot.vote_counts();
+    plot.client_bars();
+    plot.queue();
+    plot.faults();
+    plot.told_events();
+    sort_by_key(&mut plot.notes, |note| (note.at, note.event));
+    sort_by_key(&mut plot.bars, |bar| bar.from);
+    sort(&mut plot.shared);
+    plot
+}

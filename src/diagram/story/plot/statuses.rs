@@ -1,0 +1,186 @@
+//! The line under each name: what the node thinks or has.
+
+use super::draft::Plot;
+use crate::diagram::palette::Role;
+use crate::diagram::scene::names::{short, value};
+use crate::judge::{Ask, CellId, Interval, IntervalKind, Testimony};
+use crate::run::NodeKind;
+use crate::sim::{EventId, Micros, ProcId, What, sort_by_key};
+
+/// A status from one moment on.
+pub(crate) struct Status {
+    pub from: Micros,
+    pub event: EventId,
+    pub role: Role,
+    /// The words, then shorter ones.
+    pub wordings: Vec<String>,
+}
+
+/// Something that can change a status.
+enum Change<'r> {
+    Begins(&'r Interval),
+    Ends(&'r Interval),
+    Down(bool),
+    /// What a node without a lock says.
+    Idle(&'static str),
+    Stores(CellId, i64),
+    ShouldStore(CellId, i64),
+}
+
+/// What the changes so far add up to.
+#[derive(Default)]
+struct State<'r> {
+    open: Vec<&'r Interval>,
+    down: usize,
+    idle: &'static str,
+    /// The value of each cell, and the value that it should have instead.
+    cells: Vec<(i64, Option<i64>)>,
+    last_cell: Option<CellId>,
+}
+
+impl<'r> Plot<'r> {
+    /// The statuses of the nodes under one name, in time order.
+    pub fn statuses(&self, nodes: &[ProcId]) -> Vec<Status> {
+        let (run, node) = (self.run, nodes[0]);
+        let kind = run.names().node(node).kind;
+        if self.crowd && kind == NodeKind::Client {
+            return self.wake_up_counts();
+        }
+        let cells = run.compiled.setup.cells.iter().map(|value| (*value, None)).collect();
+        let mut state = State { cells, ..State::default() };
+        let status = |(from, event, change)| {
+            state.apply(change);
+            let (role, wordings) = match kind {
+                _ if state.down == nodes.len() => (Role::Muted, vec!["down".into()]),
+                NodeKind::Resource => self.stored(node, &state),
+                NodeKind::Service => (Role::Muted, self.holders(&state)),
+                NodeKind::Client | NodeKind::Gateway => state.thought(),
+            };
+            Status { from, event, role, wordings }
+        };
+        self.changes(nodes, kind).into_iter().map(status).collect()
+    }
+
+    fn wake_up_counts(&self) -> Vec<Status> {
+        let counts = self.woken.iter().map(|row| {
+            let words = format!("{} wake-up{}", row.all, if row.all == 1 { "" } else { "s" });
+            Status { from: row.at, event: row.event, role: Role::Ink, wordings: vec![words] }
+        });
+        counts.collect()
+    }
+
+    fn changes(&self, nodes: &[ProcId], kind: NodeKind) -> Vec<(Micros, EventId, Change<'r>)> {
+        let run = self.run;
+        let client = kind == NodeKind::Client;
+        let grants = run.names().of_kind(NodeKind::Service).next() == Some(nodes[0]);
+        let first = if grants {
+            "free"
+        } else if client {
+            "no lock"
+        } else {
+            ""
+        };
+        let mut changes = vec![(Micros::ZERO, EventId(0), Change::Idle(first))];
+        let mut deciding = grants;
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
+            let own = nodes.contains(&event.node);
+            let change = match (&event.what, event.note()) {
+                (_, Some(Testimony::Lead(_))) if own != deciding => {
+                    deciding = own;
+                    Change::Idle(if own { "free" } else { "" })
+                }
+                _ if !own => continue,
+                (What::Crash(_), _) => Change::Down(true),
+                (What::Restart, _) => Change::Down(false),
+                (What::End(0), _) => Change::Idle("done"),
+                (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => Change::Idle("waits"),
+                (_, Some(Testimony::Answer(_, Ask::Acquire, _))) => Change::Idle(first),
+                (_, Some(Testimony::Begin(_))) => Change::Idle(first),
+                (_, Some(Testimony::Accept(op, write, ..))) => Change::Stores(op.cell, write.value),
+                _ => continue,
+            };
+            changes.push((event.at, id, change));
+            if client && matches!(event.what, What::Restart) {
+                changes.push((event.at, id, Change::Idle(first)));
+            }
+        }
+        for (id, &(cell, value)) in &self.ledger.expected {
+            if run.names().homes.get(usize::from(cell.0)) == nodes.first() {
+                changes.push((run.record.event(*id).at, *id, Change::ShouldStore(cell, value)));
+            }
+        }
+        for interval in &run.judgement.intervals {
+            let served = kind == NodeKind::Service
+                && !self.is_client(run.record.event(interval.grant.0).node);
+            if nodes.contains(&interval.client) || served && interval.kind == IntervalKind::Truth {
+                changes.push((interval.from, interval.began, Change::Begins(interval)));
+                let ended = interval.ended.unwrap_or(interval.began);
+                changes.extend((!interval.open).then_some((
+                    interval.to,
+                    ended,
+                    Change::Ends(interval),
+                )));
+            }
+        }
+        sort_by_key(&mut changes, |change| (change.0, change.1));
+        changes
+    }
+
+    fn holders(&self, state: &State) -> Vec<String> {
+        match state.open[..] {
+            // A replica does not decide who holds the lock.
+            _ if state.idle.is_empty() => Vec::new(),
+            [] => vec![state.idle.into()],
+            [truth] => {
+                let names = self.run.names();
+                let lock = if names.locks.len() > 1 { names.lock(truth.lock) } else { "it" };
+                let holder = short(self.run, truth.client);
+                vec![format!("{holder} has {lock}"), holder, "held".into()]
+            }
+            _ => vec![format!("{} grants", state.open.len())],
+        }
+    }
+
+    fn stored(&self, node: ProcId, state: &State) -> (Role, Vec<String>) {
+        let homes = (0..).map(CellId).zip(&self.run.names().homes);
+        let own: Vec<CellId> = homes.filter(|home| *home.1 == node).map(|home| home.0).collect();
+        let content = |cell: CellId| state.cells[usize::from(cell.0)];
+        let named = |cell: &CellId| value(self.run, "", *cell, content(*cell).0);
+        if let Some((cell, right)) = own.iter().find_map(|cell| Some((cell, content(*cell).1?))) {
+            let starts = [named(cell) + ", ", format!("{}, ", content(*cell).0), String::new()];
+            return (Role::Danger, starts.map(|start| format!("{start}not {right}")).to_vec());
+        }
+        let all = own.iter().map(named).collect::<Vec<_>>().join(", ");
+        let last = state.last_cell.as_ref().or(own.first()).map(named).unwrap_or_default();
+        let bare: Vec<String> = own.iter().map(|cell| content(*cell).0.to_string()).collect();
+        (Role::Muted, vec![all, last, bare.join(", ")])
+    }
+}
+
+impl<'r> State<'r> {
+    fn apply(&mut self, change: Change<'r>) {
+        match change {
+            Change::Begins(interval) => self.open.push(interval),
+            Change::Ends(interval) => self.open.retain(|open| *open != interval),
+            Change::Down(true) => self.down += 1,
+            Change::Down(false) => self.down = self.down.saturating_sub(1),
+            Change::Idle(words) => self.idle = words,
+            Change::Stores(cell, value) => {
+                self.cells[usize::from(cell.0)] = (value, None);
+                self.last_cell = Some(cell);
+            }
+            Change::ShouldStore(cell, value) => self.cells[usize::from(cell.0)].1 = Some(value),
+        }
+    }
+
+    fn thought(&self) -> (Role, Vec<String>) {
+        let grants = |kind| self.open.iter().filter(move |i| i.kind == kind).map(|i| i.grant);
+        if grants(IntervalKind::Belief).next().is_none() {
+            return (Role::Muted, vec![self.idle.into()]);
+        }
+        let right =
+            grants(IntervalKind::Belief).all(|b| grants(IntervalKind::Truth).any(|t| t == b));
+        let wordings = ["“I have the lock”", "“I have it”", "“mine”", "mine"].map(String::from);
+        (if right { Role::Hold } else { Role::Stale }, wordings.to_vec())
+    }
+}

@@ -1,0 +1,121 @@
+//! Gives each moment that the plot shows a row.
+//!
+//! A row's height depends only on the rows above it. Two runs that begin alike therefore begin in
+//! the same places, and a rejection stands where the harm stood.
+
+use super::plot::Plot;
+use super::plot::model::{Note, Subject};
+use crate::diagram::layout::signs::icon_shape;
+use crate::diagram::picture::{Knot, Picture, Point, Shape, TICK};
+use crate::diagram::scene::model::{End, Flight};
+use crate::sim::{Micros, Table, sort};
+
+/// A gap of this length is drawn as a break in the lanes.
+pub(super) const IDLE: Micros = Micros::from_millis(4_000);
+/// Shorter gaps get less than the usual room, and longer ones more.
+const USUAL: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(500)];
+/// The visible height holds this many rows: two clients' turns and one fault.
+const VISIBLE_ROWS: i32 = 24;
+/// The least and the greatest usual distance between rows.
+const STEP: [i32; 2] = [15, 28];
+/// The radius of the largest sign that a write can get.
+const RESULT: i32 = 16;
+
+/// The heights of a plot.
+pub(super) struct Rows {
+    pub knots: Vec<Knot>,
+    /// The height of each note. Signs of one lane and moment stand under each other.
+    pub notes: Vec<i32>,
+}
+
+/// The moments at which something is drawn, in order.
+pub(super) fn moments(plot: &Plot, flights: &[Flight]) -> Vec<Micros> {
+    let mut moments = vec![Micros::ZERO, plot.run.end];
+    moments.extend(plot.notes.iter().map(|note| note.at));
+    moments.extend(plot.bars.iter().flat_map(|bar| [bar.from, bar.to]));
+    moments.extend(plot.spans.pauses.iter().map(|pause| pause.to));
+    moments.extend(plot.woken.iter().map(|row| row.at));
+    for flight in flights {
+        moments.push(flight.sent);
+        if let End::Arrives(at) | End::Lost(at, _) = flight.end {
+            moments.push(at);
+        }
+    }
+    sort(&mut moments);
+    moments.dedup();
+    moments
+}
+
+/// The sign of a note, if it has one on its lane.
+pub(super) fn sign(note: &Note, at: Point) -> Option<Shape> {
+    match note.subject {
+        Subject::Sign(kind) => icon_shape(kind, at),
+        Subject::Pause(how) => Some(Shape::PauseSign { at, how }),
+        Subject::WakeUp => Some(Shape::Dot { at, radius: 6 }),
+        Subject::Votes(ballot) => {
+            let at = Point { x: at.x - TICK * ballot.counts()[2] as i32 / 2, y: at.y - TICK / 2 };
+            Some(Shape::Ballot { at, ballot })
+        }
+        Subject::Watch(_) | Subject::Moment | Subject::Bar | Subject::Arrow(_) => None,
+    }
+}
+
+/// Lays out the rows for a visible height. `extra` is the room that words need above each row.
+pub(super) fn rows(
+    plot: &Plot,
+    frame: &Picture,
+    height: i32,
+    moments: &[Micros],
+    extra: &[i32],
+) -> Rows {
+    let visible = height - frame.header_height;
+    let step = (visible / VISIBLE_ROWS).clamp(STEP[0], STEP[1]);
+    // Each turn of a crowd has three rows, and all turns should be in sight together.
+    let thin = if plot.crowd {
+        (visible / (4 * frame.lanes.len() as i32)).clamp(2, step / 2)
+    } else {
+        step
+    };
+    let mut rows = Rows { knots: Vec::new(), notes: Vec::new() };
+    let mut free: Table<i32, i32> = Table::new();
+    let mut y = frame.header_height + 12;
+    for (&at, extra) in moments.iter().zip(extra) {
+        let rest = &plot.notes[rows.notes.len()..];
+        let notes = &rest[..rest.partition_point(|note| note.at <= at)];
+        let usual = if notes.is_empty() { thin } else { step };
+        y += extra;
+        y += match rows.knots.last().map(|last| at.since(last.at)) {
+            None => 0,
+            Some(gap) if gap >= IDLE => step + 36,
+            Some(gap) if gap >= USUAL[1] => usual * 5 / 4,
+            Some(gap) if notes.is_empty() && (gap < USUAL[0] || at == plot.run.end) => {
+                usual / 3 + 1
+            }
+            Some(_) => (usual * 7 / 8).max(2),
+        };
+        let claim = |note: &Note| {
+            let radius = sign(note, Point::default())?.bounds().bottom;
+            Some((
+                frame.lane(note.node)?.x,
+                radius,
+                if note.message.is_some() { RESULT } else { radius },
+            ))
+        };
+        for (x, _, above) in notes.iter().filter_map(claim) {
+            y = y.max(free.get(&x).unwrap_or(&frame.header_height) + above);
+        }
+        rows.knots.push(Knot { at, y });
+        let row = y;
+        for note in notes {
+            let own = claim(note).map_or(row, |(x, radius, _)| {
+                let free = free.entry(x).or_default();
+                let own = row.max(*free + radius);
+                *free = own + radius + 2;
+                own
+            });
+            rows.notes.push(own);
+            y = y.max(own);
+        }
+    }
+    rows
+}
