@@ -1,4 +1,4 @@
-//! Reads the command line's input files and decodes them to text.
+//! Reads input files and decodes them to text.
 //!
 //! Editors and shells save text in various encodings. A byte-order mark selects the encoding. Input
 //! without a mark must be UTF-8: the decoder never guesses. An error gives the position of invalid
@@ -6,8 +6,6 @@
 
 use std::fs::File;
 use std::io::{self, Read};
-
-use encoding_rs::{Encoding, UTF_8};
 
 /// The largest file that is read; lessons and transcripts are a few kilobytes.
 pub const MOST_BYTES: u64 = 1024 * 1024;
@@ -48,31 +46,39 @@ pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
 /// # Errors
 /// Fails if the input is too large or is not valid text.
 pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
-    let refused = |before: &str, message: String| {
-        Err(Undecoded { before: before.into(), message: format!("{message}; {MEND}") })
-    };
     if bytes.len() as u64 > MOST_BYTES {
         let message = "found a file of more than 1 MiB, expected a few kilobytes";
         return Err(Undecoded { before: String::new(), message: message.into() });
     }
-    let (encoding, mark) = Encoding::for_bom(bytes).unwrap_or((UTF_8, 0));
-    let rest = bytes.get(mark..).unwrap_or_default();
-    let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(rest) else {
-        if encoding != UTF_8 {
-            let name = encoding.name();
-            return refused("", format!("found a file that is marked as {name} and is none"));
-        }
-        let valid = std::str::from_utf8(rest).map_or_else(|e| e.valid_up_to(), str::len);
-        let before = rest.get(..valid).and_then(|b| std::str::from_utf8(b).ok()).unwrap_or("");
-        let byte = rest.get(valid).copied().unwrap_or_default();
-        return refused(before, format!("found the byte {byte:#04x}, expected text in UTF-8"));
-    };
+    let text = match bytes {
+        [0xff, 0xfe, rest @ ..] => utf_16(rest, u16::from_le_bytes, "UTF-16LE"),
+        [0xfe, 0xff, rest @ ..] => utf_16(rest, u16::from_be_bytes, "UTF-16BE"),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => utf_8(rest),
+    }?;
     if let Some(zero) = text.find('\0') {
         // UTF-16 without a byte-order mark looks like letters with zero bytes between them.
         let message = "found a zero byte, expected text in UTF-8";
-        return refused(&text[..zero], message.into());
+        return Err(refused(&text[..zero], message));
     }
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+fn utf_8(bytes: &[u8]) -> Result<String, Undecoded> {
+    let Some(chunk) = bytes.utf8_chunks().next() else { return Ok(String::new()) };
+    let Some(byte) = chunk.invalid().first() else { return Ok(chunk.valid().into()) };
+    Err(refused(chunk.valid(), &format!("found the byte {byte:#04x}, expected text in UTF-8")))
+}
+
+fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16, name: &str) -> Result<String, Undecoded> {
+    let (pairs, odd) = bytes.as_chunks();
+    match char::decode_utf16(pairs.iter().copied().map(unit)).collect() {
+        Ok(text) if odd.is_empty() => Ok(text),
+        _ => Err(refused("", &format!("found a file that is marked as {name} and is none"))),
+    }
+}
+
+fn refused(before: &str, problem: &str) -> Undecoded {
+    Undecoded { before: before.into(), message: format!("{problem}; {MEND}") }
 }
 
 /// The advice for encoding errors, in the terms that editors use.

@@ -1,17 +1,17 @@
 //! The lesson format: text, a scenario, its variants, and assertions that verify the text.
 //!
-//! Only native builds parse lesson files ([`parse`], [`read`]). The page fetches the same
+//! The page never parses lesson files itself ([`parse`], [`read`]). It receives the same
 //! [`Lesson`] packed as JSON. The text is a closed tree of [`Block`]s, so file content never
-//! reaches a page as markup. Both builds share beat anchors ([`anchor`]), assertions ([`Assertion`])
+//! reaches a page as markup. All builds share beat anchors ([`anchor`]), assertions ([`Assertion`])
 //! and run thumbnails.
 
 mod answer_order;
 mod assertion;
 mod attack;
 mod debate;
+mod edition;
 mod exercise;
 mod figures;
-#[cfg(not(target_arch = "wasm32"))]
 mod file;
 pub mod live;
 mod misconception;
@@ -25,11 +25,12 @@ mod unmet;
 pub use assertion::{Assertion, EventRef, anchor};
 pub use attack::{Design, RunOutcome};
 pub use debate::{DebatePoint, Pin, PointRun, Ruling};
+pub use edition::earlier_stem;
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
-#[cfg(not(target_arch = "wasm32"))]
 pub use file::{
-    Checked, Draft, Located, ReadError, check, draft, pack, parse, read, schema, schema_of,
+    Checked, Draft, Located, ReadError, check, draft, pack, parse, read, read_for_page, schema,
+    schema_of,
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{

@@ -47,6 +47,7 @@ fn fill(
 fn value(name: &str, program: &Program, files: &Files) -> Result<String, String> {
     match name {
         "program.js" => Ok(program.js.clone()),
+        "program.reader" => Ok(program.reader.clone()),
         "program.wasm" => Ok(program.wasm.clone()),
         // Content-Length counts compressed bytes, so the progress bar needs to be told.
         "program.bytes" => Ok(files.get(&program.wasm).map_or(0, Vec::len).to_string()),
@@ -65,7 +66,7 @@ mod tests {
     use crate::wasm::Program;
 
     fn filled(template: &str) -> Result<String, String> {
-        let program = Program { js: "p.js".into(), wasm: "p.wasm".into() };
+        let program = Program { js: "p.js".into(), wasm: "p.wasm".into(), reader: "r.js".into() };
         let files = Files::from([
             ("p.wasm".to_owned(), vec![0; 1234]),
             ("style.css".to_owned(), b"foobar".to_vec()),

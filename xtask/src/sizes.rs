@@ -47,7 +47,7 @@ fn judged(bytes: usize) -> String {
 
 /// Whether the file loads only on demand.
 fn is_aside(name: &str) -> bool {
-    name.starts_with("lessons/") || name.starts_with("evidence/")
+    name.starts_with("lessons/") || name.starts_with("evidence/") || name.starts_with("reader-")
 }
 
 /// The start page is written when the site is built; only a lesson needs the program.

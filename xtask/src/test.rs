@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use crate::failure::Failure;
 use crate::workspace::{
-    cargo, compile_lockscope, concurrently, program, root, run, run_lines, seconds, shown,
+    cargo, compile_binaries, concurrently, program, root, run, run_lines, seconds, shown,
     xtask_path,
 };
 use crate::{build, prerequisites};
@@ -199,7 +199,7 @@ fn eslint() -> Finding {
     let mut command = program("node");
     command.arg("tests/browser/node_modules/eslint/bin/eslint.js");
     command.args(["--config", "tests/browser/eslint.config.mjs", "--max-warnings=0"]);
-    one(run(command.args(["tests/browser", "static"])))
+    one(run(command.args(["tests/browser", "static", "src/reader"])))
 }
 
 /// Fills the caches of the build stage. Most of a release build uses one core, so it overlaps well with other work.
@@ -211,7 +211,7 @@ fn build_ahead() {
 
 /// Builds the command line. `--workspace` selects the native stage's features, so cargo reuses that build.
 fn command_line() -> Result<PathBuf, String> {
-    compile_lockscope(&["--workspace"])
+    compile_binaries(["lockscope"], &["--workspace"]).map(|[path]| path)
 }
 
 fn native() -> Finding {

@@ -1,4 +1,4 @@
-//! Compiles the program to WebAssembly, makes its bindings, and lets `wasm-opt` shrink it.
+//! Compiles the program and the file reader to WebAssembly, and makes their bindings.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::files::{Files, content_hash, read_folder};
 use crate::prerequisites;
 use crate::workspace::{
-    about, compile_lockscope, program as run_program, root, seconds, xtask_path,
+    about, compile_binaries, concurrently, program as run_program, root, seconds, xtask_path,
 };
 
 /// The optimisation level.
@@ -21,13 +21,15 @@ pub enum Profile {
     Release,
 }
 
-/// The names of the program's two files in [`Files`], each with the hash of its content.
+/// The names of the program's files in [`Files`], each with the hash of its content.
 #[derive(Debug)]
 pub struct Program {
     /// The bindings, an ES module.
     pub js: String,
     /// The program itself.
     pub wasm: String,
+    /// The worker that reads a user's own file.
+    pub reader: String,
 }
 
 /// `-O3` rather than `-Oz`: the simulator is hot, and after gzip the sizes are within a percent.
@@ -36,10 +38,22 @@ const OPTIMISE: &str = "-O3";
 /// Compiles the program and puts its files into `files`.
 pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
     let start = Instant::now();
-    let compiled = compile(profile)?;
+    let [page, reader] = compile(profile)?;
     println!("Compiled in {}.", seconds(start.elapsed()));
+    // The reader skips `wasm-opt`, which would slow every build for a download that few make.
+    let (page, reader) =
+        concurrently(|| add_page(profile, &page, files), || bindings(profile, &reader));
+    let (js, wasm) = page?;
+    Ok(Program { js, wasm, reader: add_reader(reader?, files) })
+}
 
-    let mut made = bindings(profile, &compiled)?;
+/// Adds the page's bindings and module to `files`, and returns their names.
+fn add_page(
+    profile: Profile,
+    compiled: &Path,
+    files: &mut Files,
+) -> Result<(String, String), String> {
+    let mut made = bindings(profile, compiled)?;
     let wasm = made.remove("lockscope_bg.wasm").ok_or("wasm-bindgen wrote no wasm file.")?;
     let js = made.remove("lockscope.js").ok_or("wasm-bindgen wrote no JavaScript file.")?;
     // The remaining files are JavaScript snippets of crates. The bindings import them by these paths.
@@ -47,26 +61,36 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
 
     let wasm = match profile {
         Profile::Dev => wasm,
-        Profile::Release => optimise(wasm, &compiled)?,
+        Profile::Release => optimise(wasm, compiled)?,
     };
-    let program = Program {
-        js: format!("lockscope-{}.js", content_hash([&js[..]])),
-        wasm: format!("lockscope-{}.wasm", content_hash([&wasm[..]])),
+    let mut add = |ending: &str, bytes: Vec<u8>| {
+        let name = format!("lockscope-{}.{ending}", content_hash([&bytes[..]]));
+        files.insert(name.clone(), bytes);
+        name
     };
-    files.insert(program.js.clone(), js);
-    files.insert(program.wasm.clone(), wasm);
-    Ok(program)
+    Ok((add("js", js), add("wasm", wasm)))
 }
 
-/// Runs cargo and returns the path of the compiled module.
-fn compile(profile: Profile) -> Result<PathBuf, String> {
-    let target = ["--package", "lockscope", "--target", prerequisites::WASM_TARGET];
+/// Adds the reader to `files`, and returns its worker's name. The folder carries the hash, because
+/// the files refer to each other by name.
+fn add_reader(mut reader: Files, files: &mut Files) -> String {
+    reader.insert("worker.js".into(), include_bytes!("../../src/reader/worker.js").into());
+    let folder = format!("reader-{}", content_hash(reader.values().map(Vec::as_slice)));
+    files.extend(reader.into_iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes)));
+    format!("{folder}/worker.js")
+}
+
+/// Returns the paths of the compiled program and reader. One cargo call links both side by side.
+fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
+    let names = ["lockscope", "lockscope-reader"];
+    let target =
+        ["--package", names[0], "--package", names[1], "--target", prerequisites::WASM_TARGET];
     let (options, duration): (&[&str], _) = match profile {
         Profile::Dev => (&["--profile", "quick"], "about a minute"),
         Profile::Release => (&["--release", "--config", &hide_local_paths()], "a few minutes"),
     };
     println!("Compiling the program for the browser. The first time takes {duration}.");
-    compile_lockscope(&[&target, options].concat())
+    compile_binaries(names, &[&target, options].concat())
 }
 
 /// A cargo setting that removes local paths from panic messages.
@@ -86,7 +110,7 @@ fn hide_local_paths() -> String {
 
 /// Returns the bindings. It reuses earlier ones unless the module or xtask has changed since.
 fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
-    let folder = compiled.with_file_name("lockscope-bindings");
+    let folder = compiled.with_extension("bindings");
     let stamp = folder.with_extension("stamp");
     let modified =
         |path: &Path| fs::metadata(path).and_then(|file| file.modified()).map_err(about(path));
@@ -102,7 +126,8 @@ fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
 
 fn generate_bindings(profile: Profile, compiled: &Path, folder: &Path) -> Result<(), String> {
     let start = Instant::now();
-    println!("Making the JavaScript bindings.");
+    let name = compiled.file_name().unwrap_or_default().display();
+    println!("Making the JavaScript bindings of {name}.");
     let release = profile == Profile::Release;
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(about(folder))?;
@@ -123,7 +148,7 @@ fn generate_bindings(profile: Profile, compiled: &Path, folder: &Path) -> Result
         .web(true)
         .and_then(|bindgen| bindgen.generate(folder))
         .map_err(|error| format!("the bindings could not be made: {error:#}."))?;
-    println!("Made the bindings in {}.", seconds(start.elapsed()));
+    println!("Made the bindings of {name} in {}.", seconds(start.elapsed()));
     Ok(())
 }
 

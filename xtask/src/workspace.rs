@@ -91,22 +91,28 @@ pub fn concurrently<A, B: Send>(
     })
 }
 
-/// Runs `cargo build` for the `lockscope` binary, and returns the path of the compiled file.
-pub fn compile_lockscope(options: &[&str]) -> Result<PathBuf, String> {
+/// Runs one `cargo build` for these binaries, and returns the paths of the compiled files.
+pub fn compile_binaries<const N: usize>(
+    names: [&str; N],
+    options: &[&str],
+) -> Result<[PathBuf; N], String> {
     let mut command = cargo();
-    command.args(["build", "--bin", "lockscope", "--message-format=json-render-diagnostics"]);
-    let mut path = None;
-    if !run_lines(command.args(options), |line| path = executable_of(line).or(path.take()))? {
+    command.args(["build", "--message-format=json-render-diagnostics"]).args(options);
+    command.args(names.iter().flat_map(|name| ["--bin", name]));
+    let mut messages = Vec::new();
+    if !run_lines(&mut command, |line| messages.push(line.to_owned()))? {
         return Err("the program does not compile; see above.".into());
     }
-    path.ok_or_else(|| format!("`{}` named no compiled file.", shown(&command)))
+    let path = |name| messages.iter().find_map(|line| executable_of(line, name));
+    let paths: Vec<PathBuf> = names.into_iter().filter_map(path).collect();
+    paths.try_into().map_err(|_| format!("`{}` did not name each compiled file.", shown(&command)))
 }
 
-/// The `lockscope` executable that a line of cargo's messages announces, if any.
-fn executable_of(line: &str) -> Option<PathBuf> {
+/// The path of the executable `name`, if this line of cargo's messages announces it.
+fn executable_of(line: &str, name: &str) -> Option<PathBuf> {
     let message: serde_json::Value = serde_json::from_str(line).ok()?;
     let path = message["executable"].as_str()?;
-    (message["target"]["name"] == "lockscope").then(|| path.into())
+    (message["target"]["name"] == name).then(|| path.into())
 }
 
 fn cannot_start(command: &Command, error: &std::io::Error) -> String {
@@ -142,10 +148,9 @@ pub fn about(path: &Path) -> impl FnOnce(std::io::Error) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::executable_of;
-
     #[test]
     fn only_the_announcement_of_our_module_names_a_path() {
+        let executable_of = |line| super::executable_of(line, "lockscope");
         let ours = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"executable":"/t/lockscope.wasm"}"#;
         let library = r#"{"reason":"compiler-artifact","target":{"name":"lockscope"},"filenames":["/t/liblockscope.rlib"],"executable":null}"#;
         assert_eq!(executable_of(ours).unwrap().to_str(), Some("/t/lockscope.wasm"));

@@ -1,4 +1,4 @@
-//! Parses, checks and packs lesson files. Native builds only.
+//! Parses, checks and packs lesson files.
 
 mod cards;
 mod case_report;
@@ -11,6 +11,7 @@ mod grammar;
 mod heading;
 mod keys;
 mod markdown;
+mod own_file;
 mod pack;
 mod punctuation;
 mod questions;
@@ -27,6 +28,7 @@ mod validate;
 mod variants;
 
 pub use check::{Checked, check};
+pub use own_file::read_for_page;
 pub use pack::pack;
 pub use read::{Draft, ReadError, draft, parse, read};
 pub use schema::{schema, schema_of};

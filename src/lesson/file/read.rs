@@ -31,7 +31,7 @@ pub enum ReadError {
 pub struct Draft {
     lesson: Option<Lesson>,
     wrong: Vec<Located>,
-    lacks: Vec<Located>,
+    pub(super) lacks: Vec<Located>,
     /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
 }
@@ -127,7 +127,7 @@ impl Draft {
     }
 }
 
-fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
+pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
     let text = match input::text(bytes) {
         Ok(text) => text,
         Err(error) => {

@@ -8,7 +8,7 @@ use source::{files, sources};
 
 /// Each folder's parts from the bottom up. A part may use only the parts before it.
 const LAYERS: [(&str, &str); 4] = [
-    ("src", "core json input narrate diagram lesson conformance documents ui cli lib main"),
+    ("src", "core json input narrate diagram lesson conformance documents ui cli lib main reader"),
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
@@ -57,7 +57,7 @@ fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
 #[test]
 fn only_the_browser_layer_and_the_views_touch_the_web() {
     let web = ["yew", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers"];
-    for source in sources_outside(&["src/ui/browser/", "src/ui/view/"]) {
+    for source in sources_outside(&["src/ui/browser/", "src/ui/view/", "src/reader/"]) {
         assert_eq!(source.mentions(&web), None, "{}", source.file);
     }
 }
