@@ -130,5 +130,5 @@ fn link(
     };
     let nodes = node_ids(&lesson.scenario_of(variant), &Registry::standard());
     let base = options.base.split('#').next().unwrap_or_default();
-    format!("{base}{}", link.write(&nodes, run.hash()))
+    format!("{base}{}", link.of_edition(lesson.edition).write(&nodes, run.hash()))
 }

@@ -24,14 +24,21 @@ pub fn plain(text: impl Into<String>) -> Element {
 /// The URL of an event in a lesson, relative to the start page. `present` selects presenter mode.
 pub fn address(lesson: &Lesson, variant: &str, event: Option<EventId>, present: bool) -> String {
     let mut address = format!("#/lesson/{}", lesson.id);
+    let edition = lesson.has_editions().then(|| format!("edition={}", lesson.edition));
     let run = (variant != BASE).then(|| format!("run={variant}"));
     let event = event.map(|e| format!("event={}", e.0));
     let present = present.then(|| "present=1".to_string());
-    for (index, pair) in [run, event, present].into_iter().flatten().enumerate() {
+    for (index, pair) in [edition, run, event, present].into_iter().flatten().enumerate() {
         address.push(if index == 0 { '?' } else { '&' });
         address.push_str(&pair);
     }
     address
+}
+
+/// The URL of a variant's run, relative to the static lesson pages.
+pub fn run_address(lesson: &Lesson, variant: &str) -> String {
+    let edition = lesson.has_editions().then(|| format!("edition={}&", lesson.edition));
+    format!("../#/lesson/{}?{}run={variant}", lesson.id, edition.unwrap_or_default())
 }
 
 /// The renderer for a lesson's prose. `links` is false for paper.
@@ -107,17 +114,14 @@ impl Prose<'_> {
 
     /// The URL of a link target, relative to the static lesson pages.
     fn address(&self, target: &LinkTarget) -> Option<String> {
-        let own = &self.lesson.id;
         Some(match target {
             LinkTarget::Live(_) => return None,
             LinkTarget::Beat(id) => format!("#{id}"),
             LinkTarget::Lesson(id) => format!("{id}.html"),
-            LinkTarget::Run(name) | LinkTarget::Search(name) => {
-                format!("../#/lesson/{own}?run={name}")
-            }
+            LinkTarget::Run(name) | LinkTarget::Search(name) => run_address(self.lesson, name),
             LinkTarget::Level(level) => {
                 let task = self.lesson.task(*level).map_or("", |(_, t)| t.variant.as_str());
-                format!("../#/lesson/{own}?run={task}&level={}", level.word())
+                format!("{}&level={}", run_address(self.lesson, task), level.word())
             }
         })
     }

@@ -6,7 +6,7 @@ use super::cards::{self, SHOW_ANSWER};
 use super::debate::{self, RunLinks};
 use super::film_strip::{self, LOG, story};
 use super::handout::{PrintedRun, heading, opening, shown, sources, to_answer, to_draw};
-use super::prose::{Prose, plain, said, tag};
+use super::prose::{Prose, address, plain, said, tag};
 use super::questions::{NONE_OF_THESE, PrintedQuestion, SAY, decided, the_run_says};
 use super::real_server;
 use super::static_page::{Shell, page, pictures, runs};
@@ -74,7 +74,7 @@ fn printed_runs<'l>(
 
 fn ways(lesson: &Lesson) -> Element {
     let link = |to: String, text: &str| said("a", "", text).with("href", to);
-    let open = link(format!("../#/lesson/{}", lesson.id), OPEN);
+    let open = link(format!("../{}", address(lesson, BASE, None, false)), OPEN);
     if lesson.report.is_some() {
         return tag("p", "ways screen", [open]);
     }
@@ -84,7 +84,7 @@ fn ways(lesson: &Lesson) -> Element {
         [
             open,
             plain(" · "),
-            link(format!("{}-teacher.html", lesson.id), TEACHER),
+            link(format!("{}-teacher.html", lesson.stem()), TEACHER),
             plain(format!(" · {}", PRINT_NOTE)),
         ],
     )

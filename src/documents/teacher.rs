@@ -77,7 +77,7 @@ impl TeacherSheet<'_> {
     /// Links to the lesson's presenter mode and to its hand-out.
     fn ways(&self) -> Element {
         let wall = address(self.lesson, BASE, None, true);
-        let leaf = format!("{}.html", self.lesson.id);
+        let leaf = format!("{}.html", self.lesson.stem());
         tag(
             "p",
             "ways",

@@ -58,10 +58,12 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
 /// The lessons of a folder, and every file of their page that does not depend on the program.
 fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
     let mut files = Files::new();
-    let lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
+    let mut lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
     read_folder(&root().join("static"), "", &mut files)?;
     style_sheet::join(&mut files)?;
     lessons::pages(&lessons, &mut files)?;
+    // The start page lists only the newest editions.
+    lessons.retain(|lesson| lesson.newest_edition.is_none());
     evidence::pages(&mut files)?;
     Ok((lessons, files))
 }

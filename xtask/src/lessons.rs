@@ -4,23 +4,50 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockscope::documents::{self, Shell};
-use lockscope::lesson::{self, Lesson, ReadError};
+use lockscope::lesson::{self, Lesson, NextLesson, ReadError};
 
 use crate::files::{Files, content_hash, versioned};
 use crate::workspace::about;
 
-/// Puts one file per lesson of a folder (`lessons/ID.json`, fetched when it is opened) into `files`.
+/// Puts each edition of each lesson in a folder into `files`, as the JSON that the page fetches.
 pub fn pack_lessons(folder: &Path, files: &mut Files) -> Result<Vec<Lesson>, String> {
     let mut lessons: Vec<Lesson> = Vec::new();
     for path in sources(folder)? {
         let lesson = lesson::read(&path).map_err(|error| complaint(&path, &error))?;
-        if lessons.iter().any(|other| other.id == lesson.id) {
-            return Err(format!("{}: another lesson has the id {}", path.display(), lesson.id));
+        let Lesson { id, edition, .. } = &lesson;
+        if lessons.iter().any(|other| (&other.id, &other.edition) == (id, edition)) {
+            return Err(format!(
+                "{}: another file is edition {edition} of the lesson {id}",
+                path.display()
+            ));
         }
-        files.insert(format!("lessons/{}.json", lesson.id), lesson::pack(&lesson).into());
         lessons.push(lesson);
     }
+    mark_outdated(&mut lessons);
+    link_course(&mut lessons);
+    for lesson in &lessons {
+        files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
+    }
     Ok(lessons)
+}
+
+/// Tells each outdated edition which one is the newest.
+fn mark_outdated(lessons: &mut [Lesson]) {
+    let all: Vec<_> = lessons.iter().map(|lesson| (lesson.id.clone(), lesson.edition)).collect();
+    for lesson in lessons {
+        let editions = all.iter().filter(|(id, _)| *id == lesson.id).map(|(_, edition)| *edition);
+        lesson.newest_edition = editions.max().filter(|newest| *newest > lesson.edition);
+    }
+}
+
+/// Tells every edition of a lesson which lesson follows. Cases are outside the course.
+fn link_course(lessons: &mut [Lesson]) {
+    let course = lessons.iter().filter(|l| l.newest_edition.is_none() && l.report.is_none());
+    let course: Vec<_> =
+        course.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
+    for lesson in lessons {
+        lesson.next = course.iter().skip_while(|other| other.id != lesson.id).nth(1).cloned();
+    }
 }
 
 /// Lists `ID=VERSION` for each packed lesson, separated by spaces.
@@ -40,20 +67,22 @@ pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let shell = Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../" };
     for lesson in lessons {
         let page = documents::lesson_page(lesson, &shell);
-        files.insert(format!("lessons/{}.html", lesson.id), page.into());
+        files.insert(format!("lessons/{}.html", lesson.stem()), page.into());
         // A case is for self-study, so it has no teacher's sheet.
         if lesson.report.is_none() {
             let page = documents::teacher_page(lesson, &shell);
-            files.insert(format!("lessons/{}-teacher.html", lesson.id), page.into());
+            files.insert(format!("lessons/{}-teacher.html", lesson.stem()), page.into());
         }
     }
     Ok(())
 }
 
-/// The lesson files in the order of their numbers, then the cases; README.md is for authors.
+/// The lesson files in the order of their numbers, then the cases, then earlier editions.
+/// README.md is for authors.
 fn sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
     let mut sources = Vec::new();
-    for folder in [lessons.to_owned(), lessons.join("cases")] {
+    let earlier = Some(lessons.join("earlier")).filter(|folder| folder.is_dir());
+    for folder in [lessons.to_owned(), lessons.join("cases")].into_iter().chain(earlier) {
         let from = sources.len();
         for entry in fs::read_dir(&folder).map_err(about(&folder))? {
             let path = entry.map_err(about(&folder))?.path();
@@ -83,6 +112,22 @@ mod tests {
     use crate::workspace::root;
 
     #[test]
+    fn editions_know_the_newest_one_and_the_next_lesson() {
+        let any = lesson::read(&root().join("tests/released/lessons/01-break-it.md")).unwrap();
+        let mut lessons = [("a", 3), ("b", 1), ("a", 1), ("a", 2)].map(|(id, edition)| Lesson {
+            id: id.into(),
+            edition,
+            ..any.clone()
+        });
+        mark_outdated(&mut lessons);
+        link_course(&mut lessons);
+        let lessons = lessons.each_ref();
+        assert_eq!(lessons.map(|l| l.newest_edition), [None, None, Some(3), Some(3)]);
+        let next = lessons.map(|l| l.next.as_ref().map_or("", |next| &next.id));
+        assert_eq!(next, ["b", "", "b", "b"]);
+    }
+
+    #[test]
     fn every_lesson_has_its_files() {
         let mut files = Files::new();
         let lessons = pack_lessons(&root().join("lessons"), &mut files).unwrap();
@@ -94,12 +139,12 @@ mod tests {
         }
         pages(&lessons, &mut files).unwrap();
         for card in &lessons {
-            let bytes = &files[&format!("lessons/{}.json", card.id)];
+            let bytes = &files[&format!("lessons/{}.json", card.stem())];
             let lesson: Lesson = serde_json::from_slice(bytes).unwrap();
             assert_eq!(lesson.title, card.title);
             let teacher = card.report.is_none().then_some("-teacher");
             for page in [""].into_iter().chain(teacher) {
-                let page = &files[&format!("lessons/{}{page}.html", card.id)];
+                let page = &files[&format!("lessons/{}{page}.html", card.stem())];
                 assert!(page.starts_with(b"<!DOCTYPE html>"));
             }
         }
