@@ -11,7 +11,6 @@ pub mod cli;
 pub mod conformance;
 pub mod diagram;
 pub mod documents;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod input;
 pub mod json;
 pub mod lesson;

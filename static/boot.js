@@ -285,7 +285,9 @@ let followed = false;
 function show() {
   const { hash } = location;
   const id = lessonOf(hash);
-  const lesson = id && !missing.has(id);
+  // The server knows nothing of a lesson from the reader's own file.
+  const ownFile = /[?&;]file=1\b/.test(hash);
+  const lesson = id && (ownFile || !missing.has(id));
   const known = lesson || ["", "#", "#/", CASES].includes(hash);
   const cameBack = !lesson && (!home.isConnected || last === CASES);
   last = hash;
@@ -303,7 +305,7 @@ function show() {
   if (lesson) {
     const read = byId("loading-read");
     if (read) read.href = `lessons/${id}.html`;
-    if (!home.querySelector(`[href="#/lesson/${id}"]`)) ask(id);
+    if (!ownFile && !home.querySelector(`[href="#/lesson/${id}"]`)) ask(id);
     load();
   } else {
     document.title = "Lockscope";

@@ -67,6 +67,8 @@ mod ui {
     mod cards;
     mod debate;
     mod drag;
+    mod editions;
+    mod own_file;
     mod page;
     mod saved_work;
     mod support;

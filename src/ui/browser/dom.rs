@@ -1,5 +1,6 @@
 //! Basic DOM access: the window, the document, event listeners and event targets.
 
+use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Document, Element, HtmlInputElement, Window};
@@ -12,6 +13,11 @@ pub fn window() -> Option<Window> {
 /// The page's document.
 pub fn document() -> Option<Document> {
     window()?.document()
+}
+
+/// A fact that the site build left in an attribute of the boot script.
+pub(super) fn built(attribute: &str) -> Option<String> {
+    document()?.get_element_by_id("boot")?.get_attribute(attribute)
 }
 
 /// A DOM event listener that unregisters when dropped.
@@ -39,6 +45,15 @@ impl Drop for Listener {
         let call = self.closure.as_ref().unchecked_ref();
         let _ = self.target.remove_event_listener_with_callback(self.name, call);
     }
+}
+
+/// Scrolls as little as possible to show the element with this id.
+pub fn scroll_to_nearest(id: &str) -> Option<()> {
+    let element = document()?.get_element_by_id(id)?;
+    let options = Object::new();
+    Reflect::set(&options, &"block".into(), &"nearest".into()).ok()?;
+    let scroll: Function = Reflect::get(&element, &"scrollIntoView".into()).ok()?.into();
+    scroll.call1(&element, &options).ok().map(drop)
 }
 
 /// The value of the field with this id.

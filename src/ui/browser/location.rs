@@ -105,6 +105,17 @@ pub fn forget_address() {
     TITLE.with(ThrottledWrite::forget);
 }
 
+/// Opens a fragment afresh, even if the page is already there.
+pub fn visit(fragment: &str) {
+    let Some(window) = window() else { return };
+    forget_address();
+    if fragment != hash() {
+        let _ = window.location().set_hash(fragment);
+    } else if let Ok(event) = web_sys::Event::new("hashchange") {
+        let _ = window.dispatch_event(&event);
+    }
+}
+
 /// This page's full URL with another fragment. `fragment` includes its `#`.
 pub fn address(fragment: &str) -> String {
     let here = window().and_then(|w| w.location().href().ok()).unwrap_or_default();

@@ -9,9 +9,11 @@ mod dom;
 mod flush;
 mod focus;
 pub(super) mod html;
+pub(super) mod lessons;
 pub(super) mod live_region;
 mod location;
 mod measure;
+pub(super) mod own_file;
 mod page_scroll;
 pub(super) mod panel_feed;
 mod preferences;
@@ -21,16 +23,16 @@ pub(super) mod svg_nodes;
 mod transfer;
 
 pub use device::{apple, now, reduced_motion, use_media};
-pub use dom::{Listener, document, marked, typed, window};
+pub use dom::{Listener, document, marked, scroll_to_nearest, typed, window};
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
     belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, select, select_soon,
     takes_key,
 };
 pub use location::{
-    address, forget_address, gather_address, hash, replace_hash_soon, set_title_soon,
+    address, forget_address, gather_address, hash, replace_hash_soon, set_title_soon, visit,
 };
 pub use measure::{fit, use_box, use_width, wall};
 pub use page_scroll::{center_line_soon, picture_in_sight, reveal, reveal_lit, to_top_of_story};
 pub use preferences::{change_settings, forgets, load_settings, settings};
-pub use transfer::{copy, fetch_text, lesson, print, save};
+pub use transfer::{copy, print, save};

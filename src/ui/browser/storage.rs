@@ -5,13 +5,13 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, Storage};
+use web_sys::Storage;
 use yew::{hook, use_effect_with};
 
-use super::dispatch::{Dispatcher, Shared};
+use super::dispatch::{Dispatcher, Shared, StateProps};
 use super::{Listener, window};
 use crate::ui::state::action::WorkAction;
+use crate::ui::state::other_edition::EditionBranch;
 use crate::ui::state::saved_store::{
     KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
@@ -92,14 +92,14 @@ fn tabs() -> [u64; 2] {
 
 /// Loads the lesson's saved work into the state.
 pub fn recall(state: State) -> State {
-    let kept = with_store(|store, local| store.recall(local, &state.lesson.id));
+    let kept = with_store(|store, local| store.recall(local, &state.saved_key()));
     state.recall(kept, &tabs())
 }
 
 /// Merges the state's work into storage, and passes other tabs' changes to the page.
 fn write(state: &State, to: &Dispatcher) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
-    let all = with_store(|store, local| store.keep(local, &state.lesson.id, &kept));
+    let all = with_store(|store, local| store.keep(local, &state.saved_key(), &kept));
     // Also dispatch when the storage status changes, so that the page shows the warning.
     if all != kept || keeping() != was {
         to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(all))));
@@ -126,7 +126,7 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
     let latest = state.clone();
     let sender = to.clone();
     use_effect_with((), move |()| {
-        let id = latest.lesson.id.clone();
+        let id = latest.saved_key();
         let listeners = window().map(|window| {
             let hear = move |event: web_sys::Event| {
                 let key =
@@ -150,40 +150,34 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher) {
 pub fn save_file(state: &State) -> bool {
     let kept = state.to_keep(tabs()[0]);
     let file = with_store(|store, local| {
-        store.keep(local, &state.lesson.id, &kept);
+        store.keep(local, &state.saved_key(), &kept);
         store.file(local)
     });
     browser::save("lockscope-branches.json", "application/json", &file)
 }
 
-/// Imports the file chosen in this field and reports the result.
-pub fn load_file(
-    field: &HtmlInputElement,
-    state: Shared<State>,
-    to: Dispatcher,
-    tell: impl Fn(String) + 'static,
-) {
-    let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-    // The same file may be chosen again.
-    field.set_value("");
-    wasm_bindgen_futures::spawn_local(async move {
-        let read = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
-        let Ok(bytes) = read.map(|buffer| js_sys::Uint8Array::new(&buffer).to_vec()) else {
-            return tell(strings::not_imported(strings::UNREADABLE));
-        };
-        flush();
+/// Imports a file of saved work, and describes the result. `page` is the open lesson, if any.
+pub fn import(bytes: &[u8], page: Option<&StateProps>) -> String {
+    flush();
+    let key = page.map(|page| page.state.saved_key()).unwrap_or_default();
+    if let Some(page) = page {
         // The current run counts as saved work, even before its first change.
-        let (id, own) = (&state.lesson.id, state.to_keep(tabs()[0]));
-        let (came, kept) = with_store(|store, local| {
-            store.keep(local, id, &own);
-            (store.load(local, &bytes), store.recall(local, id))
-        });
-        to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
-        tell(came.map_or_else(
-            |why| strings::not_imported(&why),
-            |came| import_summary(&came, id, keeping().is_none()),
-        ));
-    });
+        write(&page.state, &page.to);
+    }
+    let came = with_store(|store, local| store.load(local, bytes));
+    if let Some(page) = page {
+        let kept = with_store(|store, local| store.recall(local, &key));
+        page.to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
+    }
+    came.map_or_else(
+        |why| strings::not_imported(&why),
+        |came| import_summary(&came, &key, keeping().is_none()),
+    )
+}
+
+/// The branches in the other editions of the lesson with this key.
+pub fn other_editions(key: &str) -> Vec<EditionBranch> {
+    with_store(|store, local| store.other_editions(local, key))
 }
 
 /// Deletes unreadable stored data, then saves again.
@@ -192,9 +186,4 @@ pub fn discard(state: &State, to: &Dispatcher) {
     write(state, to);
     // Trigger a render to remove the warning.
     to.dispatch(Action::Work(WorkAction::TakeOver(Rc::default())));
-}
-
-/// The event's target as an input element.
-pub fn field(event: &yew::Event) -> Option<HtmlInputElement> {
-    event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok())
 }

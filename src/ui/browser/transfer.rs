@@ -7,18 +7,6 @@ use super::dom::{document, window};
 use js_sys::Array;
 use wasm_bindgen_futures::JsFuture;
 
-/// The URL of a packed lesson. Lessons from the build have a version parameter. Manually added
-/// lessons have none.
-pub fn lesson(id: &str) -> String {
-    let boot = document().and_then(|d| d.get_element_by_id("boot"));
-    let known = boot.and_then(|b| b.get_attribute("data-lessons")).unwrap_or_default();
-    let mut versions = known.split(' ').filter_map(|l| l.strip_prefix(id)?.strip_prefix('='));
-    match versions.next() {
-        Some(version) => format!("lessons/{id}.json?v={version}"),
-        None => format!("lessons/{id}.json"),
-    }
-}
-
 /// Fetches a text file relative to the page.
 ///
 /// # Errors

@@ -10,6 +10,7 @@ use crate::run::link::decode;
 
 /// The destination of a URL.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "the page holds only one route")]
 pub enum Route {
     /// The list of lessons.
     Home,
@@ -72,28 +73,36 @@ impl Route {
 
     /// The fragment that leads to this state, with its `#`.
     pub fn of(state: &State) -> String {
-        Route::to(state, &state.edits, state.head.event, state.show.hash())
+        let head = state.head;
+        let time = (head != state.show.head(head.event)).then_some(head.at);
+        let link = Link { time, ..link(state, &state.edits, head.event) };
+        link.write(&nodes(&state.lesson, state.variant), state.show.hash())
     }
 
     /// The fragment for the same lesson with these edits, at this event. `hash` is the run's hash.
     pub fn to(state: &State, edits: &[String], event: Option<u32>, hash: u64) -> String {
-        let lesson = &state.lesson;
-        let variant = lesson.variants.get(state.variant);
-        let named = variant.filter(|_| state.variant > 0 || state.tasks.level.is_some());
-        let seed = lesson.scenario.seed;
-        let link = Link {
-            lesson: lesson.id.clone(),
-            variant: named.map(|v| v.name.clone()),
-            level: state.tasks.level.map(|l| l.word().into()),
-            seed: (seed != state.own_seed).then_some(seed),
-            event,
-            edits: (edits != own_edits(lesson, state.variant)).then(|| edits.to_vec()),
-            present: state.presenter.present,
-            view: state.view_word(),
-            ..Link::default()
-        };
-        link.write(&nodes(lesson, state.variant), hash)
+        link(state, edits, event).write(&nodes(&state.lesson, state.variant), hash)
     }
+}
+
+fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {
+    let lesson = &state.lesson;
+    let variant = lesson.variants.get(state.variant);
+    let named = variant.filter(|_| state.variant > 0 || state.tasks.level.is_some());
+    let seed = lesson.scenario.seed;
+    let link = Link {
+        lesson: lesson.id.clone(),
+        own_file: state.own_file.is_some(),
+        variant: named.map(|v| v.name.clone()),
+        level: state.tasks.level.map(|l| l.word().into()),
+        seed: (seed != state.own_seed).then_some(seed),
+        event,
+        edits: (edits != own_edits(lesson, state.variant)).then(|| edits.to_vec()),
+        present: state.presenter.present,
+        view: state.view_word(),
+        ..Link::default()
+    };
+    if lesson.has_editions() && !link.own_file { link.of_edition(lesson.edition) } else { link }
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::action::{DragAction, WorkAction};
 use super::answer::CommittedAnswer;
 use super::playhead::Playhead;
+use super::saved_key::{Origin, SavedKey};
 use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
 use super::shown_run::{own_edits, simulated};
 use super::{Action, State};
@@ -68,6 +69,16 @@ impl State {
                 self.done(strings::FORGOTTEN.into());
             }
         }
+    }
+
+    /// The key of this lesson's saved work.
+    pub fn saved_key(&self) -> String {
+        let origin = if self.own_file.is_some() {
+            Origin::File
+        } else {
+            Origin::Edition(self.lesson.edition)
+        };
+        SavedKey { lesson: &self.lesson.id, origin }.to_string()
     }
 
     /// The inputs that determine the current run.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use super::announcer::Announcement;
 use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::own_file::OwnFile;
 use super::playhead::{Playhead, StepSize};
 use super::saved_work::{SavedWork, Snapshot};
 use super::shown_run::ShownRun;
@@ -22,6 +23,8 @@ use crate::ui::strings;
 pub struct State {
     /// The lesson.
     pub lesson: Rc<Lesson>,
+    /// The user's file, unless the lesson comes from the site.
+    pub own_file: Option<Rc<OwnFile>>,
     /// The beat that the learner was moving to when a question intervened.
     pub toward: Option<usize>,
     /// The variant that the learner started from. The variant determines the clients.

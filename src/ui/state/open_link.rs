@@ -8,7 +8,7 @@ use super::model::{
     Cards, DebatePosition, Editing, HandCount, Notices, Playback, Presenter, Selection, Tasks,
     Tools, View, Work,
 };
-use super::playhead::StepSize;
+use super::playhead::{Playhead, StepSize};
 use super::saved_work::SavedWork;
 use super::shown_run::{ShownRun, own_edits, simulated};
 use super::tasks::given;
@@ -72,7 +72,7 @@ impl State {
         let own_seed = lesson.scenario.seed;
         lesson.scenario.seed = place.seed.unwrap_or(own_seed);
         let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
-        let head = show.head(place.event);
+        let head = playhead(&show, place);
         notes_on(place, &show, &mut notes);
         let hand_counts = lesson.predictions.iter().map(|p| HandCount::of(p.answers.len()));
         let mut state = State {
@@ -110,6 +110,7 @@ impl State {
             debate: DebatePosition::default(),
             trial: None,
             lesson: Rc::new(lesson),
+            own_file: None,
             variant,
             edits,
             written,
@@ -138,6 +139,13 @@ impl State {
             None => self.notices.notes.push(strings::no_node(id)),
         }
     }
+}
+
+/// The playhead that a link asks for. If its time and its event disagree, the event counts.
+fn playhead(show: &ShownRun, place: &Destination) -> Playhead {
+    let at_event = show.head(place.event);
+    let at_time = place.time.map(|time| show.head_at(time));
+    at_time.filter(|head| place.event.is_none() || head.event == at_event.event).unwrap_or(at_event)
 }
 
 type LinkText = [Option<Rc<Run>>];

@@ -1,27 +1,34 @@
 //! The JSON format of saved work. Browser storage holds one document per lesson. An exported file
 //! holds all lessons.
 //!
-//! Version 1 lists each run's edits inline, and version 2 refers to a shared list by number. The
-//! versions are otherwise equal, and the parser accepts both. The parser has no size limit, so it
-//! can read every written document.
+//! Version 1 lists each run's edits inline, and version 2 refers to a shared list by number.
+//! Version 3 adds the keys of later editions and of files ([`SavedKey`]). The parser accepts all
+//! three. It has no size limit, so it can read every written document.
 
 use std::rc::Rc;
 
 use super::answer::{CommittedAnswer, ResourceOutcome};
 use super::playhead::Playhead;
+use super::saved_key::SavedKey;
 use super::saved_work::{SavedAnswer, SavedWork, Snapshot, Solved, Undo};
 use crate::json::Json;
 use crate::lesson::Level;
 use crate::run::{Branch, Branches, RunKey, tidy};
 use crate::sim::{Micros, Table};
 
-/// The version that is written.
-const VERSION: u64 = 2;
+/// The newest version.
+const VERSION: u64 = 3;
+/// The version of a document with first editions only. Older pages can still read it.
+const VERSION_WITHOUT_EDITIONS: u64 = 2;
 
-/// Serialises saved work, keyed by lesson id.
+/// Serialises saved work by its [`SavedKey`].
 pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Json {
-    let lessons = lessons.map(|(id, kept)| (id.into(), written(kept))).collect();
-    Json::object([("lockscope", Some(VERSION.into())), ("lessons", Some(Json::Object(lessons)))])
+    let lessons: Vec<_> = lessons.collect();
+    let is_id = |key: &str| SavedKey::parse(key).is_some_and(|parsed| parsed.lesson == key);
+    let version =
+        if lessons.iter().all(|l| is_id(l.0)) { VERSION_WITHOUT_EDITIONS } else { VERSION };
+    let lessons = lessons.into_iter().map(|(key, kept)| (key.into(), written(kept))).collect();
+    Json::object([("lockscope", Some(version.into())), ("lessons", Some(Json::Object(lessons)))])
 }
 
 /// A lesson's edit lists, with shared prefixes. Each list is an earlier list plus one edit. An undo
@@ -154,7 +161,7 @@ fn solved(solved: &Solved) -> Json {
 
 // ---- Reading --------------------------------------------------------------------------------------
 
-/// Parses saved work, keyed by lesson id.
+/// Parses saved work by its [`SavedKey`].
 ///
 /// # Errors
 /// Names the location where the text matches no supported version, and the value expected there.
@@ -174,8 +181,7 @@ pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
     };
     let mut all = Vec::new();
     for (id, json) in lessons {
-        let good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-        if id.is_empty() || !id.chars().all(good) {
+        if SavedKey::parse(id).is_none() {
             let id: String = id.chars().filter(|c| !c.is_control()).take(60).collect();
             return Err(format!("`lessons`: “{id}” is no id of a lesson"));
         }

@@ -3,12 +3,16 @@
 //!
 //! Every write first reads and merges, because another tab may have written meanwhile.
 
+use super::other_edition::EditionBranch;
 use super::saved_format;
+use super::saved_key::{Origin, SavedKey};
 use super::saved_work::SavedWork;
 use crate::run::Branches;
+use crate::run::link::FIRST_EDITION;
+use crate::sim::sort_by_key;
 use crate::ui::strings;
 
-/// The storage key prefix for a lesson's work. The lesson's id follows.
+/// The storage key prefix for a lesson's work. Its [`SavedKey`] follows.
 pub const KEY: &str = "lockscope.kept.";
 /// The key where version 1 stored all lessons. A tab that still runs that version keeps writing
 /// there.
@@ -41,7 +45,7 @@ pub enum StorageStatus {
 /// The result of importing a file, for one lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Imported {
-    /// The lesson's id.
+    /// The lesson's [`SavedKey`].
     pub lesson: String,
     /// The number of added branches.
     pub new: usize,
@@ -49,13 +53,12 @@ pub struct Imported {
     pub gone: usize,
 }
 
-/// Summarises an import by lesson. `here` is the open lesson. `lasts` says whether the browser
+/// Summarises an import by lesson. `here` is the open lesson's key. `lasts` says whether the browser
 /// stored the result.
 pub fn import_summary(came: &[Imported], here: &str, lasts: bool) -> String {
-    let branches = |n: usize| if n == 1 { "one branch".into() } else { format!("{n} branches") };
-    let there = |came: &Imported| match came.lesson == here {
-        true => format!("{} in this lesson, under “{}”", branches(came.new), strings::RUNS),
-        false => format!("{} in the lesson “{}”", branches(came.new), came.lesson),
+    let there = |came: &Imported| {
+        let runs = if came.new == 1 { "one run".into() } else { format!("{} runs", came.new) };
+        format!("{runs} in {}", place(&came.lesson, here))
     };
     if came.is_empty() {
         return "Loaded. Nothing in it was new.".into();
@@ -68,6 +71,21 @@ pub fn import_summary(came: &[Imported], here: &str, lasts: bool) -> String {
         " This browser does not keep them: they last until you close the page."
     };
     format!("Loaded: {}.{room}{end}", came.iter().map(there).collect::<Vec<_>>().join("; "))
+}
+
+/// Names the lesson with this key for somebody who has the lesson `here` open.
+fn place(key: &str, here: &str) -> String {
+    let Some(SavedKey { lesson, origin }) = SavedKey::parse(key) else { return key.into() };
+    let open = SavedKey::parse(here).filter(|open| open.origin != Origin::File);
+    match origin {
+        _ if key == here => "this lesson".into(),
+        Origin::File => format!("your file “{lesson}”"),
+        Origin::Edition(edition) if open.is_some_and(|open| open.lesson == lesson) => {
+            format!("edition {edition} of this lesson")
+        }
+        Origin::Edition(FIRST_EDITION) => format!("the lesson “{lesson}”"),
+        Origin::Edition(edition) => format!("edition {edition} of “{lesson}”"),
+    }
 }
 
 /// The work in all lessons that this page knows of.
@@ -142,6 +160,33 @@ impl SavedStore {
         self.hear(storage, id);
         self.save(storage);
         self.lesson(id).kept.clone()
+    }
+
+    /// The branches of a lesson's other editions, oldest first. A user's own file has none.
+    pub fn other_editions(&mut self, storage: &dyn TextStorage, here: &str) -> Vec<EditionBranch> {
+        let open = SavedKey::parse(here).filter(|open| open.origin != Origin::File);
+        let edition_of = |key: &str| match SavedKey::parse(key)? {
+            SavedKey { lesson, origin: Origin::Edition(edition) }
+                if lesson == open?.lesson && key != here =>
+            {
+                Some(edition)
+            }
+            _ => None,
+        };
+        for name in storage.names() {
+            if let Some(key) = name.strip_prefix(KEY).filter(|key| edition_of(key).is_some()) {
+                // The other edition reports its unreadable data when it opens.
+                let _ = self.lesson(key).hear(storage);
+            }
+        }
+        let mut all = Vec::new();
+        for lesson in &self.lessons {
+            let Some(edition) = edition_of(&lesson.id) else { continue };
+            let branches = lesson.kept.branches.list().into_iter().cloned();
+            all.extend(branches.map(|branch| EditionBranch { edition, branch }));
+        }
+        sort_by_key(&mut all, |other| (other.edition, other.branch.made));
+        all
     }
 
     /// Saves work for a lesson. Returns the merged result.

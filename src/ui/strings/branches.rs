@@ -2,11 +2,12 @@
 
 use crate::run::MOST_UNNAMED;
 
-pub const BRANCHES: &str = "Branches";
+pub const BRANCHES: &str = "Your runs";
 pub const ON_SCREEN: &str = "on screen";
 pub const NOT_SEEN: &str = "not seen to its end";
 pub const NAME_IT: &str = "Name";
 pub const RENAME: &str = "Rename";
+pub const OPEN_BRANCH: &str = "Open";
 pub const DELETE: &str = "Delete";
 pub const COMPARE: &str = "Compare";
 pub const FORGET: &str = "Forget my answers";
@@ -45,9 +46,9 @@ pub fn branch_name(
     name
 }
 
-/// States the retention rule. The list shows it from the start, before any branch is evicted.
+/// States the retention rule. The list shows it once it is long, well before any branch is evicted.
 pub fn branches_kept() -> String {
-    format!("the latest {MOST_UNNAMED} runs, and all that you name")
+    format!("The list keeps the latest {MOST_UNNAMED} runs, and all that you name.")
 }
 
 pub fn older_branches(count: usize) -> String {
@@ -57,8 +58,8 @@ pub fn older_branches(count: usize) -> String {
 /// The message for an import that exceeds the limit on unnamed branches.
 pub(crate) fn oldest_go(gone: usize) -> String {
     format!(
-        "Of the branches without a name, the latest {MOST_UNNAMED} are kept, so {gone} older ones are not here. A \
-         name keeps a branch."
+        "Of the runs without a name, the latest {MOST_UNNAMED} are kept, so {gone} older ones are not here. A \
+         name keeps a run."
     )
 }
 

@@ -7,14 +7,17 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
 
+use super::edition::newest_link;
 use super::header::{Header, HeaderProps};
 use super::lesson_page::LessonPage;
-use crate::lesson;
+use super::open_file::{OpenFile, OpenFileProps};
+use crate::lesson::Lesson;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
-use crate::ui::browser::{self, Listener};
+use crate::ui::browser::{self, Listener, lessons, own_file, storage};
 use crate::ui::state::address::Route;
+use crate::ui::state::own_file::OwnFile;
 use crate::ui::state::{Destination, State};
 use crate::ui::strings;
 
@@ -72,18 +75,33 @@ fn header() -> Html {
     part::<Header>("header", HeaderProps { more: html! {}, on_change: Callback::noop() })
 }
 
-#[derive(Clone, PartialEq)]
-enum Loaded<T> {
-    Not,
-    Yes(T),
-    Failed(String),
+/// Why a lesson did not open.
+enum Failure {
+    /// The lesson did not arrive, or it cannot run.
+    Broken(String),
+    /// The site lacks the edition that the link names.
+    NoEdition(String),
+    /// The lesson is in a file that this tab has not opened.
+    NeedsFile,
 }
 
-fn failure(words: &str, again: Callback<MouseEvent>) -> Html {
+/// Explains a failure and offers its remedy.
+fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
+    let (words, remedy) = match failure {
+        Failure::Broken(words) => (
+            words.clone(),
+            html! { <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button> },
+        ),
+        Failure::NoEdition(words) => (words.clone(), html! { <p>{ newest_link(id) }</p> }),
+        Failure::NeedsFile => {
+            let props = OpenFileProps { needed: Some(id.into()), ..OpenFileProps::default() };
+            (strings::needs_file(id), part::<OpenFile>("file", props))
+        }
+    };
     html! {
-        <div role="alert" class="note">
+        <div role="alert" class="note unopened">
             <p>{ words }</p>
-            <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button>
+            { remedy }
             <p><a href="#/">{ strings::ALL_LESSONS }</a></p>
         </div>
     }
@@ -98,37 +116,31 @@ struct LoaderProps {
 /// Fetches and opens a lesson. On failure, shows the error and a link to the lesson list.
 #[component]
 fn Loader(props: &LoaderProps) -> Html {
-    let state = use_state(|| Loaded::<Shared<State>>::Not);
+    let state = use_state(|| None::<Result<Shared<State>, Failure>>);
     let tries = use_state_eq(|| 0_u32);
     let setter = state.setter();
     let (id, place) = (props.id.clone(), props.place.clone());
     use_effect_with(*tries, move |_| {
         wasm_bindgen_futures::spawn_local(async move {
-            setter.set(match browser::fetch_text(&browser::lesson(&id)).await {
-                Err(why) => Loaded::Failed(strings::not_loaded(&strings::lesson(&id), &why)),
-                Ok(text) => match open(&id, &text, &place) {
-                    Ok(state) => Loaded::Yes(Shared(Rc::new(state))),
-                    Err(words) => Loaded::Failed(words),
-                },
-            });
+            setter.set(Some(open(&id, &place).await.map(|state| Shared(Rc::new(state)))));
         });
     });
     let again = {
         let (state, tries) = (state.setter(), tries.clone());
         Callback::from(move |_: MouseEvent| {
-            state.set(Loaded::Not);
+            state.set(None);
             tries.set(*tries + 1);
         })
     };
     let body = match &*state {
-        Loaded::Yes(state) => {
+        Some(Ok(state)) => {
             return part::<LessonPage>(
                 "page",
                 super::lesson_page::LessonPageProps { state: state.clone() },
             );
         }
-        Loaded::Not => html! { <p class="quiet">{ strings::LOADING }</p> },
-        Loaded::Failed(words) => failure(words, again),
+        None => html! { <p class="quiet">{ strings::LOADING }</p> },
+        Some(Err(failure)) => explain(failure, &props.id, again),
     };
     html! {
         <div class="page">
@@ -138,10 +150,27 @@ fn Loader(props: &LoaderProps) -> Html {
     }
 }
 
-fn open(id: &str, text: &str, place: &Destination) -> Result<State, String> {
-    let lesson =
-        lesson::unpack(text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
+async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
+    let (lesson, file) = load(id, place).await?;
     let title = lesson.title.clone();
-    let opened = State::open(lesson, place).map(crate::ui::browser::storage::recall);
-    opened.map_err(|why| strings::not_runnable(&title, &why))
+    let mut state = State::open(lesson, place)
+        .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
+    state.own_file = file.map(Rc::new);
+    Ok(storage::recall(state))
+}
+
+/// The lesson that a link names, from this tab's files or from the site.
+async fn load(id: &str, place: &Destination) -> Result<(Lesson, Option<OwnFile>), Failure> {
+    if place.own_file {
+        let read = own_file::recall(id).and_then(|reply| OwnFile::from_reply(&reply));
+        let Some((file, Some(lesson))) = read else { return Err(Failure::NeedsFile) };
+        return Ok((lesson, Some(file)));
+    }
+    let lesson = lessons::fetch(id, place.edition).await.map_err(Failure::Broken)?;
+    match place.edition.filter(|wanted| *wanted != lesson.edition) {
+        Some(wanted) => {
+            Err(Failure::NoEdition(strings::no_edition(&lesson.title, wanted, lesson.edition)))
+        }
+        None => Ok((lesson, None)),
+    }
 }

@@ -85,6 +85,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
                 { part::<Head>("head", HeadProps { to: to.clone() }) }
                 { notes(&state, &to) }
                 if keeping().is_some() {
+                    { super::edition::edition_note(&state) }
                     { part::<StorageWarning>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
                 }
                 { body(&controls, &break_node, &tab, Shared((*player).clone())) }

@@ -287,7 +287,7 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let text = browser.get(&name).expect("it was written");
     for (from, to, why) in [
         ("{", "", "it is no JSON, character 12: expected the end"),
-        ("\"lockscope\":2", "\"lockscope\":3", "it is of version 3, and this page reads 2"),
+        ("\"lockscope\":2", "\"lockscope\":4", "it is of version 4, and this page reads 3"),
         ("\"lockscope\":2", "\"other\":1", "`lockscope`: expected a version"),
         ("\"lessons\":{", "\"lesson\":{", "`lessons`: expected lessons by their ids"),
         ("\"lease-expiration\":{", "\"<b>\":{", "“<b>” is no id of a lesson"),

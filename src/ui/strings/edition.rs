@@ -1,0 +1,17 @@
+//! Texts about a lesson's editions.
+
+pub const OPEN_NEWEST: &str = "Open the newest edition";
+
+pub fn edition(edition: u32) -> String {
+    format!("Edition {edition}")
+}
+
+pub fn edition_shown(edition: u32) -> String {
+    format!("This is edition {edition}.")
+}
+
+pub fn no_edition(title: &str, wanted: u32, newest: u32) -> String {
+    format!(
+        "This link needs edition {wanted} of “{title}”, which this site does not have. The newest here is edition {newest}."
+    )
+}
