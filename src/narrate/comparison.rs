@@ -6,8 +6,8 @@ use super::verdict_counts::{Count, counts};
 use crate::run::{Divergence, Run};
 use crate::sim::EventId;
 
-/// `Until 13.25 s both runs are the same. Then here: Resource accepts … There: Resource rejects …`
-/// `sides` are the words for the two: `here` and `There`.
+/// `Until 13.25 s both runs are the same. Then in run 1: Resource accepts … In run 2: Resource rejects …`
+/// `sides` are the words for the two: `in run 1` and `In run 2`.
 pub fn divergence(
     here: &Run,
     there: &Run,
@@ -36,8 +36,14 @@ fn side(run: &Run, event: Option<EventId>) -> String {
     event.map_or_else(|| "Nothing more happens.".into(), |id| sentence(run, id))
 }
 
-/// The counts of the verdict that differ, each with its two values.
+/// The wake-ups and the counts of the verdict that differ, each with its two values.
 pub fn differing(here: &Run, there: &Run) -> Vec<(Count, Count)> {
-    let pairs = counts(here).into_iter().zip(counts(there));
+    let all = |run: &Run| {
+        let value = Some(run.judgement.metrics.wakeups);
+        [Count { key: "wakeups", value, about: "wake-ups of waiting clients" }]
+            .into_iter()
+            .chain(counts(run))
+    };
+    let pairs = all(here).zip(all(there));
     pairs.filter(|(a, b)| a.value != b.value).collect()
 }

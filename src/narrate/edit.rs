@@ -9,6 +9,27 @@ pub fn edit_text(names: &Names, edit: &Edit, template: &str) -> String {
     fill_template(template, &|placeholder| value(names, edit, placeholder))
 }
 
+/// An edit as a sentence: `Client A pauses for 12 s before its write.`
+pub fn edit_sentence(names: &Names, edit: &Edit) -> String {
+    let mut template = edit.fault.says.to_string();
+    if let EditTarget::Task(..) = edit.target {
+        template = template.replace("{node}", "{node}’s task {task}");
+    }
+    if let EditTarget::Links(Ways::OneWay(..)) = edit.target {
+        template += " one way";
+    }
+    if let (Some(word), Some(_)) = (edit.fault.form.duration_word(), edit.lasts) {
+        template += &format!(" {word} {{span}}");
+    }
+    let what = edit_text(names, edit, &template);
+    match &edit.when {
+        When::At(at) => format!("{what} at {}.", span(*at)),
+        When::Before(word, 1) => format!("{what} before its {word}."),
+        When::Before(word, number) => format!("{what} before its {word} number {number}."),
+        When::Untimed => format!("{what}."),
+    }
+}
+
 fn value(names: &Names, edit: &Edit, placeholder: &str) -> Option<String> {
     let [near, far] = ends(&edit.target);
     Some(match (placeholder, &edit.target, &edit.argument, &edit.when) {
@@ -21,7 +42,9 @@ fn value(names: &Names, edit: &Edit, placeholder: &str) -> Option<String> {
             tasks.get(names.task(node, task)?)?.clone()
         }
         ("number", EditTarget::Message(.., number), ..) => number.to_string(),
-        ("instruction", .., When::Before(word, _)) => word.clone(),
+        ("value", _, EditArgument::Token(token), _) => token.to_string(),
+        ("value", _, EditArgument::Lock(word) | EditArgument::Value(word), _) => word.clone(),
+        ("value", _, EditArgument::Successor(id), _) => labels(names, std::slice::from_ref(id)),
         ("rate", _, EditArgument::Rate(rate), _) => rate.to_string(),
         ("way", _, EditArgument::Step(by), _) => if *by < 0 { "back" } else { "forward" }.into(),
         ("sign", _, EditArgument::Step(by), _) => if *by < 0 { "−" } else { "+" }.into(),

@@ -28,7 +28,7 @@ mod why_not;
 mod why_not_servers;
 
 pub use comparison::{differing, divergence};
-pub use edit::edit_text;
+pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
 pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};

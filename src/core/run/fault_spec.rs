@@ -8,7 +8,7 @@
 //! | `{target}` | like `{node}`, but with the task if the edit names one; or a setting's key |
 //! | `{span}` | the duration, or the size of a clock step |
 //! | `{way}`, `{sign}` | the direction of a clock step: `forward` or `back`, `+` or `−` |
-//! | `{task}`, `{instruction}`, `{number}`, `{rate}` | that part of the edit |
+//! | `{task}`, `{number}`, `{rate}`, `{value}` | that part of the edit |
 
 use std::fmt;
 
@@ -29,6 +29,8 @@ pub struct FaultSpec {
     pub offered_as: Option<(&'static str, &'static str)>,
     /// The edit's buttons in the fault menu.
     pub buttons: &'static [MenuButton],
+    /// A template that says what the edit does. The narrator adds its time and duration.
+    pub says: &'static str,
     /// A template that names the edit in the labels of its times: "Length of *the cut*".
     pub noun: &'static str,
     /// The texts of the generic event, if the fault emits that instead of an event of its own.
@@ -104,8 +106,6 @@ pub struct MenuButton {
     pub slot: MenuSlot,
     /// The text on the button.
     pub label: &'static str,
-    /// A template for the announcement after a click. The result has at most twelve words.
-    pub done: &'static str,
 }
 
 /// A position in the fault menu. It decides which of the menu's fields go into the edit.

@@ -25,22 +25,11 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: Some(("pause", "a pause")),
         buttons: &[
-            MenuButton {
-                slot: MenuSlot::Stop,
-                label: "Pause now",
-                done: "Paused {node} for {span}. Undo brings the old run back.",
-            },
-            MenuButton {
-                slot: MenuSlot::Instruction,
-                label: "Pause just before that",
-                done: "{node} will pause before its next {instruction} for {span}.",
-            },
-            MenuButton {
-                slot: MenuSlot::Task,
-                label: "Pause that task",
-                done: "Paused {task} of {node} for {span}.",
-            },
+            MenuButton { slot: MenuSlot::Stop, label: "Pause now" },
+            MenuButton { slot: MenuSlot::Instruction, label: "Pause just before that" },
+            MenuButton { slot: MenuSlot::Task, label: "Pause that task" },
         ],
+        says: "{node} pauses",
         noun: "the pause of {target}",
         event: None,
         docs: native_only(&[
@@ -71,11 +60,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Stop(Halt::Suspend),
         is_fault: true,
         offered_as: Some(("suspend", "a host that sleeps")),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Stop,
-            label: "Let its host sleep",
-            done: "{node} sleeps for {span}. Undo takes it back.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Let its host sleep" }],
+        says: "{node}’s host sleeps",
         noun: "the sleep of {node}",
         event: None,
         docs: native_only(&[(
@@ -89,11 +75,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Stop(Halt::Freeze),
         is_fault: true,
         offered_as: Some(("freeze", "a machine that freezes")),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Stop,
-            label: "Freeze its machine",
-            done: "{node} is frozen for {span}. Undo takes it back.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Freeze its machine" }],
+        says: "{node}’s machine freezes",
         noun: "the freeze of {node}",
         event: None,
         docs: native_only(&[(
@@ -109,17 +92,10 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: Some(CUT),
         buttons: &[
-            MenuButton {
-                slot: MenuSlot::Link,
-                label: "Cut",
-                done: "Cut {node} from {peer} for {span}.",
-            },
-            MenuButton {
-                slot: MenuSlot::OneWay,
-                label: "Cut this direction only",
-                done: "Cut {node} to {peer}, one way, for {span}.",
-            },
+            MenuButton { slot: MenuSlot::Link, label: "Cut" },
+            MenuButton { slot: MenuSlot::OneWay, label: "Cut this direction only" },
         ],
+        says: "The link from {node} to {peer} is cut",
         noun: "the cut",
         event: None,
         docs: native_only(&[
@@ -146,11 +122,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Links(Fault::Heal),
         is_fault: false,
         offered_as: Some(CUT),
-        buttons: &[MenuButton {
-            slot: MenuSlot::CutLink,
-            label: "Heal",
-            done: "Healed the way between {node} and {peer}.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::CutLink, label: "Heal" }],
+        says: "The link from {node} to {peer} is restored",
         noun: "the healing",
         event: None,
         docs: native_only(&[(
@@ -164,11 +137,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Kill)),
         is_fault: true,
         offered_as: Some(CRASH),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Crash,
-            label: "Kill",
-            done: "{node} crashes. Undo brings the old run back.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Kill" }],
+        says: "{node} crashes",
         noun: "the crash of {node}",
         event: None,
         docs: native_only(&[(
@@ -182,11 +152,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Power)),
         is_fault: true,
         offered_as: Some(CRASH),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Crash,
-            label: "Cut its power",
-            done: "{node} loses its power. Undo takes it back.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Cut its power" }],
+        says: "{node} loses its power",
         noun: "the crash of {node}",
         event: None,
         docs: native_only(&[(
@@ -201,11 +168,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Clean)),
         is_fault: true,
         offered_as: Some(CRASH),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Crash,
-            label: "Shut down",
-            done: "{node} is shut down. Undo takes it back.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Shut down" }],
+        says: "{node} shuts down",
         noun: "the crash of {node}",
         event: None,
         docs: native_only(&[(
@@ -219,11 +183,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Node(Fault::Restart),
         is_fault: false,
         offered_as: Some(CRASH),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Down,
-            label: "Restart",
-            done: "{node} starts again.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Down, label: "Restart" }],
+        says: "{node} restarts",
         noun: "the restart of {node}",
         event: None,
         docs: native_only(&[(
@@ -238,17 +199,10 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: Some(CLOCK),
         buttons: &[
-            MenuButton {
-                slot: MenuSlot::ClockForward,
-                label: "Set forward",
-                done: "Wall clock of {node} set forward by {span}.",
-            },
-            MenuButton {
-                slot: MenuSlot::ClockBack,
-                label: "Set back",
-                done: "Wall clock of {node} set back by {span}.",
-            },
+            MenuButton { slot: MenuSlot::ClockForward, label: "Set forward" },
+            MenuButton { slot: MenuSlot::ClockBack, label: "Set back" },
         ],
+        says: "{node}’s clock jumps {way} by {span}",
         noun: "the change of {node}’s clock",
         event: Some(FaultEvent {
             sentence: "The wall clock of {node} jumps {way} by {span}.",
@@ -269,11 +223,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::NodeRate(Fault::ClockRate),
         is_fault: true,
         offered_as: Some(CLOCK),
-        buttons: &[MenuButton {
-            slot: MenuSlot::ClockRate,
-            label: "Let them run so",
-            done: "Clocks of {node} run at {rate} of true speed.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::ClockRate, label: "Let them run so" }],
+        says: "{node}’s clocks change to {rate} of true speed",
         noun: "the change of {node}’s clock",
         event: None,
         docs: native_only(&[(
@@ -287,11 +238,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::MessageBy(MessageFault::Delay),
         is_fault: true,
         offered_as: Some(("delay", "a message delayed")),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Message,
-            label: "Delay the next message",
-            done: "Next message {node} to {peer}: held for {span}.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Message, label: "Delay the next message" }],
+        says: "Message {number} from {node} to {peer} is delayed",
         noun: "the delay of message {number} from {node} to {peer}",
         event: None,
         docs: native_only(&[(
@@ -305,11 +253,8 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::Message(MessageFault::Drop),
         is_fault: true,
         offered_as: Some(("drop", "a message lost")),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Message,
-            label: "Lose the next message",
-            done: "Next message {node} to {peer}: will be lost.",
-        }],
+        buttons: &[MenuButton { slot: MenuSlot::Message, label: "Lose the next message" }],
+        says: "Message {number} from {node} to {peer} is lost",
         noun: "",
         event: None,
         docs: native_only(&[(
@@ -326,8 +271,8 @@ pub static FAULTS: &[FaultSpec] = &[
         buttons: &[MenuButton {
             slot: MenuSlot::Message,
             label: "Let a copy of the next message arrive too",
-            done: "Next message {node} to {peer}: copied, {span} later.",
         }],
+        says: "Message {number} from {node} to {peer} arrives again, delayed",
         noun: "the copy of message {number} from {node} to {peer}",
         event: None,
         docs: native_only(&[(
@@ -343,6 +288,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: None,
         buttons: &[],
+        says: "{value} takes over from {node}",
         noun: "the fail-over",
         event: None,
         docs: native_only(&[(
@@ -357,6 +303,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: None,
         buttons: &[],
+        says: "{node} evicts {value}",
         noun: "the eviction",
         event: None,
         docs: native_only(&[(
@@ -371,6 +318,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: false,
         offered_as: None,
         buttons: &[],
+        says: "{target} is set to {value}",
         noun: "the change of {target}",
         event: None,
         docs: native_only(&[
@@ -384,6 +332,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: false,
         offered_as: Some(("send", "a token sent by hand")),
         buttons: &[],
+        says: "Token {value} is sent to {node}",
         noun: "the token sent by hand",
         event: None,
         docs: native_only(&[

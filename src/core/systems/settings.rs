@@ -241,6 +241,12 @@ impl Settings {
         settings
     }
 
+    /// The key of the setting that limits how long a silent holder keeps its lock.
+    pub fn ttl_key(&self) -> Option<&'static str> {
+        let mut keys = self.specs.iter().map(|spec| spec.key);
+        keys.find(|key| key.ends_with(".ttl") || *key == "session.timeout")
+    }
+
     /// Sets the scenario's lock names.
     #[must_use]
     pub fn with_locks(self, locks: &[String]) -> Settings {

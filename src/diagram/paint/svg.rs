@@ -11,6 +11,14 @@ use crate::diagram::picture::{Area, Picture, Scale};
 use crate::narrate;
 use crate::run::Run;
 
+/// Opens the style rules that apply on a dark system.
+const IF_DARK: &str = "@media (prefers-color-scheme:dark){\n";
+
+/// Like [`svg`], but always dark or always light, whatever the viewer's system prefers.
+pub fn svg_in_theme(run: &Run, picture: &Picture, dark: bool) -> String {
+    svg(run, picture).replace(IF_DARK, if dark { "@media all{\n" } else { "@media not all{\n" })
+}
+
 /// The picture as an SVG file with its own styles, light and dark, and a legend of its patterns.
 pub fn svg(run: &Run, picture: &Picture) -> String {
     let (legend, legend_height) = legend(run, picture);
@@ -75,7 +83,7 @@ fn style() -> String {
         let word = role.word();
         let _ = writeln!(out, ".h-{word}{{fill:url(#hatch-{word})}}");
     }
-    out.push_str("@media (prefers-color-scheme:dark){\n");
+    out.push_str(IF_DARK);
     colours(&mut out, &DARK);
     for role in Role::ALL {
         let _ = writeln!(out, ".t-{}{{fill-opacity:.{:02}}}", role.word(), DARK.wash);

@@ -3,7 +3,7 @@
 use web_sys::MediaQueryList;
 use yew::{hook, use_effect_with, use_state_eq};
 
-use super::dom::{Listener, window};
+use super::dom::{Listener, document, window};
 use super::preferences::settings;
 use crate::ui::state::settings::Motion;
 
@@ -26,6 +26,15 @@ fn media(query: &str) -> Option<MediaQueryList> {
 pub fn reduced_motion() -> bool {
     settings().motion == Motion::Reduced
         || media("(prefers-reduced-motion: reduce)").is_some_and(|m| m.matches())
+}
+
+/// Whether the page shows its dark colours.
+pub fn is_dark() -> bool {
+    match document().and_then(|d| d.document_element()?.get_attribute("data-theme")).as_deref() {
+        Some("dark") => true,
+        Some("light") => false,
+        _ => media("(prefers-color-scheme: dark)").is_some_and(|m| m.matches()),
+    }
 }
 
 /// Whether a media query matches, now and after every change.

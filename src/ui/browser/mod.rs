@@ -22,7 +22,7 @@ pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
 mod transfer;
 
-pub use device::{apple, now, reduced_motion, use_media};
+pub use device::{apple, is_dark, now, reduced_motion, use_media};
 pub use dom::{Listener, document, marked, scroll_to_nearest, typed, window};
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
@@ -33,6 +33,8 @@ pub use location::{
     address, forget_address, gather_address, hash, replace_hash_soon, set_title_soon, visit,
 };
 pub use measure::{fit, use_box, use_width, wall};
-pub use page_scroll::{center_line_soon, picture_in_sight, reveal, reveal_lit, to_top_of_story};
+pub use page_scroll::{
+    center_line_soon, picture_in_sight, reveal, reveal_log_entry, to_top_of_story,
+};
 pub use preferences::{change_settings, forgets, load_settings, settings};
 pub use transfer::{copy, print, save};

@@ -76,13 +76,14 @@ fn center_line() {
     }
 }
 
-/// Scrolls the selected entry into view in the side panel's log.
-pub fn reveal_lit() {
-    let later = || {
-        let found = document().and_then(|d| d.query_selector(".side .entries .lit").ok().flatten());
-        if let Some(element) = found {
-            element.scroll_into_view_with_bool(false);
-        }
+/// Scrolls the log, and nothing around it, to the entry that matches. A tall entry shows its top.
+pub fn reveal_log_entry(selector: &'static str) {
+    let later = move || {
+        let Some(log) = document().and_then(|d| d.get_element_by_id("log")) else { return };
+        let Ok(Some(entry)) = log.query_selector(selector) else { return };
+        let (frame, entry) = (log.get_bounding_client_rect(), entry.get_bounding_client_rect());
+        let by = (entry.bottom() - frame.bottom()).max(0.0).min(entry.top() - frame.top());
+        log.set_scroll_top(log.scroll_top() + by.floor() as i32);
     };
     Timeout::new(0, later).forget();
 }

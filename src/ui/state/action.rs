@@ -82,6 +82,8 @@ pub enum EditAction {
     Open(usize, Vec<String>, u32),
     /// Runs the same edits with this seed.
     Seed(u64),
+    /// Sets the TTL of the lock.
+    Ttl(Micros),
     Variant(usize),
     /// Sends a token to the resource by hand.
     Send(i64),

@@ -29,9 +29,11 @@ impl Comparison {
                 let other = state.work.kept.branches.get(*id)?;
                 let here = state.work.kept.branches.get(state.work.branch);
                 let name = here.map_or_else(|| name_of(&state.lesson, &own), |b| state.name_of(b));
-                let (one, two) =
-                    (side(name, own), side(state.name_of(other), other.run_key.clone()));
-                (strings::COMPARED.into(), [one, two], strings::HERE_AND_THERE)
+                let (one, two) = (
+                    side(strings::numbered_run(1, &name), own),
+                    side(strings::numbered_run(2, &state.name_of(other)), other.run_key.clone()),
+                );
+                (strings::COMPARED.into(), [one, two], strings::FIRST_AND_SECOND)
             }
             Against::Defence(index) => {
                 let defence = state.lesson.defences.get(*index)?;
@@ -40,7 +42,8 @@ impl Comparison {
                 if !on.edits.contains(&defence.edit.text) {
                     Rc::make_mut(&mut on.edits).push(defence.edit.text.clone());
                 }
-                let both = [side(strings::ON.into(), on), side(strings::OFF.into(), off)];
+                let both =
+                    [side(strings::WITH_FIX.into(), on), side(strings::WITHOUT_FIX.into(), off)];
                 (defence.title.clone(), both, strings::WITH_AND_WITHOUT)
             }
         };
@@ -75,6 +78,12 @@ impl Comparison {
     /// Both verdicts.
     pub fn verdicts(&self) -> Option<[Headline; 2]> {
         self.runs().map(|runs| runs.map(narrate::headline))
+    }
+
+    /// A side's wake-ups, if the other side has a different number.
+    pub fn wakeups(&self, side: usize) -> Option<u64> {
+        let both = self.runs()?.map(|run| run.judgement.metrics.wakeups);
+        both.get(side).copied().filter(|_| both[0] != both[1])
     }
 
     /// The counts that differ.

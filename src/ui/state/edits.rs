@@ -2,8 +2,10 @@
 
 use super::State;
 use super::action::EditAction;
-use crate::narrate::edit_text;
+use crate::lesson::live::{self, LiveValue};
+use crate::narrate::edit_sentence;
 use crate::run::MOST_EDITS;
+use crate::sim::Micros;
 use crate::ui::strings;
 
 impl State {
@@ -28,24 +30,18 @@ impl State {
                 };
                 self.edit(self.variant, edits, None, words);
             }
-            EditAction::Inject(injection) => {
-                let edit = self.edit_for(&injection);
-                edits.push(edit.to_string());
-                let words = edit_text(self.show.run.names(), &edit, injection.button.done);
-                self.edit(self.variant, edits, edit.at(), words);
-            }
-            EditAction::Add(text) => {
-                let text = text.trim().to_string();
-                if text.is_empty() {
-                    self.editing.wrong = Some((text, strings::EMPTY_EDIT.into()));
-                    return;
-                }
-                edits.push(text);
-                self.edit(self.variant, edits, None, strings::ADDED.into());
+            EditAction::Inject(injection) => self.add(&self.edit_for(&injection).to_string()),
+            EditAction::Add(text) => self.add(&text),
+            EditAction::Ttl(ttl) => {
+                let Some((key, _)) = self.ttl().filter(|(_, now)| *now != ttl) else { return };
+                let changed =
+                    live::with_value(&self.show.run, &edits, key, LiveValue::Duration(ttl));
+                self.edit(self.variant, changed.unwrap_or(edits), None, strings::ttl_set(key, ttl));
             }
             EditAction::Remove(index) if index >= edits.len() => {}
             EditAction::Remove(index) => {
-                let gone = edits.remove(index);
+                let gone = self.edit_in_words(index);
+                edits.remove(index);
                 self.edit(self.variant, edits, None, strings::removed(&gone));
             }
             EditAction::Open(variant, edits, event) => self.open_run(variant, edits, event),
@@ -60,6 +56,53 @@ impl State {
             EditAction::Undo => self.undo(),
             EditAction::Redo => self.redo(),
         }
+    }
+
+    /// The sentence for the edit with this index.
+    pub fn edit_in_words(&self, index: usize) -> String {
+        let run = &self.show.run;
+        run.compiled
+            .edits
+            .get(index)
+            .map(|edit| edit_sentence(run.names(), edit))
+            .unwrap_or_default()
+    }
+
+    /// The key and the value of the lock's TTL, if the system has one.
+    pub fn ttl(&self) -> Option<(&'static str, Micros)> {
+        let settings = &self.show.run.compiled.settings;
+        let key = settings.ttl_key()?;
+        Some((key, settings.span(key))).filter(|(_, ttl)| *ttl > Micros::ZERO)
+    }
+
+    /// Adds all edits of a text as one undo step, or none. The playhead moves on until all are drawn.
+    fn add(&mut self, text: &str) {
+        let mut lines = Vec::new();
+        for (number, line) in (1..).zip(text.lines()) {
+            let edits = line.split(';').map(str::trim).filter(|edit| !edit.is_empty());
+            lines.extend(edits.map(|edit| (number, edit)));
+        }
+        if lines.is_empty() {
+            self.editing.wrong = Some((String::new(), strings::EMPTY_EDIT.into()));
+            return;
+        }
+        let (first, mut edits) = (self.edits.len(), self.edits.clone());
+        edits.extend(lines.iter().map(|(_, edit)| edit.to_string()));
+        self.edit(self.variant, edits, None, String::new());
+        if let Some((wrong, why)) = &mut self.editing.wrong {
+            let line = lines.iter().find(|(_, edit)| edit == wrong);
+            if let Some((number, _)) = line.filter(|_| text.trim().contains('\n')) {
+                *why = strings::in_line(*number, why);
+            }
+            return;
+        }
+        let run = self.show.run.clone();
+        let last = run.edit_events.iter().skip(first).flatten().map(|event| event.0).max();
+        if last > self.head.event {
+            self.jump(self.show.head(last));
+        }
+        let unused = run.unused_edits.iter().any(|edit| *edit >= first);
+        self.report(strings::edits_added(&self.edit_in_words(first), lines.len(), unused));
     }
 
     /// Shows a run at `event`, or at the deciding event if that is later.
@@ -99,6 +142,7 @@ impl State {
             | EditAction::Remove(_)
             | EditAction::Open(..)
             | EditAction::Seed(_)
+            | EditAction::Ttl(_)
             | EditAction::Variant(_)
             | EditAction::Undo
             | EditAction::Redo => false,

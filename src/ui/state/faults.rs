@@ -1,15 +1,25 @@
 //! Faults that the learner injects at the playhead, and their conversion to edits.
 
 use super::State;
+use super::shown_run::simulated;
 use crate::judge::Testimony;
+use crate::narrate;
 use crate::run::{
     Edit, EditArgument, EditTarget, FaultSpec, MenuButton, MenuSlot, NodeKind, Ways, When, event,
 };
 use crate::sim::{Micros, ProcId, Ratio, What};
+use crate::ui::strings;
 
 /// The program instructions that can trigger a pause from the fault menu.
 pub const OCCASIONS: [&str; 8] =
     ["write", "read", "acquire", "enter", "list", "watch", "await", "release"];
+
+/// The length of the suggested pause, unless the TTL needs a longer one.
+const SUGGESTED_PAUSE: Micros = Micros::from_secs(12);
+/// By how much the suggested pause outlasts the TTL at least.
+const PAST_TTL: Micros = Micros::from_secs(2);
+/// The number of events that the page simulates to find a suggestion, while the learner waits.
+const SUGGESTION_BUDGET: usize = 20_000;
 
 /// A click in the fault menu, with the values of the menu's fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,6 +58,51 @@ impl State {
     pub fn offers(&self, fault: &str) -> bool {
         let faults = &self.lesson.faults;
         faults.is_empty() || faults.iter().any(|f| f == fault)
+    }
+
+    /// A fault that takes effect in this run, as an edit and in words. One that does harm comes
+    /// first.
+    pub fn suggested_fault(&self) -> Option<(String, String)> {
+        let tries = 1 + SUGGESTION_BUDGET / self.show.run.record.events.len().max(1);
+        let new = self.fault_candidates().into_iter().filter(|edit| !self.edits.contains(edit));
+        let mut harmless = None;
+        for text in new.take(tries) {
+            let edits = [&self.edits[..], std::slice::from_ref(&text)].concat();
+            let Ok(run) = simulated(&self.lesson, self.variant, &edits) else { continue };
+            let (edit, earlier) = run.compiled.edits.split_last()?;
+            let repeats = earlier.iter().any(|e| e.target == edit.target && e.when == edit.when);
+            if !edit.fault.is_fault || repeats || run.unused_edits.contains(&earlier.len()) {
+                continue;
+            }
+            let words = match (edit.fault.word, &edit.target, &edit.when) {
+                ("pause", EditTarget::Node(_), When::Before(word, 1)) => {
+                    narrate::edit_text(run.names(), edit, &strings::pause_before(word))
+                }
+                _ => narrate::edit_sentence(run.names(), edit),
+            };
+            if run.judgement.verdict.harmed() {
+                return Some((text, words));
+            }
+            harmless = harmless.or(Some((text, words)));
+        }
+        harmless
+    }
+
+    /// Pauses that outlast the TTL, then the edits of the lesson's runs. Those could solve a task, so
+    /// a task gets none of them.
+    fn fault_candidates(&self) -> Vec<String> {
+        let names = self.show.run.names();
+        let span = self.ttl().map_or(Micros::ZERO, |ttl| ttl.1).plus(PAST_TTL).max(SUGGESTED_PAUSE);
+        let mut edits = Vec::new();
+        for word in ["write", "release"].into_iter().filter(|_| self.offers("pause")) {
+            for client in names.of_kind(NodeKind::Client).take(2) {
+                edits.push(format!("pause {} before {word}#1 for {span}", names.node(client).id));
+            }
+        }
+        for variant in self.lesson.variants.iter().filter(|_| self.tasks.level.is_none()) {
+            edits.extend(variant.edits.iter().map(|edit| edit.text.clone()));
+        }
+        edits
     }
 
     /// The injection time, normally the playhead's. If an event happened exactly then, the fault

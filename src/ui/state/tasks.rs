@@ -123,6 +123,20 @@ impl State {
         self.task().is_some_and(|(_, task)| task.done.iter().all(|line| self.seen_to_hold(line)))
     }
 
+    /// Says whether the run reaches the task's goal, or else which condition is missing.
+    pub fn goal_status(&self) -> String {
+        if self.at_goal() {
+            return strings::GOAL_IN_THIS_RUN.into();
+        }
+        let Some((index, task)) = self.task() else { return String::new() };
+        match task.done.iter().find_map(|line| crate::lesson::unmet(&self.show.run, line)) {
+            Some(missing) => {
+                strings::goal_missed(self.tasks.solved.get(index) == Some(&true), &missing)
+            }
+            None => strings::GOAL_UNSEEN.into(),
+        }
+    }
+
     /// Marks the task as solved and announces it, the first time the learner reaches the goal.
     pub(crate) fn notice_the_goal(&mut self) {
         let Some(index) = self.task().map(|t| t.0) else { return };

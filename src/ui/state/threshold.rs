@@ -3,11 +3,13 @@
 use super::model::ThresholdResult;
 use super::{State, own_edits};
 use crate::diagram::{self, Element, Layout, Still};
+use crate::judge::Verdict;
 use crate::narrate;
 use crate::run::{self, EditForm, FAULTS, Run};
 use crate::search::{Goal, NoThreshold, Threshold, find_threshold, find_threshold_between};
 use crate::sim::{EventId, Micros};
 use crate::systems::Registry;
+use crate::ui::strings;
 
 /// The space above the first relevant mark, in pixels.
 const ABOVE: i32 = 44;
@@ -154,6 +156,27 @@ impl ThresholdResult {
             pick(s.first).max(pick(s.second))
         });
         Some((edits.clone(), event))
+    }
+
+    /// The result in one line: `8.901 s corrupts. 8.9 s does not.`
+    pub fn heading(&self) -> String {
+        match (&self.no_harm, &self.edge) {
+            (None, Some(edge)) => {
+                let verdict = &edge.harmful_run.judgement.verdict;
+                let mut harms = Verdict::HARMS.into_iter().zip(verdict.harm());
+                let corrupts = harms.any(|(kind, done)| done && kind != "duplicate_work");
+                strings::threshold_found(
+                    edge.harmful,
+                    edge.safe,
+                    corrupts,
+                    self.fixed_up_to.is_some(),
+                )
+            }
+            (Some(NoThreshold::Never(longest)), _) => strings::never_harm(*longest),
+            (Some(NoThreshold::Always), _) => strings::ALWAYS_HARM.into(),
+            (Some(NoThreshold::NoLength), _) => strings::NO_LENGTH.into(),
+            (Some(NoThreshold::Wrong(_)), _) | (None, None) => strings::CANNOT_RUN.into(),
+        }
     }
 
     /// Describes the events that swapped order, in one sentence.

@@ -5,22 +5,22 @@ use crate::narrate;
 use crate::run::EditNumber;
 use crate::sim::Micros;
 
-pub const EDITS: &str = "What is done to this run";
-pub const NO_EDITS: &str = "Nothing. Everybody is punctual.";
-pub const FROM_LESSON: &str = "from the lesson";
-pub const NO_OCCASION: &str = "found no occasion";
-pub const ADD_EDIT: &str = "Add an edit";
+pub const EDITS: &str = "Faults";
+pub const NO_EDITS: &str = "This run has no fault.";
+pub const NO_OCCASION: &str = "It never happens in this run.";
+pub const ADD_EDIT: &str = "Add edits, separated by “;” or lines";
 pub const ADD: &str = "Add";
-pub const EDIT_EXAMPLE: &str = "For example: at 3s pause client-a for 12s";
+pub const EDIT_EXAMPLE: &str = "at 3s pause client-a for 12s";
 pub const EMPTY_EDIT: &str =
     "character 1: found nothing, expected an edit such as `at 3s pause client-a for 12s`";
-pub const RUN: &str = "Run";
-pub const YOUR_OWN: &str = "Your own";
+pub const EDITS_AS_TEXT: &str = "This run as text";
+pub const LESSON_RUNS: &str = "Runs of this lesson";
+pub const DRAW_SEED: &str = "Draw another seed";
+pub const LESSON_SEED: &str = "Back to the lesson’s seed";
 pub const UNDO: &str = "Undo";
 pub const REDO: &str = "Redo";
 pub const UNDONE: &str = "Undone. The run before is back.";
 pub const REDONE: &str = "Done again.";
-pub const ADDED: &str = "Edit added. Undo brings the run before back.";
 pub const EDITS_FULL: &str = "A run has at most 200 edits: take one away first.";
 pub const DRAG: &str = "drag to change";
 
@@ -78,9 +78,35 @@ pub fn at_character(character: usize, message: &str) -> String {
 }
 
 pub fn removed(edit: &str) -> String {
-    format!("Removed: {edit}.")
+    format!("Removed: {edit}")
 }
 
 pub fn remove(edit: &str) -> String {
     format!("Remove: {edit}")
+}
+
+/// `first` is the sentence of the first of `count` edits. `unused` means that one never triggers.
+pub fn edits_added(first: &str, count: usize, unused: bool) -> String {
+    match (count, unused) {
+        (1, false) => format!("Added: {first}"),
+        (1, true) => format!("Added: {first} {NO_OCCASION}"),
+        (_, false) => format!("Added: {count} edits."),
+        (_, true) => format!("Added: {count} edits. Not all of them happen in this run."),
+    }
+}
+
+pub fn in_line(line: usize, message: &str) -> String {
+    format!("line {line}, {message}")
+}
+
+pub fn ttl_name(key: &str) -> &'static str {
+    if key.ends_with(".ttl") { "TTL" } else { "Session timeout" }
+}
+
+pub fn ttl_set(key: &str, ttl: Micros) -> String {
+    format!("{}: {}.", ttl_name(key), narrate::span(ttl))
+}
+
+pub fn seed_is(seed: u64) -> String {
+    format!("Seed {seed}")
 }

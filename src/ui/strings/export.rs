@@ -1,20 +1,23 @@
-//! Texts for the export dialog and for copying a link.
+//! Texts for the share dialog and for copying a link.
 
-pub const EXPORT: &str = "Export";
+pub const EXPORT: &str = "Share";
 pub const COPY_LINK: &str = "Copy link";
+pub const COPY_MOMENT: &str = "Copy link to this moment";
+pub const WHOLE_RUN: &str = "The whole run";
+pub const FOR_A_CLASS: &str = "For a class";
+pub const MERMAID_TOO_LONG: &str =
+    "Copied. Mermaid draws at most 50,000 characters by default, and this run has more.";
 pub const COPY_MERMAID: &str = "Copy as Mermaid";
 pub const SAVE_SVG: &str = "Download picture (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
 pub const SAVE_MARKDOWN: &str = "Download report (Markdown)";
 pub const PRINT: &str = "Print hand-out";
 pub const TEACHER: &str = "Teacher’s sheet";
-pub const EXPORT_ABOUT: &str =
-    "The link leads to the moment that is shown. All else tells of the whole run.";
 pub const COPIED: &str = "Copied.";
 pub const NOT_COPIED: &str =
     "The browser did not allow copying. Select the text and copy it with the keyboard:";
 pub const LINK_COPIED: &str = "Link copied.";
-pub const LINK_NOT_COPIED: &str = "The browser did not allow copying. “Export” shows the link.";
+pub const LINK_NOT_COPIED: &str = "The browser did not allow copying. “Share” shows the link.";
 
 pub fn saved_as(name: &str) -> String {
     format!("Saved as {name}.")

@@ -1,6 +1,7 @@
 //! Texts for the fault menu. The texts of each fault are in `core/run/fault_table.rs`.
 
-pub const LENGTH: &str = "Seconds, how long or far";
+pub const ADD_FAULT: &str = "Add a fault";
+pub const LENGTH: &str = "Seconds";
 pub const MORE_FAULTS: &str = "More faults";
 pub const FEWER_FAULTS: &str = "Fewer faults";
 pub const TWO_SIDES: &str = "two sides…";
@@ -8,15 +9,15 @@ pub const NOBODY_LEFT: &str = "Nobody is left on the other side.";
 pub const NO_MESSAGE: &str = "No message goes that way any more.";
 pub const BAD_LENGTH: &str =
     "A length is a number of seconds from 0.001 to 600, such as 12 or 0.5.";
-pub const WHICH: &str = "Which one";
+pub const WHICH: &str = "Who";
 pub const ITS_NEXT: &str = "Its next";
 pub const STOP_IT: &str = "Stop it";
-pub const LET_IT_DIE: &str = "Let it die";
+pub const LET_IT_DIE: &str = "Crash it";
 pub const OTHER_FAULTS: &str = "Other faults";
 pub const ITS_CLOCKS: &str = "Its clocks";
 pub const ONE_TASK: &str = "Only its task";
 pub const SPEED_OF_CLOCKS: &str = "Their speed";
-pub const WAY_TO: &str = "The way to";
+pub const WAY_TO: &str = "Its link to";
 pub const DOWN: &str = "It is down.";
 pub const PROGRAM_OVER: &str = "Its program is over.";
 
@@ -33,8 +34,8 @@ pub fn offered(kinds: &str) -> String {
     format!("This lesson offers: {kinds}.")
 }
 
-pub fn break_at(moment: &str) -> String {
-    format!("Break it at {moment}")
+pub fn own_fault_at(moment: &str) -> String {
+    format!("Choose a fault at {moment}")
 }
 
 /// `just_before` is the playhead's time, if the fault starts slightly later.
@@ -43,5 +44,10 @@ pub fn past_stays(just_before: Option<String>) -> String {
         Some(at) => format!("What happened at {at} stays, so this begins just after it."),
         None => "What has happened stays.".into(),
     };
-    format!("{stays} The old future is one undo away.")
+    format!("{stays} Undo brings the old run back.")
+}
+
+/// A template for the suggested pause.
+pub fn pause_before(instruction: &str) -> String {
+    format!("Pause {{node}} just before its {instruction}, for {{span}}")
 }

@@ -1,41 +1,39 @@
 //! Texts for the help dialog: its headings and the keys.
 
 pub const HELP: &str = "Keys and help";
-pub const LETTERS_WORK: &str = "These keys work";
 /// The keyboard shortcuts and their descriptions.
 pub const KEYS: &[(&str, &str)] = &[
-    ("Space", "play or pause"),
+    ("Space", "press the main button"),
+    ("Page down and Page up", "next and previous part"),
     ("→ and ←", "next and previous event"),
     ("Shift with → or ←", "next and previous decision"),
     ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
     ("Home and End", "start and end of the run"),
     ("On an edge of a pause: ↓ and ↑", "0.1 s later or earlier; with Shift 1 s, with Alt 1 ms"),
     ("Ctrl or ⌘ with Z, and with Shift", "undo and redo what you did to the run"),
-    ("Esc", "closes what is open, then selects nothing, then lifts the fog"),
+    ("Esc", "close a dialog, clear the selection, or see everything again"),
 ];
 /// The single-character shortcuts.
 pub const LETTER_KEYS: &[(&str, &str)] = &[
-    ("K", "play or pause"),
+    ("1 to 4", "answer an open question"),
+    ("K", "play or stop the run"),
     ("G", "go to a step by its number"),
     (", and .", "slower and faster"),
     ("[ and ]", "select the previous and the next lane"),
-    ("I", "break something at this moment"),
+    ("I", "add a fault at this moment"),
     ("E", "change the length of the first pause"),
     ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
-    ("F", "switch the first defence on or off"),
-    ("1, 2, 3, 4", "to the log, the diagram, the program, what each one knows"),
-    ("L", "copy the link to this very step"),
+    ("F", "switch the first fix on or off"),
+    ("1, 2, 3, 4", "without a question: to the log, the picture, the program, what each one knows"),
+    ("L", "copy the link to this moment"),
     ("W", "why did the selected event happen; again, and the answer goes"),
     ("V", "the topology in place of the diagram, and back"),
-    ("S", "see as the selected lane, and lift the fog"),
+    ("S", "see as the selected lane, and back"),
     ("?", "this help"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
-pub const PRESENT_KEYS: &[(&str, &str)] = &[
-    ("Page down and Page up", "next and previous part of the story"),
-    (". or B", "black screen; any key brings it back"),
-    ("Esc", "leaves"),
-];
+pub const PRESENT_KEYS: &[(&str, &str)] =
+    &[(". or B", "black screen; any key brings it back"), ("Esc", "leaves")];
 pub const KEYS_TITLE: &str = "Keys";
 pub const KEYS_NOTE: &str = "Keys work wherever the focus is. In a field they type, and on a button Space and Enter press it.";
 pub const HOW_TO_READ: &str = "How to read the picture";

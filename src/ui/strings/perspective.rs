@@ -1,7 +1,7 @@
 //! Texts for a node's perspective.
 
-pub const LIFT_FOG: &str = "Lift the fog";
-pub const FOG_LIFTED: &str = "The fog is lifted. Everything is in sight again.";
+pub const LIFT_FOG: &str = "See everything";
+pub const FOG_LIFTED: &str = "You see everything again.";
 pub const PERSPECTIVE_NOTE: &str = "Only what it did, sent and read is here, by its own clock. Slow and dead look the same from here.";
 pub const PERSPECTIVE_ASLEEP: &str = "It sees nothing: it does not run.";
 
@@ -10,7 +10,7 @@ pub fn see_as(label: &str) -> String {
 }
 
 pub fn sees_as(label: &str) -> String {
-    format!("You see what {label} sees. Everything else is fog.")
+    format!("You see only what {label} sees.")
 }
 
 pub fn perspective_title(label: &str) -> String {

@@ -2,15 +2,15 @@
 
 use crate::lesson::Level;
 
-/// The levels of guidance.
-pub const LEVELS: &str = "How much help";
 pub const BACK_TO_STORY: &str = "Back to the story.";
+pub const STEPS_AND_HINTS: &str = "Steps and hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
 pub const SOLUTION_SHOWN: &str = "A solution is on screen. Play it. Your own run is one undo away.";
-pub const GOAL_OPEN: &str = "Not reached yet. The run on screen decides.";
 pub const GOAL_IN_THIS_RUN: &str = "Reached: this run does it.";
-pub const GOAL_IN_ANOTHER_RUN: &str = "Reached before; not in this run.";
+pub const TASKS: &str = "Tasks";
+pub const LEAVE_TASK: &str = "Back to the story";
+pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal.";
 pub const GOAL_REACHED: &str = "Goal reached: this run does it.";
 pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
@@ -42,4 +42,10 @@ pub fn sent(token: i64) -> String {
 
 pub fn cards_sorted(sorted: usize, all: usize) -> String {
     format!("{sorted} of {all} cards sorted")
+}
+
+pub fn goal_missed(solved_before: bool, missing: &str) -> String {
+    let lead =
+        if solved_before { "Reached before, but not in this run." } else { "Not reached yet." };
+    format!("{lead} {missing}")
 }

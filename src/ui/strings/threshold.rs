@@ -3,35 +3,23 @@
 use crate::narrate;
 use crate::sim::Micros;
 
-pub const TOO_LONG_TO_SEARCH: &str =
-    "This run is too long to search for the millisecond: make it shorter first.";
-pub const EDGE: &str = "Where one millisecond decides";
+pub const TOO_LONG_TO_SEARCH: &str = "This run is too long to search. Make it shorter first.";
 pub const NO_LENGTH: &str = "This edit has no length, so there is nothing to vary.";
 pub const CANNOT_RUN: &str = "With another length the run cannot be computed.";
-pub const ALWAYS_HARM: &str =
-    "There is harm even if it lasts no time at all, so its length decides nothing.";
+pub const ALWAYS_HARM: &str = "This run does harm even at a length of 0 s.";
 pub const YET_REJECTED: &str =
-    "What turns at this millisecond is whether the resource rejects the write.";
+    "This millisecond only decides whether the resource rejects the write.";
 pub const YET_STALE: &str =
-    "What turns at this millisecond is whether the write comes after the newer grant.";
+    "This millisecond only decides whether the write comes after the newer grant.";
 pub const OPEN_RUN: &str = "Open";
 pub const FIND_SHORTEST_PAUSE: &str = "Find the shortest pause that corrupts";
+pub const WATCH_THIS_RUN: &str = "Watch this run";
 pub const FIND: &str = "Find the shortest length that corrupts";
 
-/// Milliseconds with a gap at the thousands: `11 284 ms`.
-pub fn milliseconds(time: Micros) -> String {
-    let (thousands, rest) = (time.0 / 1_000_000, time.0 / 1_000 % 1_000);
-    match thousands {
-        0 => format!("{rest} ms"),
-        n => format!("{n}\u{202f}{rest:03} ms"),
-    }
-}
-
 pub fn varied(label: &str, runs: u32) -> String {
-    let label = label.replacen("Length", "length", 1);
     match runs {
-        0 => format!("Only the {label} was varied."),
-        _ => format!("Only the {label} was varied. It took {runs} runs."),
+        0 => format!("The search varied only the length of {label}."),
+        _ => format!("The search varied only the length of {label}. It took {runs} runs."),
     }
 }
 
@@ -39,19 +27,26 @@ pub fn varied(label: &str, runs: u32) -> String {
 pub fn stale_from(from: Micros, word: &str) -> String {
     format!(
         "At {} already, the write comes after the newer grant: it is stale. The verdict at that length is “{}”",
-        milliseconds(from),
+        narrate::span(from),
         word
     )
 }
 
 pub fn never_harm(longest: Micros) -> String {
-    format!("None of the lengths that were tried, up to {}, does harm.", narrate::span(longest))
+    format!("No length that was tried, up to {}, does harm.", narrate::span(longest))
 }
 
-pub fn open_run(length: &str) -> String {
-    format!("Open the run with {length}")
+/// `unfixed` means that the search had to switch the fix off.
+pub fn threshold_found(harmful: Micros, safe: Micros, corrupts: bool, unfixed: bool) -> String {
+    let lead = if unfixed { "Without the fix, " } else { "" };
+    let harm = if corrupts { "corrupts" } else { "gets work done twice" };
+    format!("{lead}{} {harm}. {} does not.", narrate::span(harmful), narrate::span(safe))
 }
 
-pub fn copy_link_of(length: &str) -> String {
-    format!("Copy link of the run with {length}")
+pub fn fix_holds(longest: Micros) -> String {
+    format!("With the fix, no length that was tried does harm, up to {}.", narrate::span(longest))
+}
+
+pub fn borrowed_run(title: &str) -> String {
+    format!("The run on screen has no pause, so the search used “{title}”.")
 }

@@ -3,7 +3,7 @@
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_memo};
 
-use super::dialog::dialog;
+use super::dialog::{dialog, picture_width};
 use super::widgets::tone;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
@@ -13,9 +13,6 @@ use crate::ui::state::action::SearchAction;
 use crate::ui::state::model::Comparison;
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
-
-/// The width that each picture is laid out for.
-const WIDTH: i32 = 460;
 
 #[derive(Properties, PartialEq)]
 struct Props {
@@ -32,7 +29,7 @@ pub fn comparison_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html>
 #[component]
 fn ComparisonDialog(props: &Props) -> Html {
     let comparison = &props.comparison;
-    let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(WIDTH));
+    let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(picture_width()));
     let shut = props.to.clone();
     let on_close =
         Callback::from(move |()| shut.dispatch(Action::Search(SearchAction::Compare(None))));
@@ -63,12 +60,13 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
         <section class="edge-side" aria-label={side.name.clone()}>
             <h3>{ tone(verdict.map(|v| v.tone)) }<span>{ &side.name }
                 if let Some(verdict) = verdict { { ": " }{ &verdict.word } }
+                if let Some(count) = props.comparison.wakeups(index) { { " " }{ strings::wakeups(count) } }
             </span></h3>
             if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
             <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &side.name)}>{ for picture }</section>
             <div class="acts">
                 <button type="button" class="plain" {onclick}
-                    aria-label={strings::act_on(strings::OPEN_OTHER, &side.name)}>{ strings::OPEN_OTHER }</button>
+                    aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}>{ strings::WATCH_THIS_RUN }</button>
             </div>
         </section>
     }

@@ -52,7 +52,7 @@ pub fn label(props: &StateProps) -> Html {
         Some(_) => strings::PIN_AGAIN.into(),
     };
     html! {
-        <section class="card pinning" id="pinning" aria-labelledby="pin-title">
+        <section class="panel pinning" id="pinning" aria-labelledby="pin-title">
             <h2 id="pin-title" tabindex="-1">{ strings::pin_title(&pin.label) }</h2>
             <p class="quiet">{ strings::pin_about(all) }</p>
             <p class="board"><span {class}><span class="hole" aria-hidden="true"></span>{ &pin.label }</span>{ " " }<strong>{ word }</strong></p>
@@ -84,7 +84,6 @@ fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html
     let onclick = Callback::from(move |_: MouseEvent| {
         to.dispatch(Action::Debate(DebateAction::ShowAttack(index)));
         browser::focus("stage");
-        browser::reveal("lesson");
     });
     html! {
         <li key={index}>

@@ -99,3 +99,11 @@ pub fn select_on_focus() -> Callback<FocusEvent> {
         }
     })
 }
+
+/// The width of a picture in a dialog: two fit side by side on a wide window, and one on a phone.
+pub fn picture_width() -> i32 {
+    const WIDEST: i32 = 560;
+    const MARGINS: i32 = 52;
+    let window = browser::document().and_then(|d| d.document_element()).map(|e| e.client_width());
+    window.map_or(WIDEST, |width| WIDEST.min(width - MARGINS))
+}

@@ -1,18 +1,19 @@
 //! Controls for a run's edits: the edit list and its time fields.
 
 use wasm_bindgen::JsCast;
-use web_sys::{FocusEvent, HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, component, props, use_node_ref};
+use web_sys::{FocusEvent, HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent};
+use yew::{Callback, Html};
 
-use super::widgets::{Choice, ChoiceProps};
-use crate::run::EditNumber;
-use crate::ui::browser::component::part;
+use super::dialog::opener;
+use super::threshold::shortest_pause_button;
+use crate::lesson::live;
+use crate::run::{Edit, EditNumber};
 use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::state::action::{DragAction, EditAction, SearchAction};
 use crate::ui::state::drag::in_seconds;
-use crate::ui::state::model::Number;
-use crate::ui::state::{Action, State, own_edits};
+use crate::ui::state::model::{DialogKind, Number};
+use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
 /// The increments for buttons and arrow keys: 0.1 s, 1 s with Shift, and 1 ms with Alt.
@@ -20,27 +21,21 @@ const STEP: i64 = 100_000;
 const LONG_STEP: i64 = 1_000_000;
 const SHORT_STEP: i64 = 1_000;
 
-/// Lists the current run's edits, with controls to change or remove each.
-pub fn edits(props: &StateProps) -> Html {
+/// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
+/// controls of their own, which would move if they also joined this list.
+pub fn faults(props: &StateProps) -> Html {
     let (state, to) = (&props.state, &props.to);
-    let items = (0..state.edits.len()).map(|i| item(state, to, i));
-    let act = |word: &'static str, action: Action, able: bool| {
-        let onclick = on_click(to, action);
-        let off = (!able).then_some("true");
-        html! { <button type="button" class="link" aria-disabled={off} {onclick}>{ word }</button> }
-    };
+    let ttl = state.ttl().and_then(|(key, _)| live::edit_index(&state.show.run, key));
+    let listed = |i: &usize| Some(*i) != ttl && !state.is_fix(&state.edits[*i]);
+    let items: Vec<_> = (0..state.edits.len()).filter(listed).map(|i| item(state, to, i)).collect();
     html! {
-        <section class="edits" aria-labelledby="edits-title">
+        <section class="panel faults" aria-labelledby="edits-title">
             <div class="panel-head">
                 <h2 id="edits-title" tabindex="-1">{ strings::EDITS }</h2>
-                <span class="pair">
-                    { act(strings::UNDO, Action::Edit(EditAction::Undo), !state.editing.past.is_empty()) }
-                    { act(strings::REDO, Action::Edit(EditAction::Redo), !state.editing.future.is_empty()) }
-                </span>
+                { opener(to, DialogKind::Fault(None), strings::ADD_FAULT) }
             </div>
-            if state.edits.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> }
-            <ul>{ for items }</ul>
-            { part::<Write>("write", props.clone()) }
+            { shortest_pause_button(props) }
+            if items.is_empty() { <p class="quiet">{ strings::NO_EDITS }</p> } else { <ul>{ for items }</ul> }
         </section>
     }
 }
@@ -48,23 +43,24 @@ pub fn edits(props: &StateProps) -> Html {
 /// Renders an edit's text and time fields. An edit with a duration also offers the threshold
 /// search.
 fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
-    let Some(edit) = state.edits.get(index) else { return html! {} };
-    let own = own_edits(&state.lesson, state.variant);
+    let edit = &state.edit_in_words(index);
     let sender = to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         sender.dispatch(Action::Edit(EditAction::Remove(index)));
         browser::focus("edits-title");
     });
     let numbers = state.show.numbers(index);
-    let sought = numbers.iter().any(|n| n.0.span == EditNumber::Length);
+    // The button above the list searches the first pause.
+    let first_pause = state.show.run.compiled.edits.iter().position(Edit::is_stop);
+    let sought =
+        Some(index) != first_pause && numbers.iter().any(|n| n.0.span == EditNumber::Length);
     let fields = numbers.iter().map(|(number, _)| {
         field(state, to, *number, strings::number_word(number.span), number_id(*number))
     });
     html! {
         <li key={index}>
             <span>
-                <code>{ edit }</code>
-                if own.contains(edit) { <span class="quiet">{ " " }{ strings::FROM_LESSON }</span> }
+                { edit }
                 if state.show.run.unused_edits.contains(&index) {
                     <span class="quiet">{ " " }{ strings::NO_OCCASION }</span>
                 }
@@ -74,12 +70,12 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
             </button>
             if !numbers.is_empty() {
                 <div class="numbers">
+                    <>{ for fields }</>
                     if sought {
-                        <button type="button" class="plain seek" aria-haspopup="dialog" onclick={on_click(to, Action::Search(SearchAction::Threshold(Some(index))))}>
+                        <button type="button" class="link seek" aria-haspopup="dialog" onclick={on_click(to, Action::Search(SearchAction::Threshold(Some(index))))}>
                             { strings::FIND }
                         </button>
                     }
-                    { for fields }
                 </div>
             }
         </li>
@@ -168,77 +164,5 @@ pub(super) fn step(event: &KeyboardEvent) -> i64 {
         (true, _) => LONG_STEP,
         (_, true) => SHORT_STEP,
         _ => STEP,
-    }
-}
-
-/// The dropdown that selects one of the lesson's runs as a starting point.
-pub fn runs(props: &StateProps) -> Html {
-    let state = &props.state;
-    // In a task, the learner must build the run.
-    if state.lesson.variants.len() < 2 || state.tasks.level.is_some() {
-        return html! {};
-    }
-    let to = props.to.clone();
-    let on_choice = Callback::from(move |value: String| {
-        if let Ok(index) = value.parse() {
-            to.dispatch(Action::Edit(EditAction::Variant(index)));
-        }
-    });
-    let nearest = state.show.variant;
-    let exact = own_edits(&state.lesson, nearest) == state.edits;
-    let variants = state.lesson.variants.iter().enumerate();
-    let mut options: Vec<_> = variants.map(|(i, v)| (i.to_string(), v.title.clone())).collect();
-    let mut value = nearest.to_string();
-    if !exact {
-        value = "own".into();
-        options.push((value.clone(), strings::YOUR_OWN.into()));
-    }
-    part::<Choice>(
-        "runs",
-        props!(ChoiceProps { class: "runs", label: strings::RUN, options, value, on_choice }),
-    )
-}
-
-#[component]
-fn Write(props: &StateProps) -> Html {
-    let input = use_node_ref();
-    let (to, field) = (props.to.clone(), input.clone());
-    let count = props.state.editing.past.len();
-    // Keep the typed text until the edit is accepted. A link can also supply an invalid edit.
-    let unread = props.state.editing.wrong.as_ref().map(|w| w.0.clone());
-    yew::use_effect_with(count, move |_| {
-        if let Some(field) = field.cast::<HtmlInputElement>() {
-            field.set_value(unread.as_deref().unwrap_or_default());
-            if unread.is_some() {
-                crate::ui::browser::reveal("write");
-            }
-        }
-    });
-    let field = input.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        if let Some(field) = field.cast::<HtmlInputElement>() {
-            to.dispatch(Action::Edit(EditAction::Add(field.value())));
-        }
-    });
-    let wrong = props.state.editing.wrong.as_ref();
-    html! {
-        <form class="write" id="write" {onsubmit}>
-            <label for="edit">{ strings::ADD_EDIT }</label>
-            <div class="field">
-                <input type="text" id="edit" ref={input} autocomplete="off" autocapitalize="off" spellcheck="false"
-                    placeholder={strings::EDIT_EXAMPLE} aria-invalid={wrong.map(|_| "true")}
-                    aria-describedby={wrong.map(|_| "edit-wrong")} />
-                <button type="submit" class="plain">{ strings::ADD }</button>
-            </div>
-            <div role="alert" id="edit-wrong">
-                if let Some((text, words)) = wrong {
-                    <p class="wrong">
-                        if !text.is_empty() { <code>{ text }</code>{ " · " } }
-                        { words }
-                    </p>
-                }
-            </div>
-        </form>
     }
 }

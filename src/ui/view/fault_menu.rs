@@ -3,7 +3,7 @@
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
-use yew::{Callback, Html, Properties, component, props, use_state_eq};
+use yew::{Callback, Html, Properties, component, props, use_memo, use_state_eq};
 
 use super::dialog::{dialog, select_on_focus};
 use super::widgets::{Choice, ChoiceProps};
@@ -46,6 +46,8 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let side = use_state_eq(Vec::<ProcId>::new);
     // The menu starts with the lesson's faults. One button reveals the rest.
     let more = use_state_eq(|| false);
+    let suggested =
+        use_memo((), |()| props.act.is_none().then(|| state.suggested_fault()).flatten());
     let nodes = state.nodes();
     let me = *node;
     let menu = Menu { props, me, length: &length, wrong: wrong.setter(), more: *more };
@@ -56,9 +58,11 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
     let body = html! {
         <>
+            <>{ for suggested.iter().map(|(edit, words)| suggestion(props, edit, words)) }</>
+            <h3>{ strings::own_fault_at(&at) }</h3>
             <form novalidate=true {onsubmit}>
             <div class="row">
-                { choose(strings::WHICH, props.act.is_none(), &nodes, me, node.setter()) }
+                { choose(strings::WHICH, props.act.is_none() && suggested.is_none(), &nodes, me, node.setter()) }
                 <label class="stack">
                     { strings::LENGTH }
                     <input type="number" autofocus={matches!(props.act, Some(Act::Pause | Act::Cut | Act::Clock))} {oninput}
@@ -74,7 +78,16 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
             <p class="quiet">{ strings::past_stays(later.then(|| narrate::moment(state.head.at))) }</p>
         </>
     };
-    dialog(strings::break_at(&at), "break-dialog", props.on_close.clone(), body)
+    dialog(strings::ADD_FAULT.into(), "break-dialog", props.on_close.clone(), body)
+}
+
+/// A button that adds a whole fault with one press.
+fn suggestion(props: &FaultMenuProps, edit: &str, words: &str) -> Html {
+    let (to, edit) = (props.to.clone(), edit.to_string());
+    let onclick = props
+        .on_close
+        .reform(move |_: MouseEvent| to.dispatch(Action::Edit(EditAction::Add(edit.clone()))));
+    html! { <button type="button" class="plain suggested" autofocus=true {onclick}>{ words }</button> }
 }
 
 /// Lists the lesson's faults, with a button that reveals the rest.

@@ -18,16 +18,16 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
     };
     let body = html! {
         <>
-            <h3>{ strings::HOW_TO_READ }</h3>
-            { list(&diagram::legend_in_words()) }
+            { switch(change, strings::LETTERS, "letters", letters) }
             <h3>{ strings::KEYS_TITLE }</h3>
-            <p>{ strings::KEYS_NOTE }</p>
             { list(strings::KEYS) }
+            <p class="quiet">{ strings::KEYS_NOTE }</p>
             <h3>{ strings::LETTERS }</h3>
-            { switch(change, strings::LETTERS_WORK, "letters", letters) }
             { list(strings::LETTER_KEYS) }
             <h3>{ strings::PRESENT_KEYS_TITLE }</h3>
             { list(strings::PRESENT_KEYS) }
+            <h3>{ strings::HOW_TO_READ }</h3>
+            { list(&diagram::legend_in_words()) }
         </>
     };
     dialog(strings::HELP.into(), "help", on_close, body)

@@ -53,13 +53,8 @@ pub fn Log(props: &StateProps) -> Html {
     let run = Shared(state.show.run.clone());
     let list = use_memo((run.clone(), *filter), |(run, filter)| listed(state, run, *filter));
     let phases = use_memo(run.clone(), |run| narrate::phases(run));
-    // In the wide layout, scroll the log to the event selected in the diagram.
-    use_effect_with(state.selection.chosen, |chosen| {
-        if chosen.is_some() {
-            browser::reveal_lit();
-        }
-    });
     let past = state.head.event.map_or(0, |e| list.partition_point(|s| *s <= e));
+    use_follow(state, &list[..past], back.setter());
     let last = past.saturating_sub(PAGE * *back).max(past.min(PAGE));
     let jumps = use_jumps(past, list.len(), state.playback.playing);
     let first = last.saturating_sub(if jumps { FEW } else { PAGE });
@@ -100,7 +95,7 @@ pub fn Log(props: &StateProps) -> Html {
                 <h2 id="log-title">{ strings::HAPPENED }</h2>
                 { filters(state, *filter, filter.setter()) }
             </div>
-            <p class="stands">{ &*now }</p>
+            <p class="stands aloud">{ &*now }</p>
             if first > 0 { { turn(*back + 1, strings::EARLIER) } }
             <section class={if state.selection.asked.is_some() { "log-scroll reads" } else { "log-scroll" }} id="log"
                 tabindex="0" aria-label={strings::EVENTS}>
@@ -113,6 +108,26 @@ pub fn Log(props: &StateProps) -> Html {
             if last < past { { turn(back.saturating_sub(1), strings::LATER) } }
         </section>
     }
+}
+
+/// Turns and scrolls the log to the playhead after it moved, and to an event after its selection.
+#[hook]
+fn use_follow(state: &State, past: &[u32], page: yew::UseStateSetter<usize>) {
+    let newest = page.clone();
+    use_effect_with((state.playback.jumps, state.playback.playing), move |_| {
+        newest.set(0);
+        browser::reveal_log_entry("[aria-current=step]");
+    });
+    let chosen = state.selection.chosen;
+    let later = past.len() - past.partition_point(|event| Some(*event) <= chosen);
+    use_effect_with((chosen, state.selection.asked.is_some()), move |&(chosen, asked)| {
+        if asked {
+            browser::reveal_log_entry("#why");
+        } else if chosen.is_some() {
+            page.set(later / PAGE);
+            browser::reveal_log_entry(".lit");
+        }
+    });
 }
 
 /// Whether the playhead is jumping in a multi-page log, which leaves no time to render a full page.

@@ -60,7 +60,7 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
         }
     };
     html! {
-        <details class="rules">
+        <details class="panel rules">
             <summary><h2>{ strings::REAL_SERVER }</h2></summary>
             { for lesson.machines.iter().map(each) }
         </details>
@@ -74,7 +74,7 @@ fn rules(run: &Run) -> Html {
     };
     let of_system = run.names().rules.iter();
     html! {
-        <details class="rules">
+        <details class="panel rules">
             <summary><h2>{ strings::RULES_AND_EVIDENCE }</h2></summary>
             <p class="quiet"><a href="evidence/index.html" target="_blank" rel="noopener">{ strings::ALL_RECORDINGS }</a></p>
             { for of_system.chain([&RESOURCE_RULES]).map(list) }

@@ -1,4 +1,4 @@
-//! The side column of a wide page: inspector, program and event log.
+//! The workbench's tab Inspect: inspector, program and event log.
 //!
 //! These panels take as long to render as the diagram. During playback they render in their own
 //! frames, right after an event's frame. Otherwise the diagram would drop frames.

@@ -1,10 +1,10 @@
-//! The task views: guidance levels, the current task, manual token sending and the progress
-//! checklist.
+//! The task views: the current task, the buttons that open tasks, and sending a token by hand.
 
 use web_sys::{MouseEvent, SubmitEvent};
 use yew::{Callback, Html};
 
 use super::widgets::icon;
+use crate::lesson::LessonTask;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
@@ -16,7 +16,7 @@ const TICK: &str = "M4 10.5l4 4 8-9";
 const RING: &str = "M10 4a6 6 0 100 12 6 6 0 000-12z";
 
 /// A status icon with equivalent text.
-fn sign(done: bool, word: &'static str) -> Html {
+fn sign(done: bool, word: &str) -> Html {
     let class = if done { "sign done" } else { "sign" };
     html! { <span {class}>{ icon(if done { TICK } else { RING }) }<span>{ word }</span></span> }
 }
@@ -32,7 +32,45 @@ fn hint(words: Option<&String>) -> Html {
 /// The task card: the goal, the status of each step, and optional help.
 pub fn task(props: &StateProps) -> Html {
     let state = &props.state;
-    let Some((index, task)) = state.task() else { return html! {} };
+    let Some((_, task)) = state.task() else { return html! {} };
+    html! {
+        <section class="task" aria-labelledby="task-title">
+            <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
+            { goal(props, task) }
+            { guidance(props, task) }
+        </section>
+    }
+}
+
+/// The task at the top of the workbench, for screens on which the workbench replaces the card.
+pub fn task_in_brief(props: &StateProps) -> Html {
+    let Some((_, task)) = props.state.task() else { return html! {} };
+    html! {
+        <div class="panel task-brief" id="task-brief" tabindex="-1">
+            { goal(props, task) }
+            <details><summary>{ strings::STEPS_AND_HINTS }</summary>{ guidance(props, task) }</details>
+        </div>
+    }
+}
+
+/// Focuses the task where it is visible. A hidden element takes no focus.
+fn focus_task() {
+    browser::focus_soon("task-brief");
+    browser::focus_soon("task-title");
+}
+
+fn goal(props: &StateProps, task: &LessonTask) -> Html {
+    html! {
+        <>
+            <p class="goal">{ &task.goal }</p>
+            <p class="reached">{ sign(props.state.at_goal(), &props.state.goal_status()) }</p>
+        </>
+    }
+}
+
+/// The steps, the hints, the solution and the way back.
+fn guidance(props: &StateProps, task: &LessonTask) -> Html {
+    let state = &props.state;
     let steps = task.steps.iter().enumerate().map(|(i, step)| {
         let status = state.status(i);
         let word = status.label();
@@ -44,33 +82,30 @@ pub fn task(props: &StateProps) -> Html {
             </li>
         }
     });
-    let reached = state.at_goal();
-    let solved = state.tasks.solved.get(index) == Some(&true);
+    // Both buttons disappear when pressed, so each passes the focus on.
     let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
+    let solve = Callback::from(move |_: MouseEvent| {
         to.dispatch(Action::Task(TaskAction::Solve));
-        // The button goes away; the focus stays in the card.
-        browser::focus("task-title");
+        focus_task();
     });
-    let word = match (reached, solved) {
-        (true, _) => strings::GOAL_IN_THIS_RUN,
-        (false, true) => strings::GOAL_IN_ANOTHER_RUN,
-        _ => strings::GOAL_OPEN,
-    };
+    let to = props.to.clone();
+    let leave = Callback::from(move |_: MouseEvent| {
+        to.dispatch(Action::Task(TaskAction::Level(None)));
+        browser::focus_soon("main");
+    });
+    let open = !state.at_goal();
     html! {
-        <section class="card task" aria-labelledby="task-title">
-            <h1 id="task-title" tabindex="-1">{ strings::level(state.tasks.level) }</h1>
-            <p class="goal">{ &task.goal }</p>
+        <>
             if !task.steps.is_empty() { <ol class="steps">{ for steps }</ol> }
-            <p class="reached">{ sign(reached, word) }</p>
             { hint(task.hint.as_ref()) }
-            if reached {
-            } else if state.shows_solution() {
-                <p class="note">{ strings::SOLUTION_SHOWN }</p>
-            } else {
-                <p><button type="button" class="link" {onclick}>{ strings::SHOW_SOLUTION }</button></p>
-            }
-        </section>
+            <>if open && state.shows_solution() { <p class="note">{ strings::SOLUTION_SHOWN }</p> }</>
+            <p class="pair">
+                <>if open && !state.shows_solution() {
+                    <button type="button" class="link" onclick={solve}>{ strings::SHOW_SOLUTION }</button>
+                }</>
+                <button type="button" class="link" onclick={leave}>{ strings::LEAVE_TASK }</button>
+            </p>
+        </>
     }
 }
 
@@ -88,7 +123,7 @@ pub fn by_hand(props: &StateProps) -> Html {
         }
     });
     html! {
-        <form class="by-hand" {onsubmit}>
+        <form class="panel by-hand" {onsubmit}>
             <label for="token">{ strings::SEND_A_TOKEN }</label>
             <input type="number" id="token" min="0" max="999999" step="1" required=true value="42" />
             <button type="submit" class="plain">{ strings::SEND }</button>
@@ -106,7 +141,7 @@ pub fn task_links(props: &StateProps) -> Html {
         let (to, level) = (props.to.clone(), Some(task.level));
         let onclick = Callback::from(move |_: MouseEvent| {
             to.dispatch(Action::Task(TaskAction::Level(level)));
-            browser::focus_soon("task-title");
+            focus_task();
         });
         let current = (state.tasks.level == level).then_some("true");
         html! {

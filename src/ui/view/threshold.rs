@@ -3,11 +3,11 @@
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_memo, use_state_eq};
 
-use super::dialog::dialog;
+use super::dialog::{dialog, picture_width};
 use super::widgets::tone;
 use crate::narrate;
 use crate::run::Run;
-use crate::search::{Goal, NoThreshold};
+use crate::search::Goal;
 use crate::sim::Micros;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
@@ -18,9 +18,6 @@ use crate::ui::state::address::Route;
 use crate::ui::state::model::ThresholdResult;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
-
-/// The width that each picture is laid out for.
-const WIDTH: i32 = 460;
 
 #[derive(Properties, PartialEq)]
 struct Props {
@@ -53,23 +50,23 @@ pub fn threshold_dialog(state: &Shared<State>, to: &Dispatcher) -> Html {
 fn ThresholdDialog(props: &Props) -> Html {
     let found = &props.found;
     let told = use_state_eq(|| "");
-    let pictures = use_memo(found.clone(), |found| found.pictures(WIDTH));
+    let pictures = use_memo(found.clone(), |found| found.pictures(picture_width()));
     let shut = props.to.clone();
     let on_close =
         Callback::from(move |()| shut.dispatch(Action::Search(SearchAction::Threshold(None))));
-    let why = found.no_harm.as_ref().map(|why| {
-        html! { <p>{ no_harm(why) }{ " " }{ found.edge.as_ref().map_or("", |e| instead(e.goal)) }</p> }
-    });
+    let why = found.edge.as_ref().and_then(|edge| instead(edge.goal)).map(String::from);
+    let why = why.or(found.fixed_up_to.map(strings::fix_holds));
+    let borrowed = props.state.lesson.variants.get(found.variant).filter(|_| found.borrowed);
     let columns = found.edge.as_ref().map(|edge| {
         let both = [(false, edge.safe, &edge.safe_run), (true, edge.harmful, &edge.harmful_run)];
-        let sides = both.into_iter().enumerate().map(|(i, (harmful, length, run))| {
+        let sides = both.into_iter().enumerate().rev().map(|(i, (harmful, length, run))| {
             let picture = pictures.as_ref().as_ref().and_then(|p| p.get(i)).map(node);
             side(props, harmful, length, run, picture, told.setter())
         });
         html! {
             <>
-                if let Some(words) = found.turned() { <p class="turned">{ words }</p> }
                 <div class="edge">{ for sides }</div>
+                if let Some(words) = found.turned() { <p class="turned">{ words }</p> }
             </>
         }
     });
@@ -79,14 +76,17 @@ fn ThresholdDialog(props: &Props) -> Html {
     });
     let body = html! {
         <>
-            { for why }
+            if let Some(words) = why { <p>{ words }</p> }
             { for columns }
             { for stale }
-            <p class="quiet">{ strings::varied(&found.label, found.runs) }</p>
+            <p class="quiet">
+                if let Some(variant) = borrowed { { strings::borrowed_run(&variant.title) }{ " " } }
+                { strings::varied(&found.label, found.runs) }
+            </p>
             <p role="status" class="quiet">{ *told }</p>
         </>
     };
-    dialog(strings::EDGE.into(), "edge-dialog", on_close, body)
+    dialog(found.heading(), "edge-dialog", on_close, body)
 }
 
 /// One of the two runs.
@@ -98,7 +98,7 @@ fn side(
     picture: Option<Html>,
     told: yew::UseStateSetter<&'static str>,
 ) -> Html {
-    let length = strings::milliseconds(length);
+    let length = narrate::span(length);
     let headline = narrate::headline(run);
     let place = props.found.place(harmful);
     let open = {
@@ -110,7 +110,8 @@ fn side(
         })
     };
     let copy = {
-        let (state, hash) = (props.state.clone(), run.hash());
+        let (state, hash) =
+            (State { variant: props.found.variant, ..(*props.state).clone() }, run.hash());
         Callback::from(move |_: MouseEvent| {
             let Some((edits, event)) = place.clone() else { return };
             let told = told.clone();
@@ -124,29 +125,20 @@ fn side(
     html! {
         <section class="edge-side" data-length={length.clone()}>
             <h3>{ tone(Some(headline.tone)) }<span>{ &length }{ ": " }{ &headline.word }</span></h3>
-            <div class="edge-picture">{ for picture }</div>
             <div class="acts">
-                <button type="button" class="plain" onclick={open} aria-label={strings::open_run(&length)}>{ strings::OPEN_RUN }</button>
-                <button type="button" class="plain" onclick={copy} aria-label={strings::copy_link_of(&length)}>{ strings::COPY_LINK }</button>
+                <button type="button" class="plain" onclick={open} aria-label={strings::act_on(strings::WATCH_THIS_RUN, &length)}>{ strings::WATCH_THIS_RUN }</button>
+                <button type="button" class="plain" onclick={copy} aria-label={strings::act_on(strings::COPY_LINK, &length)}>{ strings::COPY_LINK }</button>
             </div>
+            <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &length)}>{ for picture }</section>
         </section>
     }
 }
 
-fn no_harm(why: &NoThreshold) -> String {
-    match why {
-        NoThreshold::NoLength => strings::NO_LENGTH.into(),
-        NoThreshold::Always => strings::ALWAYS_HARM.into(),
-        NoThreshold::Never(longest) => strings::never_harm(*longest),
-        NoThreshold::Wrong(_) => strings::CANNOT_RUN.into(),
-    }
-}
-
 /// Describes the change at the threshold when that change is not harm.
-fn instead(goal: Goal) -> &'static str {
+fn instead(goal: Goal) -> Option<&'static str> {
     match goal {
-        Goal::Harm => "",
-        Goal::Rejected => strings::YET_REJECTED,
-        Goal::Stale => strings::YET_STALE,
+        Goal::Harm => None,
+        Goal::Rejected => Some(strings::YET_REJECTED),
+        Goal::Stale => Some(strings::YET_STALE),
     }
 }

@@ -20,6 +20,8 @@ fn every_row_has_examples_that_select_it() {
             assert!(std::ptr::eq(edit.fault, fault), "`{example}` selects another row");
             let noun = narrate::edit_text(run.names(), &edit, fault.noun);
             assert!(!noun.contains('{'), "an unknown placeholder: {noun}");
+            let sentence = narrate::edit_sentence(run.names(), &edit);
+            assert!(!sentence.contains('{'), "an unknown placeholder: {sentence}");
         }
     }
 }

@@ -1,0 +1,30 @@
+//! The list of the lesson's own runs.
+
+use yew::Html;
+
+use crate::ui::browser::dispatch::{StateProps, on_click};
+use crate::ui::browser::html::html;
+use crate::ui::state::Action;
+use crate::ui::state::action::EditAction;
+use crate::ui::state::own_edits;
+use crate::ui::strings;
+
+pub fn lesson_runs(StateProps { state, to }: &StateProps) -> Html {
+    // In a task, the learner must build the run.
+    if state.tasks.level.is_some() {
+        return html! {};
+    }
+    let shown = Some(state.show.variant).filter(|v| own_edits(&state.lesson, *v) == state.edits);
+    let runs = state.lesson.variants.iter().enumerate().map(|(i, variant)| {
+        let onclick = on_click(to, Action::Edit(EditAction::Variant(i)));
+        html! {
+            <li><button type="button" aria-current={(shown == Some(i)).then_some("true")} {onclick}>{ &variant.title }</button></li>
+        }
+    });
+    html! {
+        <section class="panel lesson-runs" aria-labelledby="runs-title">
+            <h2 id="runs-title">{ strings::LESSON_RUNS }</h2>
+            <ul>{ for runs }</ul>
+        </section>
+    }
+}
