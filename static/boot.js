@@ -27,8 +27,6 @@ const WORDS = {
   copied: "Copied.",
   notCopied: "The browser did not allow copying. The report is selected: copy it with the keyboard.",
   report: "Report",
-  unknown: (what) => `There is no page “${what}”. The link may be cut off, or of another edition. Here are the lessons.`,
-  noLesson: (id) => `There is no lesson “${id}” here. The link may be cut off, or of another edition. Here are the lessons.`,
 };
 
 /** An error whose message is already meant for the reader. */
@@ -246,17 +244,8 @@ function colours() {
   document.documentElement.dataset.theme = theme?.[1] ?? "auto";
 }
 
-/** Truncates untrusted text to one line. */
-const shortened = (text) => (text.length > 80 ? `${text.slice(0, 79)}…` : text);
-
 /** The lesson id in a URL fragment. */
 const lessonOf = (hash) => /^#\/lesson\/([a-z0-9-]+)(?:\?|$)/.exec(hash)?.[1];
-
-/** The fragment of the case list, the second half of the start page. */
-const CASES = "#/cases";
-
-/** The previous URL fragment. */
-let last = "";
 
 /** Lessons that the server does not have. */
 const missing = new Set();
@@ -275,12 +264,6 @@ async function ask(id) {
 // The start page is detached during a lesson to keep the DOM small. This reference keeps it for later.
 const home = byId("home");
 
-/** The start page's scroll position when a lesson replaced it, and that lesson's id. */
-let left = { top: 0, id: "" };
-
-/** Whether a link click caused this navigation, rather than the back button or a typed URL. */
-let followed = false;
-
 /** Shows the start page or the lesson that the URL names. */
 function show() {
   const { hash } = location;
@@ -288,47 +271,24 @@ function show() {
   // The server knows nothing of a lesson from the reader's own file.
   const ownFile = /[?&;]file=1\b/.test(hash);
   const lesson = id && (ownFile || !missing.has(id));
-  const known = lesson || ["", "#", "#/", CASES].includes(hash);
-  const cameBack = !lesson && (!home.isConnected || last === CASES);
-  last = hash;
-  if (!lesson) byId("app").before(home);
-  else if (home.isConnected) {
-    left = { top: scrollY, id };
-    home.remove();
-  }
+  if (lesson) home.remove();
+  else if (!home.isConnected) byId("app").before(home);
   byId("app").hidden = !lesson;
-  if (!lesson) byId("unknown").hidden = known;
-  if (!known) {
-    const words = id ? WORDS.noLesson(shortened(id)) : WORDS.unknown(shortened(hash.replace(/^#\/?/, "")));
-    byId("unknown").textContent = words;
-  }
   if (lesson) {
     const read = byId("loading-read");
     if (read) read.href = `lessons/${id}.html`;
     if (!ownFile && !home.querySelector(`[href="#/lesson/${id}"]`)) ask(id);
     load();
-  } else {
-    document.title = "Lockscope";
-    if (hash === CASES) {
-      byId("cases-title").focus();
-      byId("cases-title").scrollIntoView();
-    } else if (cameBack && followed) {
-      scrollTo(0, 0);
-      byId("start").focus();
-    } else if (cameBack) {
-      // When the reader goes back, restore focus and scroll position.
-      const link = left.top > 0 ? home.querySelector(`[href="#/lesson/${left.id}"]`) : null;
-      (link ?? byId("start")).focus({ preventScroll: true });
-      scrollTo(0, left.top);
-    }
+  } else if (hash === "#/cases") {
+    // A cached page of an earlier release has no home.js, and lists the cases below the lessons.
+    byId("cases-title")?.scrollIntoView();
   }
-  followed = false;
+  home.dispatchEvent(new CustomEvent("route", { detail: { lessonId: ownFile ? undefined : id } }));
 }
 
 colours();
 show();
 addEventListener("hashchange", show);
-addEventListener("click", (event) => { followed = Boolean(event.target.closest?.("a[href]")); }, true);
 // Preload the program when the reader is about to open a lesson.
 for (const sign of ["pointerover", "focusin", "touchstart"]) {
   home.addEventListener(sign, (event) => event.target.closest('[href^="#/lesson/"]') && load(), { passive: true });

@@ -179,7 +179,7 @@ struct FoundFiles {
 }
 
 impl FoundFiles {
-    /// Scans a folder. Skips hidden files and README.md, which is for authors.
+    /// Scans a folder. Skips hidden files, the manual and the course file.
     fn look(&mut self, folder: &Path, depth: usize) -> std::io::Result<()> {
         let mut entries = Vec::new();
         for entry in fs::read_dir(folder)? {
@@ -188,7 +188,7 @@ impl FoundFiles {
         entries.sort();
         for path in entries {
             let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-            if name.starts_with('.') || name == "readme.md" {
+            if name.starts_with('.') || name == "readme.md" || name == "course.toml" {
                 continue;
             }
             let file = path.display().to_string();

@@ -8,6 +8,8 @@
 //! Each file holds its own fixed texts. Texts about a run come from `narrate`.
 
 mod cards;
+#[cfg(not(target_arch = "wasm32"))]
+mod course;
 mod debate;
 #[cfg(not(target_arch = "wasm32"))]
 mod evidence;
@@ -28,6 +30,8 @@ mod static_page;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use course::Course;
 pub use debate::{RunLinks, debate, figures, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use evidence::{Recording, evidence_page, recording_page};
@@ -40,7 +44,7 @@ pub use html::html;
 pub use read_and_print::lesson_page;
 pub use real_server::shell_lines;
 #[cfg(not(target_arch = "wasm32"))]
-pub use start_page::{cases, home};
+pub use start_page::start_page;
 #[cfg(not(target_arch = "wasm32"))]
 pub use static_page::Shell;
 #[cfg(not(target_arch = "wasm32"))]

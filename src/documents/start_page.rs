@@ -1,168 +1,163 @@
-//! Renders the start page's learning paths, lessons and reported cases, with their thumbnails.
+//! Renders the views of the start page: lessons, learning paths, cases and material for teachers.
+//!
+//! The page works without scripts. A view's id is its URL fragment, so `:target` selects it, and a
+//! lesson's link leads to its static page. `static/home.js` points each link to its `data-route`.
 
+use super::course::{Course, LearningPath};
 use super::html::html;
-use super::prose::{plain, said, tag};
+use super::prose::{said, tag};
 use super::teacher::TEACHER;
 use crate::diagram::Element;
-use crate::lesson::{BASE, Lesson, MarkKind, Thumbnail};
-use crate::run::Run;
+use crate::lesson::Lesson;
 
-const START_HERE: &str = "Start here: break it";
-/// Suggested learning paths, as lists of lesson ids.
-const PATHS: [(&str, &[&str]); 2] = [
-    ("With a class", &["break-it", "lease-expiration", "fencing-tokens"]),
-    (
-        "An interview tonight",
-        &[
-            "break-it",
-            "efficiency-or-correctness",
-            "fencing-tokens",
-            "what-a-fence-does-not-do",
-            "redlock-under-fire",
-            "ask-the-resource",
-        ],
-    ),
-];
+const TITLE: &str = "Break a distributed lock";
+const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
+const CASES_LEAD: &str = "Public reports about real software, each retold as a run that you can \
+    change. Some tell of an incident. Others ask a question or name a fault in the code.";
+const TEACHERS_LEAD: &str = "Each lesson runs on a projector, has a sheet with a script, and \
+    prints as a hand-out.";
+const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 
-/// The width of a thumbnail.
-const WIDTH: u32 = 320;
-/// The height of a client's row in a thumbnail.
-const ROW: u32 = 18;
-
-/// The gallery of cases, each with its reported symptom and source thread.
-pub fn cases(lessons: &[Lesson]) -> String {
-    let cases = lessons.iter().filter_map(|lesson| Some((lesson, lesson.report.as_ref()?)));
-    html(&tag(
-        "ol",
-        "cards cases",
-        cases.map(|(lesson, report)| {
-            let more = read(lesson, "", READ);
-            let thread = plain(format!(" · {}", report.thread));
-            tag("li", "", [link(lesson, None, report.symptom.as_str())]).holding([tag(
-                "p",
-                "card-more quiet",
-                [more, thread],
-            )])
-        }),
-    ))
+/// The HTML of all views. Outdated editions are not listed.
+pub fn start_page(course: &Course, lessons: &[Lesson]) -> String {
+    let (cases, lessons): (Vec<_>, Vec<_>) = lessons
+        .iter()
+        .filter(|lesson| lesson.newest_edition.is_none())
+        .partition(|lesson| lesson.report.is_some());
+    let paths: Vec<_> = course.paths.iter().filter(|p| !p.required(&lessons).is_empty()).collect();
+    let mut views = vec![lessons_view(course, &paths, &lessons)];
+    views.extend(paths.iter().map(|path| path_view(path, &lessons)));
+    views.extend([cases_view(&cases), teachers_view(&lessons, &cases)]);
+    views.iter().map(html).collect()
 }
 
-/// The lesson list. Each card opens the simulation, and the links below it open the printable
-/// pages.
-///
-/// A lesson whose base variant does not run has no thumbnail. `check` reports the reason.
-pub fn home(lessons: &[Lesson]) -> String {
-    let lessons: Vec<&Lesson> = lessons.iter().filter(|l| l.report.is_none()).collect();
-    let paths: Vec<Element> = PATHS.iter().filter_map(|p| path_of(&lessons, p)).collect();
-    let paths = (!paths.is_empty()).then(|| html(&tag("ul", "paths quiet", paths)));
-    let list = tag("ol", "cards", lessons.iter().copied().enumerate().map(card));
-    // The list comes first, to give one starting point. Shorter paths follow for learners with less
-    // time.
-    html(&list) + &paths.unwrap_or_default()
-}
-
-/// A short learning path through some lessons. `None` if fewer than two of its lessons exist.
-fn path_of(lessons: &[&Lesson], (name, ids): &(&str, &[&str])) -> Option<Element> {
-    let on: Vec<&&Lesson> =
-        ids.iter().filter_map(|id| lessons.iter().find(|l| l.id == *id)).collect();
-    let minutes = on.iter().map(|l| l.minutes).sum();
-    let steps = on.iter().enumerate().flat_map(|(i, lesson)| {
-        let link = said("a", "", &lesson.title).with("href", format!("#/lesson/{}", lesson.id));
-        [Some(link), (i + 1 < on.len()).then(|| plain(" → "))].into_iter().flatten()
+fn lessons_view(course: &Course, paths: &[&LearningPath], lessons: &[&Lesson]) -> Element {
+    let doors = paths.iter().map(|path| {
+        let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
+        card(link, &path.title, &path.hook, length(&path.required(lessons)))
     });
-    let head = [said("strong", "", *name), plain(path_minutes(minutes))];
-    (on.len() > 1).then(|| tag("li", "", head).holding(steps))
+    let groups = course.groups.iter().filter_map(|group| {
+        section(&group.title, "cards", group.among(lessons).into_iter().map(lesson_card))
+    });
+    let is_grouped = |lesson: &Lesson| course.groups.iter().any(|g| g.lessons.contains(&lesson.id));
+    let rest: Vec<_> = lessons.iter().copied().filter(|lesson| !is_grouped(lesson)).collect();
+    let rest_title = if rest.len() == lessons.len() { "Lessons" } else { "More lessons" };
+    tag("div", "home-view", [hero(course, lessons)])
+        .holding((!paths.is_empty()).then(|| tag("ul", "doors", doors)))
+        .holding(groups)
+        .holding(section(rest_title, "cards", rest.into_iter().map(lesson_card)))
 }
 
-fn card((index, lesson): (usize, &Lesson)) -> Element {
-    // Mark the first lesson as the starting point for new visitors.
-    let first = index == 0;
-    let number = lesson.number.map_or(String::new(), lesson_number);
-    let facts = format!("{number}{} min · {}", lesson.minutes, lesson.class.word());
-    let ways = [read(lesson, "", READ), plain(" · "), read(lesson, "-teacher", TEACHER)];
-    let link = link(lesson, first.then_some(START_HERE), &facts);
-    tag("li", if first { "first" } else { "" }, [link, tag("p", "card-more quiet", ways)])
+/// The heading and the main button. The first lesson stands in if the course names none that exists.
+fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
+    let start = course
+        .start
+        .as_ref()
+        .and_then(|start| Some((start, *lessons.iter().find(|lesson| lesson.id == start.lesson)?)));
+    let (lead, button) = match start {
+        Some((start, lesson)) => (start.lead.as_str(), Some((lesson, start.button.clone()))),
+        None => (LEAD, lessons.first().map(|l| (*l, format!("Start with “{}”", l.title)))),
+    };
+    let button = button.map(|(lesson, text)| {
+        Element { text, ..lesson_link(lesson, false) }.with("class", "start-button")
+    });
+    tag("div", "hero", [heading(TITLE, lead)]).holding(button)
 }
 
-/// The link that opens the simulation: title, incident, detail line and the run's thumbnail.
-fn link(lesson: &Lesson, go: Option<&str>, quiet: &str) -> Element {
-    let words = tag(
-        "span",
-        "card-words",
-        [
-            said("span", "card-title", &lesson.title),
-            said("span", "card-hook", &lesson.hook),
-            said("span", "quiet", quiet),
-        ],
-    );
-    let words = words.holding(go.map(|go| said("span", "go", go)));
-    let run = lesson.compile(BASE, &[]).ok().map(Run::of);
-    let link = tag("a", "card-link", [words]).with("href", format!("#/lesson/{}", lesson.id));
-    link.holding(run.map(|run| thumbnail(&Thumbnail::of(&run))))
+fn path_view(path: &LearningPath, lessons: &[&Lesson]) -> Element {
+    let card = if path.present { class_card } else { lesson_card };
+    let groups = path.groups.iter().filter_map(|group| {
+        section(&group.title, "cards", group.among(lessons).into_iter().map(card))
+    });
+    let lead = format!("{}. {}", length(&path.required(lessons)), path.lead);
+    view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
 }
 
-/// A link to one of a lesson's static pages.
-fn read(lesson: &Lesson, ending: &str, what: &str) -> Element {
-    let href = format!("lessons/{}{ending}.html", lesson.id);
-    said("a", "", what).with("href", href).with("aria-label", format!("{what}: {}", lesson.title))
+fn cases_view(cases: &[&Lesson]) -> Element {
+    let cards = cases.iter().filter_map(|case| {
+        let report = case.report.as_ref()?;
+        Some(card(lesson_link(case, false), &case.title, &report.symptom, report.thread.clone()))
+    });
+    let lead = if cases.is_empty() { "This site has no reported cases." } else { CASES_LEAD };
+    view("/cases", "Reported", lead).holding([tag("ul", "cards", cards)])
 }
 
-/// Draws a run's thumbnail: one row per client, and marks for decisive events. Truth is solid.
-/// Belief without truth is hatched in another colour.
-fn thumbnail(data: &Thumbnail) -> Element {
-    let x = |unit: u32| unit * WIDTH / 1000;
-    let line = |y: u32| path("tiny-line", format!("M0 {y}H{WIDTH}"));
-    let mut drawn = Vec::new();
-    for (index, lane) in data.lanes.iter().enumerate() {
-        let y = 8 + ROW * index as u32;
-        drawn.push(line(y + 5));
-        for (spans, class, dy, height) in [
-            (&lane.belief, "tiny-belief", 1, 8),
-            (&lane.truth, "tiny-truth", 1, 8),
-            (&lane.work, "tiny-work", 1, 8),
-            (&lane.stopped, "tiny-stopped", 11, 2),
-        ] {
-            drawn.extend(spans.iter().map(|(from, to)| {
-                let rect = tag("rect", class, []).with("x", x(*from)).with("y", y + dy);
-                rect.with("width", (x(*to) - x(*from)).max(1)).with("height", height)
-            }));
-        }
-        // A short vertical stroke marks each wake-up of the client.
-        drawn.extend(lane.woken.iter().map(|at| path("tiny-woken", format!("M{} {y}v10", x(*at)))));
-    }
-    let base = 14 + ROW * data.lanes.len() as u32;
-    drawn.push(line(base + 3));
-    drawn.extend(data.marks.iter().filter_map(|mark| {
-        let x = x(mark.at);
-        let left = x.saturating_sub(3);
-        Some(match mark.kind {
-            MarkKind::Accept => path("tiny-accept", format!("M{left} {base}h6v6h-6z")),
-            MarkKind::Reject => {
-                let left = x.saturating_sub(1);
-                path("tiny-reject", format!("M{left} {base}h3l2 2v3l-2 2h-3l-2-2v-3z"))
-            }
-            MarkKind::Harm => {
-                let top = base - 2;
-                path("tiny-harm", format!("M{x} {top}l2 3 4 1-3 3 1 4-4-2-4 2 1-4-3-3 4-1z"))
-            }
-            MarkKind::Stale => path("tiny-stale", format!("M{left} {base}h6v6h-6z")),
-            _ => return None,
-        })
-    }));
-    let view = format!("-6 0 {} {}", WIDTH + 12, base + 12);
-    tag("svg", "tiny", drawn).with("viewBox", view).with("aria-hidden", "true")
+fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
+    let row = |lesson: &Lesson| tag("li", "", [said("strong", "", &lesson.title)]);
+    let lessons = lessons.iter().map(|lesson| {
+        row(lesson).holding([
+            labelled(lesson_link(lesson, true), PRESENT, lesson),
+            teacher_link(lesson),
+            labelled(static_link(lesson), READ, lesson),
+        ])
+    });
+    let cases =
+        cases.iter().map(|case| row(case).holding([labelled(static_link(case), READ, case)]));
+    view("/teachers", "For teachers", TEACHERS_LEAD)
+        .holding(section("Lessons", "material", lessons))
+        .holding(section("Reported cases", "material", cases))
 }
 
-fn path(class: &str, d: String) -> Element {
-    tag("path", class, []).with("d", d)
+fn view(fragment: &str, title: &str, lead: &str) -> Element {
+    tag("div", "home-view", [heading(title, lead)]).with("id", fragment)
 }
 
-/// The prefix of a lesson's detail line.
-fn lesson_number(number: u32) -> String {
-    format!("Lesson {number} · ")
+fn heading(title: &str, lead: &str) -> Element {
+    tag("hgroup", "", [said("h1", "", title).with("tabindex", "-1"), said("p", "", lead)])
 }
 
-fn path_minutes(minutes: u32) -> String {
-    format!(", {minutes} min: ")
+/// A list under a heading, or nothing if the list is empty.
+fn section(title: &str, class: &str, items: impl Iterator<Item = Element>) -> Option<Element> {
+    let list = tag("ol", class, items);
+    (!list.children.is_empty()).then(|| tag("section", "", [said("h2", "", title), list]))
+}
+
+fn lesson_card(lesson: &Lesson) -> Element {
+    card(lesson_link(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+}
+
+fn class_card(lesson: &Lesson) -> Element {
+    card(lesson_link(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
+        .holding([teacher_link(lesson).with("class", "card-more")])
+}
+
+fn card(link: Element, title: &str, hook: &str, facts: String) -> Element {
+    let words = [
+        said("span", "card-title", title),
+        said("span", "card-hook", hook),
+        said("span", "card-facts", facts),
+    ];
+    tag("li", "", [link.with("class", "card-link").holding(words)])
+}
+
+fn static_link(lesson: &Lesson) -> Element {
+    tag("a", "", []).with("href", format!("lessons/{}.html", lesson.id))
+}
+
+/// The route names no edition, so it opens the newest.
+fn lesson_link(lesson: &Lesson, present: bool) -> Element {
+    let query = if present { "?present=1" } else { "" };
+    static_link(lesson)
+        .with("data-lesson", &lesson.id)
+        .with("data-route", format!("#/lesson/{}{query}", lesson.id))
+}
+
+fn teacher_link(lesson: &Lesson) -> Element {
+    let link = tag("a", "", []).with("href", format!("lessons/{}-teacher.html", lesson.id));
+    labelled(link, TEACHER, lesson)
+}
+
+/// Many links share their text, so a screen reader also gets the lesson's title.
+fn labelled(link: Element, text: &str, lesson: &Lesson) -> Element {
+    Element { text: text.into(), ..link }.with("aria-label", format!("{text}: {}", lesson.title))
+}
+
+fn length(lessons: &[&Lesson]) -> String {
+    let noun = if lessons.len() == 1 { "lesson" } else { "lessons" };
+    format!("{} {noun}, {}", lessons.len(), minutes(lessons))
+}
+
+fn minutes(lessons: &[&Lesson]) -> String {
+    format!("{} min", lessons.iter().map(|lesson| lesson.minutes).sum::<u32>())
 }

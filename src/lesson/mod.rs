@@ -2,8 +2,8 @@
 //!
 //! The page never parses lesson files itself ([`parse`], [`read`]). It receives the same
 //! [`Lesson`] packed as JSON. The text is a closed tree of [`Block`]s, so file content never
-//! reaches a page as markup. All builds share beat anchors ([`anchor`]), assertions ([`Assertion`])
-//! and run thumbnails.
+//! reaches a page as markup. All builds share beat anchors ([`anchor`]) and assertions
+//! ([`Assertion`]).
 
 mod answer_order;
 mod assertion;
@@ -19,7 +19,6 @@ mod model;
 mod packed;
 mod position;
 mod text;
-mod thumbnail;
 mod unmet;
 
 pub use assertion::{Assertion, EventRef, anchor};
@@ -40,5 +39,4 @@ pub use model::{
 pub use packed::unpack;
 pub use position::{SourcePosition, SourceText};
 pub use text::{Block, Inline, LinkTarget};
-pub use thumbnail::{MarkKind, Thumbnail, ThumbnailLane, ThumbnailMark};
 pub use unmet::unmet;

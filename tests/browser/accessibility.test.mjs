@@ -1,4 +1,4 @@
-// Accessibility. axe-core checks the start page and every lesson at its first, middle and last beat.
+// Accessibility. axe-core checks every lesson at its first, middle and last beat.
 // It covers light and dark, wide and narrow screens, and a projector. Other tests cover focus, zoom and forced colours.
 
 import assert from "node:assert/strict";
@@ -38,18 +38,6 @@ async function atBeats(tab, visit) {
   }
   await visit("last");
 }
-
-test("home has no accessibility findings", page(async ({ open }) => {
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [WIDE, PHONE, { width: 320, height: 640 }]) {
-      const tab = await open("", { url, colorScheme, viewport });
-      await tab.locator(".cards a").first().waitFor();
-      await accessible(tab);
-      assert.ok((await sideways(tab)) <= 0);
-      await shot(tab, `home-${colorScheme}-${viewport.width}`);
-    }
-  }
-}));
 
 test("every dialog has no accessibility findings, and Esc gives the focus back", page(async ({ open }) => {
   const tab = await lesson(open, "lease-expiration", {});
@@ -216,7 +204,7 @@ async function checkProjector(open, id) {
 // These tests are the longest part of the suite and measure no time, so several run at once.
 describe("every lesson", { concurrency: 3 }, () => {
   test("without the program each lesson can still be read, in a page that needs nothing", page(async ({ open }) => {
-    const shell = await open("", { url, started: false, javaScriptEnabled: false });
+    const shell = await open("#/teachers", { url, started: false, javaScriptEnabled: false });
     const links = shell.getByRole("link", { name: /^Read and print: / });
     assert.equal(await links.count(), LESSONS.length);
     for (const href of await links.evaluateAll((all) => all.map((a) => a.href))) {

@@ -601,6 +601,7 @@ export const ACTIONS = [
   ["a case that happened is opened from the list, with what an operator saw", "lease-expiration", async (device) => {
     const { tab } = device;
     await device.press(tab.getByRole("link", { name: "Lockscope" }).first());
+    await device.press(tab.locator("#home nav").getByRole("link", { name: "Reported" }));
     await device.press(tab.getByRole("link", { name: /^The stale lock was removed/ }).first());
     await tab.locator(".stage[data-run-hash]").waitFor();
     await tab.getByRole("link", { name: "bman654/clodex#8" }).waitFor();

@@ -36,9 +36,9 @@ test("each lesson can be read without scripts, picture by picture", page(async (
 test("the start page leads to the lessons before the program is there", page(async ({ open }) => {
   const tab = await open("", still);
   for (const id of LESSONS) {
-    assert.equal(await tab.locator(`main a[href="lessons/${id}.html"]`).count(), 1, id);
+    assert.equal(await tab.locator(`.cards a[href="lessons/${id}.html"]`).count(), 1, id);
   }
-  await tab.locator('main a[href="lessons/break-it.html"]').click();
+  await tab.locator('.cards a[href="lessons/break-it.html"]').click();
   await tab.getByRole("heading", { level: 1 }).waitFor();
   await tab.getByRole("link", { name: "Teacher’s sheet" }).click();
   await tab.getByRole("heading", { name: "On the board" }).waitFor();

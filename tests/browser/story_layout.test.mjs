@@ -132,22 +132,11 @@ test("a phone begins with the story beside the picture, and every tab has its he
   await shot(tab, "phone-story");
 }));
 
-test("the start page numbers its lessons, begins in one way, and leads to the cases", page(async ({ open }) => {
-  const tab = await open("");
-  assert.match(await tab.locator(".cards li").first().innerText(), /Lesson 1 · 3 min/);
-  assert.ok(await tab.locator(".cards").first().evaluate((list) =>
-    list.compareDocumentPosition(document.querySelector(".paths")) & Node.DOCUMENT_POSITION_FOLLOWING), "shorter ways come after the list");
-  await tab.locator("#home nav").getByRole("link", { name: "Reported" }).click();
-  await focusIs(tab, "cases-title");
-  assert.equal(await tab.locator("#unknown").isVisible(), false);
-  await tab.locator("#home nav").getByRole("link", { name: "Lessons" }).click();
-  await tab.waitForFunction(() => scrollY === 0);
+test("a lesson names itself above its story", page(async ({ open }) => {
   const one = await openLesson(open, "#/lesson/fencing-tokens");
   assert.equal(await one.locator(".kicker").innerText(), "Lesson 6 · 6 min");
   await next(one).click();
   assert.equal(await one.locator(".kicker").innerText(), "Lesson 6 · Fencing tokens · 6 min");
-  await one.locator("header nav").getByRole("link", { name: "Reported" }).click();
-  await focusIs(one, "cases-title");
 }));
 
 test("each Next shows what led to its moment, also where it goes on in another run; nothing lies beside the picture", page(async ({ open }) => {

@@ -152,7 +152,7 @@ fn nothing_that_a_lesson_says_becomes_markup() {
     for page in [
         documents::lesson_page(&lesson, &SHELL),
         documents::teacher_page(&lesson, &SHELL),
-        documents::home(&[lesson]),
+        documents::start_page(&documents::Course::default(), &[lesson]),
     ] {
         for foreign in
             ["<script", "<b>", "<i>", "<u>", "<now>", "<it>", "<x>", "<here>", "<!>", "<?>"]
@@ -250,18 +250,5 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
         for cue in &lesson.teach.script {
             assert!(page.contains(&lockscope::diagram::escape(&cue.say)));
         }
-    }
-}
-
-/// A learning path would silently omit a step that names an unknown lesson.
-#[test]
-fn the_ways_through_the_lessons_lead_to_lessons_that_are_there() {
-    let home = documents::home(&lessons());
-    let (list, paths) = home.split_once("<ul").expect("shorter ways stand below the list");
-    let lines: Vec<usize> =
-        paths.split("<li").skip(1).map(|l| l.matches("#/lesson/").count()).collect();
-    assert_eq!(lines, [3, 6], "With a class, and An interview tonight");
-    for link in paths.split("href=\"").skip(1).filter_map(|l| l.split('"').next()) {
-        assert!(list.contains(link), "{link}");
     }
 }

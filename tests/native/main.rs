@@ -80,4 +80,5 @@ mod cli;
 mod documents;
 mod fuzz;
 mod released;
+mod start_page;
 mod support;

@@ -3,8 +3,6 @@
 use std::path::Path;
 use std::time::Instant;
 
-use lockscope::lesson::Lesson;
-
 use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
 use crate::wasm::Profile;
@@ -43,9 +41,9 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
         || pages.iter().map(|(lessons, _)| content(lessons)).collect::<Result<Vec<_>, _>>(),
     );
     let program = program?;
-    for ((lessons, mut files), (_, folder)) in contents?.into_iter().zip(pages) {
+    for ((views, mut files), (_, folder)) in contents?.into_iter().zip(pages) {
         files.extend(program_files.clone());
-        index_page::add(&program, &lessons, &mut files)?;
+        index_page::add(&program, &views, &mut files)?;
         write_folder(folder, &files)?;
         if *folder == dist() {
             print!("{}", sizes::table(&files));
@@ -55,8 +53,8 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
     Ok(())
 }
 
-/// The lessons of a folder, and every file of their page that does not depend on the program.
-fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
+/// The start page's views for a lesson folder, and every file that does not depend on the program.
+fn content(folder: &str) -> Result<(String, Files), String> {
     let mut files = Files::new();
     let mut lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
     read_folder(&root().join("static"), "", &mut files)?;
@@ -65,5 +63,5 @@ fn content(folder: &str) -> Result<(Vec<Lesson>, Files), String> {
     // The start page lists only the newest editions.
     lessons.retain(|lesson| lesson.newest_edition.is_none());
     evidence::pages(&mut files)?;
-    Ok((lessons, files))
+    Ok((index_page::views(&root().join(folder), &lessons)?, files))
 }

@@ -1,4 +1,4 @@
-//! The thumbnail of a run, shown under the scrubber and on the home page.
+//! The thumbnail of a run, shown under the scrubber.
 
 use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, level, pen, through};
 use super::shapes::client_bar;

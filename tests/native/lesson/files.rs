@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use super::manual::examples;
 use crate::support::{cases, lessons, released};
 use lockscope::judge::Testimony;
-use lockscope::lesson::{self, BASE, Block, Class, Inline, Lesson, Level, MarkKind, Thumbnail};
+use lockscope::lesson::{self, BASE, Block, Class, Inline, Lesson, Level};
 use lockscope::run::Run;
 
 /// The number of mutated lessons to try.
@@ -156,29 +156,6 @@ fn a_packed_lesson_is_the_same_lesson_and_holds_no_markup() {
             assert_eq!(run(&lesson, &variant.name).hash(), run(&unpacked, &variant.name).hash());
         }
     }
-}
-
-#[test]
-fn a_thumbnail_is_of_the_run_that_happens() {
-    let thumbnail = Thumbnail::of(&run(&race(), BASE));
-    let [a, b] = thumbnail.lanes.as_slice() else { panic!("two clients") };
-    assert!(a.belief[0].1 > b.belief[0].1 && a.truth[0].1 < b.truth[0].0, "{thumbnail:?}");
-    assert_eq!(a.stopped.len(), 1);
-    let kinds: Vec<MarkKind> = thumbnail.marks.iter().map(|m| m.kind).collect();
-    assert_eq!(
-        kinds,
-        [
-            MarkKind::Grant,
-            MarkKind::Pause,
-            MarkKind::Expire,
-            MarkKind::Grant,
-            MarkKind::Accept,
-            MarkKind::Harm,
-            MarkKind::Harm,
-        ]
-    );
-    assert!(thumbnail.marks.is_sorted_by_key(|m| m.at));
-    assert!(thumbnail.marks.iter().all(|m| m.at <= 1000));
 }
 
 /// One client entry can stand for fifty clients. A variant may set its own count.

@@ -1,0 +1,96 @@
+//! The format of `course.toml`, which arranges a site's lessons in groups and learning paths.
+
+use serde::Deserialize;
+
+use crate::lesson::Lesson;
+
+/// How the start page presents the lessons. The default lists them all under one heading.
+#[derive(Default, Debug, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Course {
+    pub(super) start: Option<Start>,
+    pub(super) groups: Vec<Group>,
+    pub(super) paths: Vec<LearningPath>,
+}
+
+/// The lesson that a first visit offers, and the words that offer it.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Start {
+    pub lesson: String,
+    pub lead: String,
+    pub button: String,
+}
+
+/// Lessons under one heading.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Group {
+    pub title: String,
+    pub lessons: Vec<String>,
+    /// Whether a path leaves these lessons out of its length.
+    #[serde(default)]
+    pub optional: bool,
+}
+
+/// A selection of lessons for one purpose.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct LearningPath {
+    pub id: String,
+    pub title: String,
+    pub hook: String,
+    pub lead: String,
+    /// Whether the lessons open in presenter mode.
+    #[serde(default)]
+    pub present: bool,
+    pub groups: Vec<Group>,
+}
+
+impl Course {
+    /// Parses the text of a course file.
+    pub fn parse(text: &str) -> Result<Course, String> {
+        let course: Course = toml::from_str(text).map_err(|error| error.to_string())?;
+        for (index, LearningPath { id, .. }) in course.paths.iter().enumerate() {
+            if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
+                return Err(format!(
+                    "found the path id `{id}`, expected lower-case letters, digits and `-`"
+                ));
+            }
+            if course.paths[..index].iter().any(|earlier| earlier.id == *id) {
+                return Err(format!("found the path id `{id}` twice, expected each id once"));
+            }
+        }
+        Ok(course)
+    }
+
+    /// The ids that name none of `lessons`, sorted. The start page leaves them out.
+    pub fn unknown_lessons(&self, lessons: &[Lesson]) -> Vec<&str> {
+        let groups = self.groups.iter().chain(self.paths.iter().flat_map(|path| &path.groups));
+        let mut ids: Vec<&str> = groups
+            .flat_map(|group| &group.lessons)
+            .chain(self.start.as_ref().map(|start| &start.lesson))
+            .map(String::as_str)
+            .filter(|id| lessons.iter().all(|lesson| lesson.id != *id))
+            .collect();
+        ids.sort_unstable();
+        ids.dedup();
+        ids
+    }
+}
+
+impl Group {
+    /// The group's lessons that exist, in the group's order.
+    pub(super) fn among<'l>(&self, lessons: &[&'l Lesson]) -> Vec<&'l Lesson> {
+        let find = |id: &String| lessons.iter().copied().find(|lesson| lesson.id == *id);
+        self.lessons.iter().filter_map(find).collect()
+    }
+}
+
+impl LearningPath {
+    /// The lessons that count towards the path's length.
+    pub(super) fn required<'l>(&self, lessons: &[&'l Lesson]) -> Vec<&'l Lesson> {
+        let groups = self.groups.iter().filter(|group| !group.optional);
+        groups.flat_map(|group| group.among(lessons)).collect()
+    }
+}

@@ -1,0 +1,171 @@
+// The start page with today's lessons: its main button, learning paths, views and the reader's place.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { DIST, page, running, serveDist, shot } from "./lib.mjs";
+
+const { url, close } = await serveDist({ site: DIST });
+after(close);
+
+const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 640, height: 360 }, { width: 320, height: 640 }];
+const TITLE = "Break a distributed lock";
+const FIRST_VISIT = "Break a lock in sixty seconds";
+
+const link = (tab, name) => tab.getByRole("link", { name });
+const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
+const cards = (tab) => tab.locator(".cards .card-link:visible");
+const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
+const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
+const scrolled = (tab) => tab.evaluate(() => scrollY);
+const finish = (tab, id) => tab.evaluate((lesson) => localStorage.setItem(`lockscope.done.${lesson}`, "1"), id);
+
+async function viewIs(tab, name) {
+  await tab.getByRole("heading", { level: 1, name }).waitFor();
+  assert.equal(await tab.getByRole("heading", { level: 1 }).count(), 1);
+}
+
+async function enterLesson(tab, target) {
+  await target.press("Enter");
+  await tab.locator(".stage").waitFor();
+}
+
+test("the main button is on the first screen and one Tab away, and the header stays", page(async ({ open }) => {
+  for (const viewport of SIZES) {
+    const tab = await open("", { url, viewport });
+    const { y, height } = await link(tab, FIRST_VISIT).boundingBox();
+    assert.ok(y + height <= viewport.height);
+    await shot(tab, `home-${viewport.width}`);
+    await tab.keyboard.press("Tab");
+    assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
+    await cards(tab).last().scrollIntoViewIfNeeded();
+    assert.deepEqual(await tab.getByRole("banner").boundingBox(), { x: 0, y: 0, width: viewport.width, height: 48 });
+    const top = await scrolled(tab);
+    await tab.getByRole("navigation").getByRole("link").first().focus();
+    assert.equal(await scrolled(tab), top);
+    await tab.close();
+  }
+}));
+
+test("each lesson is one tab stop and links to its bare address", page(async ({ open }) => {
+  const tab = await open("", { url });
+  await cards(tab).first().focus();
+  for (const card of await cards(tab).all()) {
+    assert.ok(await hasFocus(card));
+    assert.match(await card.getAttribute("href"), /^#\/lesson\/[a-z0-9-]+$/);
+    await tab.keyboard.press("Tab");
+  }
+  assert.equal(new Set(await hrefs(cards(tab))).size, await cards(tab).count());
+}));
+
+test("the main button goes on with the last lesson, or with the next one that is not done", page(async ({ open }) => {
+  const tab = await open("", { url });
+  const ids = (await hrefs(cards(tab))).map((href) => href.split("/").at(-1));
+  await enterLesson(tab, cards(tab).nth(-2));
+  await tab.goBack();
+  for (const [done, id] of [ids.at(-2), ids.at(-1), ids[0]].entries()) {
+    assert.equal(await link(tab, /^Go on with/).getAttribute("href"), `#/lesson/${id}`);
+    assert.equal(await link(tab, /min Done$/).count(), done);
+    await finish(tab, id);
+    await tab.reload();
+  }
+  for (const id of ids) await finish(tab, id);
+  await tab.reload();
+  await link(tab, FIRST_VISIT).waitFor();
+}));
+
+test("a return from a lesson restores scroll position and focus", page(async ({ open }) => {
+  const tab = await open("", { url });
+  const ways = [() => tab.goBack(), () => link(tab, "Lockscope").first().click(), () => tab.reload().then(() => tab.goBack())];
+  for (const [index, goBack] of ways.entries()) {
+    const card = cards(tab).nth(-1 - 2 * index);
+    await card.focus();
+    const top = await scrolled(tab);
+    assert.ok(top > 0);
+    await enterLesson(tab, card);
+    await goBack();
+    await viewIs(tab, TITLE);
+    assert.equal(await scrolled(tab), top);
+    assert.ok(await hasFocus(card));
+  }
+  await navigate(tab, "Lessons");
+  assert.equal(await scrolled(tab), 0);
+}));
+
+test("each door opens its path, and the class path opens for the projector", page(async ({ open }) => {
+  const tab = await open("", { url });
+  for (const name of ["An interview tonight", "I have to choose a lock"]) {
+    await link(tab, name).click();
+    await viewIs(tab, name);
+    await tab.goBack();
+    assert.ok(await hasFocus(link(tab, name)));
+  }
+  await link(tab, "Ten minutes in class").click();
+  await viewIs(tab, "Ten minutes in class");
+  assert.deepEqual(await hrefs(cards(tab)), ["#/lesson/break-it?present=1", "#/lesson/fencing-tokens?present=1"]);
+  await link(tab, "Teacher’s sheet").last().click();
+  await tab.waitForURL(/fencing-tokens-teacher\.html$/);
+  await tab.goBack();
+  await running(tab);
+  assert.ok(await hasFocus(link(tab, "Teacher’s sheet").last()));
+}));
+
+test("cases and material for teachers have views of their own", page(async ({ open }) => {
+  const tab = await open("#/cases", { url });
+  await viewIs(tab, "Reported");
+  assert.equal(await tab.title(), "Reported · Lockscope");
+  assert.equal(await tab.locator("nav [aria-current=page]").innerText(), "Reported");
+  await cards(tab).last().scrollIntoViewIfNeeded();
+  await navigate(tab, "Teachers");
+  await viewIs(tab, "For teachers");
+  assert.equal(await scrolled(tab), 0);
+  for (const href of await hrefs(link(tab, /^(Read and print|Teacher’s sheet): /))) {
+    assert.ok((await tab.request.head(url + href)).ok(), href);
+  }
+  await tab.goto(`${url}#/path/none`);
+  await viewIs(tab, TITLE);
+  assert.match(await tab.getByRole("alert").innerText(), /no page “path\/none”/);
+}));
+
+test("without JavaScript the views switch and the cards lead to static pages", page(async ({ open }) => {
+  const tab = await open("", { url, javaScriptEnabled: false, started: false });
+  for (const [name, title] of [["Reported", "Reported"], ["Lessons", TITLE]]) {
+    await navigate(tab, name);
+    await viewIs(tab, title);
+    for (const href of await hrefs(cards(tab))) assert.match(href, /^lessons\/[a-z0-9-]+\.html$/);
+  }
+  await link(tab, "An interview tonight").click();
+  await viewIs(tab, "An interview tonight");
+  await cards(tab).first().click();
+  await tab.waitForURL(/lessons\/break-it\.html$/);
+}));
+
+test("with blocked storage the page works as on a first visit", page(async ({ open }) => {
+  const tab = await open("", { url });
+  await tab.addInitScript(() => {
+    for (const name of ["localStorage", "sessionStorage"]) {
+      Object.defineProperty(globalThis, name, { get() { throw new DOMException("Blocked", "SecurityError"); } });
+    }
+  });
+  await tab.reload();
+  await enterLesson(tab, link(tab, FIRST_VISIT));
+  await tab.goBack();
+  await link(tab, FIRST_VISIT).waitFor();
+}));
+
+test("no view has accessibility findings or scrolls sideways, in light and dark", page(async ({ open }) => {
+  const views = { "": TITLE, "path/class": "Ten minutes in class", cases: "Reported", teachers: "For teachers" };
+  for (const colorScheme of ["light", "dark"]) {
+    for (const viewport of [SIZES[0], SIZES.at(-1)]) {
+      const tab = await open("", { url, colorScheme, viewport });
+      await finish(tab, "break-it");
+      for (const [route, title] of Object.entries(views)) {
+        await tab.goto(`${url}#/${route}`);
+        await viewIs(tab, title);
+        await shot(tab, `home-${route.split("/")[0] || "lessons"}-${colorScheme}-${viewport.width}`);
+        await accessible(tab);
+        assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), viewport.width);
+      }
+    }
+  }
+}));
