@@ -39,7 +39,7 @@ pub use paint::pointers::{question_mark, ring};
 pub use paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, defs};
 pub use paint::shapes::paths;
 pub use paint::svg::{escape, still_svg, svg, svg_in_theme};
-pub use paint::thumbnail::{thumbnail, thumbnail_x};
+pub use paint::timeline::{TimelineSign, timeline_pauses, timeline_signs};
 pub use palette::Role;
 pub use perspective::layout_perspective;
 pub use picture::{

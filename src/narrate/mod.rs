@@ -19,6 +19,7 @@ mod narrator;
 mod perspective;
 mod phases;
 mod sentence;
+mod short_verdict;
 mod summary;
 mod terminal_log;
 mod threshold;
@@ -43,6 +44,7 @@ pub use perspective::{
 };
 pub use phases::{Phase, phases};
 pub use sentence::{fill, sentence, sentence_then};
+pub use short_verdict::{holders, short_verdict};
 pub use summary::summary;
 pub use terminal_log::{folded_log, log};
 pub use threshold::turned;

@@ -9,4 +9,4 @@ pub(super) mod pointers;
 pub(super) mod primitives;
 pub(super) mod shapes;
 pub(super) mod svg;
-pub(super) mod thumbnail;
+pub(super) mod timeline;

@@ -1,17 +1,17 @@
 //! The animation-frame loop that drives playback and dragging.
 //!
 //! During playback, components render only when the playhead reaches an event. The loop writes
-//! moving parts directly to the DOM: clip rectangle, playhead, message dots, scrubber and clock.
+//! moving parts directly to the DOM: clip rectangle, playhead, message dots and time line.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, HtmlElement};
 use yew::NodeRef;
 
-use super::diagram_scroll::{PlayheadMove, Viewport, time_at, y_at};
+use super::diagram_scroll::Viewport;
 use super::dispatch::{Dispatcher, Shared};
 use super::panel_feed::PanelFeed;
 use crate::diagram::{Picture, Shape};
@@ -20,16 +20,12 @@ use crate::sim::Micros;
 use crate::ui::browser;
 use crate::ui::state::action::{DragAction, PlaybackAction};
 use crate::ui::state::model::Number;
-use crate::ui::state::playhead::{Playhead, StepSize};
-use crate::ui::state::shown_run::ShownRun;
+use crate::ui::state::progress::{Progress, time_at, y_at};
+use crate::ui::state::time_scale::percent;
 use crate::ui::state::{Action, State};
 
-/// The playhead's normal speed, in pixels per second.
-const PACE: f64 = 72.0;
 /// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
-const LONGEST_FRAME: f64 = 50.0;
-/// The display time per event with reduced motion, in milliseconds.
-const SLIDE: f64 = 1500.0;
+const LONGEST_FRAME: f64 = 200.0;
 /// The maximum pointer movement that still counts as a click, in pixels.
 const TREMBLE: i32 = 3;
 /// The distance from the viewport's edge where dragging starts to scroll, in pixels.
@@ -52,9 +48,9 @@ pub struct Nodes {
     pub scroll: NodeRef,
     /// That container's scroll state.
     pub viewport: Rc<Viewport>,
-    /// The scrubber.
-    pub range: NodeRef,
-    /// The clock beside the scrubber.
+    /// The playhead on the time line.
+    pub thumb: NodeRef,
+    /// The time on the thumb.
     pub clock: NodeRef,
     /// The playhead's drag handle.
     pub plate: NodeRef,
@@ -103,19 +99,11 @@ impl MovingMessage {
 }
 
 struct Inner {
-    show: Option<Rc<ShownRun>>,
+    state: Shared<State>,
     flights: Vec<MovingMessage>,
-    halts: Vec<u32>,
-    event: Option<u32>,
-    at: f64,
-    jumps: u32,
-    playing: bool,
-    speed: f64,
-    /// The ratio of displayed size to layout size.
-    scale: f64,
+    progress: Progress,
     frame: Option<i32>,
     last: Option<f64>,
-    slide: f64,
     pull: Option<PointerDrag>,
 }
 
@@ -137,18 +125,11 @@ impl Player {
     /// Creates a paused player.
     pub fn new(nodes: Nodes, to: Dispatcher, state: Shared<State>) -> Rc<Player> {
         let inner = Inner {
-            show: None,
-            flights: Vec::new(),
-            halts: Vec::new(),
-            event: None,
-            at: 0.0,
-            jumps: u32::MAX,
-            playing: false,
-            speed: 1.0,
-            scale: 1.0,
+            state: state.clone(),
+            flights: flights(&state.show.picture),
+            progress: Progress::new(&state),
             frame: None,
             last: None,
-            slide: 0.0,
             pull: None,
         };
         let tick = RefCell::new(None);
@@ -174,45 +155,24 @@ impl Player {
     pub fn sync(&self, state: &Shared<State>) {
         self.side.put(state);
         let mut inner = self.inner.borrow_mut();
-        let is_new = inner.show.as_ref().is_none_or(|s| !Rc::ptr_eq(s, &state.show));
-        if is_new {
+        let before = std::mem::replace(&mut inner.state, state.clone());
+        if !Rc::ptr_eq(&before.show.picture, &state.show.picture) {
             inner.flights = flights(&state.show.picture);
-            inner.show = Some(state.show.clone());
         }
-        // Answering a question can add a stop.
-        inner.halts = state.halts();
-        let jumped = inner.jumps != state.playback.jumps;
-        let rested = inner.playing && !state.playback.playing && !jumped;
-        inner.jumps = state.playback.jumps;
-        inner.event = state.head.event;
-        inner.speed = f64::from(state.playback.speed) / 4.0;
-        inner.scale = f64::from(super::diagram_scroll::scale(state)) / 100.0;
-        if jumped {
-            inner.at = state.head.at.0 as f64;
+        let way = |s: &State| (s.playback.playing, s.playback.jumps, s.is_travelling());
+        let progress = Progress::new(state);
+        // A pause by hand settles on the last event, because the state's playhead stands there.
+        if !state.playback.playing
+            || way(&before) != way(state)
+            || progress.halt != inner.progress.halt
+        {
+            (inner.progress, inner.last) = (progress, None);
         }
-        if inner.playing != state.playback.playing {
-            inner.playing = state.playback.playing;
-            inner.last = None;
-            inner.slide = 0.0;
-        }
-        let at = Micros(inner.at as u64);
-        if is_new || jumped || rested {
-            self.draw(&inner);
-            let way = if jumped {
-                PlayheadMove::jumped(state.playback.elsewhere)
-            } else {
-                PlayheadMove::Played
-            };
-            self.follow(&inner, way);
-        }
-        if inner.playing || inner.pull.is_some_and(|p| p.due) {
+        self.draw(&inner);
+        if state.playback.playing || inner.pull.is_some_and(|p| p.due) {
             self.request(&mut inner);
         } else {
             self.cancel(&mut inner);
-        }
-        drop(inner);
-        if rested && at != state.head.at {
-            self.to.dispatch(Action::Playback(PlaybackAction::Rested(at)));
         }
     }
 
@@ -240,25 +200,22 @@ impl Player {
             actions.into_iter().flatten().for_each(|action| self.to.dispatch(action));
             return;
         }
-        if !inner.playing {
+        let state = inner.state.clone();
+        if !state.playback.playing {
             return;
         }
         let passed = inner.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME));
         inner.last = Some(now);
-        let action = if browser::reduced_motion() {
-            slide(&mut inner, passed)
-        } else {
-            glide(&mut inner, passed)
-        };
+        let action = inner.progress.advance(&state, passed, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
-        self.follow(&inner, PlayheadMove::Played);
+        self.follow(&inner);
         self.draw(&inner);
         self.request(&mut inner);
         // Release the borrow: the action triggers a render, which may re-enter this player.
         drop(inner);
         self.side.frame(action.is_some());
         if let Some(action) = action {
-            self.to.dispatch(action);
+            self.to.dispatch(Action::Playback(action));
         }
     }
 
@@ -270,8 +227,7 @@ impl Player {
             // Use the playhead's drawn position.
             DragTarget::Now => {
                 let inner = self.inner.borrow();
-                let show = inner.show.as_ref();
-                show.map_or(0, |s| y_at(&s.picture, inner.at) as i32)
+                y_at(&inner.state.show.picture, inner.progress.at) as i32
             }
             DragTarget::Edge(_) => y,
         };
@@ -336,7 +292,7 @@ impl Player {
         (pull.moved, pull.due) = (true, false);
         // Scroll automatically near the viewport's edge.
         let area = scroll.get_bounding_client_rect();
-        let head = inner.show.as_ref().map_or(0, |s| s.picture.header_height);
+        let head = self.nodes.viewport.to_screen(inner.state.show.picture.header_height);
         let (top, bottom) = (area.top() as i32 + head, area.bottom() as i32);
         let by = (pull.client - bottom + CLOSE).max(0) - (top + CLOSE - pull.client).max(0);
         if by != 0 {
@@ -344,21 +300,18 @@ impl Player {
             scroll.set_scroll_top(before + by.clamp(-CLOSE, CLOSE) / 3);
             pull.due = scroll.scroll_top() != before;
         }
-        let y = pull.y + pull.client - pull.from.0 + scroll.scroll_top() - pull.from.1;
+        let moved = pull.client - pull.from.0 + scroll.scroll_top() - pull.from.1;
+        let y = pull.y + self.nodes.viewport.to_picture(moved);
         inner.pull = Some(pull);
         if pull.due {
             self.request(inner);
         }
-        match (pull.held, &inner.show) {
-            (DragTarget::Now, Some(show)) => [
-                Some(Action::Playback(PlaybackAction::Seek(Micros(time_at(
-                    &show.picture,
-                    f64::from(y),
-                ) as u64)))),
-                None,
-            ],
-            (DragTarget::Now, None) => [None, None],
-            (DragTarget::Edge(number), _) => [
+        match pull.held {
+            DragTarget::Now => {
+                let at = Micros(time_at(&inner.state.show.picture, f64::from(y)) as u64);
+                [Some(Action::Playback(PlaybackAction::Seek(at))), None]
+            }
+            DragTarget::Edge(number) => [
                 grabs.then_some(Action::Drag(DragAction::Grab(number))),
                 Some(Action::Drag(DragAction::Move(y, pull.fine))),
             ],
@@ -366,9 +319,9 @@ impl Player {
     }
 
     fn draw(&self, inner: &Inner) {
-        let Some(show) = &inner.show else { return };
+        let show = &inner.state.show;
         let picture = &show.picture;
-        let y = y_at(picture, inner.at);
+        let y = y_at(picture, inner.progress.at);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
             let _ = clip.set_attribute("height", &tenths(from_top.max(0.0)));
@@ -377,24 +330,27 @@ impl Player {
             let _ = head.set_attribute("transform", &format!("translate(0 {})", tenths(y)));
         }
         if let Some(plate) = self.nodes.plate.cast::<HtmlElement>() {
-            let _ = plate.set_attribute("style", &format!("top:{}px", tenths(from_top)));
+            let _ =
+                plate.set_attribute("style", &format!("top:calc({}*var(--px))", tenths(from_top)));
         }
         // Round during playback, because the last digits would only flicker.
-        let grain = if inner.playing { 10_000 } else { 1 };
-        let moment = narrate::moment(Micros(inner.at as u64 / grain * grain));
+        let grain = if inner.state.playback.playing { 10_000 } else { 1 };
+        let moment = narrate::moment(Micros(inner.progress.at as u64 / grain * grain));
         for node in [&self.nodes.label, &self.nodes.clock] {
             if let Some(node) = node.cast::<Element>() {
                 node.set_text_content(Some(&moment));
             }
         }
-        if let Some(range) = self.nodes.range.cast::<HtmlInputElement>() {
-            range.set_value_as_number(inner.at);
+        if let Some(thumb) = self.nodes.thumb.cast::<Element>() {
+            let place = percent(Micros(inner.progress.at as u64), show.timeline_end);
+            let _ = thumb.set_attribute("style", &format!("left:{place}"));
         }
         self.draw_dots(inner, y);
     }
 
     fn draw_dots(&self, inner: &Inner, y: f64) {
-        let under_way = |f: &&MovingMessage| f.sent < inner.at && inner.at < f.arrives;
+        let under_way =
+            |f: &&MovingMessage| f.sent < inner.progress.at && inner.progress.at < f.arrives;
         let mut flying = inner.flights.iter().filter(under_way).filter_map(|f| f.x(y));
         for dot in &self.nodes.dots {
             let Some(dot) = dot.cast::<Element>() else { continue };
@@ -409,14 +365,11 @@ impl Player {
     }
 
     /// Scrolls the diagram's container to keep the playhead visible.
-    fn follow(&self, inner: &Inner, way: PlayheadMove) {
-        let (Some(show), viewport) = (&inner.show, &self.nodes.viewport) else { return };
-        let wanted = viewport.follow(&show.picture, inner.at, inner.scale, way);
-        let Some(wanted) = wanted.filter(|top| *top != viewport.top.get()) else { return };
-        if let Some(scroll) = self.nodes.scroll.cast::<HtmlElement>() {
-            scroll.set_scroll_top(wanted);
-            // Scrolling has already forced a layout, so this read is free.
-            viewport.top.set(scroll.scroll_top());
+    fn follow(&self, inner: &Inner) {
+        let y = y_at(&inner.state.show.picture, inner.progress.at) as i32;
+        let viewport = &self.nodes.viewport;
+        if let Some(scroll) = self.nodes.scroll.cast() {
+            viewport.scroll_to(&scroll, viewport.offset_for_playhead(&inner.state, y));
         }
     }
 }
@@ -428,54 +381,6 @@ impl Drop for Player {
             let _ = window.cancel_animation_frame(frame);
         }
     }
-}
-
-/// Advances the playhead at constant pixel speed. Folded time therefore plays in proportion to its
-/// height.
-fn glide(inner: &mut Inner, passed: f64) -> Option<Action> {
-    let show = inner.show.clone()?;
-    let y = y_at(&show.picture, inner.at) + PACE * inner.speed * passed / 1000.0;
-    let at = time_at(&show.picture, y).max(inner.at).min(show.run.end.0 as f64);
-    let next = inner.event.map_or(0, |e| e + 1);
-    let halt = inner.halts.iter().find(|h| **h >= next).copied();
-    if let Some(halt) = halt
-        && show.time(halt).0 as f64 <= at
-    {
-        inner.at = show.time(halt).0 as f64;
-        return Some(Action::Playback(PlaybackAction::Arrived(halt)));
-    }
-    inner.at = at;
-    let events = &show.run.record.events;
-    let count = events.partition_point(|e| e.at.0 as f64 <= at) as u32;
-    if at >= show.run.end.0 as f64 {
-        return Some(Action::Playback(PlaybackAction::Reached(show.last()?)));
-    }
-    if count > next {
-        inner.event = Some(count - 1);
-        return Some(Action::Playback(PlaybackAction::Reached(count - 1)));
-    }
-    None
-}
-
-/// Advances event by event at a fixed interval, for reduced motion.
-fn slide(inner: &mut Inner, passed: f64) -> Option<Action> {
-    let show = inner.show.clone()?;
-    inner.slide += passed * inner.speed;
-    if inner.slide < SLIDE {
-        return None;
-    }
-    inner.slide = 0.0;
-    let head = Playhead { event: inner.event, at: Micros(inner.at as u64) };
-    let next = show.stepped(head, StepSize::Event, true).event?;
-    let halt = inner.halts.iter().find(|h| Some(**h) > inner.event && **h <= next).copied();
-    let event = halt.unwrap_or(next);
-    inner.event = Some(event);
-    inner.at = show.time(event).0 as f64;
-    Some(if halt.is_some() {
-        Action::Playback(PlaybackAction::Arrived(event))
-    } else {
-        Action::Playback(PlaybackAction::Reached(event))
-    })
 }
 
 fn flights(picture: &Picture) -> Vec<MovingMessage> {

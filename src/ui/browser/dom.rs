@@ -3,7 +3,7 @@
 use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Document, Element, HtmlInputElement, Window};
+use web_sys::{Document, Element, HtmlInputElement, PointerEvent, Window};
 
 /// The window, or `None` outside a page.
 pub fn window() -> Option<Window> {
@@ -72,4 +72,17 @@ pub(super) fn inside(target: Option<web_sys::EventTarget>, selector: &str) -> bo
 pub fn marked(event: &web_sys::MouseEvent, attribute: &str) -> Option<String> {
     let element = event.target().and_then(|t| t.dyn_into::<Element>().ok())?;
     element.closest("[data-run]").ok().flatten()?.get_attribute(attribute)
+}
+
+/// Captures the pointer for the pressed element. Accepts only touch or the primary button.
+pub fn capture_pointer(event: &PointerEvent) -> bool {
+    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok());
+    event.button() == 0
+        && element.is_some_and(|e| e.set_pointer_capture(event.pointer_id()).is_ok())
+}
+
+/// Whether the event's target has captured the pointer.
+pub fn has_pointer(event: &PointerEvent) -> bool {
+    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok());
+    element.is_some_and(|e| e.has_pointer_capture(event.pointer_id()))
 }

@@ -3,11 +3,12 @@
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 
 use super::dom::{document, inside};
+use super::flush::flush_renders;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 
 /// Whether the target element handles this key itself, instead of the playback shortcuts. Fields
-/// take all keys. Buttons and links take activation keys. The scrubber takes movement keys.
+/// take all keys. Buttons and links take activation keys. A range takes movement keys.
 pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
     let fields = "input, select, textarea, dialog, pre, [role=tab], [contenteditable], .grip";
     let presses = matches!(key, " " | "Enter") && inside(target.clone(), "button, a, summary");
@@ -61,6 +62,17 @@ pub fn select_soon(id: String) {
         select(&id);
     })
     .forget();
+}
+
+/// Selects a field's text after the pending render and before the next key. The render may replace
+/// the field by one with the same id. If it removes the field, the stage takes the focus.
+pub fn reselect(id: String) {
+    wasm_bindgen_futures::spawn_local(async move {
+        flush_renders();
+        if !select(&id) {
+            keep_focus("stage");
+        }
+    });
 }
 
 /// The element that should receive a key: normally the event's target. If a dialog has since opened

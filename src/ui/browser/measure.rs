@@ -5,18 +5,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{HtmlElement, ResizeObserver};
 use yew::{Callback, NodeRef, hook, use_effect_with, use_mut_ref, use_state_eq};
 
-use super::dom::{document, window};
-
-/// The diagram's scale in presenter mode, in per cent. The smallest text is 28 px in a 1280 by 720
-/// window.
-pub fn wall() -> i32 {
-    let side = |side: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
-        side.ok().and_then(|s| s.as_f64()).unwrap_or(0.0) as i32
-    };
-    let (width, height) =
-        window().map_or((0, 0), |w| (side(w.inner_width()), side(w.inner_height())));
-    (width * 234 / 1280).min(height * 234 / 720).max(168)
-}
+use super::dom::document;
 
 /// Tells the style sheet whether the presenter text fits its element.
 pub fn fit(id: &str) {

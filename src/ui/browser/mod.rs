@@ -23,16 +23,18 @@ pub(super) mod svg_nodes;
 mod transfer;
 
 pub use device::{apple, is_dark, now, reduced_motion, use_media};
-pub use dom::{Listener, document, marked, scroll_to_nearest, typed, window};
+pub use dom::{
+    Listener, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed, window,
+};
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
-    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, select, select_soon,
-    takes_key,
+    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, reselect, select,
+    select_soon, takes_key,
 };
 pub use location::{
     address, forget_address, gather_address, hash, replace_hash_soon, set_title_soon, visit,
 };
-pub use measure::{fit, use_box, use_width, wall};
+pub use measure::{fit, use_box, use_width};
 pub use page_scroll::{
     center_line_soon, picture_in_sight, reveal, reveal_log_entry, to_top_of_story,
 };

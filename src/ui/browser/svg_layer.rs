@@ -5,6 +5,7 @@
 //! attributes change.
 
 use std::mem::{discriminant, take};
+use std::ops::Range;
 use std::rc::Rc;
 
 use web_sys::Document;
@@ -28,6 +29,8 @@ pub struct LayerProps {
     /// clipped.
     #[prop_or_default]
     pub at: Option<Micros>,
+    /// The events at that time that have not happened yet.
+    pub pending: Range<u32>,
     /// The vertical range to draw.
     pub stretch: (i32, i32),
     /// The highlighted events.
@@ -38,7 +41,9 @@ impl LayerProps {
     fn holds(&self, mark: &Mark) -> bool {
         let (top, bottom) = self.stretch;
         let near = mark.bounds.bottom >= top && mark.bounds.top <= bottom;
-        near && mark.grows() == self.grows && (self.grows || Some(mark.from) <= self.at)
+        let from = Some(mark.from);
+        let is_past = from < self.at || from == self.at && !self.pending.contains(&mark.event.0);
+        near && mark.grows() == self.grows && (self.grows || is_past)
     }
 }
 

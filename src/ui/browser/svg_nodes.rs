@@ -60,3 +60,15 @@ fn frame(area: Area) -> Element {
     let frame = frame.with("x", area.left - 3).with("y", area.top - 3);
     frame.with("width", area.right - area.left + 6).with("height", area.bottom - area.top + 6)
 }
+
+/// The style that lays an HTML element over a point of the picture. `--px` is one of its pixels.
+pub fn placed_at(x: i32, y: i32) -> String {
+    format!("left:calc({x}*var(--px));top:calc({y}*var(--px))")
+}
+
+/// The style that lays an HTML element over an area. Its parent begins at the height `origin`.
+pub fn placed(area: Area, origin: i32) -> String {
+    let (width, height) = (area.right - area.left, area.bottom - area.top);
+    let corner = placed_at(area.left, area.top - origin);
+    format!("{corner};width:calc({width}*var(--px));height:calc({height}*var(--px))")
+}

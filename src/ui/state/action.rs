@@ -5,9 +5,10 @@ use std::rc::Rc;
 
 use super::answer::{CommittedAnswer, ResourceOutcome};
 use super::faults::Injection;
-use super::model::{DialogKind, Number, Panel, Tab, View};
+use super::model::{DialogKind, Field, Number, Panel, Tab, View};
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
+use crate::lesson::live::LiveValue;
 use crate::lesson::{Class, Level};
 use crate::sim::{Micros, ProcId};
 
@@ -38,8 +39,6 @@ pub enum PlaybackAction {
     Reached(u32),
     /// Playback reached an event where it stops.
     Arrived(u32),
-    /// Playback paused at this time, between two events.
-    Rested(Micros),
     Seek(Micros),
     GoTo(Option<u32>),
     Step(StepSize, bool),
@@ -91,7 +90,7 @@ pub enum EditAction {
     Redo,
 }
 
-/// Changes a time of an edit: by pointer, key or field.
+/// Changes a number of the run: by pointer, key or field.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum DragAction {
     /// Starts dragging an edge of a pause.
@@ -101,12 +100,16 @@ pub enum DragAction {
     LetGo,
     /// Cancels the drag and restores the previous state.
     Cancel,
-    /// Changes an edit's time value by this many microseconds.
-    Nudge(Number, i64),
-    /// Updates the pending text of a time field.
-    Type(Number, String),
+    /// Changes a duration by this many microseconds, or a count by this much.
+    Nudge(Field, i64),
+    /// A pointer drags a field to this value, until `LetGo`.
+    Tune(Field, LiveValue),
+    /// Updates the pending text of a field.
+    Type(Field, String),
     /// Applies the typed value.
-    Enter(Number),
+    Enter(Field),
+    /// Drops the typed text, or takes back a series of nudges.
+    Revert(Field),
 }
 
 /// Opens or solves a task.
@@ -190,7 +193,8 @@ pub enum PresentAction {
 /// Changes the page around the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum PageAction {
-    Width(i32),
+    /// The stage has a new size, in the picture's pixels.
+    Resize { width: i32, height: i32 },
     /// Shows and announces a notice.
     Notice(&'static str),
     /// Hides the notice.

@@ -28,9 +28,11 @@ pub(crate) enum SaveEffect {
 impl SaveEffect {
     pub(crate) fn of(action: &Action, before: &State) -> SaveEffect {
         match action {
-            Action::Drag(DragAction::Nudge(number, _)) => {
-                SaveEffect::Nudge(before.editing.nudged == Some(*number))
-            }
+            Action::Drag(
+                DragAction::Nudge(field, _)
+                | DragAction::Tune(field, _)
+                | DragAction::Revert(field),
+            ) => SaveEffect::Nudge(before.editing.nudged.as_ref() == Some(field)),
             Action::Work(WorkAction::TakeOver(_)) => SaveEffect::Merge,
             _ => SaveEffect::Other,
         }

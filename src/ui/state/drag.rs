@@ -1,21 +1,18 @@
-//! State for changing an edit's times by dragging in the diagram, nudging or typing.
+//! State for changing an edit's times by dragging the edges of a pause in the diagram.
 
 use std::rc::Rc;
 
-use super::action::{DragAction, PageAction, WorkAction};
-use super::model::{Drag, Number};
+use super::action::{DragAction, PageAction, PlaybackAction, WorkAction};
+use super::model::{Drag, Field, Number};
+use super::number_field::LONGEST;
 use super::playhead::Playhead;
-use super::shown_run::{ShownRun, picture, picture_frozen, simulated};
+use super::shown_run::{ShownRun, picture_frozen, simulated};
 use super::{Action, State};
 use crate::diagram::{Frozen, Point};
-use crate::narrate;
+use crate::lesson::live::LiveValue;
 use crate::run::EditNumber;
 use crate::sim::{EventId, Micros, ProcId, What};
-use crate::ui::strings;
 
-/// The minimum and maximum duration. The maximum also limits start times.
-const SHORTEST: Micros = Micros::from_millis(1);
-const LONGEST: Micros = Micros::from_secs(600);
 /// Dragging snaps to this many microseconds, or to a millisecond in fine mode.
 const GRAIN: u64 = 10_000;
 const FINE: u64 = 1_000;
@@ -109,9 +106,11 @@ impl State {
             DragAction::Move(y, fine) => self.drag_to(y, fine),
             DragAction::LetGo => self.let_go(),
             DragAction::Cancel => self.cancel(),
-            DragAction::Nudge(number, by) => self.nudge(number, by),
-            DragAction::Type(number, text) => self.editing.typed = Some((number, text, false)),
-            DragAction::Enter(number) => self.enter(number),
+            DragAction::Nudge(field, by) => self.nudge(field, by),
+            DragAction::Tune(field, value) => self.set_in_series(value, field),
+            DragAction::Type(field, text) => self.editing.typed = Some((field, text, None)),
+            DragAction::Enter(field) => self.enter(field),
+            DragAction::Revert(_) => self.revert_field(),
         }
     }
 
@@ -138,15 +137,24 @@ impl State {
 
     /// Ends a drag or a series of nudges when another action arrives.
     pub(crate) fn settle(&mut self, action: &Action) {
-        match action {
-            Action::Page(PageAction::Width(_))
-            | Action::Page(PageAction::Notice(_))
-            | Action::Page(PageAction::HideNotice)
-            | Action::Work(WorkAction::TakeOver(_)) => return,
-            Action::Drag(DragAction::Move(..)) | Action::Drag(DragAction::Cancel) => return,
-            _ => self.let_go(),
+        let is_aside = matches!(
+            action,
+            Action::Page(
+                PageAction::Resize { .. } | PageAction::Notice(_) | PageAction::HideNotice
+            ) | Action::Work(WorkAction::TakeOver(_))
+                | Action::Playback(PlaybackAction::Pause)
+                | Action::Drag(DragAction::Move(..) | DragAction::Cancel)
+        );
+        if is_aside {
+            return;
         }
-        let goes_on = matches!(action, Action::Drag(DragAction::Nudge(number, _)) if self.editing.nudged == Some(*number));
+        self.let_go();
+        self.editing.tuning = matches!(action, Action::Drag(DragAction::Tune(..)));
+        let goes_on = matches!(
+            action,
+            Action::Drag(DragAction::Nudge(field, _) | DragAction::Tune(field, _) | DragAction::Revert(field))
+                if self.editing.nudged.as_ref() == Some(field)
+        );
         if !goes_on {
             self.editing.nudged = None;
         }
@@ -183,15 +191,16 @@ impl State {
         let Some(drag) = self.editing.drag.clone() else { return };
         let grain = if fine { FINE } else { GRAIN };
         let asked = drag.map.time_of(y).0.saturating_sub(drag.from.0);
-        let value = within(drag.number.span, Micros((asked + grain / 2) / grain * grain));
+        let field = Field::Edit(drag.number);
+        let value = field.clamp(Micros((asked + grain / 2) / grain * grain));
         if self.show.number(drag.number) == Some(value) {
             return;
         }
-        let Some(edits) = self.edits_with(drag.number, value) else { return };
+        let Some(edits) = self.edits_with(&field, LiveValue::Duration(value)) else { return };
         let (edge, width) = (drag.from.plus(value), self.show.picture.room);
-        let lay_out = |run: &_| picture_frozen(run, width, &drag.map, edge);
-        let show = ShownRun::laid_out(&self.lesson, self.variant, &edits, &self.written, &lay_out);
-        let Ok(show) = show else { return };
+        let show = ShownRun::of(&self.lesson, self.variant, &edits, &self.written);
+        let Ok(mut show) = show else { return };
+        show.picture = Rc::new(picture_frozen(&show.run, width, &drag.map, edge));
         // The playhead stays where it was before the drag, or follows the edge beyond that.
         let head = drag.show.seen_in(&show, drag.before.head);
         let head = if head.at < edge { show.head_at(edge) } else { head };
@@ -201,21 +210,17 @@ impl State {
         self.editing.drag = Some(Drag { edge, ..drag });
     }
 
-    /// Commits a drag: lays the diagram out again and records a single undo step.
+    /// Commits a drag as a single undo step.
     fn let_go(&mut self) {
         let Some(drag) = self.editing.drag.take() else { return };
         if self.edits == *drag.before.run_key.edits {
             self.put_back(drag);
             return;
         }
-        let mut show = (*self.show).clone();
-        show.picture = Rc::new(picture(&show.run, show.picture.room));
-        self.show = Rc::new(show);
         self.playback.jumps += 1;
         self.editing.wrong = None;
         self.remember(drag.before);
-        let words = self.told(drag.number);
-        self.done(words);
+        self.announce_field(&Field::Edit(drag.number));
     }
 
     fn cancel(&mut self) {
@@ -231,98 +236,8 @@ impl State {
         self.playback.jumps += 1;
     }
 
-    fn edits_with(&self, number: Number, value: Micros) -> Option<Vec<String>> {
-        let edit = self.show.run.compiled.edits.get(number.edit)?;
-        let mut edits = self.edits.clone();
-        *edits.get_mut(number.edit)? = edit.with(number.span, value).to_string();
-        Some(edits)
-    }
-
-    fn set(&mut self, number: Number, value: Micros) {
-        let Some(edits) = self.edits_with(number, value) else { return };
-        self.editing.typed = None;
-        if edits == self.edits {
-            return;
-        }
-        self.edit(self.variant, edits, None, String::new());
-        let words = self.told(number);
-        self.done(words);
-    }
-
-    fn nudge(&mut self, number: Number, by: i64) {
-        let Some(value) = self.show.number(number) else { return };
-        let value = within(number.span, Micros(value.0.saturating_add_signed(by)));
-        // Merge consecutive nudges into one undo step.
-        let first =
-            (self.editing.nudged == Some(number)).then(|| self.editing.past.pop()).flatten();
-        let count = self.editing.past.len();
-        self.set(number, value);
-        match (first, self.editing.past.len() > count) {
-            (Some(first), true) => {
-                if let Some(last) = self.editing.past.last_mut() {
-                    *last = first;
-                }
-            }
-            (Some(first), false) => self.editing.past.push(first),
-            (None, _) => {}
-        }
-        self.editing.nudged = Some(number);
-    }
-
-    fn enter(&mut self, number: Number) {
-        let Some((typed, text, _)) = self.editing.typed.clone().filter(|t| t.0 == number) else {
-            return;
-        };
-        match read(number, &text) {
-            Some(value) => self.set(number, value),
-            None => self.editing.typed = Some((typed, text, true)),
-        }
-    }
-
-    /// The announcement for a changed value, with the verdict if that is already known.
-    fn told(&self, number: Number) -> String {
-        let value = self.show.number(number).map_or_else(String::new, narrate::span);
-        let label = self.label(number);
-        match self.verdict() {
-            Some(verdict) => format!("{label}: {value}. {}", verdict.word),
-            None => format!("{label}: {value}."),
-        }
-    }
-
     /// The label of a time value: `Length of the pause of Client A`.
     pub fn label(&self, number: Number) -> String {
-        let Some(edit) = self.show.run.compiled.edits.get(number.edit) else {
-            return String::new();
-        };
-        let names = self.show.run.names();
-        match (number.span, edit.setting()) {
-            (EditNumber::Value, Some((key, ..))) => key.into(),
-            (which, _) => strings::number(which, &narrate::edit_text(names, edit, edit.fault.noun)),
-        }
+        self.field_label(&Field::Edit(number))
     }
-}
-
-/// Clamps a time value to its allowed range.
-fn within(span: EditNumber, time: Micros) -> Micros {
-    let least = if span == EditNumber::Moment { Micros::ZERO } else { SHORTEST };
-    time.clamp(least, LONGEST)
-}
-
-/// Parses a typed time value. Returns `None` if the text is invalid or out of range.
-pub fn read(number: Number, text: &str) -> Option<Micros> {
-    seconds(text).filter(|value| within(number.span, *value) == *value)
-}
-
-/// Parses typed seconds: `12`, `0.5`, `0,5`, `250 ms`.
-pub fn seconds(text: &str) -> Option<Micros> {
-    let text: String = text.chars().filter(|c| !c.is_whitespace()).collect();
-    let text = text.replace(',', ".");
-    Micros::parse(&text).or_else(|| Micros::parse(&format!("{text}s")))
-}
-
-/// Formats seconds for a field: `11.284`.
-pub fn in_seconds(time: Micros) -> String {
-    let (whole, rest) = (time.0 / 1_000_000, time.0 % 1_000_000);
-    let text = format!("{whole}.{rest:06}");
-    text.trim_end_matches('0').trim_end_matches('.').to_string()
 }

@@ -35,6 +35,8 @@ pub struct State {
     pub written: Rc<Vec<Option<Rc<Run>>>>,
     /// The run on screen.
     pub show: Rc<ShownRun>,
+    /// The box that shows the picture.
+    pub stage: Stage,
     /// The playhead.
     pub head: Playhead,
     /// Whether playback stops at beats as well as questions.
@@ -94,8 +96,7 @@ pub struct Playback {
     pub jumps: u32,
     /// The last jump led to another time in another run.
     pub elsewhere: bool,
-    /// The latest time that the learner has seen in this run. The scrubber's thumbnail hides the
-    /// rest.
+    /// The latest time that the learner has seen in this run. The time line hides the rest.
     pub seen: Micros,
     /// Playback is running.
     pub playing: bool,
@@ -105,6 +106,28 @@ pub struct Playback {
     pub speed: u32,
 }
 
+/// The box that shows the picture. Lengths are in the picture's pixels.
+#[derive(Clone, Copy, Debug)]
+pub struct Stage {
+    /// The visible width.
+    pub width: i32,
+    /// The visible height, including the header.
+    pub height: i32,
+    /// The height that the story's picture is laid out for.
+    pub layout_height: i32,
+    /// The playhead came to its place by a single step.
+    pub stepped: bool,
+    /// The latest event that the learner has seen in this run.
+    pub furthest_event: Option<u32>,
+}
+
+/// The size that is assumed until the page has measured the stage.
+impl Default for Stage {
+    fn default() -> Stage {
+        Stage { width: 800, height: 600, layout_height: 600, stepped: false, furthest_event: None }
+    }
+}
+
 /// The edit in progress, and the history of edits.
 #[derive(Clone, Default, Debug)]
 pub struct Editing {
@@ -112,10 +135,12 @@ pub struct Editing {
     pub wrong: Option<(String, String)>,
     /// The drag in progress.
     pub drag: Option<Drag>,
-    /// The value that keys or buttons are nudging. Consecutive nudges form one undo step.
-    pub nudged: Option<Number>,
-    /// The pending text in a time field, and whether it was rejected.
-    pub typed: Option<(Number, String, bool)>,
+    /// The field that is being nudged or dragged. The whole series is one undo step.
+    pub nudged: Option<Field>,
+    /// A pointer is dragging a number field.
+    pub tuning: bool,
+    /// The pending text in a number field, and why it was rejected.
+    pub typed: Option<(Field, String, Option<&'static str>)>,
     /// The undo stack, newest last.
     pub past: Vec<Snapshot>,
     /// The redo stack, newest last.
@@ -235,6 +260,15 @@ pub struct Number {
     pub edit: usize,
     /// The time value within that edit.
     pub span: EditNumber,
+}
+
+/// Identifies the number that a field changes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Field {
+    /// A time value of an edit.
+    Edit(Number),
+    /// A live number of the lesson's words, by its name.
+    Live(String),
 }
 
 /// A drag in progress.

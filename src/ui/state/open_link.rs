@@ -19,9 +19,6 @@ use crate::sim::{Micros, ProcId};
 use crate::systems::Registry;
 use crate::ui::strings;
 
-/// The diagram's width until the page has measured it.
-const FIRST_WIDTH: i32 = 640;
-
 /// A link's destination within a lesson.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Destination {
@@ -115,6 +112,7 @@ impl State {
             edits,
             written,
             show: Rc::new(show),
+            stage: Default::default(),
             head,
             stop_at_beats: true,
             stopped: None,
@@ -129,6 +127,7 @@ impl State {
         if let Some(id) = &place.perspective {
             state.look_through(id);
         }
+        state.lay_out();
         Ok(state.recall(SavedWork::default(), &[]))
     }
 
@@ -171,7 +170,7 @@ fn ran(
     let mut wrong = None;
     let mut own = false;
     loop {
-        match ShownRun::of(lesson, variant, edits, written, FIRST_WIDTH) {
+        match ShownRun::of(lesson, variant, edits, written) {
             Ok(show) => return Ok((show, wrong)),
             Err((index, words)) if index < edits.len() => {
                 let edit = edits.remove(index);

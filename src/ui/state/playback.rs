@@ -14,9 +14,6 @@ impl State {
             PlaybackAction::Pause => self.playback.playing = false,
             PlaybackAction::Reached(event) => self.reach(event),
             PlaybackAction::Arrived(event) => self.arrive(event),
-            PlaybackAction::Rested(at) => {
-                self.head.at = self.head.at.max(at.min(self.show.run.end))
-            }
             PlaybackAction::Seek(at) => {
                 self.jump(self.show.head_at(at));
                 self.say(Announcement::Moving);

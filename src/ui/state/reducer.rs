@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::action::PlaybackAction;
 use super::branches::SaveEffect;
 use super::{Action, State};
 use crate::sim::Micros;
@@ -11,6 +12,7 @@ impl State {
     #[must_use]
     pub fn after(&self, action: Action) -> State {
         let mut next = self.clone();
+        let is_step = matches!(action, Action::Playback(PlaybackAction::Step(..)));
         let effect = SaveEffect::of(&action, self);
         if !(next.presenter.present && next.asks_first(&action)) {
             next.take(action);
@@ -28,6 +30,7 @@ impl State {
         next.notice_the_goal();
         next.keep_label();
         next.keep_up(self, effect);
+        next.update_stage(self, is_step);
         next
     }
 

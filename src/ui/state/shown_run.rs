@@ -7,23 +7,37 @@ use std::rc::Rc;
 use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
 use super::playhead::{Playhead, StepSize};
-use crate::diagram::{self, Frozen, Layout, Picture};
+use crate::diagram::{self, Frozen, Layout, Picture, StoryLayout};
 use crate::judge::Finding;
 use crate::lesson::{Assertion, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::event::{self, Weight};
-use crate::run::{self, Run};
-use crate::sim::{EventId, Micros, ProcId, World, sort, sort_by_key};
+use crate::run::{self, NodeKind, Run};
+use crate::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
 use crate::systems::{Locks, Registry};
 use crate::ui::strings;
+
+/// The kind of a run's picture, with all that its layout depends on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PictureLayout {
+    /// The story's picture.
+    Story(StoryLayout),
+    /// The workbench's picture.
+    Full {
+        /// The width in pixels.
+        width: i32,
+    },
+}
 
 /// A run with its derived display data.
 #[derive(Clone, Debug)]
 pub struct ShownRun {
     /// The run.
     pub run: Rc<Run>,
-    /// The run's diagram.
+    /// The run's diagram. It is empty until the reducer has laid it out.
     pub picture: Rc<Picture>,
+    /// What the diagram was laid out for. `None` before that, and during a drag.
+    pub layout: Option<PictureLayout>,
     /// Events that a step stops at.
     pub stops: Vec<u32>,
     /// The events that count as decisions.
@@ -43,6 +57,10 @@ pub struct ShownRun {
     pub headline: Rc<narrate::Headline>,
     /// The event that decides the verdict: the first harm, or else the nearest miss.
     pub decided: u32,
+    /// The event from which the verdict is final. Servers may go on long after it.
+    pub finished: u32,
+    /// The end of the time line: just after the last event that matters.
+    pub timeline_end: Micros,
     hash: OnceCell<u64>,
     moments: Moments,
     live_verdict: RefCell<LiveVerdict>,
@@ -58,24 +76,8 @@ impl ShownRun {
         variant: usize,
         edits: &[String],
         written: &[Option<Rc<Run>>],
-        width: i32,
-    ) -> Result<ShownRun, (usize, String)> {
-        ShownRun::laid_out(lesson, variant, edits, written, &|run| picture(run, width))
-    }
-
-    /// Like [`ShownRun::of`], with a custom diagram layout.
-    ///
-    /// # Errors
-    /// Describes the problem in the lesson or an edit. An edit's error includes its index.
-    pub fn laid_out(
-        lesson: &Lesson,
-        variant: usize,
-        edits: &[String],
-        written: &[Option<Rc<Run>>],
-        lay_out: &dyn Fn(&Run) -> Picture,
     ) -> Result<ShownRun, (usize, String)> {
         let run = Rc::new(simulated(lesson, variant, edits)?);
-        let picture = Rc::new(lay_out(&run));
         let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
         let heavier = |least: Weight| {
             events().filter(|(_, e)| event::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()
@@ -104,10 +106,14 @@ impl ShownRun {
         };
         let questions = lesson.predictions.iter().map(asked).collect();
         let headline = Rc::new(narrate::headline(&run));
-        let decided = decided(&run, headline.tone);
+        let finished = finished(&run);
+        let decided = decided(&run, headline.tone, finished);
+        let last_told = story.last().and_then(|i| beats.get(*i)?.as_ref().ok().copied());
+        let timeline_end = timeline_end(&run, last_told.unwrap_or(0).max(finished));
         let leaves = leaves(&run, written);
         Ok(ShownRun {
-            picture,
+            picture: Rc::default(),
+            layout: None,
             stops,
             decisions,
             beats,
@@ -117,11 +123,22 @@ impl ShownRun {
             variant: nearest,
             headline,
             decided,
+            finished,
+            timeline_end,
             run,
             hash: OnceCell::new(),
             moments: Moments::default(),
             live_verdict: RefCell::default(),
         })
+    }
+
+    /// Lays the run's picture out.
+    pub(super) fn lay_out(&mut self, layout: PictureLayout) {
+        self.picture = Rc::new(match &layout {
+            PictureLayout::Story(options) => diagram::layout_story(&self.run, options),
+            PictureLayout::Full { width } => picture(&self.run, *width),
+        });
+        self.layout = Some(layout);
     }
 
     /// The run's hash, computed on first use.
@@ -194,7 +211,7 @@ impl ShownRun {
     /// verdict on the whole run.
     pub fn verdict(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
-        if Some(event) == self.last() {
+        if event >= self.finished {
             return Some(self.headline.clone());
         }
         Some(self.live_verdict.borrow_mut().verdict(&self.run, EventId(event), head.at))
@@ -218,15 +235,9 @@ impl ShownRun {
             };
             return next.map_or_else(|| self.end(), |e| self.head(Some(*e)));
         }
-        let Some(event) = head.event else { return Playhead::default() };
-        // Between two stops, a step back goes to the stop just passed.
-        let count = list.partition_point(|s| *s <= event);
-        let at = |count: usize| count.checked_sub(1).and_then(|i| list.get(i)).copied();
-        match at(count) {
-            Some(last) if self.time(last) < head.at => self.head(Some(last)),
-            Some(_) => self.head(at(count - 1)),
-            None => Playhead::default(),
-        }
+        // Also from between two stops, a step back lowers the step number.
+        let current = self.step(head).checked_sub(1).and_then(|i| self.stops.get(i));
+        self.head(list.iter().rfind(|event| Some(*event) < current).copied())
     }
 
     /// The end of the run.
@@ -314,8 +325,29 @@ fn leaves(run: &Run, written: &[Option<Rc<Run>>]) -> Option<(u32, usize)> {
     last.filter(|(event, _)| (*event as usize) < run.record.events.len())
 }
 
-/// The event that decides the verdict on a run.
-fn decided(run: &Run, tone: narrate::Tone) -> u32 {
+/// The event by which all clients have ended and the judge has found everything. The last event, if
+/// a client never ends.
+fn finished(run: &Run) -> u32 {
+    let events = &run.record.events;
+    let last = events.iter().rposition(|event| {
+        let ends = matches!(event.what, What::End(_) | What::Crash(_));
+        !run.cut_off.is_empty()
+            || ends && run.names().node(event.node).kind == NodeKind::Client
+            || event.note().is_some_and(|note| note.operation().is_some())
+    });
+    let last = last.unwrap_or(events.len().saturating_sub(1)) as u32;
+    run.judgement.findings.iter().map(|f| f.event().0).fold(last, u32::max)
+}
+
+/// A time shortly after this event and after the start of every fault.
+fn timeline_end(run: &Run, event: u32) -> Micros {
+    let last = run.edit_events.iter().flatten().map(|id| id.0).fold(event, u32::max);
+    let at = run.record.events.get(last as usize).map_or(run.end, |event| event.at);
+    Micros(at.0 + at.0 / 40).max(Micros::from_millis(1))
+}
+
+/// The event that decides the verdict on a run. It is never later than `last`.
+fn decided(run: &Run, tone: narrate::Tone, last: u32) -> u32 {
     let harm = |f: &&Finding| f.is_harm();
     let decides = |f: &&Finding| match f {
         Finding::StaleAccepted { .. }
@@ -324,7 +356,6 @@ fn decided(run: &Run, tone: narrate::Tone) -> u32 {
         _ => harm(f),
     };
     let findings = &run.judgement.findings;
-    let last = (run.record.events.len() as u32).saturating_sub(1);
     let first = match tone {
         narrate::Tone::Calm => return last,
         // Where there is harm, an earlier near miss decides nothing.

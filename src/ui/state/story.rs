@@ -10,6 +10,31 @@ use crate::narrate::Headline;
 use crate::ui::strings;
 
 impl State {
+    /// Whether playing leads to the story's next part.
+    pub fn is_travelling(&self) -> bool {
+        self.playback.playing && self.stop_at_beats
+    }
+
+    /// Whether the picture shows tokens.
+    pub fn shows_tokens(&self) -> bool {
+        self.show.run.compiled.setup.tokens
+    }
+
+    /// The events that the words speak of.
+    pub fn told_events(&self) -> Vec<crate::sim::EventId> {
+        self.show.halts(true).into_iter().map(crate::sim::EventId).collect()
+    }
+
+    /// The events at which the open question is asked and decided.
+    pub fn open_question(&self) -> Option<(u32, u32)> {
+        self.show.questions[self.question().filter(|q| !self.answered(*q))?]
+    }
+
+    /// The event that decided the question.
+    pub fn ringed(&self) -> Option<u32> {
+        Some(self.show.questions[self.question()?]?.1)
+    }
+
     pub(super) fn reduce_story(&mut self, action: StoryAction) {
         match action {
             StoryAction::Beat(beat) => self.turn(beat),

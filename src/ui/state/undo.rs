@@ -27,8 +27,7 @@ impl State {
     ) {
         self.tasks.shown_solution = false;
         let before = self.snapshot();
-        let width = self.show.picture.room;
-        match ShownRun::of(&self.lesson, variant, &edits, &self.written, width) {
+        match ShownRun::of(&self.lesson, variant, &edits, &self.written) {
             Ok(show) => {
                 let head = match at {
                     Some(at) => show.head_at(at),
@@ -84,8 +83,7 @@ impl State {
         let now = self.lesson.scenario.seed;
         self.set_seed(back.run_key.seed.unwrap_or(self.own_seed));
         let edits = &*back.run_key.edits;
-        let width = self.show.picture.room;
-        match ShownRun::of(&self.lesson, variant, edits, &self.written, width) {
+        match ShownRun::of(&self.lesson, variant, edits, &self.written) {
             Ok(show) => {
                 self.variant = variant;
                 self.show = Rc::new(show);

@@ -1,9 +1,10 @@
-//! Texts for the diagram and the topology.
+//! Texts for the stage, the time line and the verdict.
 
 pub const NO_DIAGRAM_NAME: &str = "Space-time diagram";
 pub const AT_START: &str = "At the start. Nothing has happened yet.";
-pub const PLAY_FROM_START: &str = "Play from the start";
-pub const DELIVERED: &str = "→ delivered";
+pub const ONE_EVENT_BACK: &str = "One event back";
+pub const ONE_EVENT_FORWARD: &str = "One event forward";
+pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const TOPOLOGY: &str = "Topology";
@@ -22,4 +23,9 @@ pub fn diagram_name(step: usize, all: usize) -> String {
 
 pub fn topology_name(step: usize, all: usize) -> String {
     format!("Topology, step {step} of {all}")
+}
+
+/// The name of the story's picture, with the sentence of its newest event.
+pub fn story_picture_name(newest: Option<&str>) -> String {
+    format!("{NO_DIAGRAM_NAME}. {}", newest.unwrap_or(AT_START))
 }

@@ -1,6 +1,5 @@
 //! Texts for the edit list, its time fields and the drag handles.
 
-use super::fault_menu::BAD_LENGTH;
 use crate::narrate;
 use crate::run::EditNumber;
 use crate::sim::Micros;
@@ -51,11 +50,17 @@ pub fn more(label: &str) -> String {
     format!("{label}: 0.1 s more")
 }
 
-pub fn bad_number(span: EditNumber) -> &'static str {
-    match span {
-        EditNumber::Moment => "A moment is a number of seconds from 0 to 600, such as 3 or 0.5.",
-        _ => BAD_LENGTH,
-    }
+pub const FIELD_HINT: &str = "Type a number, or drag sideways";
+pub const BAD_COUNT: &str = "Type a whole number.";
+pub const VALUE_REFUSED: &str = "The run cannot use this value.";
+
+pub fn bad_seconds(takes_zero: bool) -> &'static str {
+    if takes_zero { "Type 0 to 600 seconds." } else { "Type 0.001 to 600 seconds." }
+}
+
+/// A setting's key as words: `lease TTL`.
+pub fn setting_label(key: &str) -> String {
+    key.replace(".ttl", " TTL").replace(['.', '_'], " ")
 }
 
 /// The label beside the end of a pause during a drag.

@@ -1,262 +1,282 @@
-//! The space-time diagram component.
+//! The stage and its space-time diagram.
 //!
-//! The diagram has three layers. Playback never touches the static layer. Signs appear one by one
-//! in the second layer. Only the animation loop writes to the moving layer.
+//! The diagram has three layers. A clip rectangle uncovers the growing marks of the first. Signs
+//! appear one by one in the second. Only the animation loop writes to the moving layer.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use web_sys::{HtmlElement, MouseEvent};
 use yew::{
-    Callback, Html, Properties, TargetCast, component, hook, use_effect_with, use_force_update,
-    use_mut_ref, use_state_eq,
+    Callback, Html, NodeRef, Properties, TargetCast, component, hook, use_callback, use_effect,
+    use_force_update, use_mut_ref, use_node_ref, use_state_eq,
 };
 
-use super::widgets::{PLAY, icon};
-use super::{drag, selection};
-use crate::diagram::{Fate, Picture, Shape, defs, header};
-use crate::lesson::{Block, Inline};
+use super::live_number::number_field;
+use super::{drag, selection, topology};
+use crate::diagram::{Area, LaneStatus, Picture, defs, header};
 use crate::narrate;
+use crate::run::EditNumber;
 use crate::sim::{Micros, ProcId};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
-use crate::ui::browser::diagram_scroll::{PlayheadMove, Viewport, in_sight, scale};
-use crate::ui::browser::dispatch::{Dispatcher, Shared};
+use crate::ui::browser::diagram_scroll::in_sight;
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
-use crate::ui::browser::svg_layer::{self, Layer};
-use crate::ui::browser::svg_nodes::{node, nodes};
-use crate::ui::browser::{self, use_box, use_width};
-use crate::ui::state::action::{PageAction, PlaybackAction};
-use crate::ui::state::model::{Drag, Explanation, Number};
+use crate::ui::browser::svg_layer::{Layer, LayerProps};
+use crate::ui::browser::svg_nodes::{node, nodes, placed};
+use crate::ui::browser::use_box;
+use crate::ui::state::action::{PageAction, SelectAction};
+use crate::ui::state::model::{DialogKind, Drag, Explanation, Field, Number, View};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
+/// The stage: the story's picture, or the picture that is chosen in the workbench.
+pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
+    let StateProps { state, to } = props.clone();
+    let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
+    if is_diagram || !state.shows_full_picture() {
+        return part::<Diagram>("stage", DiagramProps { state, to, nodes: nodes.clone(), player });
+    }
+    let sender = to.clone();
+    let on_break = Callback::from(move |node| open_fault_menu(node, &sender));
+    topology::other(topology::OtherPictureProps { state, to, on_break })
+}
+
+fn open_fault_menu(node: ProcId, to: &Dispatcher) {
+    to.dispatch(Action::Select(SelectAction::Program(node)));
+    to.dispatch(Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+}
+
 #[derive(Properties, PartialEq)]
-pub struct DiagramProps {
-    pub state: Shared<State>,
-    pub to: Dispatcher,
-    pub nodes: Nodes,
-    pub on_break: Callback<ProcId>,
-    /// The player that handles drags. Presenter mode has none.
-    pub player: Option<Shared<Player>>,
+struct DiagramProps {
+    state: Shared<State>,
+    to: Dispatcher,
+    nodes: Nodes,
+    player: Shared<Player>,
 }
 
 #[component]
-pub fn Diagram(props: &DiagramProps) -> Html {
-    let (state, parts) = (&props.state, &props.nodes);
-    let scale = scale(state);
-    let width = use_width(&parts.scroll) * 100 / scale;
-    let (stretch, onscroll) = use_viewport(state, parts);
-    let to = props.to.clone();
-    use_effect_with(width, move |width| {
-        if *width > 0 {
-            to.dispatch(Action::Page(PageAction::Width(*width)));
-        }
-    });
+fn Diagram(props: &DiagramProps) -> Html {
+    let (state, to) = (&props.state, &props.to);
+    let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
+    let ruler = use_measured_stage(&props.nodes, to);
+    let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news);
     // The time value whose field is open beside its drag handle.
     let open = use_state_eq(|| None::<Number>);
-    let picture = Shared(state.show.picture.clone());
-    let least = state.editing.drag.as_ref().map_or(0, Drag::height);
-    let size = (picture.width, picture.height.max(least), picture.header_height);
-    let player = props.player.as_ref();
-    let drag_handles = player.map(|player| drag::drag_handles(state, &props.to, player, &open));
-    let (all, step) = (state.show.stops.len(), state.show.step(state.head));
-    let name = strings::diagram_name(step, all);
-    let hash = format!("{:016x}", state.show.hash());
-    let at = state.head.event.map(|_| state.head.at);
-    let on_break = props.on_break.clone();
-    let headers = if state.presenter.present {
-        names(&picture, at, scale)
-    } else {
+    let on_lane = use_callback(to.clone(), open_fault_menu);
+    let headers = HeadersProps {
+        picture: Shared(picture.clone()),
         // Use the time of the last header change, so that the props stay equal between changes.
-        let (at, selected) = (at.map(|at| picture.last_header_change(at)), state.program);
-        part::<Headers>(
-            "headers",
-            HeadersProps { picture: picture.clone(), at, selected, on_break },
-        )
+        at: state.head.event.map(|_| picture.last_header_change(state.head.at)),
+        pending: state.pending_events(),
+        selected: is_full.then_some(state.program),
+        on_lane,
     };
-    let lit = Rc::new(state.lit());
-    // Draw growing marks in full. One clip rectangle hides the future.
-    let still = svg_layer::LayerProps {
-        picture: picture.clone(),
-        grows: true,
-        at: None,
-        stretch,
-        lit: lit.clone(),
-    };
-    let signs = svg_layer::LayerProps { picture: picture.clone(), grows: false, at, stretch, lit };
-    let asked = matches!(state.selection.asked, Some(Explanation::Event(_)));
-    let choose = selection::on_diagram(state, &props.to, scale);
-    let bounds = format!("0 {} {} {}", size.2, size.0, size.1 - size.2);
-    let shown = |length: i32| length * scale / 100;
-    let box_style = format!("width:{}px", shown(size.0));
+    let fields = duration_fields(state, to);
+    // The box would come before its fields in the tab order.
+    let tabindex = if fields.is_empty() { "0" } else { "-1" };
+    let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
     html! {
-        <div class="stage" data-run-hash={hash} data-step={step.to_string()}>
-            <section class="stage-scroll" id="stage" ref={parts.scroll.clone()} tabindex="0"
+        <div class="stage" {style} data-run-hash={format!("{:016x}", state.show.hash())}
+            data-step={state.show.step(state.head).to_string()} data-event={state.head.event.map(|e| e.to_string())}>
+            <div class="stage-ruler" ref={ruler} />
+            <section class="stage-scroll scaled" id="stage" ref={props.nodes.scroll.clone()} {tabindex}
                 aria-label={strings::NO_DIAGRAM_NAME} {onscroll}>
-                <div class="stage-head" style={box_style.clone()}>
-                    { headers }
-                </div>
-                { for drag_handles }
-                <svg class={if asked { "picture dims" } else { "picture" }} role="img" aria-label={name} onclick={choose} viewBox={bounds} style={box_style}
-                    width={shown(size.0).to_string()} height={shown(size.1 - size.2).to_string()}>
-                    { node(&defs()) }
-                    <clipPath id="past">
-                        <rect ref={parts.clip.clone()} x="0" y={size.2.to_string()} width={size.0.to_string()} height="0" />
-                    </clipPath>
-                    { part::<Layer>("still", still) }
-                    if browser::reduced_motion() { { arrivals(&picture, state.head.at) } }
-                    { part::<Layer>("signs", signs) }
-                    { part::<MovingLayer>("moving", MovingProps { picture, nodes: parts.clone() }) }
-                </svg>
+                <div class="stage-head">{ part::<Headers>("headers", headers) }</div>
+                <div class="durations">{ for fields }</div>
+                if is_full { { drag::drag_handles(state, to, &props.player, &open) } }
+                { layers(props, stretch, news) }
             </section>
-            if !state.presenter.present { { selection::corner(state, &props.to) } }
-            { selection::chosen(state, &props.to) }
-            if at.is_none() && !state.playback.playing && !state.presenter.present { { begin(&props.to) } }
+            if is_full { { selection::corner(state, to) }{ selection::chosen(state, to) } }
         </div>
     }
 }
 
-/// The large central play button, shown before the first event.
-fn begin(to: &Dispatcher) -> Html {
-    let to = to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        // The button disappears, so focus the diagram, where the playback shortcuts work.
-        browser::focus("stage");
-        to.dispatch(Action::Playback(PlaybackAction::Play));
-    });
+/// The picture under the header.
+fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html {
+    let (state, is_full) = (&props.state, props.state.shows_full_picture());
+    let picture = Shared(state.show.picture.clone());
+    let (width, top) = (picture.width, picture.header_height);
+    let held = state.editing.drag.as_ref().map_or(0, Drag::height);
+    let height = picture.height.max(held).max(news.map_or(0, |news| news.bottom)) - top;
+    let lit = Rc::new(if is_full { state.lit() } else { Vec::new() });
+    let pending = state.pending_events();
+    let signs = LayerProps {
+        picture: picture.clone(),
+        grows: false,
+        at: state.head.event.map(|_| state.head.at),
+        pending,
+        stretch,
+        lit,
+    };
+    let growing = LayerProps { grows: true, at: None, pending: 0..0, ..signs.clone() };
+    let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
+    let (onclick, name) = if is_full {
+        let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
+        (selection::on_diagram(state, &props.to, props.nodes.viewport.scale.get()), name)
+    } else {
+        let newest = state.head.event.and_then(|event| state.event_told(event));
+        (Callback::noop(), strings::story_picture_name(newest.as_deref()))
+    };
+    let moving = MovingProps { picture, nodes: props.nodes.clone(), has_playhead: is_full };
     html! {
-        <button type="button" class="begin" {onclick}>{ icon(PLAY) }{ strings::PLAY_FROM_START }</button>
-    }
-}
-
-/// The names above the lanes.
-fn names(picture: &Picture, at: Option<Micros>, scale: i32) -> Html {
-    let (width, height) = (picture.width, picture.header_height);
-    html! {
-        <svg aria-hidden="true" width={(width * scale / 100).to_string()} height={(height * scale / 100).to_string()}
-            viewBox={format!("0 0 {width} {height}")}>
-            { nodes(&header(picture, at)) }
+        <svg class={if dims { "picture dims" } else { "picture" }} role="img" aria-label={name} {onclick}
+            viewBox={format!("0 {top} {width} {height}")}>
+            { node(&defs()) }
+            <clipPath id="past">
+                <rect ref={props.nodes.clip.clone()} y={top.to_string()} width={width.to_string()} height="0" />
+            </clipPath>
+            { part::<Layer>("growing", growing) }
+            { part::<Layer>("signs", signs) }
+            <g class="question-mark">{ nodes(&state.question_mark()) }</g>
+            <g class="ring">{ nodes(&state.ring()) }</g>
+            { part::<MovingLayer>("moving", moving) }
+            { news.map(news_area) }
         </svg>
     }
 }
 
-/// Labels messages as delivered on arrival, which replaces the animation under reduced motion.
-/// Other messages need no label: the diagram already shows their progress so far, or their loss.
-fn arrivals(picture: &Picture, at: Micros) -> Html {
-    let marks = picture.marks.iter().enumerate().filter_map(|(i, mark)| {
-        let Shape::Message { track, arrives: Some(arrives), fate: Fate::Arrives, .. } = &mark.shape
-        else {
-            return None;
-        };
-        if *arrives != at {
-            return None;
-        }
-        let (from, to) = (track.first()?, track.last()?);
-        let (anchor, x) = if from.x < to.x { ("end", to.x - 10) } else { ("start", to.x + 10) };
-        Some(html! {
-            <text key={i} class="f-ink halo" font-size="12" text-anchor={anchor} x={x.to_string()} y={(to.y - 7).to_string()}>
-                { strings::DELIVERED }
-            </text>
-        })
-    });
-    html! { <g>{ for marks }</g> }
+/// An invisible box around the news, which tests measure.
+fn news_area(area: Area) -> Html {
+    html! {
+        <rect class="news-area" fill="none" x={area.left.to_string()} y={area.top.to_string()}
+            width={(area.right - area.left).to_string()} height={(area.bottom - area.top).to_string()} />
+    }
 }
 
-/// Returns the vertical range to draw around the viewport, and the scroll handler.
+/// The number fields that cover the durations in the story's picture.
+fn duration_fields(state: &State, to: &Dispatcher) -> Vec<Html> {
+    let fields = state.duration_fields().into_iter().map(|slot| {
+        let field = Field::Edit(Number { edit: slot.edit, span: EditNumber::Length });
+        html! {
+            <div key={slot.edit} class="duration" style={placed(slot.area, state.show.picture.header_height)}>
+                { number_field(state, to, field, format!("duration-{}", slot.edit)) }
+            </div>
+        }
+    });
+    fields.collect()
+}
+
+/// Reports the stage's size to the reducer. Returns the reference for the ruler: an element that is
+/// 100 px wide at the normal font size, so that its width is the picture's scale in per cent.
 #[hook]
-fn use_viewport(state: &Shared<State>, parts: &Nodes) -> ((i32, i32), Callback<yew::Event>) {
-    let scale = scale(state);
-    let jumps = use_mut_ref(|| state.playback.jumps);
-    // A jump scrolls only after the render, so draw the destination range now.
-    let jumped = jumps.replace(state.playback.jumps) != state.playback.jumps;
-    let at = state.head.at.0 as f64;
-    let way = PlayheadMove::jumped(state.playback.elsewhere);
-    let follow = || parts.viewport.follow(&state.show.picture, at, f64::from(scale) / 100.0, way);
-    let top = jumped.then(follow).flatten().unwrap_or(parts.viewport.top.get());
-    let around = move |top: i32, viewport: &Viewport| {
-        in_sight(top * 100 / scale, viewport.height() * 100 / scale)
-    };
-    let now = around(top, &parts.viewport);
-    let drawn = use_mut_ref(|| now);
-    drawn.replace(now);
-    let (viewport, again) = (parts.viewport.clone(), use_force_update());
-    let look = Callback::from(move |element: HtmlElement| {
-        viewport.measure(&element);
-        if *drawn.borrow() != around(viewport.top.get(), &viewport) {
+fn use_measured_stage(nodes: &Nodes, to: &Dispatcher) -> NodeRef {
+    let ruler = use_node_ref();
+    let (parts, rule, to) = (nodes.clone(), ruler.clone(), to.clone());
+    let measure = Callback::from(move |_| {
+        let (Some(scroll), Some(rule)) =
+            (parts.scroll.cast::<HtmlElement>(), rule.cast::<HtmlElement>())
+        else {
+            return;
+        };
+        let (viewport, size) = (&parts.viewport, [scroll.client_width(), scroll.client_height()]);
+        // A hidden stage keeps its picture.
+        if !size.contains(&0) {
+            viewport.scale.set(rule.client_width().max(1));
+            viewport.measure(&scroll);
+            let [width, height] = size.map(|length| viewport.to_picture(length));
+            to.dispatch(Action::Page(PageAction::Resize { width, height }));
+        }
+    });
+    use_box(&nodes.scroll, measure.clone());
+    use_box(&ruler, measure);
+    ruler
+}
+
+/// Scrolls to the news after every move, resize and new picture. Returns the vertical range to
+/// draw, and the scroll handler.
+#[hook]
+fn use_news_in_sight(
+    state: &State,
+    nodes: &Nodes,
+    news: Option<Area>,
+) -> ((i32, i32), Callback<yew::Event>) {
+    let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
+    let (jumps, playing) = (state.playback.jumps, state.playback.playing);
+    let inputs = Some((picture, news, height, jumps, playing));
+    let followed = use_mut_ref(|| None);
+    let wanted =
+        (*followed.borrow() != inputs).then(|| nodes.viewport.offset_for_news(state, news));
+    let parts = nodes.clone();
+    use_effect(move || {
+        let is_new = followed.replace(inputs).is_none();
+        if let (Some(offset), Some(scroll)) = (wanted, parts.scroll.cast()) {
+            if is_new {
+                parts.viewport.measure(&scroll);
+            }
+            parts.viewport.scroll_to(&scroll, offset);
+        }
+    });
+    // The box scrolls only after the render, so draw the destination's range now.
+    let stretch = in_sight(wanted.unwrap_or(nodes.viewport.offset.get()).y, height);
+    let (viewport, again) = (nodes.viewport.clone(), use_force_update());
+    let onscroll = Callback::from(move |event: yew::Event| {
+        viewport.measure(&event.target_unchecked_into());
+        if stretch != in_sight(viewport.offset.get().y, height) {
             again.force_update();
         }
     });
-    // In presenter mode the verdict shrinks the diagram when it appears. Keep the deciding event
-    // visible.
-    let (viewport, picture, changed) =
-        (parts.viewport.clone(), state.show.picture.clone(), look.clone());
-    let resized = Callback::from(move |element: HtmlElement| {
-        viewport.measure(&element);
-        let wanted = viewport.follow(&picture, at, f64::from(scale) / 100.0, PlayheadMove::Jumped);
-        if let Some(wanted) = wanted.filter(|_| scale > 100) {
-            element.set_scroll_top(wanted);
-        }
-        changed.emit(element);
-    });
-    use_box(&parts.scroll, resized);
-    let onscroll = Callback::from(move |event: yew::Event| {
-        if let Some(element) = event.target_dyn_into() {
-            look.emit(element);
-        }
-    });
-    (now, onscroll)
+    (stretch, onscroll)
 }
 
 #[derive(Properties, PartialEq)]
 struct HeadersProps {
     picture: Shared<Picture>,
     /// The current time, or `None` before the first event.
-    #[prop_or_default]
     at: Option<Micros>,
-    selected: ProcId,
-    on_break: Callback<ProcId>,
+    /// The events at the current time that have not happened yet.
+    pending: Range<u32>,
+    /// The selected lane. The story has none, and no buttons.
+    selected: Option<ProcId>,
+    on_lane: Callback<ProcId>,
 }
 
-/// The lane headers. An accessible button overlays each one and opens the fault menu.
+/// The lane headers. In the workbench a button overlays each one and opens the fault menu.
 #[component]
 fn Headers(props: &HeadersProps) -> Html {
-    let picture = &props.picture;
-    let buttons = picture.lanes.iter().map(|lane| {
-        let area = lane.header;
-        let style = format!(
-            "left:{}px;top:{}px;width:{}px;height:{}px",
-            area.left,
-            area.top,
-            area.right - area.left,
-            area.bottom - area.top
-        );
-        let (on_break, node) = (props.on_break.clone(), lane.node);
-        let onclick = Callback::from(move |_: MouseEvent| on_break.emit(node));
+    let picture = header_without(&props.picture, &props.pending);
+    let buttons = picture.lanes.iter().filter(|_| props.selected.is_some()).map(|lane| {
+        let node = lane.node;
+        let onclick = props.on_lane.reform(move |_: MouseEvent| node);
         let name = strings::break_node(&lane.label);
         let label = match props.at {
             Some(at) => format!("{name}, {}", lane.status(at)),
             None => name,
         };
-        let selected = lane.node == props.selected;
+        let selected = Some(node) == props.selected;
         let label = if selected { format!("{label}, {}", strings::SELECTED) } else { label };
         let class = if selected { "lane selected" } else { "lane" };
         html! {
-            <button type="button" key={lane.node.0} {class} {style} {onclick}
+            <button type="button" key={node.0} {class} style={placed(lane.header, 0)} {onclick}
                 aria-haspopup="dialog" aria-label={label} />
         }
     });
     html! {
         <>
-            { names(picture, props.at, 100) }
+            <svg aria-hidden="true" viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}>
+                { nodes(&header(&picture, props.at)) }
+            </svg>
             <>{ for buttons }</>
         </>
     }
+}
+
+/// A picture's header alone, without the statuses that these events set.
+fn header_without(picture: &Picture, events: &Range<u32>) -> Picture {
+    let (mut lanes, mut groups) = (picture.lanes.clone(), picture.groups.clone());
+    let stays = |status: &LaneStatus| !events.contains(&status.event.0);
+    lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
+    groups.iter_mut().for_each(|group| group.statuses.retain(stays));
+    let (marks, shared, knots, durations) = Default::default();
+    Picture { lanes, groups, marks, shared, knots, durations, ..*picture }
 }
 
 #[derive(Properties, PartialEq)]
 struct MovingProps {
     picture: Shared<Picture>,
     nodes: Nodes,
+    has_playhead: bool,
 }
 
 /// The playhead and the messages in flight. Only the player changes this layer's attributes.
@@ -271,61 +291,14 @@ fn MovingLayer(props: &MovingProps) -> Html {
     });
     html! {
         <g aria-hidden="true">
-            <g ref={props.nodes.head.clone()} class="now">
-                <path d={format!("M{plate} 0H{width}")} />
-                <rect x="0" y="-10" width={plate.to_string()} height="20" rx="4" />
-                <text x={(plate / 2).to_string()} y="4" text-anchor="middle" ref={props.nodes.label.clone()}></text>
-            </g>
+            if props.has_playhead {
+                <g ref={props.nodes.head.clone()} class="now">
+                    <path d={format!("M{plate} 0H{width}")} />
+                    <rect x="0" y="-10" width={plate.to_string()} height="20" rx="4" />
+                    <text x={(plate / 2).to_string()} y="4" text-anchor="middle" ref={props.nodes.label.clone()}></text>
+                </g>
+            }
             <g>{ for dots }</g>
         </g>
     }
-}
-
-/// The last event's sentence, as a caption for tight spaces.
-pub fn caption(state: &State) -> Html {
-    let words = match state.head.event {
-        Some(event) => state.event_told(event).unwrap_or_default(),
-        None => strings::AT_START.to_string(),
-    };
-    html! { <p class="caption">{ words }</p> }
-}
-
-/// The text above the diagram on a narrow page: the beat's title and first paragraph. Between
-/// beats, describes the last event.
-pub fn lead(state: &State) -> Html {
-    let beat = state.beat().and_then(|i| Some((i, state.lesson.beats.get(i)?)));
-    let told = state.tells_story();
-    let title = beat.filter(|_| told).map_or(&state.lesson.title, |b| &b.1.title);
-    let here = |i: usize| match state.show.beats.get(i) {
-        Some(Ok(event)) => state.head.event == Some(*event) || state.turned == Some(i),
-        _ => state.turned == Some(i),
-    };
-    let followed = state.followed().filter(|_| told);
-    let title = followed.map_or(title, |v| &v.title);
-    let words = match (beat, state.head.event) {
-        _ if state.looking().is_some() => strings::LOOK.into(),
-        _ if followed.is_some() => followed.and_then(|v| v.shows.clone()).unwrap_or_default(),
-        (None, None) => state.lesson.hook.clone(),
-        (Some((i, beat)), _) if told && here(i) => first_words(&beat.blocks),
-        (_, Some(event)) => state.event_told(event).unwrap_or_default(),
-        (_, None) => strings::AT_START.to_string(),
-    };
-    html! { <div class="lead-in"><p><strong>{ title }</strong></p><p class="caption">{ words }</p></div> }
-}
-
-/// The first paragraph as text.
-fn first_words(blocks: &[Block]) -> String {
-    fn text(line: &[Inline]) -> String {
-        let piece = |inline: &Inline| match inline {
-            Inline::Text(text) | Inline::Code(text) => text.clone(),
-            Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link(_, inner) => text(inner),
-            Inline::Evidence(_) => String::new(),
-        };
-        line.iter().map(piece).collect()
-    }
-    let first = blocks.iter().find_map(|b| match b {
-        Block::Paragraph(line) => Some(text(line)),
-        _ => None,
-    });
-    first.unwrap_or_default()
 }

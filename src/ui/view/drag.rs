@@ -1,18 +1,19 @@
 //! The drag handles on the edges of a pause in the diagram.
 
-use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent, MouseEvent, PointerEvent};
-use yew::{Callback, Html, UseStateHandle};
+use yew::{Callback, Html, TargetCast, UseStateHandle};
 
-use super::edits::{field, number_id, step};
+use super::edits::{field, number_id};
+use super::live_number::step;
 use crate::diagram::{Area, Mark, Shape};
 use crate::run::EditNumber;
 use crate::ui::browser::animation::{DragTarget, Player};
 use crate::ui::browser::dispatch::{Dispatcher, Shared};
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::placed_at;
 use crate::ui::state::action::DragAction;
-use crate::ui::state::drag::{DragHandle, read};
-use crate::ui::state::model::Number;
+use crate::ui::state::drag::DragHandle;
+use crate::ui::state::model::{Field, Number};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
@@ -35,11 +36,11 @@ pub fn drag_handles(
     let all = state.drag_handles();
     let handles = all.iter().map(|handle| drag_handle(state, to, player, handle, open));
     let field = all.iter().find(|g| Some(g.number) == **open).map(|handle| {
-        let style = format!("left:{}px;top:{}px", handle.point.x + 18, handle.point.y - header + 8);
+        let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
         let (shut, own) = (open.setter(), handle_id(handle.number));
         // Invalid input keeps the field open, with its error message.
-        let typed = state.editing.typed.as_ref().filter(|t| t.0 == handle.number);
-        let good = typed.is_none_or(|t| read(t.0, &t.1).is_some());
+        let typed = state.editing.typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
+        let good = typed.is_none_or(|t| state.read_field(&t.0, &t.1).is_ok());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let key = event.key();
             if key == "Escape" || key == "Enter" && good {
@@ -72,14 +73,14 @@ pub fn drag_handles(
         let onlostpointercapture = Callback::from(move |_: PointerEvent| {
             up.release();
         });
-        // Keyboard and screen reader users have the scrubber instead.
+        // Keyboard and screen reader users have the time line instead.
         html! {
             <div key="now" class="now-grip" aria-hidden="true" ref={player.plate()}
                 {onpointerdown} {onpointermove} {onlostpointercapture} />
         }
     };
     html! {
-        <div class="grips" style={format!("width:{}px", state.show.picture.width)}>
+        <div class="grips">
             { now }
             { for handles }
             { for field }
@@ -156,8 +157,12 @@ fn drag_handle(
         let (to, player) = (to.clone(), player.clone());
         Callback::from(move |event: KeyboardEvent| {
             let action = match (event.key().as_str(), step(&event)) {
-                ("ArrowDown" | "ArrowRight", step) => Action::Drag(DragAction::Nudge(number, step)),
-                ("ArrowUp" | "ArrowLeft", step) => Action::Drag(DragAction::Nudge(number, -step)),
+                ("ArrowDown" | "ArrowRight", step) => {
+                    Action::Drag(DragAction::Nudge(Field::Edit(number), step))
+                }
+                ("ArrowUp" | "ArrowLeft", step) => {
+                    Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
+                }
                 ("Escape", _) => {
                     player.forget();
                     Action::Drag(DragAction::Cancel)
@@ -175,7 +180,7 @@ fn drag_handle(
         (false, true) => "grip held",
         (false, false) => "grip",
     };
-    let style = format!("left:{}px;top:{}px", point.x, point.y - header);
+    let style = placed_at(point.x, point.y - header);
     let says = if ends { strings::paused_for(length) } else { strings::starts_at(value) };
     html! {
         <>
@@ -183,7 +188,7 @@ fn drag_handle(
                 aria-label={strings::drag_handle(&state.label(number), value)}
                 {onpointerdown} {onpointermove} {onpointercancel} {onlostpointercapture} {onclick} {onkeydown} />
             if held {
-                <span key="says" class="grip-says" style={format!("left:{}px;top:{}px", point.x + 18, point.y - header - 12)}>{ says }</span>
+                <span key="says" class="grip-says" style={placed_at(point.x + 18, point.y - header - 12)}>{ says }</span>
             } else if ends {
                 { hint(state, handle) }
             }
@@ -209,19 +214,13 @@ fn hint(state: &State, handle: &DragHandle) -> Html {
     };
     let free = places.iter().find(|a| a.right < picture.width && !past().any(|m| meets(m, a)));
     free.map_or_else(Html::default, |area| {
-        let style = format!("left:{}px;top:{}px", area.left, area.top - picture.header_height);
+        let style = placed_at(area.left, area.top - picture.header_height);
         html! { <span key={strings::DRAG} class="grip-hint" aria-hidden="true" {style}>{ strings::DRAG }</span> }
     })
 }
 
-/// Captures the pointer for the pressed element, which has no children. Accepts only touch or the
-/// primary button.
+/// Focuses the pressed handle and captures the pointer for it.
 fn capture(event: &PointerEvent) -> bool {
-    if event.button() != 0 {
-        return false;
-    }
-    let target = event.target().and_then(|t| t.dyn_into::<HtmlElement>().ok());
-    let Some(element) = target else { return false };
-    let _ = element.focus();
-    element.set_pointer_capture(event.pointer_id()).is_ok()
+    let _ = event.target_unchecked_into::<HtmlElement>().focus();
+    browser::capture_pointer(event)
 }

@@ -1,25 +1,19 @@
 //! Controls for a run's edits: the edit list and its time fields.
 
-use wasm_bindgen::JsCast;
-use web_sys::{FocusEvent, HtmlInputElement, InputEvent, KeyboardEvent, MouseEvent};
+use web_sys::MouseEvent;
 use yew::{Callback, Html};
 
 use super::dialog::opener;
+use super::live_number::{STEP, number_field};
 use super::threshold::shortest_pause_button;
 use crate::lesson::live;
 use crate::run::{Edit, EditNumber};
 use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::state::action::{DragAction, EditAction, SearchAction};
-use crate::ui::state::drag::in_seconds;
-use crate::ui::state::model::{DialogKind, Number};
+use crate::ui::state::model::{DialogKind, Field, Number};
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
-
-/// The increments for buttons and arrow keys: 0.1 s, 1 s with Shift, and 1 ms with Alt.
-const STEP: i64 = 100_000;
-const LONG_STEP: i64 = 1_000_000;
-const SHORT_STEP: i64 = 1_000;
 
 /// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
 /// controls of their own, which would move if they also joined this list.
@@ -103,66 +97,19 @@ pub(super) fn field(
     id: String,
 ) -> Html {
     let label = state.label(number);
-    let value = state.show.number(number).unwrap_or_default();
-    let typed = state.editing.typed.as_ref().filter(|t| t.0 == number);
-    let wrong = typed.is_some_and(|t| t.2);
-    let shown = typed.map_or_else(|| in_seconds(value), |t| t.1.clone());
-    let oninput = {
-        let to = to.clone();
-        Callback::from(move |event: InputEvent| {
-            let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
-            if let Some(field) = field {
-                to.dispatch(Action::Drag(DragAction::Type(number, field.value())));
-            }
-        })
-    };
-    let onblur = {
-        let to = to.clone();
-        Callback::from(move |_: FocusEvent| to.dispatch(Action::Drag(DragAction::Enter(number))))
-    };
-    let onkeydown = {
-        let to = to.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let action = match (event.key().as_str(), step(&event)) {
-                ("Enter", _) => Action::Drag(DragAction::Enter(number)),
-                ("Escape", _) => Action::Drag(DragAction::Type(number, in_seconds(value))),
-                ("ArrowUp", step) => Action::Drag(DragAction::Nudge(number, step)),
-                ("ArrowDown", step) => Action::Drag(DragAction::Nudge(number, -step)),
-                _ => return,
-            };
-            event.prevent_default();
-            to.dispatch(action);
-        })
-    };
     let button = |by: i64, name: String, path: &'static str| {
         html! {
-            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Drag(DragAction::Nudge(number, by)))}>
+            <button type="button" class="step" aria-label={name} onclick={on_click(to, Action::Drag(DragAction::Nudge(Field::Edit(number), by)))}>
                 <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg>
             </button>
         }
     };
-    let told = format!("{id}-wrong");
     html! {
         <div class="number">
             <label for={id.clone()}>{ word }</label>
             { button(-STEP, strings::less(&label), "M2 6h8") }
-            <input type="text" inputmode="decimal" autocomplete="off" {id} value={shown} {oninput} {onblur} {onkeydown}
-                aria-label={strings::in_seconds(&label)} aria-invalid={wrong.then_some("true")}
-                aria-describedby={wrong.then(|| told.clone())} />
+            { number_field(state, to, Field::Edit(number), id) }
             { button(STEP, strings::more(&label), "M2 6h8M6 2v8") }
-            <span class="unit" aria-hidden="true">{ "s" }</span>
-            <div role="alert" id={told}>
-                if wrong { <p class="wrong">{ strings::bad_number(number.span) }</p> }
-            </div>
         </div>
-    }
-}
-
-/// The increment for an arrow key and its modifiers.
-pub(super) fn step(event: &KeyboardEvent) -> i64 {
-    match (event.shift_key(), event.alt_key()) {
-        (true, _) => LONG_STEP,
-        (_, true) => SHORT_STEP,
-        _ => STEP,
     }
 }

@@ -460,6 +460,6 @@ fn choose(
 
 /// Parses a typed duration. The default unit is seconds.
 fn span(text: &str) -> Option<Micros> {
-    let span = crate::ui::state::drag::seconds(text)?;
+    let span = crate::ui::state::number_field::seconds(text)?;
     (Micros::ZERO < span && span <= LONGEST).then_some(span)
 }

@@ -9,7 +9,7 @@ use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
 use crate::ui::state::action::{Against, EditAction, SearchAction};
-use crate::ui::state::drag::{in_seconds, seconds};
+use crate::ui::state::number_field::{in_seconds, seconds};
 use crate::ui::strings;
 
 pub fn fixes(props: &StateProps) -> Html {

@@ -3,21 +3,18 @@
 use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, MouseEvent};
 use yew::{
-    Callback, Html, Properties, UseStateHandle, UseStateSetter, component, hook, use_callback,
-    use_effect, use_effect_with, use_memo, use_mut_ref, use_node_ref, use_reducer, use_state,
-    use_state_eq,
+    Callback, Html, Properties, UseStateHandle, UseStateSetter, component, hook, use_effect,
+    use_effect_with, use_memo, use_mut_ref, use_node_ref, use_reducer, use_state, use_state_eq,
 };
 
 use super::branches::StorageWarning;
 use super::debate_label::use_trial;
-use super::diagram::{Diagram, lead};
 use super::handout::use_handout;
 use super::header::{Header, HeaderProps};
 use super::log::Log;
 use super::program::Program;
 use super::story::story_column;
-use super::{inspector, perspective, presenter, topology, transport};
-use crate::sim::ProcId;
+use super::{diagram, inspector, perspective, presenter, timeline, verdict};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, PageStore, Shared, StateProps, on_click};
@@ -25,10 +22,10 @@ use crate::ui::browser::html::html;
 use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::browser::storage::{keeping, use_store};
 use crate::ui::browser::{self, Listener, use_media};
-use crate::ui::state::action::{EditAction, PageAction, PresentAction, SelectAction, StoryAction};
+use crate::ui::state::action::{EditAction, PageAction, PresentAction, StoryAction};
 use crate::ui::state::address::Route;
 use crate::ui::state::keyboard::{KeyCommand, Press, command_for};
-use crate::ui::state::model::{DialogKind, Panel, View};
+use crate::ui::state::model::{DialogKind, Panel};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
@@ -62,25 +59,16 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
     use_sight_of_picture(state.playback.playing && narrow);
     use_answer(state.selection.asked.is_some() && narrow, &tab);
     use_keys(&state, &to, &tab);
-    let break_node = use_callback(to.clone(), |node: ProcId, to| {
-        to.dispatch(Action::Select(SelectAction::Program(node)));
-        to.dispatch(open(DialogKind::Fault(None)));
-    });
     let dialog = super::dialogs::dialogs(&StateProps { state: state.clone(), to: to.clone() });
-    let controls = transport::TransportProps {
-        state: state.clone(),
-        to: to.clone(),
-        nodes: nodes.clone(),
-        narrow,
-        on_break: on_click(&to, open(DialogKind::Fault(None))),
-    };
+    let page = StateProps { state: state.clone(), to: to.clone() };
+    let stage = diagram::stage(&page, &nodes, Shared((*player).clone()));
     let class = if state.presenter.present { "lesson present" } else { "page lesson" };
     let paper = use_handout(&state);
     html! {
         <div {class}>
             { paper }
             if state.presenter.present {
-                { presenter::view(&controls) }
+                { presenter::view(&page, stage) }
             } else {
                 { part::<Head>("head", HeadProps { to: to.clone() }) }
                 { notes(&state, &to) }
@@ -88,7 +76,7 @@ pub fn LessonPage(props: &LessonPageProps) -> Html {
                     { super::edition::edition_note(&state) }
                     { part::<StorageWarning>("unkept", StateProps { state: state.clone(), to: to.clone() }) }
                 }
-                { body(&controls, &break_node, &tab, Shared((*player).clone())) }
+                { body(&page, stage, &nodes, narrow, &tab, Shared((*player).clone())) }
             }
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
             if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
@@ -262,32 +250,23 @@ fn use_keys(state: &Shared<State>, to: &Dispatcher, tab: &UseStateHandle<usize>)
 }
 
 fn body(
-    controls: &transport::TransportProps,
-    on_break: &Callback<ProcId>,
+    page: &StateProps,
+    stage: Html,
+    nodes: &Nodes,
+    narrow: bool,
     tab: &UseStateHandle<usize>,
     player: Shared<Player>,
 ) -> Html {
-    let (state, to, nodes) = (&controls.state, &controls.to, &controls.nodes);
-    let (shown, sender, on_break) = (state.clone(), to.clone(), on_break.clone());
+    let (state, to) = (&page.state, &page.to);
     let in_perspective = state.selection.perspective.is_some();
-    let page = StateProps { state: state.clone(), to: to.clone() };
-    let side = super::workbench::workbench(&page, player.clone());
-    let stage = if in_perspective || state.selection.view != View::Diagram {
-        topology::other(topology::OtherPictureProps { state: shown, to: sender, on_break })
-    } else {
-        let (nodes, player) = (nodes.clone(), Some(player));
-        let props =
-            super::diagram::DiagramProps { state: shown, to: sender, nodes, on_break, player };
-        part::<Diagram>("stage", props)
-    };
-    if controls.narrow {
+    let side = super::workbench::workbench(page, player);
+    if narrow {
         let beside = StateProps { state: state.clone(), to: to.clone() };
         return html! {
             <main class="work narrow" id="lesson" tabindex="-1">
-                { lead(state) }
                 { stage }
-                { transport::transport(controls) }
-                { transport::verdict(state) }
+                { timeline::timeline(page, nodes) }
+                { verdict::verdict(page) }
                 { tabs(&beside, tab) }
             </main>
         };
@@ -302,7 +281,7 @@ fn body(
                 }
             </div>
             { stage }
-            { transport::transport(controls) }
+            { timeline::timeline(page, nodes) }
             { side }
         </main>
     }

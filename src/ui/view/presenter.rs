@@ -4,11 +4,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent};
 use yew::{Callback, Html};
 
-use super::diagram::{self, Diagram};
 use super::widgets::{BACK, FORWARD, icon};
-use super::{cards, debate, prose, transport};
+use super::{cards, debate, prose, verdict};
 use crate::lesson::Predict;
-use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
 use crate::ui::state::action::{HandCountChange, PresentAction};
@@ -20,7 +18,7 @@ const FEWER: &str = "M4 10h12";
 const MORE: &str = "M4 10h12M10 4v12";
 
 /// The page as a class sees it.
-pub fn view(controls: &transport::TransportProps) -> Html {
+pub fn view(controls: &StateProps, stage: Html) -> Html {
     let (state, to) = (&controls.state, &controls.to);
     let asked = state.presenter.vote.and_then(|i| Some((i, state.lesson.predictions.get(i)?)));
     let body = match asked {
@@ -29,7 +27,7 @@ pub fn view(controls: &transport::TransportProps) -> Html {
             let props = StateProps { state: state.clone(), to: to.clone() };
             html! { <div class="vote">{ cards::cards(&props) }</div> }
         }
-        None => lesson(controls),
+        None => lesson(controls, stage),
     };
     let act = |word: &'static str, path: &'static str, action: Action| {
         let to = to.clone();
@@ -60,7 +58,7 @@ pub fn view(controls: &transport::TransportProps) -> Html {
 
 /// Renders the current text and the diagram. At the beat's own event, the text gets all the space
 /// it needs. Later, the style sheet replaces overflowing text with the event's sentence.
-fn lesson(controls: &transport::TransportProps) -> Html {
+fn lesson(controls: &StateProps, stage: Html) -> Html {
     let (state, to) = (&controls.state, &controls.to);
     let beat = state.beat().and_then(|i| state.lesson.beats.get(i));
     let beat = beat.filter(|_| state.strayed().is_none());
@@ -84,18 +82,8 @@ fn lesson(controls: &transport::TransportProps) -> Html {
     };
     let brief = match heard {
         Some((_, point, run)) => debate::presented_point(point, run, true),
-        None => diagram::caption(state),
+        None => html! {},
     };
-    let stage = part::<Diagram>(
-        "wall",
-        diagram::DiagramProps {
-            state: state.clone(),
-            to: to.clone(),
-            nodes: controls.nodes.clone(),
-            on_break: Callback::noop(),
-            player: None,
-        },
-    );
     html! {
         <>
             <section class="said" aria-label={strings::STORY}>
@@ -107,7 +95,7 @@ fn lesson(controls: &transport::TransportProps) -> Html {
                 { outcome(state) }
             </section>
             { stage }
-            if state.decided() { { transport::verdict(state) } }
+            if state.decided() { { verdict::verdict(controls) } }
         </>
     }
 }

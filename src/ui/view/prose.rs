@@ -84,9 +84,12 @@ fn inlines(line: &[Inline], state: &State, to: &Dispatcher) -> Html {
         Inline::Link(LinkTarget::Lesson(id), inner) => {
             html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
         }
-        Inline::Link(LinkTarget::Live(_) | LinkTarget::Search(_), inner) => {
-            inlines(inner, state, to)
+        Inline::Link(LinkTarget::Live(name), _) => {
+            use crate::ui::browser::dispatch::{Shared, StateProps};
+            let state = Shared(std::rc::Rc::new(State::clone(state)));
+            super::live_number::live_number(name, &StateProps { state, to: to.clone() })
         }
+        Inline::Link(LinkTarget::Search(_), inner) => inlines(inner, state, to),
         Inline::Link(target, inner) => {
             let lesson = &state.lesson;
             let (action, pressed) = match target {

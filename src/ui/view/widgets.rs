@@ -9,7 +9,6 @@ use crate::narrate::Tone;
 
 // The icon paths that several views share.
 pub const BACK: &str = "M14 4 6 10l8 6z";
-pub const PLAY: &str = "M6 3.5v13l10-6.5z";
 pub const FORWARD: &str = "M6 4l8 6-8 6z";
 
 /// An icon of the transport and the header, 20 by 20.

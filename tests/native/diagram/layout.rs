@@ -4,7 +4,7 @@
 use crate::support::replay_hint;
 use lockscope::diagram::{
     Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, paths, svg,
-    thumbnail,
+    timeline_signs,
 };
 use lockscope::narrate;
 use lockscope::run::{ClientSpec, Run, Scenario, compile};
@@ -389,16 +389,6 @@ fn rests_that_are_drawn_anew_are_rungs_with_their_spans() {
 }
 
 #[test]
-fn a_miniature_shows_what_each_master_has() {
-    let strips = |run: &Run| {
-        let drawn = thumbnail(run, 600, 48);
-        drawn.iter().filter(|p| matches!(p.1, Primitive::Rect { height: 1, .. })).count()
-    };
-    assert_eq!(strips(&masters(&[], &[])), 10);
-    assert_eq!(strips(&race(&[])), 0);
-}
-
-#[test]
 fn no_words_lie_on_others_where_masters_are_asked() {
     let settings: [&[(&str, &str)]; 4] = [
         &[],
@@ -546,10 +536,10 @@ fn the_same_run_gives_the_same_file_as_before() {
 }
 
 #[test]
-fn a_miniature_shows_the_same_story_within_its_box() {
-    let harmed = format!("{:?}", thumbnail(&race(&[PAUSE]), 600, 36));
-    assert!(harmed.contains("Hatch(Stale)") && harmed.contains("Tint(Danger)"), "{harmed}");
-    assert!(format!("{:?}", thumbnail(&race(&[PAUSE, CHECK]), 600, 36)).contains("Fenced"));
-    let calm = format!("{:?}", thumbnail(&race(&[]), 600, 36));
-    assert!(!calm.contains("Danger") && !calm.contains("Stale"), "{calm}");
+fn the_time_line_has_the_sign_of_the_outcome() {
+    let signs =
+        |edits: &[&str]| format!("{:?}", timeline_signs(&race(edits), Micros::from_secs(15)));
+    assert!(signs(&[PAUSE]).contains("Danger"));
+    assert!(signs(&[PAUSE, CHECK]).contains("Fenced"));
+    assert!(!signs(&[]).contains("Danger"));
 }

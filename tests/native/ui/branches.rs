@@ -12,7 +12,7 @@ use lockscope::ui::state::action::{
 };
 use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::model::{Comparison, Number};
+use lockscope::ui::state::model::{Comparison, Field, Number};
 use lockscope::ui::state::saved_work::SavedWork;
 use lockscope::ui::state::{Action, Destination, State};
 use lockscope::ui::strings;
@@ -82,16 +82,18 @@ fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends
 #[test]
 fn steps_of_one_number_and_one_drag_are_one_branch() {
     let state = race().after(Action::Playback(PlaybackAction::End));
-    let nudged =
-        after(state.clone(), (0..5).map(|_| Action::Drag(DragAction::Nudge(LENGTH, 100_000))));
+    let nudged = after(
+        state.clone(),
+        (0..5).map(|_| Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 100_000))),
+    );
     assert_eq!(nudged.work.kept.branches.list().len(), 2);
     // Nudging another number starts a new branch. So does a nudge after any other action.
     let start = Number { edit: 0, span: EditNumber::Moment };
     let other = after(
         nudged,
         [
-            Action::Drag(DragAction::Nudge(start, 100_000)),
-            Action::Drag(DragAction::Nudge(start, 100_000)),
+            Action::Drag(DragAction::Nudge(Field::Edit(start), 100_000)),
+            Action::Drag(DragAction::Nudge(Field::Edit(start), 100_000)),
         ],
     );
     assert_eq!(other.work.kept.branches.list().len(), 3);

@@ -6,17 +6,24 @@ use lockscope::narrate::Tone;
 use lockscope::run::EditNumber;
 use lockscope::search::{Goal, NoThreshold};
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{DragAction, EditAction, PlaybackAction};
+use lockscope::ui::state::action::{DragAction, EditAction, PageAction, PlaybackAction};
 use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::drag::{DragHandle, in_seconds, seconds};
+use lockscope::ui::state::drag::DragHandle;
 use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::model::{Number, ThresholdResult};
+use lockscope::ui::state::model::{Field, Number, ThresholdResult};
+use lockscope::ui::state::number_field::{in_seconds, seconds};
 use lockscope::ui::state::{Action, Destination, State};
 
-use super::support::{after, race, race_lesson};
+use super::support::{after, race_lesson};
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
 const START: Number = Number { edit: 0, span: EditNumber::Moment };
+
+/// The race at its start, in the workbench.
+fn race() -> State {
+    let open = super::support::race().after(Action::Page(PageAction::Workbench(true)));
+    open.after(Action::Playback(PlaybackAction::Start))
+}
 
 fn handle(state: &State, number: Number) -> DragHandle {
     state
@@ -188,21 +195,22 @@ fn dragging_the_start_moves_the_whole_pause() {
 #[test]
 fn steps_of_one_number_are_one_thing_to_undo() {
     let open = race().after(Action::Playback(PlaybackAction::End));
-    let steps = (0..60).map(|_| Action::Drag(DragAction::Nudge(LENGTH, 100_000)));
+    let steps = (0..60).map(|_| Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 100_000)));
     let state = after(open.clone(), steps);
     assert_eq!(length(&state), Micros::from_secs(18));
     assert_eq!(state.editing.past.len(), 1);
     let other = after(
         state.clone(),
         [
-            Action::Drag(DragAction::Nudge(START, -100_000)),
-            Action::Drag(DragAction::Nudge(LENGTH, 1_000)),
+            Action::Drag(DragAction::Nudge(Field::Edit(START), -100_000)),
+            Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 1_000)),
         ],
     );
     assert_eq!(other.editing.past.len(), 3);
     assert_eq!(state.after(Action::Edit(EditAction::Undo)).edits, open.edits);
     // A nudge stops at the smallest allowed value.
-    let least = after(open.clone(), [Action::Drag(DragAction::Nudge(LENGTH, -900_000_000))]);
+    let least =
+        after(open.clone(), [Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), -900_000_000))]);
     assert_eq!(length(&least), Micros::from_millis(1));
 }
 
@@ -213,8 +221,8 @@ fn a_number_is_typed_and_what_cannot_be_read_stays() {
         after(
             open.clone(),
             [
-                Action::Drag(DragAction::Type(LENGTH, text.into())),
-                Action::Drag(DragAction::Enter(LENGTH)),
+                Action::Drag(DragAction::Type(Field::Edit(LENGTH), text.into())),
+                Action::Drag(DragAction::Enter(Field::Edit(LENGTH))),
             ],
         )
     };
@@ -226,7 +234,7 @@ fn a_number_is_typed_and_what_cannot_be_read_stays() {
     }
     for text in ["", "0", "-3", "twelve", "601", "1e3", "12.0000001"] {
         let state = typed(text);
-        assert_eq!(state.editing.typed, Some((LENGTH, text.to_string(), true)));
+        assert!(matches!(state.editing.typed, Some((_, kept, Some(_))) if kept == text));
         assert_eq!(state.edits, open.edits, "{text}");
     }
     assert_eq!(typed("12").editing.past.len(), 0, "the same number is no change");

@@ -313,7 +313,8 @@ fn a_run_of_few_lanes_takes_the_room_of_the_page_again_after_one_of_many() {
     let place =
         |name: &str| herd.variants.iter().position(|v| v.name == name).expect("it is there");
     let (few, many) = (0, place("fifty"));
-    let mut state = opened(herd).after(Action::Page(PageAction::Width(640)));
+    let mut state =
+        opened(herd).after(Action::Page(PageAction::Resize { width: 640, height: 600 }));
     let alone = state.show.picture.clone();
     for act in [Action::Edit(EditAction::Variant(many)), Action::Edit(EditAction::Variant(few))] {
         state = state.after(act);

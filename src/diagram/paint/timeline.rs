@@ -1,0 +1,66 @@
+//! The marks on the page's time line: pauses, and the signs of writes, expiries and crashes.
+
+use super::primitives::Primitive;
+use super::shapes::paths;
+use crate::diagram::picture::{Point, Shape};
+use crate::diagram::scene::Scene;
+use crate::diagram::scene::signs::{SignKind, signs};
+use crate::run::Run;
+use crate::sim::{EventId, Micros};
+
+/// The most signs of one kind that fit side by side.
+const MOST_ALIKE: u64 = 24;
+
+/// A sign on the time line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TimelineSign {
+    /// The event that the sign shows.
+    pub event: EventId,
+    /// The event's time.
+    pub at: Micros,
+    /// The icon, centred on the origin.
+    pub icon: Vec<Primitive>,
+    /// Whether the sign shows harm or a rejection. Such a sign lies on top of its neighbours.
+    pub is_outcome: bool,
+}
+
+/// The start and end of each pause.
+pub fn timeline_pauses(run: &Run) -> Vec<(Micros, Micros)> {
+    Scene::of(run).spans.pauses.iter().map(|pause| (pause.from, pause.to)).collect()
+}
+
+/// The signs of a time line that ends at `end`. The first of several close signs of one kind stands
+/// for them all.
+pub fn timeline_signs(run: &Run, end: Micros) -> Vec<TimelineSign> {
+    let mut placed: Vec<(SignKind, Micros)> = Vec::new();
+    let shown = signs(run).into_iter().filter(|sign| sign.at <= end).filter_map(|sign| {
+        let (shape, is_outcome) = shape(sign.kind)?;
+        let previous = placed.iter().rfind(|(kind, _)| *kind == sign.kind);
+        if previous.is_some_and(|(_, at)| sign.at.0 < at.0 + end.0 / MOST_ALIKE) {
+            return None;
+        }
+        placed.push((sign.kind, sign.at));
+        let icon = paths(&shape, sign.role);
+        Some(TimelineSign { event: sign.event, at: sign.at, icon, is_outcome })
+    });
+    shown.collect()
+}
+
+/// A sign's shape, and whether it is an outcome. `None` for a sign that the time line leaves out.
+fn shape(kind: SignKind) -> Option<(Shape, bool)> {
+    let at = Point::default();
+    Some(match kind {
+        SignKind::Accepted => (Shape::Accepted { at }, false),
+        SignKind::StaleAccepted => (Shape::StaleAccepted { at }, false),
+        SignKind::Expired => (Shape::Hourglass { at }, false),
+        SignKind::Crash => (Shape::Crash { at }, false),
+        SignKind::Clock => (Shape::ClockFace { at }, false),
+        SignKind::Duplicate => (Shape::Duplicate { at }, true),
+        SignKind::Rejected => (Shape::Rejected { at }, true),
+        SignKind::Corruption => (Shape::Corruption { at }, true),
+        SignKind::Torn => (Shape::Torn { at }, true),
+        SignKind::Restart | SignKind::Notice | SignKind::Yes | SignKind::No | SignKind::Bare => {
+            return None;
+        }
+    })
+}

@@ -1,0 +1,163 @@
+//! The verdict in at most six words, and who holds the lock while there is no verdict yet.
+
+use super::format::{and, capital, count, one_line};
+use super::headline::{Headline, Tone};
+use super::narrator::Narrator;
+use crate::judge::{Finding, Interval, IntervalKind, Operation, Testimony};
+use crate::run::Run;
+use crate::sim::{EventId, Micros, ProcId, sort};
+
+const MOST_WORDS: usize = 6;
+
+/// The result of the events up to `last`: `Lost update: 20 is gone`. `headline` is the verdict on
+/// the same events, and `is_final` says that nothing can change it any more.
+pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bool) -> String {
+    let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
+    let narrator = Narrator { events, ..Narrator::of(run) };
+    let word = headline.word.trim_end_matches('.');
+    let is_over = is_final && run.cut_off.is_empty();
+    let (result, detail) = match headline.tone {
+        Tone::Harm => narrator.short_harm(word),
+        Tone::Fenced => match (narrator.has_retried(), is_over) {
+            (true, true) => ("Safe", narrator.only_value()),
+            (true, false) => ("Retry accepted", narrator.only_value()),
+            (false, true) => ("Safe", Some("stale write rejected".into())),
+            (false, false) => ("Stale write rejected", None),
+        },
+        Tone::Near => (word, narrator.short_risk().map(String::from)),
+        Tone::Calm => (word, narrator.only_value().filter(|_| is_over)),
+    };
+    // A long name can leave no room for the detail.
+    let both = detail.map(|detail| format!("{result}: {detail}"));
+    both.filter(|both| both.split(' ').count() <= MOST_WORDS).unwrap_or_else(|| result.into())
+}
+
+/// Who holds a lock after the event `last`, and who only thinks so: `A thinks it holds. B does.`
+/// Empty before the first grant.
+pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
+    let narrator = Narrator::of(run);
+    let begun = || run.judgement.intervals.iter().filter(|i| i.began <= last);
+    let lasts = |i: &Interval| i.ended.map_or(i.open || now < i.to, |end| last < end);
+    let open = |kind| begun().filter(move |i| i.kind == kind && lasts(i));
+    let truths: Vec<_> = open(IntervalKind::Truth).collect();
+    let is_stale = |i: &&Interval| !truths.iter().any(|t| (t.lock, t.client) == (i.lock, i.client));
+    let stale: Vec<_> = open(IntervalKind::Belief).filter(is_stale).collect();
+    // Of several locks, tell of the one that is in dispute or was taken last.
+    let Some(lock) = stale.last().or(truths.last()).map(|i| i.lock) else {
+        let free = if run.names().locks.len() > 1 { "All locks are" } else { "The lock is" };
+        return begun().next().map_or_else(String::new, |_| format!("{free} free."));
+    };
+    let clients = |intervals: &[&Interval]| {
+        let mut all: Vec<_> =
+            intervals.iter().filter(|i| i.lock == lock).map(|i| i.client).collect();
+        sort(&mut all);
+        all.dedup();
+        all
+    };
+    let (holding, mistaken) = (clients(&truths), clients(&stale));
+    if mistaken.is_empty() {
+        return format!("{} {}.", narrator.clause(&holding, "has", "have"), narrator.lock(lock));
+    }
+    let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
+    format!("{thinks}. {}.", narrator.clause(&holding, "does", "do"))
+}
+
+impl Narrator<'_> {
+    /// `A has`, `A and B have`, `Three clients have`.
+    fn clause(&self, clients: &[ProcId], singular: &str, plural: &str) -> String {
+        match *clients {
+            [] => format!("Nobody {singular}"),
+            [one] => format!("{} {singular}", self.short_label(one)),
+            [one, other] => format!("{} {plural}", and(&[one, other].map(|c| self.short_label(c)))),
+            _ => format!("{} clients {plural}", capital(&count(clients.len()))),
+        }
+    }
+
+    /// `A` for `Client A`.
+    fn short_label(&self, client: ProcId) -> String {
+        self.label(client).trim_start_matches("Client ").into()
+    }
+
+    fn findings_so_far(&self) -> impl Iterator<Item = &Finding> {
+        self.judged.findings.iter().filter(|f| (f.event().0 as usize) < self.events.len())
+    }
+
+    fn short_harm<'w>(&self, word: &'w str) -> (&'w str, Option<String>) {
+        let mut lost = self.findings_so_far().filter_map(|finding| match finding {
+            Finding::LostUpdate { event, lost } => Some((*event, *lost)),
+            _ => None,
+        });
+        match (lost.next(), lost.count()) {
+            (Some((event, lost)), 0) => ("Lost update", self.what_is_gone(event, lost)),
+            (Some(_), more) => {
+                ("Lost updates", Some(format!("{} writes are gone", count(more + 1))))
+            }
+            (None, _) if self.findings_so_far().any(|f| matches!(f, Finding::Torn { .. })) => {
+                ("Half-finished update", None)
+            }
+            (None, _) => (word, self.only_value()),
+        }
+    }
+
+    /// Names the lost amount if both clients computed their values from a read, and else the write.
+    fn what_is_gone(&self, event: EventId, lost: EventId) -> Option<String> {
+        let note = |id| self.run.record.event(id).note();
+        let (Testimony::Accept(new, ..), Testimony::Accept(old, write, ..)) =
+            (note(event)?, note(lost)?)
+        else {
+            return None;
+        };
+        let read = self.value_read(old, lost).and(self.value_read(new, event));
+        Some(match read.and_then(|read| write.value.checked_sub(read)) {
+            Some(amount @ 2..) => format!("{amount} is gone"),
+            _ => format!("{}’s write is gone", self.short_label(old.section.client)),
+        })
+    }
+
+    /// What a write's section last read from the same cell.
+    fn value_read(&self, write: &Operation, before: EventId) -> Option<i64> {
+        self.events_to(before).find_map(|event| match event.note()? {
+            Testimony::Serve(op, _, value)
+                if (op.section, op.cell) == (write.section, write.cell) =>
+            {
+                Some(*value)
+            }
+            _ => None,
+        })
+    }
+
+    /// `balance is 130`, if the run has one cell and somebody has written it.
+    fn only_value(&self) -> Option<String> {
+        let [cell] = self.run.names().cells.as_slice() else { return None };
+        self.events.iter().rev().find_map(|event| match event.note()? {
+            Testimony::Accept(_, write, ..) => {
+                Some(format!("{} is {}", one_line(cell), write.value))
+            }
+            _ => None,
+        })
+    }
+
+    /// Whether the client whose stale write was rejected last has written since.
+    fn has_retried(&self) -> bool {
+        let rejections =
+            self.findings_so_far().filter(|f| matches!(f, Finding::StaleRejected { .. }));
+        let Some(rejected) = rejections.last().map(Finding::event) else { return false };
+        let client = self.client(rejected);
+        self.events.iter().skip(rejected.0 as usize).any(|event| {
+            matches!(event.note(), Some(Testimony::Accept(op, ..)) if Some(op.section.client) == client)
+        })
+    }
+
+    /// What came closest to harm.
+    fn short_risk(&self) -> Option<&'static str> {
+        let ranked = self.findings_so_far().filter_map(|finding| match finding {
+            Finding::StaleAccepted { .. } => Some((0, "stale write accepted")),
+            Finding::Overlap { .. } => Some((1, "two holders at once")),
+            Finding::DoubleGrant { .. } => Some((2, "lock granted twice")),
+            Finding::Broken { .. } => Some((3, "lease ended early")),
+            Finding::Outlived { .. } => Some((4, "client overran its lease")),
+            _ => None,
+        });
+        ranked.min().map(|(_, risk)| risk)
+    }
+}
