@@ -73,6 +73,7 @@ mod ui {
     mod saved_work;
     mod support;
     mod tasks;
+    mod workbench;
 }
 
 mod architecture;

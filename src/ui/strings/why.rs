@@ -2,7 +2,7 @@
 
 pub const ASK_WHY: &str = "Why?";
 pub const WHY_TITLE: &str = "How this came about";
-pub const WHY_IS_FOG: &str = "Why is not for one node to see. Lift the fog first.";
+pub const WHY_IS_FOG: &str = "One node cannot see the causes. Press “See everything” first.";
 pub const BECAUSE: &str = "What made it so";
 pub const DECIDES_IT: &str = "What decides it in this run";
 pub const GOES_ON: &str = "It goes on; nothing stands in its way.";

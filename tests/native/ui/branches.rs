@@ -177,7 +177,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         let words = comparison.words();
         assert!(
             words.starts_with(
-                "Until 13.25 s both runs are the same. Then with it: Resource rejects"
+                "Until 13.25 s both runs are the same. Then with the fix: Resource rejects"
             ),
             "{words}"
         );
@@ -208,7 +208,7 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     let divergence = comparison.divergence.expect("they part");
     assert_eq!(divergence.at, Micros::from_secs(5));
     assert!(
-        comparison.words().contains("Then here, at 5.00 s: Client B crashes"),
+        comparison.words().contains("Then in run 1, at 5.00 s: Client B crashes"),
         "{}",
         comparison.words()
     );
@@ -232,7 +232,7 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
         Comparison::of(&state, &Against::Defence(1)).expect("there is a second defence");
     let words = comparison.words();
     assert!(
-        words.contains("Then with it: Client A sends a read of seats with token 41."),
+        words.contains("Then with the fix: Client A sends a read of seats with token 41."),
         "{words}"
     );
     assert!(words.contains("Without it: Client A sends a read of seats."), "{words}");

@@ -1,0 +1,87 @@
+//! Tests of the workbench's tools: adding faults, the shortest pause, seeds and comparisons.
+
+use super::support::race;
+use crate::support::lessons;
+use lockscope::sim::Micros;
+use lockscope::ui::state::action::{Against, EditAction, SearchAction};
+use lockscope::ui::state::announcer::Announcement;
+use lockscope::ui::state::{Action, Destination, State};
+
+fn edited(state: &State, action: EditAction) -> State {
+    state.after(Action::Edit(action))
+}
+
+fn healthy() -> State {
+    edited(&race(), EditAction::Remove(0))
+}
+
+#[test]
+fn several_edits_are_one_undo_step_and_are_drawn_at_once() {
+    let text = "at 3s kill client-b; set resource.check token\n\n at 4s restart client-b;";
+    let state = edited(&race(), EditAction::Add(text.into()));
+    assert_eq!(state.edits.len(), 4);
+    assert_eq!(state.head.at, Micros::from_secs(4));
+    assert_eq!(edited(&state, EditAction::Undo).edits, race().edits);
+}
+
+#[test]
+fn a_wrong_line_is_named_and_nothing_is_added() {
+    let text = "at 3s kill client-b\n\nat 4s crush client-b";
+    let state = edited(&race(), EditAction::Add(text.into()));
+    assert_eq!(state.edits, race().edits);
+    let (edit, why) = state.editing.wrong.unwrap();
+    assert_eq!(edit, "at 4s crush client-b");
+    assert!(why.starts_with("line 3, character 7: "), "{why}");
+}
+
+#[test]
+fn the_suggested_fault_breaks_a_healthy_run() {
+    let (edit, words) = healthy().suggested_fault().unwrap();
+    assert_eq!(words, "Pause Client A just before its write, for 12 s");
+    let state = edited(&healthy(), EditAction::Add(edit));
+    assert!(state.show.run.judgement.verdict.harmed());
+    let added = "Added: Client A pauses for 12 s before its write.";
+    assert_eq!(state.notices.spoken.1, Announcement::Done(added.into()));
+}
+
+#[test]
+fn every_lesson_suggests_a_fault_that_changes_its_run() {
+    for lesson in lessons() {
+        let state = State::open(lesson, &Destination::default()).unwrap();
+        let (edit, _) = state.suggested_fault().expect(&state.lesson.id);
+        let changed = edited(&state, EditAction::Add(edit));
+        assert_ne!(changed.show.hash(), state.show.hash(), "{}", state.lesson.id);
+    }
+}
+
+#[test]
+fn the_shortest_pause_is_found_without_a_pause_and_follows_the_ttl() {
+    let find =
+        |state: State| state.after(Action::Search(SearchAction::ShortestPause)).found.unwrap();
+    for (state, borrowed) in [(race(), false), (healthy(), true)] {
+        let found = find(state);
+        assert_eq!(found.heading(), "9.201 s corrupts. 9.2 s does not.");
+        assert_eq!(found.borrowed, borrowed);
+    }
+    let longer = edited(&healthy(), EditAction::Ttl(Micros::from_secs(20)));
+    assert!(find(longer).edge.as_ref().unwrap().safe > Micros::from_secs(18));
+}
+
+#[test]
+fn another_seed_keeps_the_edits_and_can_be_taken_back() {
+    let state = edited(&race(), EditAction::Seed(77));
+    assert_eq!((state.run_key().seed, &state.edits), (Some(77), &race().edits));
+    for back in [EditAction::Undo, EditAction::Seed(state.own_seed)] {
+        assert_eq!(edited(&state, back).run_key(), race().run_key());
+    }
+}
+
+#[test]
+fn a_comparison_counts_wakeups_where_they_differ() {
+    let herd = lessons().into_iter().find(|lesson| lesson.id == "herd").unwrap();
+    let compare = Action::Search(SearchAction::Compare(Some(Against::Defence(0))));
+    let state = State::open(herd, &Destination::default()).unwrap().after(compare.clone());
+    let comparison = state.comparison.unwrap();
+    assert!(comparison.wakeups(0).unwrap() < comparison.wakeups(1).unwrap());
+    assert_eq!(race().after(compare).comparison.unwrap().wakeups(0), None);
+}
