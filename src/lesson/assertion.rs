@@ -330,7 +330,7 @@ fn holds(expr: &Expr, run: &Run) -> Result<(), String> {
 }
 
 /// The values of all cells when the run ends.
-fn cells_at_end(run: &Run) -> Vec<i64> {
+pub fn cells_at_end(run: &Run) -> Vec<i64> {
     let mut cells = run.compiled.setup.cells.clone();
     for event in &run.record.events {
         if let Some(Testimony::Accept(op, write, ..)) = event.note()

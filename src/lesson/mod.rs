@@ -21,7 +21,7 @@ mod position;
 mod text;
 mod unmet;
 
-pub use assertion::{Assertion, EventRef, anchor};
+pub use assertion::{Assertion, EventRef, anchor, cells_at_end};
 pub use attack::{Design, RunOutcome};
 pub use debate::{DebatePoint, Pin, PointRun, Ruling};
 pub use edition::earlier_stem;

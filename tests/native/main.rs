@@ -71,6 +71,7 @@ mod ui {
     mod own_file;
     mod page;
     mod saved_work;
+    mod story;
     mod support;
     mod tasks;
     mod workbench;

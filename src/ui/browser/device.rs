@@ -52,3 +52,8 @@ pub fn use_media(query: &'static str) -> bool {
     });
     *matches
 }
+
+/// Whether the window has no room for both words and workbench. `lesson_page.css` has the same width.
+pub fn is_narrow() -> bool {
+    media("(max-width: 68rem)").is_some_and(|m| m.matches())
+}

@@ -2,7 +2,7 @@
 
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 
-use super::dom::{document, inside};
+use super::dom::{document, inside, window};
 use super::flush::flush_renders;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -39,7 +39,7 @@ pub fn keep_focus(id: &'static str) {
     let later = move || {
         let active = document().and_then(|d| d.active_element());
         if active.is_none_or(|e| e.tag_name() == "BODY") {
-            focus(id);
+            offer_focus(id);
         }
     };
     Timeout::new(0, later).forget();
@@ -92,4 +92,13 @@ pub fn in_dialog(target: Option<web_sys::EventTarget>) -> bool {
 /// Whether an event comes from a field that has an undo of its own.
 pub fn is_text_field(target: Option<web_sys::EventTarget>) -> bool {
     inside(target, "input[type=text], input[type=number], textarea")
+}
+
+/// Focuses an element unasked. A frame that is not in use takes no focus, because its page would scroll.
+pub fn offer_focus(id: &str) {
+    let framed =
+        window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own));
+    if !framed || document().is_some_and(|d| d.has_focus().unwrap_or(false)) {
+        focus(id);
+    }
 }

@@ -13,7 +13,7 @@ pub fn hash() -> String {
     window().and_then(|w| w.location().hash().ok()).unwrap_or_default()
 }
 
-/// The delay before writing the URL or the title, in milliseconds.
+/// The delay before writing the URL, in milliseconds.
 const WAITS: f64 = 80.0;
 
 /// The average interval between writes, in milliseconds. Safari refuses more than 100 URL changes
@@ -66,8 +66,6 @@ impl ThrottledWrite {
 thread_local! {
     /// The URL fragment.
     static HASH: ThrottledWrite = const { ThrottledWrite::new() };
-    /// The title of the tab.
-    static TITLE: ThrottledWrite = const { ThrottledWrite::new() };
 }
 
 /// Schedules a throttled change of the URL fragment.
@@ -88,21 +86,9 @@ fn write_hash() {
     }
 }
 
-/// Schedules a throttled change of the tab's title.
-pub fn set_title_soon(title: String) {
-    TITLE.with(|soon| soon.put(title, write_title));
-}
-
-fn write_title() {
-    if let (Some(title), Some(document)) = (TITLE.with(ThrottledWrite::take), document()) {
-        document.set_title(&title);
-    }
-}
-
-/// Cancels pending URL and title writes when the lesson closes.
+/// Cancels pending URL writes when the lesson closes.
 pub fn forget_address() {
     HASH.with(ThrottledWrite::forget);
-    TITLE.with(ThrottledWrite::forget);
 }
 
 /// Opens a fragment afresh, even if the page is already there.
@@ -155,4 +141,11 @@ pub fn gather_address() {
     let join = if hash.contains('?') { "&" } else { "?" };
     let more = if has(&hash) { String::new() } else { format!("{join}present=1") };
     replace_hash(&format!("{path}{mark}{}{hash}{more}", rest.join("&")));
+}
+
+/// Sets the tab's title.
+pub fn set_title(title: &str) {
+    if let Some(document) = document() {
+        document.set_title(title);
+    }
 }

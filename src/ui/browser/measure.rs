@@ -5,17 +5,6 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{HtmlElement, ResizeObserver};
 use yew::{Callback, NodeRef, hook, use_effect_with, use_mut_ref, use_state_eq};
 
-use super::dom::document;
-
-/// Tells the style sheet whether the presenter text fits its element.
-pub fn fit(id: &str) {
-    let Some(element) = document().and_then(|d| d.get_element_by_id(id)) else { return };
-    let _ = element.set_attribute("data-fits", "yes");
-    if element.scroll_height() > element.client_height() + 1 {
-        let _ = element.set_attribute("data-fits", "no");
-    }
-}
-
 /// Tracks an element's width in whole pixels. The width is 0 before the first render.
 #[hook]
 pub fn use_width(node: &NodeRef) -> i32 {

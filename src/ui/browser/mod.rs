@@ -22,21 +22,19 @@ pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
 mod transfer;
 
-pub use device::{apple, is_dark, now, reduced_motion, use_media};
+pub use device::{apple, is_dark, is_narrow, now, reduced_motion, use_media};
 pub use dom::{
     Listener, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed, window,
 };
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
-    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, reselect, select,
-    select_soon, takes_key,
+    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, offer_focus, reselect,
+    select, select_soon, takes_key,
 };
 pub use location::{
-    address, forget_address, gather_address, hash, replace_hash_soon, set_title_soon, visit,
+    address, forget_address, gather_address, hash, replace_hash_soon, set_title, visit,
 };
-pub use measure::{fit, use_box, use_width};
-pub use page_scroll::{
-    center_line_soon, picture_in_sight, reveal, reveal_log_entry, to_top_of_story,
-};
-pub use preferences::{change_settings, forgets, load_settings, settings};
+pub use measure::{use_box, use_width};
+pub use page_scroll::{center_line_soon, reveal, reveal_log_entry};
+pub use preferences::{change_settings, forgets, load_settings, mark_done, settings};
 pub use transfer::{copy, print, save};

@@ -2,7 +2,7 @@
 
 use web_sys::{Element, HtmlElement};
 
-use super::dom::{document, inside, window};
+use super::dom::document;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 
@@ -15,39 +15,6 @@ pub fn reveal(id: &'static str) {
         }
     };
     Timeout::new(0, later).forget();
-}
-
-/// Scrolls the story column to its top. In the tabbed layout, scrolls to the tabs if they are above
-/// the viewport. Does nothing while the learner uses controls further down.
-pub fn to_top_of_story() {
-    let Some(document) = document() else { return };
-    let found = |selector: &str| document.query_selector(selector).ok().flatten();
-    let active = || document.active_element().map(|e| e.unchecked_into());
-    // No element has the focus between leaving a field and pressing a control. Do not scroll then.
-    let column = "#words *, #tab-panel *";
-    let at_work = !inside(active(), "body *") || inside(active(), column);
-    if at_work && !inside(active(), ".turns, .levels, #predict") {
-        return;
-    }
-    if let Some(column) = found("#words") {
-        column.set_scroll_top(0);
-    } else if let Some(tabs) = found(".tabs").filter(|t| t.get_bounding_client_rect().top() < 0.0) {
-        tabs.scroll_into_view();
-    }
-}
-
-/// Scrolls the page back to the diagram unless it is fully visible.
-pub fn picture_in_sight() {
-    let found = |id: &str| document()?.get_element_by_id(id);
-    let (Some(page), Some(stage), Some(window)) = (found("lesson"), found("stage"), window())
-    else {
-        return;
-    };
-    let place = stage.get_bounding_client_rect();
-    let height = window.inner_height().ok().and_then(|h| h.as_f64()).unwrap_or(0.0);
-    if place.top() < 0.0 || place.bottom() > height {
-        page.scroll_into_view();
-    }
 }
 
 /// Opens every `details` element around an element.

@@ -67,3 +67,8 @@ fn store(key: &str, value: &str) {
     let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
     FORGETFUL.set(!kept);
 }
+
+/// Notes for the start page that the learner has reached a lesson's end.
+pub fn mark_done(lesson: &str) {
+    store(&format!("lockscope.done.{lesson}"), "1");
+}

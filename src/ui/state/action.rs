@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use super::answer::{CommittedAnswer, ResourceOutcome};
 use super::faults::Injection;
 use super::model::{DialogKind, Field, Number, Panel, Tab, View};
 use super::playhead::StepSize;
 use super::saved_work::SavedWork;
+use super::script::Content;
 use crate::lesson::live::LiveValue;
 use crate::lesson::{Class, Level};
 use crate::sim::{Micros, ProcId};
@@ -21,7 +21,6 @@ pub enum Action {
     Edit(EditAction),
     Drag(DragAction),
     Task(TaskAction),
-    Cards(CardsAction),
     Debate(DebateAction),
     Search(SearchAction),
     Work(WorkAction),
@@ -51,22 +50,33 @@ pub enum PlaybackAction {
 /// Moves through the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoryAction {
-    Beat(usize),
-    /// Moves forward or back in the story, and switches runs if needed.
-    Next(bool),
-    /// Runs a variant that the current text links to. The text stays.
-    Follow(usize),
-    /// Leaves the cards or the debate, and resumes the story.
+    /// Plays on through the slides, up to the next stop.
+    Play,
+    /// Plays to the next slide and waits there.
+    Next,
+    Back,
+    /// The time to read the slide with this index is over.
+    Read(usize),
+    Open(Content),
+    /// Returns from a task or an own run to the slide that it replaced.
     Resume,
-    StopAtBeats(bool),
+    /// Shows a variant that the words link to.
+    Follow(usize),
+    /// Puts the run's pause before this instruction.
+    MovePause(String),
+    /// Sets whether the story waits after every slide.
+    Wait(bool),
 }
 
 /// Answers a question of the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum AnswerAction {
-    Commit(usize, CommittedAnswer),
-    /// Records the learner's observation at the resource.
-    Look(usize, ResourceOutcome),
+    /// Commits an answer, by its place in the lesson file, and plays on.
+    Guess(usize),
+    /// Puts the card on screen into a tray.
+    Sort(Class),
+    /// Sets the hands for an answer in one round of a vote.
+    Hands { answer: usize, round: usize, count: Option<u16> },
 }
 
 /// Changes the run.
@@ -121,15 +131,6 @@ pub enum TaskAction {
     Solve,
 }
 
-/// Sorts the cards.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum CardsAction {
-    /// Puts a card on top.
-    Deal(usize),
-    /// Puts the card on top into a tray.
-    Sort(Class),
-}
-
 /// Moves through the debate, or tests a design.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum DebateAction {
@@ -178,14 +179,8 @@ pub enum WorkAction {
 /// Controls the class view.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum PresentAction {
-    /// Enters presenter mode.
     Enter,
-    /// Leaves the vote, or else presenter mode.
     Leave,
-    /// Moves to the next or previous beat in presenter mode, unless a vote comes first.
-    Turn(bool),
-    /// Updates the vote tally.
-    Count(HandCountChange),
     /// Blanks or restores the screen.
     Blank(bool),
 }
@@ -232,17 +227,6 @@ pub enum SelectAction {
     View(View),
     /// Switches to a node's perspective, or to the global view with `None`.
     Perspective(Option<ProcId>),
-}
-
-/// A change to a tally.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HandCountChange {
-    /// Sets the count for an answer.
-    Set(usize, u32),
-    /// Starts the second round, after the discussion.
-    Again,
-    /// Closes the vote.
-    Over,
 }
 
 /// The run to compare the current run with.

@@ -99,6 +99,8 @@ fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {
         event,
         edits: (edits != own_edits(lesson, state.variant)).then(|| edits.to_vec()),
         present: state.presenter.present,
+        workbench: state.workbench,
+        part: (state.story.slide > 0).then(|| state.slide().content.id(lesson)),
         view: state.view_word(),
         ..Link::default()
     };

@@ -64,9 +64,8 @@ impl State {
             }
             WorkAction::TakeOver(kept) => self.take_over(&kept),
             WorkAction::Forget => {
-                self.said.iter_mut().for_each(|s| *s = None);
-                self.looked.iter_mut().for_each(|l| *l = None);
-                self.cards.said.iter_mut().for_each(|c| *c = None);
+                self.answers.guesses.iter_mut().for_each(|s| *s = None);
+                self.answers.trays.iter_mut().for_each(|c| *c = None);
                 self.tasks.solved.iter_mut().for_each(|s| *s = false);
                 self.done(strings::FORGOTTEN.into());
             }
@@ -88,7 +87,7 @@ impl State {
         self.run_key_of(self.variant, self.lesson.scenario.seed, &self.edits)
     }
 
-    fn run_key_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
+    pub(super) fn run_key_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
         let name = self.lesson.variants.get(variant).map(|v| v.name.clone());
         RunKey {
             variant: name.unwrap_or_default(),
@@ -158,8 +157,8 @@ impl State {
         let was = before.editing.drag.as_ref().map_or(before.head, |h| h.before_head());
         let goes_on = action == SaveEffect::Nudge(true);
         let step = self.work.fresh.filter(|fresh| goes_on && *fresh == left);
-        let theirs = self.cards.sorting.is_some() || self.is_lessons(&run_key);
-        let from = self.lessons_run_key(left).filter(|_| !theirs && before.cards.sorting.is_none());
+        let theirs = self.is_lessons(&run_key);
+        let from = self.lessons_run_key(left).filter(|_| !theirs);
         let told = before.knows_outcome();
         let branches = &mut self.keep_mut().branches;
         if from.is_some_and(|from| branches.visit(&from, was.event, was.at)) && told {
@@ -234,14 +233,14 @@ impl State {
     fn answers(&self) -> Vec<SavedAnswer> {
         let predictions = self.lesson.predictions.iter().enumerate().map(|(i, p)| SavedAnswer {
             id: p.id.clone(),
-            said: self.said.get(i).cloned().flatten(),
-            looked: self.looked.get(i).copied().flatten(),
+            said: self.answers.guesses.get(i).cloned().flatten(),
+            looked: None,
             changed: 0,
         });
         let cards = self.lesson.cards.iter().enumerate().map(|(i, card)| {
-            let tray = self.cards.said.get(i).copied().flatten();
+            let tray = self.answers.trays.get(i).copied().flatten();
             let place = tray.and_then(|tray| Class::ALL.iter().position(|c| *c == tray));
-            let said = place.map(|answer| CommittedAnswer { answer, sure: 0, why: String::new() });
+            let said = place.map(CommittedAnswer::of);
             SavedAnswer { id: card_id(card), said, looked: None, changed: 0 }
         });
         predictions.chain(cards).collect()
@@ -272,17 +271,14 @@ impl State {
                 continue;
             };
             let known = |said: &CommittedAnswer| said.answer < prediction.answers.len();
-            if let Some(place) = self.said.get_mut(index) {
+            if let Some(place) = self.answers.guesses.get_mut(index) {
                 *place = answer.said.clone().filter(known);
-            }
-            if let Some(place) = self.looked.get_mut(index) {
-                *place = answer.looked;
             }
         }
         for (index, card) in self.lesson.cards.iter().enumerate() {
             let id = card_id(card);
             let Some(answer) = kept.answers.iter().find(|a| a.id == id) else { continue };
-            if let Some(place) = self.cards.said.get_mut(index) {
+            if let Some(place) = self.answers.trays.get_mut(index) {
                 *place = answer.said.as_ref().and_then(|s| Class::ALL.get(s.answer).copied());
             }
         }

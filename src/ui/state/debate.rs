@@ -7,8 +7,8 @@ use std::rc::Rc;
 use super::State;
 use super::action::DebateAction;
 use super::model::{DebatePosition, Trial};
-use super::shown_run::own_edits;
-use crate::lesson::{DebatePoint, RunOutcome};
+use super::script::Content;
+use crate::lesson::RunOutcome;
 use crate::ui::strings;
 
 impl Trial {
@@ -30,12 +30,6 @@ impl State {
         }
     }
 
-    /// The current point's index, the point, and the index of its shown run.
-    pub fn heard(&self) -> Option<(usize, &DebatePoint, usize)> {
-        let (index, shown) = self.debate.at.filter(|_| self.cards.sorting.is_some())?;
-        Some((index, self.lesson.debate.get(index)?, shown))
-    }
-
     /// Opens a point and shows one of its runs at the deciding event.
     pub(crate) fn hear(&mut self, index: usize, shown: usize) {
         let lesson = self.lesson.clone();
@@ -43,13 +37,11 @@ impl State {
         let Some(run) = point.runs.get(shown) else { return };
         let name = &run.variant.text;
         let Some(variant) = lesson.variants.iter().position(|v| v.name == *name) else { return };
-        self.begin_sorting();
-        self.debate = DebatePosition { at: Some((index, shown)), table: false };
+        self.open_content(Content::Point(index));
+        self.load_variant(variant);
+        self.set_slide(self.story.slide);
+        self.debate = DebatePosition { run: shown, table: false };
         let words = strings::heard(&point.id, &point.by, &point.title, &run.shows);
-        let edits = own_edits(&lesson, variant);
-        if self.variant != variant || self.edits != edits {
-            self.edit(variant, edits, None, words.clone());
-        }
         self.jump(self.show.head(Some(self.show.decided)));
         self.done(words);
     }

@@ -177,7 +177,6 @@ impl State {
         let edge = from.plus(value);
         let map = Rc::new(Frozen::of(&self.show.picture, edge, &beyond));
         self.playback.playing = false;
-        self.stopped = None;
         self.editing.typed = None;
         let (show, before) = (self.show.clone(), self.snapshot());
         self.editing.drag = Some(Drag { number, edge, map, from, show, before });

@@ -1,6 +1,8 @@
 //! Keyboard shortcuts: maps key presses to commands, without browser dependencies.
 
-use super::action::{EditAction, PlaybackAction, PresentAction, SelectAction, StoryAction};
+use super::action::{
+    AnswerAction, EditAction, PageAction, PlaybackAction, PresentAction, SelectAction, StoryAction,
+};
 use super::model::{Act, DialogKind, Panel, View};
 use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
@@ -25,20 +27,10 @@ pub struct Press<'a> {
 pub enum KeyCommand {
     /// Dispatches an action.
     Do(Action),
-    /// Opens a dialog.
-    Open(DialogKind),
-    /// Focuses a panel.
-    To(Panel),
-    /// Focuses the first duration field in the edit list.
-    Length,
+    /// Presses the main button.
+    Main,
     /// Copies the link.
     Link,
-    /// Moves to the next or previous beat in presenter mode.
-    Turn(bool),
-    /// Blanks the screen.
-    Blank,
-    /// Leaves presenter mode.
-    Leave,
 }
 
 /// Maps a key press in a lesson to its command, if any. `letters` enables single-character
@@ -59,10 +51,11 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         _ if ctrl || alt || meta => return None,
         "Home" => return act(Action::Playback(PlaybackAction::Start)),
         "End" => return act(Action::Playback(PlaybackAction::End)),
-        " " => return act(toggle(state)),
-        "PageDown" if state.presenter.present => return Some(KeyCommand::Turn(true)),
-        "PageUp" if state.presenter.present => return Some(KeyCommand::Turn(false)),
-        "Escape" if state.presenter.present => return Some(KeyCommand::Leave),
+        " " => return Some(KeyCommand::Main),
+        // In the workbench these keys scroll.
+        "PageDown" if !state.workbench => return act(Action::Story(StoryAction::Next)),
+        "PageUp" if !state.workbench => return act(Action::Story(StoryAction::Back)),
+        "Escape" if state.presenter.present => return act(Action::Present(PresentAction::Leave)),
         "Escape" if state.selection.chosen.is_some() || state.selection.asked.is_some() => {
             return act(Action::Select(SelectAction::Clear));
         }
@@ -71,27 +64,48 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         }
         _ if !letters => return None,
         "k" | "K" => return act(toggle(state)),
-        "." | "b" | "B" if state.presenter.present => return Some(KeyCommand::Blank),
+        "." | "b" | "B" if state.presenter.present => {
+            return act(Action::Present(PresentAction::Blank(true)));
+        }
         _ if state.presenter.present => return None,
         _ => {}
     }
+    if let (Some(question), Ok(place @ 1..)) = (state.asked(), key.parse::<usize>()) {
+        let answer = *state.lesson.answer_order(question).get(place - 1)?;
+        return act(Action::Answer(AnswerAction::Guess(answer)));
+    }
+    tool_for(key, state)
+}
+
+/// The single-character shortcuts for the tools.
+fn tool_for(key: &str, state: &State) -> Option<KeyCommand> {
+    let act = |action| Some(KeyCommand::Do(action));
+    let open = |dialog| act(Action::Page(PageAction::Dialog(Some(dialog))));
+    let panel = |panel| act(Action::Page(PageAction::Panel(panel)));
     match key {
+        // These keys act on what only the workbench shows.
+        "1" | "2" | "3" | "4" | "[" | "]" | "w" | "W" | "v" | "V" | "s" | "S"
+            if !state.workbench =>
+        {
+            None
+        }
+        "?" => open(DialogKind::Help),
         "," => faster(state, false),
         "." => faster(state, true),
-        "e" | "E" => Some(KeyCommand::Length),
+        "e" | "E" => panel(Panel::Length),
         "f" | "F" => act(Action::Edit(EditAction::Defend(0))),
         "[" => neighbour(state, false),
         "]" => neighbour(state, true),
-        "g" | "G" => Some(KeyCommand::Open(DialogKind::GoToStep)),
-        "i" | "I" => Some(KeyCommand::Open(DialogKind::Fault(None))),
-        "p" | "P" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Pause)))),
-        "c" | "C" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Crash)))),
-        "t" | "T" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Clock)))),
-        "x" | "X" => Some(KeyCommand::Open(DialogKind::Fault(Some(Act::Cut)))),
-        "1" => Some(KeyCommand::To(Panel::Log)),
-        "2" => Some(KeyCommand::To(Panel::Diagram)),
-        "3" => Some(KeyCommand::To(Panel::Program)),
-        "4" => Some(KeyCommand::To(Panel::Knows)),
+        "g" | "G" => open(DialogKind::GoToStep),
+        "i" | "I" => open(DialogKind::Fault(None)),
+        "p" | "P" => open(DialogKind::Fault(Some(Act::Pause))),
+        "c" | "C" => open(DialogKind::Fault(Some(Act::Crash))),
+        "t" | "T" => open(DialogKind::Fault(Some(Act::Clock))),
+        "x" | "X" => open(DialogKind::Fault(Some(Act::Cut))),
+        "1" => panel(Panel::Log),
+        "2" => panel(Panel::Diagram),
+        "3" => panel(Panel::Program),
+        "4" => panel(Panel::Knows),
         "l" | "L" => Some(KeyCommand::Link),
         "w" | "W" => act(Action::Select(SelectAction::Why(None))),
         "v" | "V" if state.selection.perspective.is_none() => {
@@ -105,14 +119,10 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
 /// The action for an arrow key. While the story is visible, beat steps act like its buttons and may
 /// switch runs.
 pub fn step(state: &State, size: StepSize, forward: bool) -> Action {
-    let told = state.tasks.level.is_none()
-        && state.cards.sorting.is_none()
-        && state.selection.perspective.is_none();
-    match size {
-        StepSize::Beat if state.presenter.present => Action::Present(PresentAction::Turn(forward)),
-        StepSize::Beat if told => Action::Story(StoryAction::Next(forward)),
-        _ => Action::Playback(PlaybackAction::Step(size, forward)),
+    if size == StepSize::Beat && state.shows_slide() {
+        return Action::Story(if forward { StoryAction::Next } else { StoryAction::Back });
     }
+    Action::Playback(PlaybackAction::Step(size, forward))
 }
 
 fn other_view(state: &State) -> View {
@@ -128,8 +138,10 @@ fn other_perspective(state: &State) -> Option<ProcId> {
 }
 
 fn toggle(state: &State) -> Action {
-    if state.playback.playing {
+    if state.is_moving() {
         Action::Playback(PlaybackAction::Pause)
+    } else if state.shows_slide() && !state.workbench {
+        Action::Story(StoryAction::Play)
     } else {
         Action::Playback(PlaybackAction::Play)
     }

@@ -4,10 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::announcer::Announcement;
-use super::answer::{CommittedAnswer, ResourceOutcome};
+use super::answer::CommittedAnswer;
 use super::own_file::OwnFile;
 use super::playhead::{Playhead, StepSize};
 use super::saved_work::{SavedWork, Snapshot};
+use super::script::Script;
 use super::shown_run::ShownRun;
 use crate::diagram::Frozen;
 use crate::lesson::{Class, Design, Lesson, Level, RunOutcome};
@@ -25,13 +26,11 @@ pub struct State {
     pub lesson: Rc<Lesson>,
     /// The user's file, unless the lesson comes from the site.
     pub own_file: Option<Rc<OwnFile>>,
-    /// The beat that the learner was moving to when a question intervened.
-    pub toward: Option<usize>,
     /// The variant that the learner started from. The variant determines the clients.
     pub variant: usize,
     /// All edits of the run on screen, the variant's own first.
     pub edits: Vec<String>,
-    /// The runs that the beats were written for, by variant; none for a variant without beats.
+    /// The runs that the beats were written for, by variant; none for a variant without beats or questions.
     pub written: Rc<Vec<Option<Rc<Run>>>>,
     /// The run on screen.
     pub show: Rc<ShownRun>,
@@ -39,22 +38,10 @@ pub struct State {
     pub stage: Stage,
     /// The playhead.
     pub head: Playhead,
-    /// Whether playback stops at beats as well as questions.
-    pub stop_at_beats: bool,
-    /// The reason why playback stopped automatically.
-    pub stopped: Option<&'static str>,
-    /// A beat that the learner opened although this run does not reach it.
-    pub turned: Option<usize>,
-    /// The beat that the learner opened and has not left. Several beats can share an event.
-    pub told: Option<usize>,
-    /// The committed answer to each prediction.
-    pub said: Vec<Option<CommittedAnswer>>,
-    /// The learner's observation at the resource, for each prediction that asks for one.
-    pub looked: Vec<Option<ResourceOutcome>>,
-    /// The predictions whose observation question the learner skipped.
-    pub skipped: Vec<usize>,
-    /// The progress of card sorting.
-    pub cards: Cards,
+    /// The position in the story.
+    pub story: Story,
+    /// The learner's and the class's answers.
+    pub answers: Answers,
     /// The learner's position in the debate.
     pub debate: DebatePosition,
     /// The label on the current design, with the attack outcomes.
@@ -184,10 +171,6 @@ pub struct Tasks {
 pub struct Presenter {
     /// Presenter mode is on.
     pub present: bool,
-    /// The class's vote counts for each prediction.
-    pub hand_counts: Vec<HandCount>,
-    /// The prediction that a class is voting on.
-    pub vote: Option<usize>,
     /// The screen is black.
     pub blank: bool,
 }
@@ -201,6 +184,63 @@ pub struct Notices {
     pub spoken: (u32, Announcement),
     /// A short-lived visible notice.
     pub notice: Option<&'static str>,
+}
+
+/// The position in the story.
+#[derive(Clone, Debug)]
+pub struct Story {
+    /// All slides.
+    pub script: Rc<Script>,
+    /// The index of the slide on screen, or of the one that a task or an own run has replaced.
+    pub slide: usize,
+    /// How well that slide describes the run on screen.
+    pub fit: Fit,
+    /// The run for which `fit` was decided.
+    pub run_id: u64,
+    /// Whether and how the story moves.
+    pub pace: Pace,
+    /// The story goes on by itself up to its next stop.
+    pub plays_on: bool,
+    /// The learner wants to turn every slide by hand.
+    pub always_waits: bool,
+}
+
+/// How well words describe a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Fit {
+    /// They were written for it.
+    Exact,
+    /// Only live numbers differ, and the outcome is the same.
+    Retimed,
+    /// They may be false.
+    Other,
+}
+
+/// Whether and how the story moves.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Pace {
+    /// The story waits for the learner.
+    Still,
+    /// The run plays up to the slide with this index.
+    Travel(usize),
+    /// The run holds while the learner reads.
+    Read,
+    /// A question has just appeared. A press that was meant to hurry the story must not skip it.
+    Guard,
+}
+
+/// The hands for one answer, in the first vote and after talking.
+pub type Hands = [Option<u16>; 2];
+
+/// The answers given so far. All lists are in the order of the lesson file.
+#[derive(Clone, Debug)]
+pub struct Answers {
+    /// The learner's guess for each question.
+    pub guesses: Vec<Option<CommittedAnswer>>,
+    /// The class's hands for each answer of each question.
+    pub hands: Vec<Vec<Hands>>,
+    /// The tray that the learner chose for each card.
+    pub trays: Vec<Option<Class>>,
 }
 
 /// The kind of picture that shows the run.
@@ -285,23 +325,11 @@ pub struct Drag {
     pub(super) before: Snapshot,
 }
 
-/// The progress of card sorting.
-#[derive(Clone, Debug)]
-pub struct Cards {
-    /// The card on top.
-    pub top: usize,
-    /// The tray that the learner chose for each card.
-    pub said: Vec<Option<Class>>,
-    /// The story position to return to. Set while the learner sorts cards.
-    pub sorting: Option<Rc<Snapshot>>,
-}
-
 /// The learner's position in the debate.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct DebatePosition {
-    /// The indices of the last opened point and its run. They are on screen while the story is
-    /// suspended.
-    pub at: Option<(usize, usize)>,
+    /// Which of the open point's runs is on screen.
+    pub run: usize,
     /// All claims are shown side by side.
     pub table: bool,
 }
@@ -313,17 +341,6 @@ pub struct Trial {
     pub design: Design,
     /// The outcome of each attack, in order.
     pub outcomes: Vec<RunOutcome>,
-}
-
-/// The vote counts for one question.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct HandCount {
-    /// Each answer's counts in the first and second round.
-    pub hands: Vec<[u32; 2]>,
-    /// The class has discussed and votes again.
-    pub again: bool,
-    /// The class voted or skipped the question, so playback can continue.
-    pub over: bool,
 }
 
 /// A cache of verdicts by branch id, so that each run is judged once.

@@ -5,11 +5,12 @@ use std::rc::Rc;
 use super::State;
 use super::announcer::Announcement;
 use super::model::{
-    Cards, DebatePosition, Editing, HandCount, Notices, Playback, Presenter, Selection, Tasks,
-    Tools, View, Work,
+    Answers, DebatePosition, Editing, Notices, Playback, Presenter, Selection, Story, Tasks, Tools,
+    View, Work,
 };
 use super::playhead::{Playhead, StepSize};
 use super::saved_work::SavedWork;
+use super::script::Script;
 use super::shown_run::{ShownRun, own_edits, simulated};
 use super::tasks::given;
 use crate::lesson::{Lesson, Level};
@@ -71,9 +72,14 @@ impl State {
         let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
         let head = playhead(&show, place);
         notes_on(place, &show, &mut notes);
-        let hand_counts = lesson.predictions.iter().map(|p| HandCount::of(p.answers.len()));
         let mut state = State {
-            workbench: false,
+            workbench: (place.workbench
+                || place.view != View::Diagram
+                || place.perspective.is_some()
+                || level.is_some())
+                && !place.present,
+            story: Story::at_start(Script::of(&lesson, &written)),
+            answers: Answers::none(&lesson),
             tools: Tools::default(),
             dialog: None,
             playback: Playback {
@@ -92,18 +98,9 @@ impl State {
                 solved: vec![false; lesson.tasks.len()],
                 shown_solution: false,
             },
-            presenter: Presenter {
-                present: place.present,
-                hand_counts: hand_counts.collect(),
-                ..Presenter::default()
-            },
+            presenter: Presenter { present: place.present, ..Presenter::default() },
             notices: Notices { notes, spoken: (0, Announcement::Moving), notice: None },
-            said: vec![None; lesson.predictions.len()],
             selection: Selection { view: place.view, ..Selection::default() },
-            skipped: Vec::new(),
-            looked: vec![None; lesson.predictions.len()],
-            toward: None,
-            cards: Cards::of(lesson.cards.len()),
             debate: DebatePosition::default(),
             trial: None,
             lesson: Rc::new(lesson),
@@ -114,15 +111,12 @@ impl State {
             show: Rc::new(show),
             stage: Default::default(),
             head,
-            stop_at_beats: true,
-            stopped: None,
-            turned: None,
-            told: None,
             program: ProcId(0),
             own_seed,
             comparison: None,
             found: None,
         };
+        state.open_story(place);
         state.work.branch = state.run_key().id();
         if let Some(id) = &place.perspective {
             state.look_through(id);
@@ -151,10 +145,13 @@ type LinkText = [Option<Rc<Run>>];
 
 /// The runs that the beats are written for, by variant.
 fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
-    let has_beats = |name: &str| lesson.beats.iter().any(|b| b.variant == name);
+    let is_told = |name: &str| {
+        lesson.beats.iter().any(|b| b.variant == name)
+            || lesson.predictions.iter().any(|p| p.variant == name)
+    };
     let written = lesson.variants.iter().enumerate().map(|(i, v)| {
         let run = || simulated(lesson, i, &own_edits(lesson, i)).ok().map(Rc::new);
-        has_beats(&v.name).then(run).flatten()
+        is_told(&v.name).then(run).flatten()
     });
     written.collect()
 }

@@ -1,9 +1,11 @@
-//! Playback state: playing, stepping, jumping and moving to a beat.
+//! Playback state: playing, stepping and jumping.
 
 use super::State;
 use super::action::PlaybackAction;
 use super::announcer::Announcement;
+use super::model::Pace;
 use super::playhead::{Playhead, StepSize};
+use super::script::first_harm;
 use crate::run::event;
 use crate::ui::strings;
 
@@ -34,15 +36,16 @@ impl State {
         if self.head.event == self.show.last() {
             self.jump(Playhead::default());
         }
-        self.turned = None;
-        self.told = None;
-        self.stopped = None;
         self.playback.playing = true;
     }
 
     pub(crate) fn reach(&mut self, event: u32) {
         let passed = self.head.event.map_or(0, |e| e + 1)..=event;
         self.head = self.show.head(Some(event));
+        if self.is_travelling() {
+            // The slides tell these events.
+            return;
+        }
         // Many events can happen between two frames. Announce only the last decision.
         if let Some(event) = passed.rev().find(|e| self.decides(*e)) {
             let kind = self.show.run.record.events.get(event as usize).map_or("", event::kind);
@@ -63,26 +66,21 @@ impl State {
         }
     }
 
-    /// Stops playback at a beat or a question, and announces why.
-    pub(crate) fn arrive(&mut self, event: u32) {
-        self.reach(event);
-        self.playback.playing = false;
-        self.playback.jumps += 1;
-        if self.looking().is_some() {
-            // The beat's title would reveal the answer.
-            self.stopped = Some(strings::STOPPED_TO_LOOK);
-            let words = strings::STOPPED_TO_LOOK.to_string();
-            return self.say(Announcement::Passed { kind: "stop", words });
+    fn arrive(&mut self, event: u32) {
+        if let Pace::Travel(target) = self.story.pace {
+            self.arrive_at(target);
+        } else if self.playback.playing {
+            self.jump_and_say(self.show.head(Some(event)));
         }
-        let asked = self.show.questions.iter().flatten().any(|q| q.0 == event);
-        let why = if asked { strings::STOPPED_TO_ASK } else { strings::STOPPED_TO_TELL };
-        self.stopped = Some(why);
-        let beat = self.beat().and_then(|i| self.lesson.beats.get(i));
-        let title = beat.map_or("", |b| b.title.as_str());
-        self.say(Announcement::Passed { kind: "stop", words: format!("{why} {title}") });
-        if asked {
-            self.ask_class(event);
-        }
+    }
+
+    /// The event at which playing stops: the story's next slide, or else the first harm.
+    pub fn halts(&self) -> Vec<u32> {
+        let halt = match self.story.pace {
+            Pace::Travel(target) => self.event_of_slide(self.slide_at(target)),
+            Pace::Still | Pace::Read | Pace::Guard => first_harm(&self.show.run),
+        };
+        halt.into_iter().collect()
     }
 
     fn decides(&self, event: u32) -> bool {
@@ -91,10 +89,6 @@ impl State {
 
     pub(crate) fn jump(&mut self, head: Playhead) {
         self.head = head;
-        self.stopped = None;
-        self.toward = None;
-        self.turned = None;
-        self.told = None;
         self.selection.chosen = None;
         self.playback.playing = false;
         self.playback.jumps += 1;
@@ -124,21 +118,6 @@ impl State {
         });
     }
 
-    pub(crate) fn turn(&mut self, beat: usize) {
-        let here = self.show.story.contains(&beat);
-        match self.show.beats.get(beat) {
-            Some(Ok(event)) if here => {
-                self.jump_and_say(self.show.head(Some(*event)));
-                self.told = Some(beat);
-            }
-            Some(_) => {
-                self.playback.playing = false;
-                self.turned = Some(beat);
-            }
-            None => {}
-        }
-    }
-
     pub(crate) fn say(&mut self, announcement: Announcement) {
         self.notices.spoken = (self.notices.spoken.0 + 1, announcement);
     }
@@ -146,24 +125,6 @@ impl State {
     /// Announces a completed action.
     pub(crate) fn done(&mut self, words: String) {
         self.say(Announcement::Done(words));
-    }
-
-    /// The events where playback stops: beats if enabled, questions, and results that ask for an
-    /// observation.
-    pub fn halts(&self) -> Vec<u32> {
-        if self.tasks.level.is_some() || self.cards.sorting.is_some() {
-            // A task has no story and no questions, so playback never stops.
-            return Vec::new();
-        }
-        let mut halts = self.show.halts(self.stop_at_beats);
-        for (index, place) in self.show.questions.iter().enumerate() {
-            let said = self.said.get(index).is_some_and(Option::is_some);
-            let asks = self.lesson.predictions.get(index).is_some_and(|p| p.look);
-            halts.extend(place.filter(|_| said && asks).map(|p| p.1));
-        }
-        crate::sim::sort(&mut halts);
-        halts.dedup();
-        halts
     }
 }
 

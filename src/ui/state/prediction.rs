@@ -1,123 +1,100 @@
-//! When a prediction is asked and answered, and what the learner observes at the resource.
+//! Questions of the story: the learner's guess, a class's hands, and the run's answer.
 
 use super::State;
 use super::action::AnswerAction;
-use super::announcer::Announcement;
-use super::answer::ResourceOutcome;
-use crate::judge::Finding;
+use super::answer::CommittedAnswer;
+use super::model::{Answers, Pace};
+use super::script::Content;
+use crate::lesson::Lesson;
 use crate::ui::strings;
+
+impl Answers {
+    /// Nothing is answered yet.
+    pub fn none(lesson: &Lesson) -> Answers {
+        Answers {
+            guesses: vec![None; lesson.predictions.len()],
+            hands: lesson.predictions.iter().map(|p| vec![[None; 2]; p.answers.len()]).collect(),
+            trays: vec![None; lesson.cards.len()],
+        }
+    }
+}
 
 impl State {
     pub(super) fn reduce_answer(&mut self, action: AnswerAction) {
-        match action {
-            AnswerAction::Commit(question, said) => {
-                if let Some(place) = self.said.get_mut(question) {
-                    *place = Some(said);
+        match (action, self.asked()) {
+            (AnswerAction::Sort(tray), _) => self.sort_card(tray),
+            (AnswerAction::Guess(answer), Some(question)) => self.guess(question, answer),
+            (AnswerAction::Hands { answer, round, count }, Some(question)) => {
+                let rounds = self.answers.hands[question].get_mut(answer);
+                if let Some(hands) = rounds.and_then(|rounds| rounds.get_mut(round)) {
+                    *hands = count;
                 }
-                self.done(strings::COMMITTED.into());
             }
-            AnswerAction::Look(question, seen) => self.look(question, seen),
+            // The question has gone since the press.
+            (AnswerAction::Guess(_) | AnswerAction::Hands { .. }, None) => {}
         }
     }
 
-    /// The question to show at the playhead. An unanswered question disappears once the run reveals
-    /// the result or the story moves on.
-    pub fn question(&self) -> Option<usize> {
-        // The story asks no questions during card sorting.
-        let event = self.head.event.filter(|_| self.cards.sorting.is_none())?;
-        let asked = |q: &Option<(u32, u32)>| q.is_some_and(|q| q.0 <= event);
-        let last = self.show.questions.iter().rposition(asked)?;
-        let (asked, shown) = self.show.questions.get(last).copied().flatten()?;
-        let stays = match self.said.get(last).is_some_and(Option::is_some) {
-            // An answered question stays while the story discusses it.
-            true => self.must_look(last) || !self.told_since(shown),
-            false => !self.answered(last) && !self.told_since(asked),
-        };
-        stays.then_some(last)
-    }
-
-    /// Whether a beat lies after this event, up to the playhead.
-    fn told_since(&self, event: u32) -> bool {
-        let told = |beat: &usize| match self.show.beats.get(*beat) {
-            Some(Ok(at)) => *at > event && Some(*at) <= self.head.event,
-            _ => false,
-        };
-        self.show.story.iter().any(told)
-    }
-
-    /// Whether the run on screen has shown the answer of a question.
-    pub fn answered(&self, question: usize) -> bool {
-        let place = self.show.questions.get(question).copied().flatten();
-        place.is_some_and(|(_, shown)| Some(shown) <= self.head.event)
-    }
-
-    /// The prediction that now asks for the learner's observation. Its result is visible, but
-    /// explanations stay hidden until the story continues.
-    pub fn looking(&self) -> Option<usize> {
-        let question =
-            self.question().filter(|q| self.tasks.level.is_none() && self.must_look(*q))?;
-        let shown = self.show.questions.get(question).copied().flatten()?.1;
-        let told = |beat: &&usize| match self.show.beats.get(**beat) {
-            Some(Ok(event)) => *event > shown && Some(*event) <= self.head.event,
-            _ => false,
-        };
-        let went_on = self.turned.is_some() || self.show.story.iter().any(|b| told(&b));
-        (!went_on).then_some(question)
-    }
-
-    /// Whether a committed prediction has a visible result but still lacks the learner's
-    /// observation.
-    pub fn must_look(&self, question: usize) -> bool {
-        let said = self.said.get(question).is_some_and(Option::is_some);
-        let looked = self.looked.get(question).is_some_and(Option::is_some);
-        let asks = self.lesson.predictions.get(question).is_some_and(|p| p.look);
-        asks && said && !looked && !self.skipped.contains(&question) && self.answered(question)
-    }
-
-    /// Skips the observation question and reveals the result.
-    pub(crate) fn skip_look(&mut self, question: usize) {
-        self.skipped.push(question);
-        self.stopped = None;
-        let told = self.beat().and_then(|i| self.lesson.beats.get(i)).map(|b| b.title.clone());
-        self.done(told.unwrap_or_default());
-    }
-
-    /// When the playhead reaches an answer, first asks the learner what they observed. This holds
-    /// for playing, stepping and jumping.
-    pub(crate) fn ask_to_look(&mut self, before: &State) {
-        if self.looking().is_none() || before.looking().is_some() {
+    fn guess(&mut self, question: usize, answer: usize) {
+        if answer >= self.lesson.predictions[question].answers.len() {
             return;
         }
-        self.stopped = Some(strings::STOPPED_TO_LOOK);
-        if let Announcement::Step { words, decision } = &mut self.notices.spoken.1 {
-            *words = format!("{words} {}", strings::LOOK);
-            *decision = true;
+        if self.guess_for(question) != Some(answer) {
+            self.answers.guesses[question] = Some(CommittedAnswer::of(answer));
         }
+        self.story.pace = Pace::Still;
+        self.go_on(self.plays_through());
     }
 
-    pub(crate) fn look(&mut self, question: usize, seen: ResourceOutcome) {
-        if let Some(place) = self.looked.get_mut(question) {
-            *place = Some(seen);
-        }
-        let (was, _) = self.decided_by(question);
-        self.done(seen.feedback(was));
+    /// The question that waits for an answer.
+    pub fn asked(&self) -> Option<usize> {
+        let Content::Question(question) = self.slide().content else { return None };
+        (self.shows_slide() && !self.is_travelling()).then_some(question)
     }
 
-    /// The outcome of a prediction's late write, and the event that decides the prediction.
-    pub fn decided_by(&self, question: usize) -> (ResourceOutcome, Option<u32>) {
-        let Some((_, shown)) = self.show.questions.get(question).copied().flatten() else {
-            return (ResourceOutcome::Nothing, None);
-        };
-        // Without an observation question, the event that shows the answer decides.
-        if !self.lesson.predictions.get(question).is_some_and(|p| p.look) {
-            return (ResourceOutcome::Nothing, Some(shown));
-        }
-        let findings = self.show.run.judgement.findings.iter().rev();
-        let late = findings.filter(|f| f.event().0 <= shown).find_map(|finding| match finding {
-            Finding::StaleAccepted { event } => Some((ResourceOutcome::Accepted, event.0)),
-            Finding::StaleRejected { event } => Some((ResourceOutcome::Rejected, event.0)),
-            _ => None,
-        });
-        late.map_or((ResourceOutcome::Nothing, Some(shown)), |(seen, event)| (seen, Some(event)))
+    /// The events at which the waiting question is asked and answered, while the playhead is at the first.
+    pub fn open_question(&self) -> Option<(u32, u32)> {
+        self.show.questions[self.asked()?].filter(|(asked, _)| Some(*asked) == self.head.event)
+    }
+
+    /// The event that has just answered a question.
+    pub fn ringed(&self) -> Option<u32> {
+        let slide = self.slide();
+        let answered = matches!(slide.content, Content::Feedback(_)) && self.shows_slide();
+        self.event_of_slide(slide).filter(|event| answered && Some(*event) <= self.head.event)
+    }
+
+    /// The learner's guess, by its place in the lesson file.
+    pub fn guess_for(&self, question: usize) -> Option<usize> {
+        self.answers.guesses[question].as_ref().map(|guess| guess.answer)
+    }
+
+    /// The answer that holds in the question's run, by its place in the lesson file.
+    pub fn right_answer(&self, question: usize) -> Option<usize> {
+        let slide = self.slide_at(self.story.script.position(Content::Question(question))?);
+        let run = self.written[slide.variant].as_ref()?;
+        let mut answers = self.lesson.predictions[question].answers.iter();
+        answers.position(|answer| crate::lesson::unmet(run, &answer.when).is_none())
+    }
+
+    /// Sets the guess against the run, and says why.
+    pub fn feedback(&self, question: usize) -> String {
+        let guess = self.guess_for(question).filter(|_| !self.presenter.present);
+        let expected = guess.map(|guess| Some(guess) == self.right_answer(question));
+        strings::feedback(expected, &self.lesson.predictions[question].why)
+    }
+
+    pub(super) fn question_text(&self, question: usize) -> String {
+        let predict = &self.lesson.predictions[question];
+        let order = self.lesson.answer_order(question).into_iter().enumerate();
+        order.fold(predict.question.clone(), |text, (place, answer)| {
+            format!("{text} {}: {}.", place + 1, predict.answers[answer].text.trim_end_matches('.'))
+        })
+    }
+
+    pub(super) fn feedback_text(&self, question: usize) -> String {
+        let answers = &self.lesson.predictions[question].answers;
+        let right = self.right_answer(question).map_or("", |answer| &answers[answer].text);
+        strings::titled(right, &self.feedback(question))
     }
 }

@@ -9,7 +9,7 @@ use super::moment_cache::Moments;
 use super::playhead::{Playhead, StepSize};
 use crate::diagram::{self, Frozen, Layout, Picture, StoryLayout};
 use crate::judge::Finding;
-use crate::lesson::{Assertion, Lesson, Predict, anchor};
+use crate::lesson::{Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::event::{self, Weight};
 use crate::run::{self, NodeKind, Run};
@@ -49,7 +49,7 @@ pub struct ShownRun {
     /// The event where this run diverges from the longest-matching story run, and that run's
     /// variant.
     pub leaves: Option<(u32, usize)>,
-    /// The question and answer events of each prediction that belongs to this run.
+    /// The question and answer events of each prediction, if this run has them.
     pub questions: Vec<Option<(u32, u32)>>,
     /// The index of the lesson variant closest to this run.
     pub variant: usize,
@@ -87,7 +87,6 @@ impl ShownRun {
         sort(&mut decisions);
         decisions.dedup();
         let nearest = nearest(lesson, variant, edits);
-        let name = lesson.variants.get(nearest).map_or("", |v| v.name.as_str());
         let find = |line: &str| anchor(&run, line).map(|id| id.0);
         let beats: Vec<_> = lesson.beats.iter().map(|b| find(&b.at.text)).collect();
         let told = |i: &usize| match (lesson.beats.get(*i), beats.get(*i)) {
@@ -100,10 +99,7 @@ impl ShownRun {
         };
         let mut story: Vec<usize> = (0..beats.len()).filter(told).collect();
         sort_by_key(&mut story, |i| beats.get(*i).and_then(|b| b.as_ref().ok().copied()));
-        let asked = |p: &Predict| {
-            let place = (find(&p.at.text).ok()?, find(&p.shown.text).ok()?);
-            (p.variant == name).then_some(place)
-        };
+        let asked = |p: &Predict| Some((find(&p.at.text).ok()?, find(&p.shown.text).ok()?));
         let questions = lesson.predictions.iter().map(asked).collect();
         let headline = Rc::new(narrate::headline(&run));
         let finished = finished(&run);
@@ -171,15 +167,6 @@ impl ShownRun {
         Playhead { event, at }
     }
 
-    /// The events where playback stops: questions, and beats if enabled.
-    pub fn halts(&self, beats: bool) -> Vec<u32> {
-        let mut halts = if beats { self.beat_events() } else { Vec::new() };
-        halts.extend(self.questions.iter().flatten().map(|q| q.0));
-        sort(&mut halts);
-        halts.dedup();
-        halts
-    }
-
     fn beat_events(&self) -> Vec<u32> {
         let event = |i: &usize| self.beats.get(*i).and_then(|b| b.as_ref().ok().copied());
         let mut events: Vec<u32> = self.story.iter().filter_map(event).collect();
@@ -243,14 +230,6 @@ impl ShownRun {
     /// The end of the run.
     pub fn end(&self) -> Playhead {
         Playhead { event: self.last(), at: self.run.end }
-    }
-
-    /// The index of the prediction's answer that is correct for this run.
-    pub fn answer(&self, question: &Predict) -> Option<usize> {
-        question.answers.iter().position(|answer| {
-            Assertion::parse(&answer.when.text, self.run.names())
-                .is_ok_and(|claim| claim.test(&self.run).is_ok())
-        })
     }
 }
 

@@ -1,88 +1,69 @@
-//! Story progress: the current beat, turning to the next, and the verdict's visibility.
+//! Moves through the story: plays to the next slide, gives time to read, and stops.
 
 use std::rc::Rc;
 
-use super::action::{EditAction, StoryAction};
+use super::action::StoryAction;
+use super::model::{Fit, Pace, Story};
 use super::playhead::Playhead;
+use super::script::{Content, Script, Slide, variant_index};
 use super::{State, own_edits};
-use crate::lesson::{Variant, anchor};
+use crate::judge::Testimony;
+use crate::lesson::{Deed, anchor};
 use crate::narrate::Headline;
-use crate::ui::strings;
+use crate::run::{Run, event};
+use crate::sim::{Event, EventId};
+
+impl Story {
+    pub(super) fn at_start(script: Script) -> Story {
+        Story {
+            script: Rc::new(script),
+            slide: 0,
+            fit: Fit::Exact,
+            run_id: 0,
+            pace: Pace::Still,
+            plays_on: false,
+            always_waits: false,
+        }
+    }
+}
 
 impl State {
-    /// Whether playing leads to the story's next part.
-    pub fn is_travelling(&self) -> bool {
-        self.playback.playing && self.stop_at_beats
-    }
-
-    /// Whether the picture shows tokens.
-    pub fn shows_tokens(&self) -> bool {
-        self.show.run.compiled.setup.tokens
-    }
-
-    /// The events that the words speak of.
-    pub fn told_events(&self) -> Vec<crate::sim::EventId> {
-        self.show.halts(true).into_iter().map(crate::sim::EventId).collect()
-    }
-
-    /// The events at which the open question is asked and decided.
-    pub fn open_question(&self) -> Option<(u32, u32)> {
-        self.show.questions[self.question().filter(|q| !self.answered(*q))?]
-    }
-
-    /// The event that decided the question.
-    pub fn ringed(&self) -> Option<u32> {
-        Some(self.show.questions[self.question()?]?.1)
-    }
-
     pub(super) fn reduce_story(&mut self, action: StoryAction) {
         match action {
-            StoryAction::Beat(beat) => self.turn(beat),
-            StoryAction::Next(forward) => self.turn_story(forward),
-            StoryAction::Follow(index) => self.follow(index),
-            StoryAction::Resume => {}
-            StoryAction::StopAtBeats(stop) => self.stop_at_beats = stop,
+            StoryAction::Play => self.go_on(true),
+            StoryAction::Next => self.go_on(false),
+            StoryAction::Back => self.go_back(),
+            StoryAction::Read(slide) => self.finish_reading(slide),
+            StoryAction::Open(content) => self.open_content(content),
+            StoryAction::Resume => self.open_slide(self.story.slide),
+            StoryAction::Follow(variant) => self.follow_link(variant),
+            StoryAction::MovePause(instruction) => self.move_pause(instruction),
+            StoryAction::Wait(waits) => self.story.always_waits = waits,
         }
     }
 
-    /// The beat whose text is shown: normally the last one reached.
-    pub fn beat(&self) -> Option<usize> {
-        let event = self.head.event;
-        let happened = |i: &&usize| match self.show.beats.get(**i) {
-            Some(Ok(at)) => Some(*at) <= event,
-            _ => false,
-        };
-        self.turned
-            .or_else(|| self.linked())
-            .or(self.told)
-            .or_else(|| self.show.story.iter().rev().find(happened).copied())
+    /// The slide on screen.
+    pub fn slide(&self) -> Slide {
+        self.slide_at(self.story.slide)
     }
 
-    /// Whether the playhead is exactly at the event that the current text describes.
-    pub fn stands_at_beat(&self) -> bool {
-        let of_beat = || self.show.beats.get(self.beat()?)?.as_ref().ok().copied();
-        // A linked variant's text describes the position that the variant names.
-        let there = |variant: &Variant| anchor(&self.show.run, &variant.at.as_ref()?.text).ok();
-        let event = self.followed().and_then(there).map(|event| event.0).or_else(of_beat);
-        self.strayed().is_none() && event.is_some() && event == self.head.event
+    pub(super) fn slide_at(&self, index: usize) -> Slide {
+        self.story.script.slides[index]
     }
 
-    /// The variant that the run diverged from, once the story no longer applies.
-    pub fn strayed(&self) -> Option<usize> {
-        let told = self.turned.is_some() || self.linked().is_some();
-        let (event, variant) = self.show.leaves.filter(|_| !told)?;
-        (Some(event) <= self.head.event).then_some(variant)
+    /// What the slide on screen asks the learner to do.
+    pub fn deed(&self) -> Option<&Deed> {
+        self.slide().content.deed(&self.lesson)
     }
 
-    /// Whether the story text is shown. Tasks, cards, pending questions, a diverged run and a
-    /// node's perspective all replace it.
-    pub fn tells_story(&self) -> bool {
-        self.tasks.level.is_none()
-            && self.cards.sorting.is_none()
-            && self.looking().is_none()
-            && self.toward.is_none()
-            && self.strayed().is_none()
-            && self.selection.perspective.is_none()
+    /// Whether the story plays towards its next slide.
+    pub fn is_travelling(&self) -> bool {
+        matches!(self.story.pace, Pace::Travel(_))
+    }
+
+    /// Whether the page will go on without a press.
+    pub fn is_moving(&self) -> bool {
+        self.playback.playing || self.story.pace == Pace::Read
     }
 
     /// Whether the playhead has reached the last event.
@@ -90,22 +71,9 @@ impl State {
         self.head.event.is_some() && self.head.event == self.show.last()
     }
 
-    /// The neighbouring beat in the order of the lesson.
-    pub fn neighbour(&self, forward: bool) -> Option<usize> {
-        let story = &self.show.story;
-        match (self.beat(), forward) {
-            (Some(beat), false) if self.strayed().is_some() => Some(beat),
-            (None, true) => story.first().copied().or(Some(0)),
-            (None, false) => None,
-            (Some(beat), true) => Some(beat + 1),
-            (Some(beat), false) => beat.checked_sub(1),
-        }
-        .filter(|i| *i < self.lesson.beats.len())
-    }
-
-    /// The verdict up to the playhead. Hidden while the learner is asked for an observation.
+    /// The verdict up to the playhead.
     pub fn verdict(&self) -> Option<Rc<Headline>> {
-        if self.looking().is_some() { None } else { self.show.verdict(self.head) }
+        self.show.verdict(self.head)
     }
 
     /// Whether a verdict is shown.
@@ -119,73 +87,221 @@ impl State {
         self.verdict().is_some_and(|now| now.word.starts_with(whole))
     }
 
-    /// Moves forward or back in the story. Stops to reveal the result of an answered question, or
-    /// to ask an unanswered one.
-    pub(crate) fn turn_story(&mut self, forward: bool) {
-        if forward && let Some(question) = self.looking() {
-            // The learner skips the observation question, so reveal the result.
-            self.skip_look(question);
-            return;
-        }
-        let decides = self.question().filter(|q| {
-            forward && self.said.get(*q).is_some_and(Option::is_some) && !self.answered(*q)
-        });
-        let place = |state: &State, q: usize| state.show.questions.get(q).copied().flatten();
-        let toward = self.toward.filter(|_| forward);
-        let beat = toward.or_else(|| self.neighbour(forward));
-        let event_of = |state: &State, beat: usize| {
-            state.show.beats.get(beat).and_then(|b| b.as_ref().ok().copied())
+    /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
+    pub fn shows_tokens(&self) -> bool {
+        self.story.slide >= self.story.script.tokens_from
+            || self.show.last().is_some_and(|last| self.show.run.compares_tokens(EventId(last)))
+    }
+
+    /// The events of this run that the words speak of.
+    pub fn told_events(&self) -> Vec<EventId> {
+        let variant = match (self.story.pace, self.story.fit) {
+            (Pace::Travel(target), _) => self.slide_at(target).variant,
+            (_, Fit::Exact | Fit::Retimed) => self.slide().variant,
+            (_, Fit::Other) => self.show.variant,
         };
-        // If this run has a beat before the result, show that beat first.
-        let here = beat.filter(|b| self.show.story.contains(b)).and_then(|b| event_of(self, b));
-        let shown = decides.and_then(|q| place(self, q)).map(|p| p.1);
-        if let Some(shown) = shown.filter(|s| here.is_none_or(|h| h > *s)) {
-            self.jump_and_say(self.show.head(Some(shown)));
-            self.toward = toward;
-            return;
-        }
-        let before = self.head.event;
-        let mut since = before;
-        if let Some(name) = beat.and_then(|b| self.lesson.beats.get(b)).map(|b| b.variant.clone())
-            && beat.is_some_and(|b| !self.show.story.contains(&b))
-        {
-            // Keep a run that the learner has edited. The text then names the run it describes.
-            let untouched = own_edits(&self.lesson, self.variant) == self.edits;
-            let variant = self.lesson.variants.iter().position(|v| v.name == name);
-            if let Some(variant) = variant.filter(|_| untouched) {
-                self.reduce_edit(EditAction::Variant(variant));
-                since = None;
-            }
-        }
-        let target = match beat {
-            Some(beat) => event_of(self, beat),
-            None if forward => self.show.last(),
-            None => None,
-        };
-        // Each question belongs to one part of the story. Do not repeat a skipped question when a
-        // later beat returns to the same run.
-        let told = |other: &usize| beat.is_some_and(|b| *other < b);
-        let told = self.show.story.iter().filter(|b| told(b)).filter_map(|b| event_of(self, *b));
-        let since = since.max(told.max());
-        let asked = self.show.questions.iter().enumerate().find_map(|(i, place)| {
-            let (asked, _) = (*place)?;
-            let open = self.said.get(i).is_some_and(Option::is_none);
-            (open && since < Some(asked) && Some(asked) < target).then_some(asked)
-        });
-        match (asked.filter(|_| forward && self.tasks.level.is_none()), beat) {
-            (Some(asked), _) => {
-                self.jump_and_say(self.show.head(Some(asked)));
-                self.stopped = Some(strings::STOPPED_TO_ASK);
-                self.toward = beat;
-            }
-            (None, Some(beat)) => self.turn(beat),
-            (None, None) if forward => {
-                let last = self.beat();
-                self.jump_and_say(self.show.end());
-                // Other beats may occur later in this run. Keep showing the story's last beat.
-                self.told = last.filter(|l| self.show.story.contains(l));
-            }
-            (None, None) => self.jump_and_say(Playhead::default()),
+        let slides = self.story.script.slides.iter().filter(|slide| slide.variant == variant);
+        slides.filter_map(|slide| self.event_of_slide(*slide)).map(EventId).collect()
+    }
+
+    /// A slide's event in the run on screen.
+    pub(super) fn event_of_slide(&self, slide: Slide) -> Option<u32> {
+        match slide.content {
+            Content::Part(beat) => self.show.beats[beat].as_ref().ok().copied(),
+            Content::Question(index) => self.show.questions[index].map(|(asked, _)| asked),
+            Content::Feedback(index) => self.show.questions[index].map(|(_, shown)| shown),
+            Content::Opening
+            | Content::Intro
+            | Content::Card(_)
+            | Content::Point(_)
+            | Content::End => None,
         }
     }
+
+    pub(super) fn head_of_slide(&self, slide: Slide) -> Playhead {
+        match slide.content {
+            Content::End => self.show.end(),
+            // The run of an unsorted card would give its tray away.
+            Content::Card(card) if self.answers.trays[card].is_some() => self.show.end(),
+            Content::Point(_) => self.show.head(Some(self.show.decided)),
+            _ => self.show.head(self.event_of_slide(slide)),
+        }
+    }
+
+    /// The slide after this one. *Go deeper* leads back to the end.
+    pub(super) fn slide_after(&self, index: usize) -> usize {
+        let end = self.story.script.end;
+        (index + 1..end).find(|next| !self.skips(*next)).unwrap_or(end)
+    }
+
+    /// A question states figures of its run, so it is not asked after a live number has changed.
+    pub(super) fn skips(&self, index: usize) -> bool {
+        let slide = self.slide_at(index);
+        slide.content.question().is_some() && self.fit(slide.variant) == Fit::Retimed
+    }
+
+    pub(super) fn go_on(&mut self, plays_on: bool) {
+        self.story.plays_on = plays_on;
+        match self.story.pace {
+            Pace::Travel(target) => self.arrive_at(target),
+            // The press was meant for the slide before.
+            Pace::Guard => {}
+            Pace::Still | Pace::Read if !self.shows_slide() => self.open_slide(self.story.slide),
+            Pace::Still | Pace::Read => self.leave_slide(),
+        }
+    }
+
+    fn leave_slide(&mut self) {
+        let index = self.story.slide;
+        if let Some(deed) = self.deed().filter(|_| !self.deed_is_done()) {
+            let variant = variant_index(&self.lesson, &deed.variant);
+            let before = self.show.run.clone();
+            self.change_variant(variant);
+            return self.play_deed(index, &before);
+        }
+        let next = self.slide_after(index);
+        let variant = self.slide_at(next).variant;
+        if self.fit(variant) == Fit::Other {
+            // The words on screen do not describe the next run, so it is not played under them.
+            self.load_variant(variant);
+            return self.arrive_at(next);
+        }
+        self.travel_to(next);
+    }
+
+    /// Plays the run that a deed has made, from just before it differs from the run `before`.
+    pub(super) fn play_deed(&mut self, deed: usize, before: &Run) {
+        self.jump(self.show.head(last_shared_moment(before, &self.show.run)));
+        let next = self.slide_after(deed);
+        if deed < self.story.script.end && self.fit(self.slide_at(next).variant) != Fit::Other {
+            return self.travel_to(next);
+        }
+        // No words describe this run, so it plays under those of the deed.
+        self.set_slide(deed);
+        self.playback.playing = true;
+    }
+
+    fn travel_to(&mut self, target: usize) {
+        if self.event_of_slide(self.slide_at(target)) <= self.head.event {
+            return self.arrive_at(target);
+        }
+        self.story.pace = Pace::Travel(target);
+        self.playback.playing = true;
+    }
+
+    /// Shows a slide of the run on screen, and decides whether the story waits there.
+    pub(super) fn arrive_at(&mut self, index: usize) {
+        let slide = self.slide_at(index);
+        // A skipped question hands its stop to the next slide.
+        let stops = slide.stops || index > 0 && self.skips(index - 1);
+        self.jump(self.head_of_slide(slide));
+        self.story.pace = match slide.content {
+            Content::Question(_) if self.story.plays_on => Pace::Guard,
+            _ if stops || !self.story.plays_on => Pace::Still,
+            _ => Pace::Read,
+        };
+        self.set_slide(index);
+        self.debate.run = 0;
+        self.done(self.slide_announcement());
+    }
+
+    pub(super) fn set_slide(&mut self, index: usize) {
+        self.story.slide = index;
+        self.story.fit = self.fit(self.slide().variant);
+    }
+
+    fn finish_reading(&mut self, slide: usize) {
+        match self.story.pace {
+            Pace::Read if slide == self.story.slide => self.leave_slide(),
+            Pace::Guard if slide == self.story.slide => self.story.pace = Pace::Still,
+            Pace::Read | Pace::Guard | Pace::Still | Pace::Travel(_) => {}
+        }
+    }
+
+    /// Stops the story, because the learner does something else.
+    pub(super) fn hold_story(&mut self) {
+        if let Pace::Travel(target) = self.story.pace {
+            self.playback.playing = false;
+            // After a deed, the words on screen belong to another run.
+            if self.slide_at(target).variant != self.slide().variant {
+                self.arrive_at(target);
+            }
+        }
+        self.story.pace = Pace::Still;
+    }
+
+    /// Whether *Back* leads anywhere.
+    pub fn can_go_back(&self) -> bool {
+        self.story.slide > 0 || !self.shows_slide()
+    }
+
+    fn go_back(&mut self) {
+        let now = self.story.slide;
+        if !self.shows_slide() {
+            return self.open_slide(now);
+        }
+        let earlier = (0..now).rev().find(|index| !self.skips(*index)).unwrap_or(0);
+        let earlier = earlier.min(self.story.script.end);
+        if self.fit(self.slide_at(earlier).variant) == Fit::Other {
+            return self.open_slide(earlier);
+        }
+        self.story.plays_on = false;
+        self.arrive_at(earlier);
+    }
+
+    pub(super) fn open_content(&mut self, content: Content) {
+        if let Some(index) = self.story.script.position(content) {
+            self.open_slide(index);
+        }
+    }
+
+    /// Shows a slide with the run that it was written for, and waits there.
+    pub(super) fn open_slide(&mut self, index: usize) {
+        self.load_variant(self.slide_at(index).variant);
+        self.set_level(None);
+        self.selection.perspective = None;
+        self.story.plays_on = false;
+        self.arrive_at(index);
+    }
+
+    /// Puts one of the lesson's own runs on screen.
+    pub(super) fn load_variant(&mut self, variant: usize) {
+        let mut wanted = self.snapshot();
+        wanted.run_key = self.run_key_of(variant, self.own_seed, &own_edits(&self.lesson, variant));
+        wanted.head = Playhead::default();
+        let before = self.snapshot();
+        if wanted.run_key != before.run_key && self.restore(wanted, "") {
+            self.remember(before);
+        }
+    }
+
+    /// Shows a run that the words link to, where its outcome is visible.
+    fn follow_link(&mut self, index: usize) {
+        if index == self.slide().variant {
+            return self.open_slide(self.story.slide);
+        }
+        let lesson = self.lesson.clone();
+        let Some(variant) = lesson.variants.get(index) else { return };
+        self.hold_story();
+        self.load_variant(index);
+        let named = variant.at.as_ref().and_then(|at| anchor(&self.show.run, &at.text).ok());
+        self.jump(self.show.head(Some(named.map_or(self.show.decided, |event| event.0))));
+        self.set_slide(self.story.slide);
+        self.done(format!(
+            "{}. {}",
+            variant.title,
+            variant.shows.as_deref().unwrap_or(&self.show.headline.word)
+        ));
+    }
+}
+
+/// The last event before the moment at which `after` differs from `before`.
+fn last_shared_moment(before: &Run, after: &Run) -> Option<u32> {
+    let events = &after.record.events;
+    // Only what the picture shows counts: a setting also changes the contents of earlier events.
+    let outline = |e: &Event<Testimony>| (event::kind(e), e.at, e.node);
+    let pairs = before.record.events.iter().zip(events);
+    let shared = pairs.take_while(|(one, other)| outline(one) == outline(other)).count();
+    let differs_at = events.get(shared).map_or(after.end, |event| event.at);
+    (events.partition_point(|event| event.at < differs_at) as u32).checked_sub(1)
 }

@@ -4,7 +4,7 @@ use super::action::TaskAction;
 use super::model::Tab;
 use super::shown_run::simulated;
 use super::{State, own_edits};
-use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText, Variant, anchor};
+use crate::lesson::{Assertion, Lesson, LessonTask, Level, SourceText};
 use crate::run::{EditForm, NodeKind, Run};
 use crate::sim::Micros;
 use crate::ui::strings;
@@ -164,64 +164,10 @@ impl State {
             task.solution.iter().map(|e| e.text.as_str()).eq(self.edits.iter().map(String::as_str))
         })
     }
-
-    /// Whether the learner has completed the lesson's exercises. Watching alone does not count.
-    pub fn finished(&self) -> bool {
-        self.said.iter().all(Option::is_some)
-            && self.cards.done()
-            && (self.tasks.solved.is_empty() || self.tasks.solved.contains(&true))
-    }
 }
 
-/// Links to variants, and manually sent tokens.
+/// Manually sent tokens.
 impl State {
-    /// The beat that links to the current run, if that run has no beats of its own.
-    pub fn linked(&self) -> Option<usize> {
-        let variant = self.lesson.variants.get(self.show.variant)?;
-        let own = self.lesson.beats.iter().any(|b| b.variant == variant.name);
-        if own || own_edits(&self.lesson, self.show.variant) != self.edits {
-            return None;
-        }
-        let (left, _) = self.show.leaves?;
-        self.lesson.links_to(&variant.name).filter(|_| Some(left) <= self.head.event)
-    }
-
-    /// Whether a beat's text links to the current run.
-    pub fn speaks_of_this_run(&self, beat: usize) -> bool {
-        let variant = self.lesson.variants.get(self.show.variant);
-        let blocks = self.lesson.beats.get(beat).map(|b| b.blocks.as_slice()).unwrap_or_default();
-        variant.is_some_and(|v| blocks.iter().any(|b| b.links_to(&v.name)))
-    }
-
-    /// Follows a link from the current text to a variant. The playhead stays, unless the variant
-    /// names a position or the beat belongs to that variant. The text stays, unless the variant has
-    /// its own.
-    pub(crate) fn follow(&mut self, index: usize) {
-        let Some(variant) = self.lesson.variants.get(index) else { return };
-        let (beat, title) = (self.beat(), variant.title.clone());
-        let told =
-            beat.filter(|b| self.lesson.beats.get(*b).is_some_and(|b| b.variant == variant.name));
-        let at = variant.at.as_ref().map(|at| at.text.clone()).filter(|_| told.is_none());
-        self.edit(index, own_edits(&self.lesson, index), None, title);
-        if let Some(beat) = told {
-            self.turn(beat);
-            return;
-        }
-        if let Some(Ok(event)) = at.map(|at| anchor(&self.show.run, &at)) {
-            self.jump(self.show.head(Some(event.0)));
-        }
-        self.turned = beat;
-    }
-
-    /// The current variant, if the current beat links to it and it has its own description.
-    pub fn followed(&self) -> Option<&Variant> {
-        let variant = self.lesson.variants.get(self.show.variant).filter(|v| v.shows.is_some())?;
-        let index = self.beat().filter(|b| self.speaks_of_this_run(*b))?;
-        let other = self.lesson.beats.get(index)?.variant != variant.name;
-        let exact = own_edits(&self.lesson, self.show.variant) == self.edits;
-        (other && exact).then_some(variant)
-    }
-
     /// The first resource, which receives manually sent tokens.
     pub fn target(&self) -> Option<String> {
         let names = self.show.run.names();
@@ -245,6 +191,3 @@ impl State {
         self.edit(self.variant, edits, Some(at), strings::sent(token));
     }
 }
-
-/// Predictions.
-impl State {}

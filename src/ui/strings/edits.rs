@@ -115,3 +115,7 @@ pub fn ttl_set(key: &str, ttl: Micros) -> String {
 pub fn seed_is(seed: u64) -> String {
     format!("Seed {seed}")
 }
+
+pub fn switched(title: &str, on: bool) -> String {
+    format!("{title}: {}.", if on { "on" } else { "off" })
+}

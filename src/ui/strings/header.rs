@@ -2,11 +2,12 @@
 
 /// The product name.
 pub const NAME: &str = "Lockscope";
-pub const SKIP: &str = "Skip to the lesson";
-pub const LESSONS: &str = "Lessons";
-pub const REPORTED: &str = "Reported";
-pub const HELP_WORD: &str = "Help";
+pub const OPEN_SHARE: &str = "Share";
+pub const PRESENT: &str = "Present";
+pub const LEAVE: &str = "Leave class view";
+pub const WORKBENCH_SWITCH: &str = "Workbench";
+pub const END_BLANK: &str = "Show the lesson again";
 
-pub fn page_title(lesson: &str, step: usize) -> String {
-    format!("{lesson}, step {step} · {NAME}")
+pub fn page_title(lesson: &str) -> String {
+    format!("{lesson} · {NAME}")
 }

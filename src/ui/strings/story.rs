@@ -1,56 +1,53 @@
-//! Texts for the story column.
+//! Texts around the words of a lesson: the main button, the list of parts, own runs and the end.
 
-use super::header::REPORTED;
-
-pub const PREVIOUS: &str = "Previous";
-pub const NEXT: &str = "Next";
-pub const BEGIN: &str = "Begin";
-pub const TO_END: &str = "To the end";
-pub const YOUR_OWN_RUN: &str = "Your own run";
-pub const RECALL: &str = "Answer first, then look";
-pub const SAY: &str = "Say it";
-pub const TAKE_ALONG: &str = "To take along";
-pub const SWITCH_RUN: &str = "Switch to that run";
-pub const RULES: &str = "How it behaves, and how we know";
-pub const ALL_EVIDENCE: &str = "All recordings of real servers, and what each rule rests on";
-pub const MACHINE: &str = "Do it on your machine";
-pub const COPY_LINES: &str = "Copy the lines";
-pub const LINES_COPIED: &str = "Lines copied.";
-pub const DEFENCES: &str = "Defences";
-pub const DEFENCES_NOTE: &str = "Same schedule, new run.";
-pub const RUNS: &str = "Other runs, and your branches";
 pub const STORY: &str = "Story";
-pub const NOT_ALLOWED: &str = "The browser did not allow copying.";
+pub const PLAY_STORY: &str = "Play";
+pub const PLAY_THIS_RUN: &str = "Play this run";
+pub const STOP_PLAYING: &str = "Stop";
+pub const GO_ON: &str = "Go on";
+pub const PART_BACK: &str = "Back";
+pub const MAIN_KEY: &str = "Space";
+pub const RESUME_STORY: &str = "Back to the story";
+pub const BACK_TO_SUMMARY: &str = "Back to the summary";
+pub const RESULT: &str = "Result";
+pub const ALL_PARTS: &str = "All parts";
 
-pub fn kicker(case: bool, number: Option<u32>, title: Option<&String>, minutes: u32) -> String {
-    let first = match number {
-        _ if case => REPORTED.to_string(),
-        Some(number) => format!("Lesson {number}"),
-        None => "Lesson".into(),
-    };
-    let title = title.map_or(String::new(), |t| format!(" · {t}"));
-    format!("{first}{title} · {minutes} min")
+pub const YOUR_OWN_RUN: &str = "Your own run";
+pub const NOT_IN_THE_STORY: &str = "The story does not describe this run.";
+pub const UNDO_CHANGE: &str = "Undo";
+pub const PAUSE_BEFORE: &str = "Pause it just before:";
+pub const GOAL_MET: &str = "You did it.";
+pub const CHANGE_THE_RUN: &str = "Add a fault";
+
+pub const SUMMARY: &str = "Summary";
+pub const IN_AN_INTERVIEW: &str = "In an interview";
+pub const SHOW_ANSWER: &str = "Say it aloud, then see an answer";
+pub const REMEMBER: &str = "Remember";
+pub const GO_DEEPER: &str = "Go deeper";
+pub const RECALL: &str = "Test yourself";
+pub const START_OVER: &str = "Start over";
+
+pub fn next_slide(title: &str) -> String {
+    format!("Next: {title}")
 }
 
-pub fn switched(title: &str, on: bool) -> String {
-    format!("{title}: {}. Same schedule, new run.", if on { "on" } else { "off" })
+pub fn next_lesson(title: &str) -> String {
+    format!("Next lesson: {title}")
 }
 
-pub fn beat_of(beat: usize, all: usize) -> String {
-    format!("{beat} of {all}")
+pub fn back_to_value(value: &str) -> String {
+    format!("Back to {value}")
 }
 
-pub fn about_run(title: &str) -> String {
-    format!("These words are about the run “{title}”.")
+pub fn part_of(part: usize, all: usize) -> String {
+    format!("Part {part} of {all}. {ALL_PARTS}")
 }
 
-pub fn back_to(title: &str) -> String {
-    format!("Back to “{title}”")
+pub fn titled(title: &str, body: &str) -> String {
+    let stop = if title.ends_with(['.', '?', '!']) { "" } else { "." };
+    format!("{title}{stop} {body}")
 }
 
-pub fn strayed(title: &str) -> String {
-    format!(
-        "From here on this run goes its own way, and the story is about the run “{title}”. What \
-        happens here is told by the picture, the list “What happened” and the verdict."
-    )
+pub fn change_of_run(added: bool, what: &str) -> String {
+    format!("{}: {what}", if added { "Added" } else { "Removed" })
 }

@@ -8,7 +8,7 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
 
 use super::edition::newest_link;
-use super::header::{Header, HeaderProps};
+use super::header::header;
 use super::lesson_page::LessonPage;
 use super::open_file::{OpenFile, OpenFileProps};
 use crate::lesson::Lesson;
@@ -68,11 +68,6 @@ fn App() -> Html {
             part::<Loader>(format!("lesson {visit}"), LoaderProps { id, place })
         }
     }
-}
-
-/// The header of a page without a lesson.
-fn header() -> Html {
-    part::<Header>("header", HeaderProps { more: html! {}, on_change: Callback::noop() })
 }
 
 /// Why a lesson did not open.
@@ -144,7 +139,7 @@ fn Loader(props: &LoaderProps) -> Html {
     };
     html! {
         <div class="page">
-            { header() }
+            { header(html! {}) }
             <main class="home" id="words" tabindex="-1"><h1>{ strings::NAME }</h1>{ body }</main>
         </div>
     }
@@ -153,7 +148,10 @@ fn Loader(props: &LoaderProps) -> Html {
 async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
     let (lesson, file) = load(id, place).await?;
     let title = lesson.title.clone();
-    let mut state = State::open(lesson, place)
+    // A link to a part of the story opens the view that its sender had.
+    let remembered = browser::settings().workbench && place.part.is_none();
+    let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
+    let mut state = State::open(lesson, &place)
         .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     Ok(storage::recall(state))

@@ -1,4 +1,4 @@
-//! The debate view: the list of points, the open point with its runs, and the table of claims.
+//! The debate view: a point with its runs, and the table of claims.
 
 use web_sys::MouseEvent;
 use yew::{Callback, Html};
@@ -7,85 +7,24 @@ use super::dialog::dialog;
 use super::prose::{mark, source};
 use crate::documents::{self, RunLinks};
 use crate::lesson::{DebatePoint, RunOutcome};
-use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::action::{DebateAction, EditAction};
 use crate::ui::state::{Action, State, own_edits};
 use crate::ui::{browser, strings};
 
-/// A button that opens a point and focuses its title.
-fn to_point(
-    props: &StateProps,
-    class: &'static str,
-    words: String,
-    label: Option<String>,
-    at: (usize, usize),
-) -> Html {
-    let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Debate(DebateAction::Point(at.0, at.1)));
-        browser::focus_soon("point-title");
-    });
-    let now = props.state.heard().map(|(index, _, _)| index) == Some(at.0);
-    let current = now.then_some("true");
-    html! { <button type="button" {class} aria-label={label} aria-current={current} {onclick}>{ words }</button> }
-}
-
-/// The debate card in the story column: the open point and the list of all points.
-pub fn debate(props: &StateProps) -> Html {
-    let state = &props.state;
-    if state.lesson.debate.is_empty() || state.tasks.level.is_some() {
-        return html! {};
-    }
-    let heard = state.heard();
-    let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Debate(DebateAction::AllClaims(true)))
-    });
-    let all = html! { <p><button type="button" class="link" aria-haspopup="dialog" {onclick}>{ strings::ALL_CLAIMS }</button></p> };
-    let body = match heard {
-        Some((index, point, shown)) => html! {
-            <>
-                <h1 id="point-title" tabindex="-1">{ strings::point_of(&point.id, &point.title) }</h1>
-                { open_point(props, index, point, shown) }
-                { turns(props, index) }
-            </>
-        },
-        None => html! {
-            <>
-                <h2 id="point-title" tabindex="-1">{ strings::DEBATE }</h2>
-                <p class="quiet">{ strings::DEBATE_ABOUT }</p>
-            </>
-        },
-    };
+/// The slide of a point.
+pub fn point(index: usize, props: &StateProps) -> Html {
+    let point = &props.state.lesson.debate[index];
+    let onclick = on_click(&props.to, Action::Debate(DebateAction::AllClaims(true)));
     html! {
-        <section class={if heard.is_some() { "card hearing" } else { "card" }} aria-labelledby="point-title">
-            { body }
-            { sides(props, heard.is_some()) }
-            { all }
-        </section>
+        <>
+            <h1>{ strings::point_of(&point.id, &point.title) }</h1>
+            { open_point(props, index, point, props.state.debate.run) }
+            <p><button type="button" class="link" aria-haspopup="dialog" {onclick}>{ strings::ALL_CLAIMS }</button></p>
+        </>
     }
-}
-
-/// Lists the points in one column per debater. With `brief`, shows only their ids.
-fn sides(props: &StateProps, brief: bool) -> Html {
-    let lesson = &props.state.lesson;
-    let opens = lesson.opens();
-    let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
-    let side = |by: &str| {
-        let points = lesson.debate.iter().enumerate().filter(|(_, point)| point.by == by);
-        let each = points.map(|(index, point)| {
-            let name = strings::point_name(&point.id, &point.title);
-            let (class, words) = match brief {
-                true => ("plain", point.id.clone()),
-                false => ("link", name.clone()),
-            };
-            html! { <li key={index}>{ to_point(props, class, words, brief.then_some(name), (index, 0)) }</li> }
-        });
-        html! { <div><p><strong>{ by }</strong></p><ul aria-label={by.to_string()}>{ for each }</ul></div> }
-    };
-    html! { <div class={if brief { "sides brief" } else { "sides" }}>{ side(opens) }{ side(other) }</div> }
 }
 
 /// Renders the open point: its claim, runs, concession and related points.
@@ -114,8 +53,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
         point.answers.iter().filter_map(|id| state.lesson.point(id)).collect();
     html! {
         <>
-            <p class="kicker">{ strings::claims(&point.by) }</p>
-            <p>{ &point.claim }{ " " }{ mark(&point.evidence, state) }</p>
+            <p><strong>{ strings::claims(&point.by) }</strong>{ " " }{ &point.claim }{ " " }{ mark(&point.evidence, props) }</p>
             { source(&point.evidence, state) }
             <p class="quiet">{ strings::SHOWN_BY }</p>
             <ul class="shown">{ for runs }</ul>
@@ -132,32 +70,10 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoin
         return html! {};
     }
     let each = points.iter().map(|(index, point)| {
-        to_point(props, "link", strings::point_name(&point.id, &point.title), None, (*index, 0))
+        let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(*index, 0)));
+html! { <button type="button" class="link" {onclick}>{ strings::point_name(&point.id, &point.title) }</button> }
     });
     html! { <p class="linked">{ words }{ for each }</p> }
-}
-
-/// Renders the open point in presenter mode: the claim and the run's result. With `brief`, omits
-/// the claim.
-pub fn presented_point(point: &DebatePoint, shown: usize, brief: bool) -> Html {
-    let shows = point.runs.get(shown).map_or("", |run| run.shows.as_str());
-    let claim = || html! { <p>{ strings::claims(&point.by) }{ " " }{ &point.claim }</p> };
-    html! {
-        <>
-            <>if !brief { { claim() } }</>
-            <p>{ strings::THE_RUN }<strong>{ shows }</strong></p>
-        </>
-    }
-}
-
-fn turns(props: &StateProps, index: usize) -> Html {
-    let all = props.state.lesson.debate.len();
-    html! {
-        <p class="sorting">
-            if index > 0 { { to_point(props, "plain", strings::POINT_BEFORE.into(), None, (index - 1, 0)) } }
-            if index + 1 < all { { to_point(props, "plain", strings::NEXT_POINT.into(), None, (index + 1, 0)) } }
-        </p>
-    }
 }
 
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
@@ -186,7 +102,7 @@ pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
             }
             (None, None) => {}
         }
-        browser::focus_soon("point-title");
+        browser::focus_soon("main");
     });
     let shut = to.clone();
     let on_close =

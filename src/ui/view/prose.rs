@@ -1,33 +1,16 @@
 //! Renders a lesson's text: paragraphs, lists, links and evidence popovers.
 
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::Html;
 
-use crate::lesson::{Beat, Block, Inline, LinkTarget, Variant};
-use crate::ui::browser::dispatch::Dispatcher;
+use super::live_number::live_number;
+use crate::lesson::{Block, Inline, LinkTarget};
+use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
-use crate::ui::state::action::{StoryAction, TaskAction};
-use crate::ui::state::{Action, State, own_edits};
-use crate::ui::{browser, strings};
-
-/// A linked variant's description, and the beat's sibling links.
-pub fn linked_variant(variant: &Variant, beat: &Beat, state: &State, to: &Dispatcher) -> Html {
-    let rows: Vec<Block> = beat.blocks.iter().filter(|b| b.is_row()).cloned().collect();
-    html! {
-        <>
-            <p>{ variant.shows.as_deref().unwrap_or_default() }</p>
-            { blocks(&rows, state, to) }
-        </>
-    }
-}
-
-/// The line above the heading: the lesson's number, title and duration. Omits the title if the
-/// heading shows it.
-pub fn kicker(state: &State, titled: bool) -> String {
-    let lesson = &state.lesson;
-    let case = lesson.report.is_some();
-    strings::kicker(case, lesson.number, titled.then_some(&lesson.title), lesson.minutes)
-}
+use crate::ui::state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
+use crate::ui::state::model::DialogKind;
+use crate::ui::state::script::{Content, variant_index};
+use crate::ui::state::{Action, State};
+use crate::ui::strings;
 
 /// The popovers for all evidence badges in these blocks.
 pub fn evidence(list: &[Block], state: &State) -> Html {
@@ -47,86 +30,65 @@ pub fn source(id: &str, state: &State) -> Html {
     }
 }
 
-pub fn blocks(list: &[Block], state: &State, to: &Dispatcher) -> Html {
+pub fn blocks(list: &[Block], props: &StateProps) -> Html {
     let block = |block: &Block| match block {
         Block::Paragraph(line) if block.is_row() => {
-            html! { <p class="run-row">{ inlines(line, state, to) }</p> }
+            html! { <p class="run-row">{ inlines(line, props) }</p> }
         }
-        Block::Paragraph(line) => html! { <p>{ inlines(line, state, to) }</p> },
-        Block::List(items) => html! { <ul>{ list_items(items, state, to) }</ul> },
-        Block::Steps(items) => html! { <ol>{ list_items(items, state, to) }</ol> },
+        Block::Paragraph(line) => html! { <p>{ inlines(line, props) }</p> },
+        Block::List(items) => html! { <ul>{ list_items(items, props) }</ul> },
+        Block::Steps(items) => html! { <ol>{ list_items(items, props) }</ol> },
         Block::Code(text) => html! { <pre tabindex="0"><code>{ text }</code></pre> },
-        Block::Quote(inner) => html! { <blockquote>{ blocks(inner, state, to) }</blockquote> },
+        Block::Quote(inner) => html! { <blockquote>{ blocks(inner, props) }</blockquote> },
     };
     list.iter().map(block).collect()
 }
 
-fn list_items(items: &[Vec<Block>], state: &State, to: &Dispatcher) -> Html {
-    items.iter().map(|item| html! { <li>{ blocks(item, state, to) }</li> }).collect()
+fn list_items(items: &[Vec<Block>], props: &StateProps) -> Html {
+    items.iter().map(|item| html! { <li>{ blocks(item, props) }</li> }).collect()
 }
 
-/// The badge after a claim. The badge names the kind of evidence and opens its popover.
-pub fn mark(id: &str, state: &State) -> Html {
+/// The mark after a claim. It opens the evidence, and the story waits meanwhile.
+pub fn mark(id: &str, StateProps { state, to }: &StateProps) -> Html {
     let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
     let word = evidence.kind.word();
     html! {
-        <button type="button" class="badge" popovertarget={format!("evidence-{id}")}
-            aria-label={strings::where_from(word)}>{ word }</button>
+        <button type="button" class="source" popovertarget={format!("evidence-{id}")}
+            aria-label={strings::where_from(word)} title={strings::where_from(word)}
+            onclick={on_click(to, Action::Playback(PlaybackAction::Pause))} />
     }
 }
 
-fn inlines(line: &[Inline], state: &State, to: &Dispatcher) -> Html {
+fn inlines(line: &[Inline], props: &StateProps) -> Html {
     let inline = |inline: &Inline| match inline {
         Inline::Text(text) => html! { text },
-        Inline::Emphasis(inner) => html! { <em>{ inlines(inner, state, to) }</em> },
-        Inline::Strong(inner) => html! { <strong>{ inlines(inner, state, to) }</strong> },
+        Inline::Emphasis(inner) => html! { <em>{ inlines(inner, props) }</em> },
+        Inline::Strong(inner) => html! { <strong>{ inlines(inner, props) }</strong> },
         Inline::Code(text) => html! { <code>{ text }</code> },
-        Inline::Link(LinkTarget::Lesson(id), inner) => {
-            html! { <a href={format!("#/lesson/{id}")}>{ inlines(inner, state, to) }</a> }
-        }
-        Inline::Link(LinkTarget::Live(name), _) => {
-            use crate::ui::browser::dispatch::{Shared, StateProps};
-            let state = Shared(std::rc::Rc::new(State::clone(state)));
-            super::live_number::live_number(name, &StateProps { state, to: to.clone() })
-        }
-        Inline::Link(LinkTarget::Search(_), inner) => inlines(inner, state, to),
-        Inline::Link(target, inner) => {
-            let lesson = &state.lesson;
-            let (action, pressed) = match target {
-                LinkTarget::Beat(id) => (
-                    lesson
-                        .beats
-                        .iter()
-                        .position(|b| b.id == *id)
-                        .map(|value| Action::Story(StoryAction::Beat(value))),
-                    None,
-                ),
-                LinkTarget::Run(name) => {
-                    let variant = lesson.variants.iter().position(|v| v.name == *name);
-                    let now = variant.is_some_and(|v| own_edits(lesson, v) == state.edits)
-                        && variant == Some(state.show.variant);
-                    (
-                        variant.map(|value| Action::Story(StoryAction::Follow(value))),
-                        Some(now.to_string()),
-                    )
-                }
-                LinkTarget::Level(level) => {
-                    (Some(Action::Task(TaskAction::Level(Some(*level)))), None)
-                }
-                LinkTarget::Lesson(_) | LinkTarget::Live(_) | LinkTarget::Search(_) => (None, None),
-            };
-            let sender = to.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
-                action.iter().for_each(|action| sender.dispatch(action.clone()));
-                if matches!(action, Some(Action::Task(TaskAction::Level(_)))) {
-                    // The task replaces this text, so focus its title.
-                    browser::focus_soon("task-title");
-                }
-            });
-            let words = inlines(inner, state, to);
-            html! { <button type="button" class="link" aria-pressed={pressed} {onclick}>{ words }</button> }
-        }
-        Inline::Evidence(id) => mark(id, state),
+        Inline::Link(target, inner) => link(target, inlines(inner, props), props),
+        Inline::Evidence(id) => mark(id, props),
     };
     line.iter().map(inline).collect()
+}
+
+fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
+    let (state, lesson) = (&props.state, &props.state.lesson);
+    let mut pressed = None;
+    let action = match target {
+        LinkTarget::Lesson(id) => return html! { <a href={format!("#/lesson/{id}")}>{ words }</a> },
+        LinkTarget::Live(name) => return live_number(name, props),
+        LinkTarget::Beat(id) => {
+            let beat = lesson.beats.iter().position(|beat| beat.id == *id).unwrap_or(0);
+            Action::Story(StoryAction::Open(Content::Part(beat)))
+        }
+        LinkTarget::Run(name) => {
+            pressed = Some(state.exact_variant().is_some_and(|v| v.name == *name).to_string());
+            Action::Story(StoryAction::Follow(variant_index(lesson, name)))
+        }
+        LinkTarget::Search(name) => Action::Page(PageAction::Dialog(Some(DialogKind::EveryPause(
+            variant_index(lesson, name),
+        )))),
+        LinkTarget::Level(level) => Action::Task(TaskAction::Level(Some(*level))),
+    };
+    html! { <button type="button" class="link" aria-pressed={pressed} onclick={on_click(&props.to, action)}>{ words }</button> }
 }

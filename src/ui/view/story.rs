@@ -1,230 +1,129 @@
-//! The story column on the left of the page: lesson prose, beat navigation, evidence and defence
-//! switches.
+//! The words beside the picture: one slide of the story, or what takes its place.
 
-use web_sys::MouseEvent;
-use yew::{Callback, Html};
+use yew::Html;
 
-use super::cards::{back, cards};
-use super::debate::debate;
+use super::cards::card;
+use super::contents::contents;
+use super::debate::point;
+use super::edition::edition_note;
+use super::own_run::own_run;
+use super::perspective::perspective_card;
 use super::prediction::prediction;
-use super::prose::{blocks, evidence, kicker, linked_variant};
-use super::tasks::{task, task_links};
+use super::prose::{blocks, evidence};
+use super::story_end::story_end;
+use super::tasks::task;
 use crate::documents::reported;
-use crate::lesson::{Beat, Variant};
-use crate::ui::browser::dispatch::{Dispatcher, StateProps};
+use crate::lesson::{Beat, Block};
+use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
-use crate::ui::state::action::{EditAction, StoryAction};
-use crate::ui::state::{Action, State, own_edits};
-use crate::ui::{browser, strings};
+use crate::ui::state::Action;
+use crate::ui::state::action::{PageAction, StoryAction};
+use crate::ui::state::model::DialogKind;
+use crate::ui::state::script::Content;
+use crate::ui::strings;
 
-/// Renders the whole column. Stateless parts are plain functions, because each component adds to
-/// the download.
-pub fn story_column(props: &StateProps) -> Html {
+/// The region of the words.
+pub fn words(props: &StateProps) -> Html {
     let state = &props.state;
-    // During an observation question, the learner should see the diagram without its explanation.
-    let sorting = state.tasks.level.is_none() && state.cards.sorting.is_some();
-    let story_told = state.tasks.level.is_none() && !sorting;
+    let body = if state.selection.perspective.is_some() {
+        perspective_card(state, &props.to)
+    } else if state.tasks.level.is_some() {
+        task(props)
+    } else if state.shows_slide() {
+        slide(props)
+    } else {
+        own_run(props)
+    };
+    let class = if state.editing.tuning { "slide tuning" } else { "slide" };
+    html! {
+        <div class="words">
+            { contents(props) }
+            // The key gives each slide a new element, which starts scrolled to its top.
+            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>{ body }</section></>
+            { edition_note(state) }
+        </div>
+    }
+}
+
+fn slide(props: &StateProps) -> Html {
+    let lesson = &props.state.lesson;
+    match props.state.slide().content {
+        Content::Opening => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                <p class="hook">{ &lesson.hook }</p>
+                if props.state.story.script.position(Content::Intro).is_none() { { prose(&lesson.intro, props) } }
+            </>
+        },
+        Content::Intro => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
+                { prose(&lesson.intro, props) }
+            </>
+        },
+        Content::Part(beat) => story_part(&lesson.beats[beat], props),
+        Content::Question(index) => prediction(index, false, props),
+        Content::Feedback(index) => prediction(index, true, props),
+        Content::Card(index) => card(index, props),
+        Content::Point(index) => point(index, props),
+        Content::End => story_end(props),
+    }
+}
+
+fn prose(list: &[Block], props: &StateProps) -> Html {
+    html! { <div class="prose">{ blocks(list, props) }{ evidence(list, &props.state) }</div> }
+}
+
+fn story_part(beat: &Beat, props: &StateProps) -> Html {
+    let (state, lesson) = (&props.state, &props.state.lesson);
+    if let Some(variant) = state.linked_run() {
+        // The links to other runs stay, so that the learner can go from one to the next.
+        let links: Vec<Block> =
+            beat.blocks.iter().filter(|block| block.is_row()).cloned().collect();
+        return html! {
+            <>
+                <h1>{ &variant.title }</h1>
+                <p class="prose">{ variant.shows.as_ref().unwrap_or(&state.show.headline.rest) }</p>
+                { prose(&links, props) }
+                <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
+                    { strings::RESUME_STORY }
+                </button></p>
+            </>
+        };
+    }
+    let opens = state.story.slide == 0;
     html! {
         <>
-            { task(props) }
-            if sorting { { back(props) } }
-            if story_told { { story(props) } }
-            { prediction(props) }
-            if state.question().is_none() { { cards(props) } { debate(props) } }
-            if !sorting { { closing(props) } }
+            <h1>{ if opens { &lesson.title } else { &beat.title } }</h1>
+            if opens { { prose(&lesson.intro, props) } }
+            { prose(&beat.blocks, props) }
+            if beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some()) { { goal(props) } }
         </>
     }
 }
 
-/// The current beat's text, or the lesson's introduction before the first beat.
-fn story(props: &StateProps) -> Html {
-    let (state, to) = (&props.state, &props.to);
-    let lesson = &state.lesson;
-    let beat = state.beat();
-    let told = beat.and_then(|i| lesson.beats.get(i));
-    let opening = || {
-        html! {
-            <>
-                <p class="hook">{ &lesson.hook }</p>
-                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
-                <>{ blocks(&lesson.intro, state, to) }</>
-                { evidence(&lesson.intro, state) }
-            </>
-        }
-    };
-    let elsewhere_told = |i: usize| !state.show.story.contains(&i) && !state.speaks_of_this_run(i);
-    if state.toward.is_some() || state.looking().is_some() {
-        // A question is pending. The text would describe another beat or reveal the answer.
-        return html! {
-            <section class="story" id="told" aria-label={strings::STORY}>
-                <p class="kicker">{ kicker(state, true) }</p>
-                { turns(state, to) }
-            </section>
-        };
-    }
-    if let Some(variant) = state.strayed() {
-        return strayed(state, to, variant);
-    }
-    if let (Some(variant), Some(beat)) = (state.followed(), told) {
-        return followed(state, to, variant, beat);
-    }
-    let other = state.turned.is_some_and(elsewhere_told);
-    html! {
-        <section class="story" aria-label={strings::STORY}>
-            <p class="kicker">{ kicker(state, told.is_some()) }</p>
-            { turns(state, to) }
-            <h1>{ told.map_or(&lesson.title, |b| &b.title) }</h1>
-            { elsewhere(state, to) }
-            <div class={if other { "prose other" } else { "prose" }}>
-                { told.map_or_else(opening, |b: &Beat| html! {
-                    <>
-                        { blocks(&b.blocks, state, to) }
-                        { evidence(&b.blocks, state) }
-                    </>
-                }) }
-            </div>
-        </section>
-    }
-}
-
-/// The story section for a linked variant: its description, the sibling links and a back button.
-fn followed(state: &State, to: &Dispatcher, variant: &Variant, beat: &Beat) -> Html {
-    let own = state.lesson.variants.iter().position(|v| v.name == beat.variant);
-    let to_own = to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        own.iter().for_each(|own| to_own.dispatch(Action::Story(StoryAction::Follow(*own))));
-        // The button disappears on click, so move the focus.
-        browser::focus("words");
+/// The means to reach a part's goal, and how the last attempt went.
+fn goal(StateProps { state, to }: &StateProps) -> Html {
+    let places = state.pause_places();
+    let buttons = places.iter().map(|place| {
+        let onclick = on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
+        html! { <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>{ &place.instruction }</button> }
     });
+    let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+    let met = state.deed_is_done().then(|| strings::GOAL_MET.to_string());
     html! {
-        <section class="story" aria-label={strings::STORY}>
-            <p class="kicker">{ kicker(state, true) }</p>
-            { turns(state, to) }
-            <h1>{ &variant.title }</h1>
-            <div class="prose">
-                { linked_variant(variant, beat, state, to) }
-                <p><button type="button" class="link" {onclick}>{ strings::back_to(&beat.title) }</button></p>
-            </div>
-        </section>
-    }
-}
-
-/// The note that replaces outdated story text after the run diverges.
-fn strayed(state: &State, to: &Dispatcher, variant: usize) -> Html {
-    let lesson = &state.lesson;
-    let title = |i: usize| lesson.variants.get(i).map_or("", |v| v.title.as_str());
-    let exact = own_edits(lesson, state.show.variant) == state.edits;
-    let own = if exact { title(state.show.variant) } else { strings::YOUR_OWN_RUN };
-    let to_other = to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to_other.dispatch(Action::Edit(EditAction::Variant(variant)));
-        // The button disappears on click, so move the focus.
-        browser::focus("lesson");
-    });
-    html! {
-        <section class="story" aria-label={strings::STORY}>
-            <p class="kicker">{ kicker(state, true) }</p>
-            { turns(state, to) }
-            <h1>{ own }</h1>
-            <div class="prose">
-                <p>{ strings::strayed(title(variant)) }</p>
-                <p><button type="button" class="link" {onclick}>{ strings::SWITCH_RUN }</button></p>
-            </div>
-        </section>
-    }
-}
-
-/// The takeaways, shown at the end of the run.
-fn closing(props: &StateProps) -> Html {
-    let state = &props.state;
-    if !state.at_end() || state.tasks.level.is_some() {
-        return html! {};
-    }
-    let questions = state.lesson.recall.iter().enumerate().map(|(i, recall)| {
-        html! {
-            <details key={i}>
-                <summary class="question">{ &recall.question }</summary>
-                <p>{ &recall.answer }</p>
-            </details>
-        }
-    });
-    html! {
-        <section class="card closing" id="closing" aria-label={strings::TAKE_ALONG}>
-            if !state.lesson.predictions.is_empty() {
-                { task_links(props) }
+        <>
+            if places.is_empty() {
+                <p><button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>{ strings::CHANGE_THE_RUN }</button></p>
+            } else {
+                <fieldset class="pause-places">
+                    <legend>{ strings::PAUSE_BEFORE }</legend>
+                    <div class="run-row">{ for buttons }</div>
+                </fieldset>
             }
-            if !state.lesson.recall.is_empty() {
-                <h2>{ strings::RECALL }</h2>
-            }
-            { for questions }
-            <h2>{ strings::SAY }</h2>
-            <p class="say">{ &state.lesson.say }</p>
-            <p><a href="#/">{ strings::ALL_LESSONS }</a></p>
-        </section>
-    }
-}
-
-/// Explains that this run does not reach the beat, and offers the run that does.
-fn elsewhere(state: &State, to: &Dispatcher) -> Html {
-    let Some(beat) = state.turned.filter(|b| !state.speaks_of_this_run(*b)) else {
-        return html! {};
-    };
-    let lesson = &state.lesson;
-    let Some(told) = lesson.beats.get(beat) else { return html! {} };
-    let variant = lesson.variants.iter().position(|v| v.name == told.variant);
-    let Some(index) = variant else { return html! {} };
-    let title = lesson.variants.get(index).map_or("", |v| v.title.as_str());
-    let to = to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Edit(EditAction::Variant(index)));
-        to.dispatch(Action::Story(StoryAction::Beat(beat)));
-        browser::focus("words");
-    });
-    html! {
-        <p class="note">
-            { strings::about_run(title) }{ " " }
-            <button type="button" class="link" {onclick}>{ strings::SWITCH_RUN }</button>
-        </p>
-    }
-}
-
-fn turns(state: &State, to: &Dispatcher) -> Html {
-    let turn = |forward: bool, word: &'static str| {
-        let beat = state.neighbour(forward);
-        let begins = !forward && beat.is_none() && state.beat().is_some();
-        let ends = forward && beat.is_none();
-        let to = to.clone();
-        let able = beat.is_some() || begins || ends;
-        let onclick = Callback::from(move |_: MouseEvent| {
-            if able {
-                to.dispatch(Action::Story(StoryAction::Next(forward)));
-            }
-            if ends {
-                browser::reveal("closing");
-            }
-        });
-        // Use `aria-disabled`, because a disabled button would lose the focus.
-        let off = (!able).then_some("true");
-        html! { <button type="button" class="plain" aria-disabled={off} {onclick}>{ word }</button> }
-    };
-    let all = state.lesson.beats.len();
-    if all == 0 {
-        return html! {};
-    }
-    let (first, place) = match state.toward.map_or(state.beat(), |b| b.checked_sub(1)) {
-        Some(beat) if beat + 1 == all => {
-            let word = if state.at_end() { strings::TAKE_ALONG } else { strings::TO_END };
-            (word, strings::beat_of(all, all))
-        }
-        Some(beat) => (strings::NEXT, strings::beat_of(beat + 1, all)),
-        None => (strings::BEGIN, strings::beat_of(0, all)),
-    };
-    html! {
-        <div class="turns" role="group" aria-label={strings::STORY}>
-            { turn(false, strings::PREVIOUS) }
-            <span class="quiet">{ place }</span>
-            { turn(true, first) }
-        </div>
+            if let Some(words) = met.or_else(|| state.missing_for_goal()) { <p class="feedback">{ words }</p> }
+        </>
     }
 }

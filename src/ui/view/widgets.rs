@@ -8,8 +8,6 @@ use crate::ui::browser::html::html;
 use crate::narrate::Tone;
 
 // The icon paths that several views share.
-pub const BACK: &str = "M14 4 6 10l8 6z";
-pub const FORWARD: &str = "M6 4l8 6-8 6z";
 
 /// An icon of the transport and the header, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
@@ -90,5 +88,15 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             <span class={props.unseen.then_some("aloud")}>{ props.label }</span>
             <select ref={select} autofocus={props.autofocus} {onchange}>{ for options }</select>
         </label>
+    }
+}
+
+/// A switch with its label.
+pub fn toggle(label: &str, on: bool, onclick: Callback<web_sys::MouseEvent>) -> Html {
+    html! {
+        <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
+            <span>{ label }</span>
+            <span class="knob" aria-hidden="true"></span>
+        </button>
     }
 }

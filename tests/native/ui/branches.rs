@@ -67,7 +67,7 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
 #[test]
 fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends() {
     let all = race().lesson.beats.len() + 12;
-    let read = after(race(), (0..all).map(|_| Action::Story(StoryAction::Next(true))));
+    let read = after(race(), (0..all).map(|_| Action::Story(StoryAction::Next)));
     assert!(read.variant > 0, "the story turned to other runs");
     assert_eq!((read.work.kept.branches.list().len(), read.made()), (0, 0));
     let made = after(race(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);

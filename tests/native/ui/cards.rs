@@ -4,7 +4,8 @@ use super::support::open;
 use crate::support::released_text;
 use lockscope::lesson::{self, Class};
 use lockscope::ui::state::Action;
-use lockscope::ui::state::action::{CardsAction, StoryAction};
+use lockscope::ui::state::action::{AnswerAction, StoryAction};
+use lockscope::ui::state::script::Content;
 
 const FILE: &str = "03-efficiency-or-correctness";
 
@@ -38,45 +39,16 @@ fn a_card_belongs_where_its_run_says_and_each_tray_has_one() {
 }
 
 #[test]
-fn what_was_said_of_a_card_is_answered_by_its_run_and_the_story_goes_on_where_it_stood() {
-    let told = open(FILE)
-        .after(Action::Story(StoryAction::Next(true)))
-        .after(Action::Story(StoryAction::Next(true)));
-    let (beat, head) = (told.beat(), told.head);
-    assert!(beat.is_some());
+fn a_card_shows_its_run_only_after_it_is_sorted() {
     // The account is the second card; a learner calls it wasteful.
-    let sorted = told
-        .after(Action::Cards(CardsAction::Deal(1)))
-        .after(Action::Cards(CardsAction::Sort(Class::Efficiency)));
-    assert_eq!(sorted.card_title(1), "Account");
+    let dealt = open(FILE).after(Action::Story(StoryAction::Open(Content::Card(1))));
+    assert!(!dealt.decided());
+    let sorted = dealt.after(Action::Answer(AnswerAction::Sort(Class::Efficiency)));
     assert_eq!(sorted.lesson.variants[sorted.variant].name, "account");
-    assert!(sorted.at_end() && sorted.decided());
+    assert!(sorted.at_end() && sorted.decided() && !sorted.agrees(1));
     assert!(sorted.show.run.judgement.verdict.invariant_broken > Some(0));
-    assert!(!sorted.agrees(1));
     let belief = lesson::misconception("M2").expect("there is one");
     assert_eq!(sorted.stumbled(), [(belief, "Account".to_string())]);
-    // The story is where it was, and the cards stay sorted.
-    let back = sorted.after(Action::Story(StoryAction::Resume));
-    assert_eq!((back.beat(), back.head, back.variant), (beat, head, told.variant));
-    assert_eq!(back.tray(Class::Efficiency), [1]);
-    let next = sorted.after(Action::Story(StoryAction::Next(true)));
-    assert_eq!(next.variant, told.variant);
-    assert!(next.cards.sorting.is_none());
-}
-
-#[test]
-fn a_lesson_with_cards_is_done_when_all_are_sorted() {
-    let mut state = open(FILE);
-    let trays: Vec<Class> = state.lesson.cards.iter().map(|c| c.tray).collect();
-    for (index, tray) in trays.into_iter().enumerate() {
-        assert!(!state.cards.done());
-        state = state
-            .after(Action::Cards(CardsAction::Deal(index)))
-            .after(Action::Cards(CardsAction::Sort(tray)));
-        assert!(state.agrees(index), "{}", state.card_title(index));
-    }
-    assert!(state.cards.done() && state.stumbled().is_empty());
-    assert_eq!(state.tray(Class::Efficiency).len(), state.tray(Class::Correctness).len());
-    // Dealing a card that does not exist changes nothing.
-    assert_eq!(state.after(Action::Cards(CardsAction::Deal(99))).cards.top, state.cards.top);
+    let corrected = sorted.after(Action::Answer(AnswerAction::Sort(Class::Correctness)));
+    assert!(corrected.agrees(1) && corrected.stumbled().is_empty());
 }

@@ -8,7 +8,8 @@ use lockscope::judge::IntervalKind;
 use lockscope::lesson::{self, Lesson, RunOutcome};
 use lockscope::run::Run;
 use lockscope::sim::Micros;
-use lockscope::ui::state::action::{DebateAction, EditAction, PresentAction, StoryAction};
+use lockscope::ui::state::action::{DebateAction, EditAction};
+use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, State};
 
 const FILE: &str = "16-redlock-under-fire";
@@ -132,17 +133,14 @@ fn no_run_of_the_lesson_has_two_majorities_at_one_time() {
 }
 
 #[test]
-fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood() {
-    let told = open(FILE)
-        .after(Action::Story(StoryAction::Next(true)))
-        .after(Action::Story(StoryAction::Next(true)));
-    let (beat, head) = (told.beat(), told.head);
+fn a_point_is_heard_with_its_run_on_screen() {
+    let told = open(FILE);
     let (k6, point) = told.lesson.point("K6").expect("it is there");
     let asleep = point.runs.iter().position(|r| r.variant.text == "asleep").expect("it is there");
     let heard = told.after(Action::Debate(DebateAction::Point(k6, asleep)));
-    assert_eq!(heard.heard().map(|(i, p, run)| (i, p.id.as_str(), run)), Some((k6, "K6", asleep)));
+    assert_eq!((heard.slide().content, heard.debate.run), (Content::Point(k6), asleep));
     assert_eq!(heard.lesson.variants[heard.variant].name, "asleep");
-    assert!(heard.decided() && !heard.tells_story());
+    assert!(heard.decided());
     let words = format!("{:?}", heard.notices.spoken.1);
     assert!(words.contains("K6, Martin Kleppmann: A pause while answers"), "{words}");
     // The point's figures come from the run on screen.
@@ -150,25 +148,10 @@ fn a_point_is_heard_with_its_run_on_screen_and_the_story_goes_on_where_it_stood(
     assert_eq!((verdict.broken_promises, verdict.outlived), (0, 1));
     // A defence changes that run, and the point stays selected.
     let fenced = heard.after(Action::Edit(EditAction::Defend(4)));
-    assert!(fenced.heard().is_some() && !fenced.show.run.judgement.verdict.harmed());
-    let back = fenced.after(Action::Story(StoryAction::Resume));
-    assert_eq!((back.beat(), back.head, back.variant), (beat, head, told.variant));
-    assert!(back.heard().is_none());
+    assert!(fenced.shows_slide() && !fenced.show.run.judgement.verdict.harmed());
     // A point or run that does not exist cannot be selected.
-    assert!(told.after(Action::Debate(DebateAction::Point(99, 0))).heard().is_none());
-    assert!(told.after(Action::Debate(DebateAction::Point(k6, 99))).heard().is_none());
-}
-
-#[test]
-fn before_a_class_the_points_come_after_the_last_part_of_the_story() {
-    let mut state = open(FILE).after(Action::Present(PresentAction::Enter));
-    let mut heard = Vec::new();
-    for _ in 0..80 {
-        state = state.after(Action::Present(PresentAction::Turn(true)));
-        heard.extend(state.heard().map(|(i, _, _)| i));
-    }
-    heard.dedup();
-    assert_eq!(heard, (0..state.lesson.debate.len()).collect::<Vec<_>>());
+    assert!(told.after(Action::Debate(DebateAction::Point(99, 0))).story.slide == 0);
+    assert!(told.after(Action::Debate(DebateAction::Point(k6, 99))).story.slide == 0);
 }
 
 fn tried(mut state: State) -> State {

@@ -4,14 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::support::{after, race, race_lesson};
+use super::support::{after, guessed, race, race_lesson};
 use crate::support::storage::Browser;
 use crate::support::{Draws, released, seeds};
 use lockscope::lesson::{Class, Level};
 use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
 use lockscope::sim::Micros;
 use lockscope::ui::state::action::{
-    AnswerAction, CardsAction, EditAction, PlaybackAction, TaskAction, WorkAction,
+    AnswerAction, EditAction, PlaybackAction, StoryAction, TaskAction, WorkAction,
 };
 use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::playhead::Playhead;
@@ -19,6 +19,7 @@ use lockscope::ui::state::saved_store::{
     Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
 use lockscope::ui::state::saved_work::{SavedWork, Undo};
+use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
 
 /// The saved work that a freshly opened page finds for a lesson.
@@ -52,13 +53,11 @@ fn everything_survives_a_reload() {
     let said = CommittedAnswer { answer: 1, sure: 90, why: "“because”\n".into() };
     let acts = (0..MOST_UNDO + 8)
         .map(|n| Action::Edit(EditAction::Add(format!("at {}ms send resource 1", 100 + n))));
-    let mut state = after(
-        race(),
-        [
-            Action::Answer(AnswerAction::Commit(0, said.clone())),
-            Action::Answer(AnswerAction::Look(0, ResourceOutcome::Rejected)),
-        ],
-    );
+    // Earlier releases asked for more than the answer. What they saved must stay.
+    let mut old = (*guessed(race(), 1).work.kept).clone();
+    (old.answers[0].said, old.answers[0].looked) =
+        (Some(said.clone()), Some(ResourceOutcome::Rejected));
+    let mut state = race().recall(old, &[]);
     state =
         after(state, acts.chain([Action::Edit(EditAction::Undo), Action::Edit(EditAction::Undo)]));
     let level = [
@@ -72,8 +71,8 @@ fn everything_survives_a_reload() {
         keep(&state, &browser, 7);
         let again = reload(&state, &browser, 7);
         assert_eq!(again.work.kept.branches.list(), state.work.kept.branches.list());
-        assert_eq!(again.said[0], Some(said.clone()));
-        assert_eq!(again.looked[0], Some(ResourceOutcome::Rejected));
+        assert_eq!(again.answers.guesses[0], Some(said.clone()));
+        assert_eq!(again.work.kept.answers[0].looked, Some(ResourceOutcome::Rejected));
         assert_eq!(again.tasks.solved, state.tasks.solved);
         assert_eq!(
             (again.editing.past.len(), again.editing.future.len()),
@@ -102,13 +101,12 @@ fn everything_survives_a_reload() {
 
 #[test]
 fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
-    let said = CommittedAnswer { answer: 1, sure: 50, why: String::new() };
-    let state = race().after(Action::Answer(AnswerAction::Commit(0, said)));
+    let state = guessed(race(), 1);
     let browser = Browser::default();
     keep(&state, &browser, 1);
     let forgot = state.after(Action::Work(WorkAction::Forget));
     keep(&forgot, &browser, 1);
-    assert_eq!(reload(&forgot, &browser, 1).said[0], None);
+    assert_eq!(reload(&forgot, &browser, 1).answers.guesses[0], None);
 }
 
 #[test]
@@ -116,10 +114,10 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
     let lesson = released("03-efficiency-or-correctness");
     let first = State::open(lesson.clone(), &Destination::default()).expect("it runs");
     let acts = [
-        Action::Cards(CardsAction::Deal(0)),
-        Action::Cards(CardsAction::Sort(Class::Correctness)),
-        Action::Cards(CardsAction::Deal(3)),
-        Action::Cards(CardsAction::Sort(Class::Efficiency)),
+        Action::Story(StoryAction::Open(Content::Card(0))),
+        Action::Answer(AnswerAction::Sort(Class::Correctness)),
+        Action::Story(StoryAction::Open(Content::Card(3))),
+        Action::Answer(AnswerAction::Sort(Class::Efficiency)),
     ];
     let sorted = after(first, acts);
     assert!(sorted.work.kept.branches.list().is_empty());
@@ -127,8 +125,8 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
     keep(&sorted, &browser, 1);
     let kept = found(&browser, &lesson.id);
     let again = State::open(lesson, &Destination::default()).expect("it runs").recall(kept, &[1]);
-    assert_eq!(again.cards.said, sorted.cards.said);
-    assert!(again.cards.said[0].is_some() && again.cards.said[3].is_some());
+    assert_eq!(again.answers.trays, sorted.answers.trays);
+    assert!(again.answers.trays[0].is_some() && again.answers.trays[3].is_some());
 }
 
 #[test]
@@ -162,11 +160,7 @@ fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
 
 #[test]
 fn two_tabs_on_one_storage_lose_nothing() {
-    let said = |answer| CommittedAnswer { answer, sure: 70, why: String::new() };
-    let one = after(
-        race(),
-        [Action::Edit(EditAction::Defend(0)), Action::Answer(AnswerAction::Commit(0, said(0)))],
-    );
+    let one = guessed(race(), 0).after(Action::Edit(EditAction::Defend(0)));
     let two = after(
         race(),
         [
@@ -191,8 +185,11 @@ fn two_tabs_on_one_storage_lose_nothing() {
     );
     assert_eq!(one.work.kept.branches, two.work.kept.branches);
     assert!(one.work.kept.branches.list().len() >= 4);
-    assert_eq!((&one.said, &one.tasks.solved), (&two.said, &two.tasks.solved));
-    assert!(one.said[0].is_some() && one.tasks.solved.contains(&true));
+    assert_eq!(
+        (&one.answers.guesses, &one.tasks.solved),
+        (&two.answers.guesses, &two.tasks.solved)
+    );
+    assert!(one.answers.guesses[0].is_some() && one.tasks.solved.contains(&true));
     // Each tab has its own undo list.
     let (again_one, again_two) = (reload(&one, &browser, 1), reload(&two, &browser, 2));
     assert_eq!(

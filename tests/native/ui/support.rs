@@ -1,6 +1,8 @@
 //! Helpers that open lessons and apply actions to them.
 
 use lockscope::lesson::{self, Lesson, Located};
+use lockscope::ui::state::action::{AnswerAction, PlaybackAction, StoryAction};
+use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, State};
 
 use crate::support::{released, released_text};
@@ -40,4 +42,23 @@ pub fn spoilt(file: &str, from: &str, to: &str) -> (String, Vec<Located>) {
         Err(errors) => errors,
     };
     (text, wrong)
+}
+
+/// Does the animation's work: brings a playing story to its next slide.
+pub fn arrived(state: State) -> State {
+    if !state.is_travelling() {
+        return state;
+    }
+    state.after(Action::Playback(PlaybackAction::Arrived(state.halts()[0])))
+}
+
+/// Plays to the next slide.
+pub fn next_slide(state: &State) -> State {
+    arrived(state.after(Action::Story(StoryAction::Next)))
+}
+
+/// Opens the first question and answers it.
+pub fn guessed(state: State, answer: usize) -> State {
+    let open = Action::Story(StoryAction::Open(Content::Question(0)));
+    arrived(after(state, [open, Action::Answer(AnswerAction::Guess(answer))]))
 }

@@ -1,18 +1,13 @@
-//! Tests of learner activities: tasks, predictions, observing the resource, and sending tokens by
-//! hand.
+//! Tests of tasks, and of tokens sent by hand.
 
 use super::support::{after, open, opened, spoilt};
 use crate::support::{inject, lessons, released};
 use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{
-    AnswerAction, CardsAction, EditAction, PlaybackAction, SelectAction, StoryAction, TaskAction,
-};
+use lockscope::ui::state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
 use lockscope::ui::state::address::Route;
 use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
 use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
 use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
@@ -47,39 +42,6 @@ fn every_lesson_has_help_and_a_challenge_that_only_a_change_fulfils() {
             assert_eq!(back.edits, state.edits, "{file} {level:?}");
             assert!(!back.at_goal() && back.tasks.solved[index], "{file} {level:?}");
         }
-    }
-}
-
-#[test]
-fn playing_alone_finishes_no_lesson() {
-    for lesson in lessons() {
-        let file = lesson.id.clone();
-        let state = after(
-            opened(lesson),
-            [Action::Playback(PlaybackAction::Play), Action::Playback(PlaybackAction::End)],
-        );
-        assert!(state.at_end() && !state.finished(), "{file}");
-        let said = || CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-        let all = (0..state.said.len()).map(|i| Action::Answer(AnswerAction::Commit(i, said())));
-        let answered = after(state, all);
-        assert!(!answered.finished(), "{file}");
-        let sorted = (0..answered.lesson.cards.len()).flat_map(|i| {
-            [
-                Action::Cards(CardsAction::Deal(i)),
-                Action::Cards(CardsAction::Sort(answered.lesson.cards[i].tray)),
-            ]
-        });
-        let sorted = after(answered.clone(), sorted);
-        assert!(!sorted.finished(), "{file}");
-        let done = after(
-            sorted,
-            [
-                Action::Task(TaskAction::Level(Some(Level::Help))),
-                Action::Task(TaskAction::Solve),
-                Action::Playback(PlaybackAction::End),
-            ],
-        );
-        assert!(done.finished(), "{file}");
     }
 }
 
@@ -176,70 +138,6 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
     assert_eq!(race.edits[1], "at 10500ms send resource 42");
 }
 
-/// Plays on to the next stop, as the page does.
-fn play(state: State) -> State {
-    let next = state.head.event.map_or(0, |e| e + 1);
-    match state.halts().into_iter().find(|h| *h >= next) {
-        Some(halt) => after(
-            state,
-            [
-                Action::Playback(PlaybackAction::Play),
-                Action::Playback(PlaybackAction::Arrived(halt)),
-            ],
-        ),
-        None => after(
-            state,
-            [Action::Playback(PlaybackAction::Play), Action::Playback(PlaybackAction::End)],
-        ),
-    }
-}
-
-#[test]
-fn the_resource_is_looked_at_before_anything_is_explained() {
-    let late_write = 1;
-    let asked = |state: &State| state.question() == Some(late_write) && !state.answered(late_write);
-    let mut state = open(RACE);
-    while !asked(&state) {
-        state = play(state);
-    }
-    let said = CommittedAnswer { answer: 1, sure: 90, why: "41 is lower".into() };
-    let mut state = state
-        .after(Action::Answer(AnswerAction::Commit(late_write, said.clone())))
-        .after(Action::Story(StoryAction::StopAtBeats(false)));
-    assert_eq!(state.looking(), None);
-    // Playback stops at the answer even when stops at beats are off.
-    state = play(state);
-    assert_eq!(state.looking(), Some(late_write));
-    assert!(state.answered(late_write) && !state.decided());
-    let looked =
-        state.after(Action::Answer(AnswerAction::Look(late_write, ResourceOutcome::Rejected)));
-    assert_eq!((looked.looking(), looked.decided()), (None, true));
-    assert_eq!(looked.said[late_write], Some(said));
-    let words = format!("{:?}", looked.notices.spoken.1);
-    assert!(words.contains("You said: rejected. It was accepted."), "{words}");
-    let (was, event) = looked.decided_by(late_write);
-    assert_eq!(was, ResourceOutcome::Accepted);
-    assert_eq!(event.map(|e| looked.show.time(e)), Some(Micros::from_millis(13_250)));
-    // The learner may continue without reporting an observation.
-    let on = after(
-        state,
-        [Action::Story(StoryAction::StopAtBeats(true)), Action::Playback(PlaybackAction::End)],
-    );
-    assert_eq!(on.after(Action::Story(StoryAction::Beat(8))).looking(), None);
-}
-
-/// The questions at which the story stops, in order, if the learner answers none.
-fn asked_on_the_way(file: &str) -> Vec<usize> {
-    let mut state = open(file);
-    let mut asked = Vec::new();
-    for _ in 0..60 {
-        state = state.after(Action::Story(StoryAction::Next(true)));
-        asked.extend(state.question().filter(|_| state.toward.is_some()));
-    }
-    assert!(state.at_end(), "{file}: the story comes to its end");
-    asked
-}
-
 #[test]
 fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
     let place =
@@ -282,98 +180,12 @@ fn the_longest_edit_that_the_page_itself_makes_survives_the_address() {
 }
 
 #[test]
-fn a_question_that_was_passed_is_not_asked_again_where_the_story_returns_to_its_run() {
-    for file in ["03-efficiency-or-correctness", "18-ask-the-resource"] {
-        assert_eq!(asked_on_the_way(file), [0, 1, 2], "{file}");
-    }
-}
-
-#[test]
-fn an_open_question_goes_once_the_story_has_told_what_it_asks() {
-    for file in ["07-what-a-fence-does-not-do", "09-renewal-is-not-ownership"] {
-        let mut state = open(file);
-        for _ in 0..60 {
-            state = state.after(Action::Story(StoryAction::Next(true)));
-            if state.toward.is_none() {
-                let beat = state.beat().and_then(|b| state.show.beats[b].clone().ok());
-                let open = state.question().and_then(|q| state.show.questions[q]);
-                assert!(open.is_none_or(|q| Some(q.0) >= beat), "{file}: {:?}", state.beat());
-            }
-        }
-    }
-}
-
-#[test]
-fn a_learner_who_steps_to_an_answer_is_asked_what_there_is_to_see_and_may_go_on() {
-    let mut state = open(FENCING);
-    while state.question().is_none() {
-        state = state.after(Action::Story(StoryAction::Next(true)));
-    }
-    let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-    state = state.after(Action::Answer(AnswerAction::Commit(0, said)));
-    while state.looking().is_none() {
-        state = state.after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)));
-    }
-    assert_eq!(state.stopped, Some(strings::STOPPED_TO_LOOK));
-    let Announcement::Step { words, decision: true } = &state.notices.spoken.1 else {
-        panic!("{:?}", state.notices.spoken)
-    };
-    assert!(words.ends_with(strings::LOOK), "{words}");
-    let back = state.after(Action::Story(StoryAction::Next(false)));
-    assert!(back.looking().is_none() && back.beat() < state.beat(), "the way back is there");
-    let told = state.after(Action::Story(StoryAction::Next(true)));
-    assert_eq!((told.looking(), told.head), (None, state.head), "the same place, with its words");
-    assert!(told.answered(0) && !told.must_look(0));
-}
-
-#[test]
 fn in_a_task_nothing_is_asked_and_the_verdict_is_not_kept_back() {
-    let said = CommittedAnswer { answer: 0, sure: 70, why: String::new() };
-    let task =
-        [Action::Task(TaskAction::Level(Some(Level::Help))), Action::Task(TaskAction::Solve)];
-    let state = after(after(open(BREAK_IT), [Action::Answer(AnswerAction::Commit(1, said))]), task);
-    assert!(state.halts().is_empty());
-    let state =
-        after(state, [Action::Edit(EditAction::Defend(0)), Action::Playback(PlaybackAction::End)]);
-    assert_eq!((state.looking(), state.decided()), (None, true));
-}
-
-#[test]
-fn the_first_press_of_play_in_the_first_lesson_runs_through_to_the_corruption() {
-    let state = open(BREAK_IT);
-    let first = state.halts()[0];
-    let harm = state.show.run.judgement.findings.iter().find(|f| f.is_harm());
-    assert_eq!(harm.map(|f| f.event().0), Some(first));
-    assert!(play(state).decided());
-}
-
-#[test]
-fn a_link_runs_a_variant_and_its_words_stay() {
-    let state = open(RACE);
-    let beat = state.lesson.beats.iter().position(|b| b.id == "five-ways").expect("it is there");
-    let index = |name: &str| state.lesson.variants.iter().position(|v| v.name == name).expect(name);
-    let mut state = after(
-        state.clone(),
-        [
-            Action::Edit(EditAction::Variant(index("partition"))),
-            Action::Story(StoryAction::Beat(beat)),
-        ],
+    let state = after(
+        open(RACE),
+        [Action::Task(TaskAction::Level(Some(Level::Help))), Action::Playback(PlaybackAction::End)],
     );
-    for name in ["base", "starved", "frozen", "delayed", "partition"] {
-        state = state.after(Action::Story(StoryAction::Follow(index(name))));
-        assert_eq!((state.beat(), state.strayed()), (Some(beat), None), "{name}");
-        assert!(state.speaks_of_this_run(beat), "{name}");
-        assert_eq!(state.head.at, Micros::from_millis(13_250), "{name}");
-    }
-    // A variant without beats shows the beat that links to it, even after further playback.
-    let starved = after(
-        state,
-        [
-            Action::Story(StoryAction::Follow(index("starved"))),
-            Action::Playback(PlaybackAction::End),
-        ],
-    );
-    assert_eq!((starved.beat(), starved.strayed()), (Some(beat), None));
+    assert!(state.asked().is_none() && state.at_end() && state.decided());
 }
 
 #[test]
@@ -443,29 +255,6 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
         let found = text.lines().nth(line - 1).unwrap_or("");
         assert!(found.contains(at.trim_end()), "{to}: {error:?} at `{found}`");
     }
-}
-
-#[test]
-fn the_key_to_the_next_part_goes_through_the_whole_story_in_all_its_runs() {
-    let press = |state: &State, key: &str| {
-        let press = Press { key, ctrl: true, ..Press::default() };
-        match command_for(press, state, true) {
-            Some(KeyCommand::Do(action)) => state.after(action),
-            other => panic!("{other:?}"),
-        }
-    };
-    let mut state = open(RACE);
-    let mut seen = Vec::new();
-    for _ in 0..4 * state.lesson.beats.len() {
-        state = press(&state, "ArrowRight");
-        seen.extend(state.beat().filter(|b| !seen.contains(b)));
-    }
-    assert_eq!(seen, (0..state.lesson.beats.len()).collect::<Vec<_>>());
-    assert!(state.at_end());
-    for _ in 0..2 * seen.len() {
-        state = press(&state, "ArrowLeft");
-    }
-    assert_eq!((state.beat(), state.head.event), (None, None));
 }
 
 #[test]

@@ -1,0 +1,125 @@
+//! Deeds: what a part of the story asks the learner to do, and whether it is done.
+
+use super::model::Fit;
+use super::script::{first_harm, variant_index};
+use super::{State, own_edits};
+use crate::lesson::{Defence, unmet};
+use crate::run::{Edit, When};
+
+/// A line of the paused client's program, before which the learner can put the pause.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PausePlace {
+    /// The instruction.
+    pub instruction: String,
+    /// The pause comes before this line now.
+    pub chosen: bool,
+}
+
+impl State {
+    /// Whether the run on screen is what the slide's deed asks for.
+    pub fn deed_is_done(&self) -> bool {
+        self.deed().is_some_and(|deed| match &deed.goal {
+            Some(goal) => unmet(&self.show.run, goal).is_none(),
+            None => {
+                self.story.fit != Fit::Exact
+                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+            }
+        })
+    }
+
+    /// What the learner's attempt at the slide's goal lacks.
+    pub fn missing_for_goal(&self) -> Option<String> {
+        let goal = self.deed()?.goal.as_ref().filter(|_| self.story.fit != Fit::Exact)?;
+        unmet(&self.show.run, goal)
+    }
+
+    /// Puts the run of a deed on screen. Changed live numbers stay if the words still hold with them.
+    pub(super) fn change_variant(&mut self, variant: usize) {
+        if self.story.fit == Fit::Retimed {
+            let written = own_edits(&self.lesson, self.slide().variant);
+            let added =
+                own_edits(&self.lesson, variant).into_iter().filter(|e| !written.contains(e));
+            let mut tried = self.clone();
+            tried.edit(
+                variant,
+                self.edits.iter().cloned().chain(added).collect(),
+                None,
+                String::new(),
+            );
+            if tried.fit(variant) != Fit::Other {
+                *self = tried;
+                return;
+            }
+        }
+        self.load_variant(variant);
+    }
+
+    /// Goes on if the learner has done a deed by another way than the main button, and answers an
+    /// attempt at a goal. Returns whether the change of the run was either.
+    pub(super) fn judge_deed(&mut self, before: &State) -> bool {
+        let variant = self.slide().variant;
+        let ahead = self.story.slide..self.story.script.end;
+        let done = ahead.take_while(|i| self.slide_at(*i).variant == variant).find(|index| {
+            self.slide_at(*index).content.deed(&self.lesson).is_some_and(|deed| {
+                self.story.fit == Fit::Other
+                    && self.fit(variant_index(&self.lesson, &deed.variant)) != Fit::Other
+            })
+        });
+        if let Some(deed) = done {
+            // The words stay while the run plays, as after a press on the main button.
+            self.story.fit = before.story.fit;
+            self.story.plays_on = self.plays_through() && !self.workbench;
+            self.play_deed(deed, &before.show.run);
+            return true;
+        }
+        let has_goal = self.deed().is_some_and(|deed| deed.goal.is_some());
+        if has_goal {
+            self.jump(self.show.end());
+            self.done(self.missing_for_goal().unwrap_or_else(|| self.verdict_announcement()));
+        }
+        has_goal
+    }
+
+    fn movable_pause(&self) -> Option<(usize, &Edit)> {
+        let mut edits = self.show.run.compiled.edits.iter().enumerate();
+        edits.find(|(_, edit)| matches!(edit.when, When::Before(..)))
+    }
+
+    /// The places for the run's pause, in program order. Empty if no instruction triggers a pause.
+    pub fn pause_places(&self) -> Vec<PausePlace> {
+        let Some((_, pause)) = self.movable_pause() else { return Vec::new() };
+        let client = self.show.run.compiled.scenario.clients.get(pause.target.node());
+        let lines = client.iter().flat_map(|client| &client.program);
+        let mut places: Vec<PausePlace> = Vec::new();
+        for word in lines.filter_map(|line| line.split_whitespace().next()) {
+            let is_jump = word.ends_with(':') || ["if", "goto"].contains(&word);
+            if !is_jump && places.iter().all(|place| place.instruction != word) {
+                let chosen = matches!(&pause.when, When::Before(now, _) if now == word);
+                places.push(PausePlace { instruction: word.into(), chosen });
+            }
+        }
+        places
+    }
+
+    pub(super) fn move_pause(&mut self, instruction: String) {
+        let Some((index, pause)) = self.movable_pause() else { return };
+        let mut edits = self.edits.clone();
+        edits[index] = Edit { when: When::Before(instruction, 1), ..pause.clone() }.to_string();
+        let before = self.clone();
+        self.hold_story();
+        self.edit(self.variant, edits, None, String::new());
+        self.fit_words_to_run(&before);
+    }
+
+    /// The one switch of the story view, with its index. It appears once there is harm to prevent.
+    pub fn offered_defence(&self) -> Option<(usize, &Defence)> {
+        let mut defences = self.lesson.defences.iter().enumerate();
+        let first = defences.clone().next();
+        let on = defences.find(|(_, defence)| self.edits.contains(&defence.edit.text));
+        let harm_seen =
+            first_harm(&self.show.run).is_some_and(|e| self.show.time(e) <= self.playback.seen);
+        let in_story = self.story.slide > 0 && self.open_question().is_none();
+        let useful = self.story.fit == Fit::Other || in_story && (on.is_some() || harm_seen);
+        on.or(first).filter(|_| useful)
+    }
+}

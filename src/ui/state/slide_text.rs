@@ -1,0 +1,76 @@
+//! A slide as plain text: its title, what a screen reader hears, and the time to read it.
+
+use super::State;
+use super::model::Pace;
+use super::script::{Content, plain_text};
+use crate::lesson::live;
+use crate::ui::strings;
+
+/// The time to find new words on the screen, and to read each of them.
+const GLANCE_MS: u32 = 500;
+const WORD_MS: u32 = 235;
+/// How long a question ignores the main button after it appears.
+const GUARD_MS: u32 = 1200;
+
+impl State {
+    /// A slide's name in the list of parts and on the main button.
+    pub fn slide_title(&self, content: Content) -> String {
+        let lesson = &self.lesson;
+        match content {
+            Content::Opening | Content::Intro => lesson.title.clone(),
+            Content::Part(beat) => lesson.beats[beat].title.clone(),
+            Content::Question(_) => strings::A_QUESTION.into(),
+            Content::Feedback(_) => strings::THE_ANSWER.into(),
+            Content::Card(card) => strings::card_of(card + 1, lesson.cards.len()),
+            Content::Point(point) => lesson.debate[point].title.clone(),
+            Content::End => strings::SUMMARY.into(),
+        }
+    }
+
+    fn slide_text(&self) -> String {
+        let (lesson, content) = (&self.lesson, self.slide().content);
+        let body = match content {
+            Content::Opening => lesson.hook.clone(),
+            Content::Intro => {
+                let symptom = lesson.report.as_ref().map_or("", |report| &report.symptom);
+                format!("{symptom} {}", plain_text(&lesson.intro))
+            }
+            Content::Part(beat) => plain_text(&lesson.beats[beat].blocks),
+            Content::Question(index) => self.question_text(index),
+            Content::Feedback(index) => self.feedback_text(index),
+            Content::Card(card) => lesson.cards[card].text.clone(),
+            Content::Point(point) => lesson.debate[point].claim.clone(),
+            Content::End => lesson.ask.as_ref().unwrap_or(&lesson.say).clone(),
+        };
+        strings::titled(&self.slide_title(content), body.trim())
+    }
+
+    /// What a screen reader hears when a slide appears.
+    pub(super) fn slide_announcement(&self) -> String {
+        let mut text = self.slide_text();
+        for (name, written) in self.changed_numbers(self.slide().variant) {
+            if let Some(now) = live::value(&self.show.run, name) {
+                text = text.replace(&format!(" {written}"), &format!(" {now}"));
+            }
+        }
+        match self.verdict().filter(|_| self.slide().stops && self.open_question().is_none()) {
+            Some(verdict) => format!("{text} {}", verdict.word),
+            None => text,
+        }
+    }
+
+    pub(super) fn verdict_announcement(&self) -> String {
+        format!("{} {}", self.show.headline.word, self.show.headline.rest)
+    }
+
+    /// The time after which the page dispatches [`Read`](super::action::StoryAction::Read).
+    pub fn reading_ms(&self) -> Option<u32> {
+        match self.story.pace {
+            Pace::Read => {
+                Some(GLANCE_MS + WORD_MS * self.slide_text().split_whitespace().count() as u32)
+            }
+            Pace::Guard => Some(GUARD_MS),
+            Pace::Still | Pace::Travel(_) => None,
+        }
+    }
+}
