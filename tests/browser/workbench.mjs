@@ -1,0 +1,40 @@
+// Opens the workbench, and uses the tools that several test files need.
+
+import { openLesson } from "./lesson_page.mjs";
+
+export const workbench = (tab) => tab.locator(".workbench");
+/** A button of the workbench. The story may have one of the same name. */
+export const tool = (tab, name) => workbench(tab).getByRole("button", { name, exact: true });
+
+/** Opens the workbench at a tab: `Change`, `Inspect`, `Runs` or `More`. */
+export async function showTools(tab, name = "Change") {
+  if (!(await workbench(tab).isVisible())) await tab.getByRole("switch", { name: "Workbench" }).click();
+  const wanted = tab.getByRole("tab", { name, selected: false });
+  if (await wanted.count()) await wanted.click();
+}
+
+/** Opens a lesson with its workbench at a tab. */
+export async function openTools(open, address, name, options) {
+  const tab = await openLesson(open, address, options);
+  await showTools(tab, name);
+  return tab;
+}
+
+/** Types edits and submits them. */
+export async function addEdits(tab, text) {
+  await showTools(tab);
+  await tab.locator("#edit").fill(text);
+  await tab.keyboard.press("Enter");
+}
+
+/** The edits of the run on screen. */
+export async function editsOf(tab) {
+  await showTools(tab);
+  return tab.locator(".edits li code").allTextContents();
+}
+
+/** Whether the element's top and bottom are on the screen, and nothing covers them. */
+export const inSight = (locator) => locator.evaluate((element) => {
+  const { left, width, top, bottom } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+});

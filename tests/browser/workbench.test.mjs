@@ -1,0 +1,124 @@
+// The workbench's tools and dialogs, on a window, on a phone and at 200 % zoom.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, button, dialog, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
+import { DIST, focusIs, page, serveDist } from "./lib.mjs";
+import { addEdits, editsOf, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
+
+const RACE = "#/lesson/lease-expiration";
+const PAUSE = "pause client-a before write#1 for 12s";
+const SHORTEST = "Find the shortest pause that corrupts";
+const SIZES = { window: {}, phone: { ...PHONE, colorScheme: "dark" }, zoomed: { viewport: { width: 640, height: 360 } } };
+
+const focused = (tab) => tab.locator(":focus").innerText();
+
+for (const [size, options] of Object.entries(SIZES)) {
+  test(`${size}: one press finds the shortest pause, also from a healthy or a fixed run`, page(async ({ open, t }) => {
+    const { url, close } = await serveDist({ site: DIST });
+    t.after(close);
+    const tab = await openTools(open, "#/lesson/break-it", "Change", { url, ...options });
+    assert.ok(await inSight(tool(tab, SHORTEST)));
+    await tool(tab, SHORTEST).click();
+    assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts. 8.9 s does not.");
+    assert.ok(await inSight(button(tab, "Watch this run: 8.901 s")));
+    await accessible(tab);
+    await button(tab, "Watch this run: 8.901 s").click();
+    assert.match((await editsOf(tab)).join(), /for (8901ms|8\.901s)$/);
+    await workbench(tab).getByRole("switch").click();
+    await tool(tab, SHORTEST).click();
+    assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, no length/s);
+  }));
+
+  test(`${size}: every tab fits, and leaves the verdict in sight`, page(async ({ open }) => {
+    const tab = await openLesson(open, `${RACE}?event=200`, options);
+    for (const name of ["Change", "Inspect", "Runs", "More"]) {
+      await showTools(tab, name);
+      assert.equal(await tab.locator(".tool-scroll").evaluate((box) => box.scrollWidth - box.clientWidth), 0, name);
+      await accessible(tab);
+      await tool(tab, "Play the run").focus();
+      assert.ok(await inSight(verdict(tab)), name);
+    }
+  }));
+
+  test(`${size}: Close stays in place while a dialog grows and scrolls`, page(async ({ open }) => {
+    const tab = await openTools(open, RACE, "Change", options);
+    await tool(tab, "Add a fault").click();
+    const before = await button(tab, "Close").boundingBox();
+    await button(tab, "More faults").click();
+    assert.deepEqual(await button(tab, "Close").boundingBox(), before);
+    await button(tab, "Close").click();
+    await showTools(tab, "More");
+    await tool(tab, "Keys and help").click();
+    assert.ok(await inSight(dialog(tab).getByRole("switch", { name: "Single-letter keys" })));
+  }));
+}
+
+test("the suggested fault is added with Enter and drawn at once", page(async ({ open }) => {
+  const tab = await openTools(open, RACE);
+  await tool(tab, /^Remove: /).click();
+  await tool(tab, "Add a fault").click();
+  assert.equal(await focused(tab), "Pause Client A just before its write, for 12 s");
+  await tab.keyboard.press("Enter");
+  assert.deepEqual(await editsOf(tab), [PAUSE]);
+  assert.ok(await step(tab) > 0);
+  await stage(tab).getByText(/paused/).first().waitFor();
+  assert.ok(await inSight(workbench(tab).getByText("Added: Client A pauses for 12 s before its write.")));
+  assert.equal(await focused(tab), "Add a fault");
+}));
+
+test("pasted edits are added together, or the wrong line is named", page(async ({ open }) => {
+  const tab = await openTools(open, RACE);
+  const wrong = "at 3s kill client-b\nat 4s restort client-b";
+  await addEdits(tab, wrong);
+  assert.match(await tab.locator("#edit-wrong").innerText(), /line 2, character 7/);
+  assert.ok(await inSight(tab.locator("#edit-wrong .wrong")));
+  assert.equal(await tab.locator("#edit").inputValue(), wrong);
+  await addEdits(tab, wrong.replace("restort", "restart"));
+  assert.equal((await editsOf(tab)).length, 3);
+  assert.equal(await tab.locator("#edit").inputValue(), "");
+  await tool(tab, "Undo").click();
+  assert.deepEqual(await editsOf(tab), [PAUSE]);
+}));
+
+test("the TTL and the seed change the run, and both can be taken back", page(async ({ open }) => {
+  const tab = await openTools(open, RACE);
+  const [first, ttl] = [await hash(tab), tab.getByLabel("TTL, seconds")];
+  for (const seconds of ["20", "0"]) {
+    await ttl.fill(seconds);
+    await ttl.press("Enter");
+    assert.deepEqual(await editsOf(tab), [PAUSE, "set lease.ttl 20s"]);
+  }
+  await tool(tab, "Undo").click();
+  assert.equal(await ttl.inputValue(), "10");
+  await tool(tab, "Draw another seed").click();
+  await tab.waitForURL(/seed=\d+/);
+  await tool(tab, "Back to the lesson’s seed").click();
+  await focusIs(tab, "draw-seed");
+  assert.equal(await hash(tab), first);
+}));
+
+test("the log follows a jump to a step", page(async ({ open }) => {
+  const tab = await openTools(open, `${RACE}?event=200`, "Inspect");
+  await tab.locator("#log li").first().scrollIntoViewIfNeeded();
+  await tool(tab, /Go to step…/).click();
+  await tab.keyboard.type("25\n");
+  assert.match(await tab.locator(".event-number").innerText(), /^Event 25 of \d+$/);
+  assert.ok(await inSight(tool(tab, /^Go to step 25/)));
+}));
+
+test("Share starts at the link, and saves the full picture in the page's colours", page(async ({ open }) => {
+  const tab = await openLesson(open, `${RACE}?event=40`, { permissions: ["clipboard-read", "clipboard-write"] });
+  await button(tab, "Share").click();
+  assert.equal(await focused(tab), "Copy link to this moment");
+  await tab.keyboard.press("Enter");
+  await dialog(tab).getByText("Copied.").waitFor();
+  assert.match(await tab.evaluate(() => navigator.clipboard.readText()), /event=40/);
+  const download = tab.waitForEvent("download");
+  await button(tab, "Download picture (SVG)").click();
+  const svg = await readFile(await (await download).path(), "utf8");
+  assert.match(svg, /release/);
+  assert.doesNotMatch(svg, /prefers-color-scheme/);
+}));
