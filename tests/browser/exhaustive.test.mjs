@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits } from "./lesson_page.mjs";
-import { LESSONS, focusIs, page, shot, unfold } from "./lib.mjs";
+import { LESSONS, focusIs, page, shot } from "./lib.mjs";
+import { addEdits, inSight, openTools, tool } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
 const FILE = `${LESSONS}/05-lease-expiration.md`;
@@ -16,18 +17,12 @@ const row = (tab, check) => tab.locator(`.prove [data-check="${check}"]`);
 /** The command line's result. It exits with 1 when it finds harm. */
 const native = () => lockscope(["search", FILE]).catch((error) => JSON.parse(error.stdout));
 
-const done = (tab) => tab.waitForFunction(() => document.querySelector("#prove").textContent === "Try again", null, { timeout: 30_000 });
+const done = (tab) => tab.waitForFunction(() => document.querySelector("#prove").textContent === "Try every pause again", null, { timeout: 30_000 });
 
-async function lesson(open, options) {
-  const tab = await open(LESSON, options);
-  await unfold(tab, "pauses");
-  return tab;
-}
+const lesson = (open, options) => openTools(open, LESSON, "Change", options);
 
 test("nothing is tried by itself, and then all of it, with the counts of the command line", page(async ({ open }) => {
-  const tab = await open(LESSON);
-  await tab.locator("#pauses > summary").focus();
-  await tab.keyboard.press("Enter");
+  const tab = await lesson(open);
   assert.equal(await button(tab).innerText(), "Try every pause");
   assert.equal(await tab.locator(".prove table").count(), 0);
   // By keys alone.
@@ -51,7 +46,7 @@ test("nothing is tried by itself, and then all of it, with the counts of the com
       assert.equal(text.includes(`${word}: ${kinds[key]}`), kinds[key] > 0, text);
     }
   }
-  for (const bound of found.bounds) assert.ok((await tab.locator(".bounds").innerText()).includes(bound), bound);
+  for (const bound of found.bounds) assert.ok((await tab.locator(".bounds").textContent()).includes(bound), bound);
   assert.match(await tab.locator(".prove [role=status]").innerText(), /none|nothing/);
   await accessible(tab);
   await button(tab).scrollIntoViewIfNeeded();
@@ -65,7 +60,7 @@ test("a harmful run opens at its harm, and undo brings back what was there", pag
   await done(tab);
   // The surprise: the token is checked, and there is harm.
   await row(tab, "token").getByRole("button", { name: /^corruption \d+: open the first/ }).click();
-  await tab.locator("#verdict", { hasText: "Corrupted" }).waitFor();
+  await tab.locator("#verdict .tone-harm").waitFor();
   const opened = await edits(tab);
   assert.equal(opened[0], "set resource.check token");
   assert.match(opened[1], /^pause client-[ab] before \w+#\d+ for \d+m?s$/);
@@ -95,16 +90,15 @@ test("it stops at once, says how far it came, and counts nothing of another run"
   const words = await tab.locator(".so-far").innerText();
   await tab.waitForTimeout(400);
   assert.equal(await tab.locator(".so-far").innerText(), words, "nothing goes on behind it");
-  assert.equal(await button(tab).innerText(), "Try again");
+  assert.equal(await button(tab).innerText(), "Try every pause again");
   // A stopped search can resume. The focus stays beside the button that disappears.
-  await tab.getByRole("button", { name: "Go on", exact: true }).press("Enter");
+  await tool(tab, "Go on").press("Enter");
   await focusIs(tab, "prove");
   await done(tab);
   assert.match(await tab.locator(".so-far").innerText(), /^All \d+ schedules are tried/);
-  assert.equal(await tab.getByRole("button", { name: "Go on", exact: true }).count(), 0);
+  assert.equal(await tool(tab, "Go on").count(), 0);
   // A new edit makes a different run, so the counts disappear.
-  await tab.getByRole("textbox", { name: /edit/i }).last().fill("at 2s cut client-b resource for 1s");
-  await tab.keyboard.press("Enter");
+  await addEdits(tab, "at 2s cut client-b resource for 1s");
   await tab.locator(".prove table").waitFor({ state: "detached" });
   assert.equal(await button(tab).innerText(), "Try every pause");
 }));
@@ -122,9 +116,7 @@ test("by touch on a phone", page(async ({ open }) => {
   await row(tab, "none").getByRole("button").first().scrollIntoViewIfNeeded();
   await shot(tab, "proof-phone");
   await row(tab, "none").getByRole("button").first().tap();
-  await tab.locator("#verdict", { hasText: "Corrupted" }).waitFor();
-  // The diagram is visible, and the page announces its run.
-  await focusIs(tab, "stage");
-  await tab.waitForFunction(() => document.querySelector("#stage").getBoundingClientRect().top >= 0);
+  await tab.locator("#verdict .tone-harm").waitFor();
+  assert.ok(await inSight(tab.locator("#verdict")));
   await tab.locator(".notice", { hasText: "does harm is on screen" }).waitFor();
 }));

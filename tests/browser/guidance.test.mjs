@@ -4,11 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadAxe } from "./axe.mjs";
 import { button, openLesson, verdict } from "./lesson_page.mjs";
-import { focusIs, page, passes, shot } from "./lib.mjs";
+import { focusIs, page, shot } from "./lib.mjs";
 
 const BREAK = "#/lesson/break-it";
 const RACE = "#/lesson/lease-expiration";
-const FENCE = "#/lesson/fencing-tokens";
 
 const words = (tab) => tab.locator(".words");
 
@@ -50,55 +49,6 @@ test("the first press of Play runs through to the corruption, in two clicks and 
   await tab.getByRole("heading", { name: "The late write is accepted" }).waitFor();
   const seconds = (Date.now() - start) / 1000;
   assert.ok(seconds < 25, `it took ${seconds} s`);
-}));
-
-test("a challenge is one click away, is decided by the run, and survives a reload", page(async ({ open }) => {
-  const tab = await openLesson(open, RACE);
-  await button(tab, "Challenge").click();
-  await tab.locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
-  await words(tab).getByText("Not reached yet. The run on screen decides.").waitFor();
-  await accessibleWords(tab);
-  await shot(tab, "lesson-challenge");
-
-  await tab.locator("#edit").fill("delay client-a>resource#2 by 12s");
-  await button(tab, "Add").click();
-  await tab.locator("#stage").focus();
-  await tab.keyboard.press("End");
-  await words(tab).getByText("Reached: this run does it.").waitFor();
-  await tab.locator("#said").getByText(/Goal reached/).waitFor({ state: "attached" });
-
-  await passes(tab, 200);
-  await tab.reload();
-  await tab.locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
-  await words(tab).getByText("Reached: this run does it.").waitFor();
-  await tab.waitForURL(/level=challenge/);
-
-  await button(tab, "Show me").click();
-  await tab.getByRole("heading", { name: "The lease-expiration race, slowly" }).waitFor();
-}));
-
-test("help ticks each step as the run does it, and a solution is one undo from the own run", page(async ({ open }) => {
-  const tab = await openLesson(open, BREAK);
-  await button(tab, "Help me").click();
-  const steps = tab.locator(".steps > li");
-  const signs = () => steps.evaluateAll((all) => all.map((li) => li.querySelector(".sign").innerText.trim()));
-  assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"]);
-  await steps.nth(1).getByText("A hint").click();
-  await steps.nth(1).getByText("The lease lasts 5 s").waitFor();
-
-  await button(tab, "Show a solution").click();
-  await focusIs(tab, "task-title");
-  assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"], "nothing has been seen yet");
-  await tab.locator("#stage").focus();
-  await tab.keyboard.press("End");
-  await words(tab).getByText("Reached: this run does it.").waitFor();
-  assert.deepEqual(await signs(), ["Done for you:", "Done:", "Done:", "Done:"]);
-  await shot(tab, "lesson-help");
-  await accessibleWords(tab);
-
-  await button(tab, "Undo").click();
-  await words(tab).getByText("Reached before; not in this run.").waitFor();
-  assert.equal(await tab.locator(".edits li").count(), 0);
 }));
 
 test("a prediction takes a why, asks for a look, and says without judging what the run did", page(async ({ open }) => {
@@ -151,15 +101,6 @@ test("evidence opens from its badge by pointer and by keyboard, and closes again
   assert.equal(await evidence.isVisible(), true);
 }));
 
-test("the rules of the lock service are listed with where they come from", page(async ({ open }) => {
-  const tab = await openLesson(open, FENCE);
-  await tab.getByText("How it behaves, and how we know").click();
-  const rules = tab.locator(".rules li");
-  assert.ok((await rules.count()) >= 12);
-  for (const text of await rules.allInnerTexts()) assert.match(text, /^(recorded|source|document|inference|disputed)\s*: see the evidence/);
-  await accessibleWords(tab);
-}));
-
 test("five ways to be late are five buttons, and the words stay", page(async ({ open }) => {
   const tab = await openLesson(open, RACE);
   await turnTo(tab, "Five ways to be late");
@@ -174,24 +115,6 @@ test("five ways to be late are five buttons, and the words stay", page(async ({ 
   }
   assert.equal(seen.size, 5);
   await shot(tab, "lesson-five-ways");
-}));
-
-test("tokens are sent by hand, and the resource lets pass what is not lower", page(async ({ open }) => {
-  const tab = await openLesson(open, FENCE);
-  await button(tab, "send some tokens by hand").click();
-  const token = tab.getByLabel("Send a token by hand");
-  for (const number of ["41", "43", "42"]) {
-    await token.fill(number);
-    await token.press("Enter");
-  }
-  const log = tab.locator(".entries");
-  await log.getByText("Resource rejects token 42, sent by hand: it is lower than 43.").waitFor();
-  await words(tab).getByText("Reached: this run does it.").waitFor();
-  assert.equal(await token.inputValue(), "42");
-  await shot(tab, "lesson-by-hand");
-  await accessibleWords(tab);
-  await button(tab, "Undo").click();
-  await words(tab).getByText("Reached before; not in this run.").waitFor();
 }));
 
 test("watching to the end leaves something to do, and says what", page(async ({ open }) => {

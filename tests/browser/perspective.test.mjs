@@ -3,16 +3,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { PHONE, button, heard, openLesson, sideways } from "./lesson_page.mjs";
+import { PHONE, button, heard, sideways } from "./lesson_page.mjs";
 import { focusIs, page, shot } from "./lib.mjs";
+import { openTools } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration?run=fixed&event=200";
 
+const inspect = (open, address, options) => openTools(open, address, "Inspect", options);
 const hears = (tab, words) =>
   tab.waitForFunction((text) => document.querySelector("#said").textContent.includes(text), words);
 
 test("by keys alone: why a write was rejected, each step of the answer, and back", page(async ({ open }) => {
-  const tab = await openLesson(open, RACE);
+  const tab = await inspect(open, RACE);
   await tab.locator("#stage").focus();
   // Back to the rejection, then why.
   for (let step = 0; step < 12 && !(await heard(tab)).includes("rejects"); step++) {
@@ -47,7 +49,7 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
 }));
 
 test("by touch alone: a tap on the picture selects it everywhere, and asks why", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/lease-expiration?event=45", PHONE);
+  const tab = await inspect(open, "#/lesson/lease-expiration?event=45", PHONE);
   const box = await tab.locator(".picture text", { hasText: /expires/ }).first().boundingBox();
   await tab.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
   const chosen = tab.locator(".chosen");
@@ -63,7 +65,7 @@ test("by touch alone: a tap on the picture selects it everywhere, and asks why",
 }));
 
 test("what a waiting client waits for is one sentence, with the way to what decides it", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/lease-expiration?event=29");
+  const tab = await inspect(open, "#/lesson/lease-expiration?event=29");
   await tab.locator(".segments.small").getByRole("button", { name: "Client B" }).click();
   await button(tab, "Why not?").click();
   await tab.locator("#why").getByText(/its lease must end, by the clock of Lock service at/).waitFor();
@@ -72,7 +74,7 @@ test("what a waiting client waits for is one sentence, with the way to what deci
 }));
 
 test("a line of a program and a name of the inspector select what they stand for", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/lease-expiration?event=200");
+  const tab = await inspect(open, "#/lesson/lease-expiration?event=200");
   await tab.locator(".program").getByRole("button", { name: /^read/ }).click();
   await tab.locator(".chosen").getByText("sends a read").waitFor();
   assert.equal(await tab.locator(".program li.lit").count(), 1);
@@ -81,8 +83,8 @@ test("a line of a program and a name of the inspector select what they stand for
   assert.equal(await tab.locator(".lane.selected").getAttribute("aria-label").then((l) => l.startsWith("Resource")), true);
 }));
 
-test("through the eyes of A there is nothing of B, of pauses and of verdicts; the fog lifts again", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/lease-expiration?event=200");
+test("through the eyes of A there is nothing of B, of pauses and of verdicts; Escape shows all again", page(async ({ open }) => {
+  const tab = await inspect(open, "#/lesson/lease-expiration?event=200");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("s");
   await hears(tab, "You see what Client A sees");
@@ -101,10 +103,10 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; th
   assert.match(await heard(tab), /^\d+\.\d+ s\. /);
   // The address holds the perspective, so a reload or a link restores it.
   await tab.waitForFunction(() => location.hash.includes("view=as-client-a"));
-  const same = await openLesson(open, await tab.evaluate(() => location.hash));
+  const same = await inspect(open, await tab.evaluate(() => location.hash));
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
   await tab.keyboard.press("Escape");
-  await hears(tab, "The fog is lifted");
+  await hears(tab, "You see everything again");
   await tab.locator(".picture [data-event]").first().waitFor();
   await focusIs(tab, "stage");
 }));
@@ -112,7 +114,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; th
 test("slow and dead are one picture to B", page(async ({ open }) => {
   const texts = [];
   for (const edit of ["pause+client-a+before+write%231+for+12s", "at+1200ms+crash+client-a"]) {
-    const tab = await openLesson(open, `#/lesson/lease-expiration?edits=${edit}&event=300`);
+    const tab = await inspect(open, `#/lesson/lease-expiration?edits=${edit}&event=300`);
     await tab.locator("#stage").focus();
     await tab.keyboard.press("]");
     await tab.keyboard.press("s");
@@ -124,7 +126,7 @@ test("slow and dead are one picture to B", page(async ({ open }) => {
 }));
 
 test("the topology is one key away, in the address, and fits a phone", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/lease-expiration?event=60");
+  const tab = await inspect(open, "#/lesson/lease-expiration?event=60");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("v");
   await tab.getByRole("img", { name: /^Topology, step/ }).waitFor();
@@ -132,7 +134,7 @@ test("the topology is one key away, in the address, and fits a phone", page(asyn
   await accessible(tab);
   await shot(tab, "topology");
   for (const options of [PHONE, { viewport: { width: 390, height: 844 }, colorScheme: "dark" }]) {
-    const phone = await openLesson(open, await tab.evaluate(() => location.hash), options);
+    const phone = await inspect(open, await tab.evaluate(() => location.hash), options);
     await phone.getByRole("img", { name: /^Topology, step/ }).waitFor();
     assert.ok((await sideways(phone)) <= 0);
     const box = phone.locator("#stage");
@@ -145,14 +147,14 @@ test("the topology is one key away, in the address, and fits a phone", page(asyn
   await tab.keyboard.press("v");
   await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
   // A topology taller than its box starts at its top.
-  const servers = await openLesson(open, "#/lesson/herd?event=300&view=topology");
+  const servers = await inspect(open, "#/lesson/herd?event=300&view=topology");
   await servers.getByRole("img", { name: /^Topology, step/ }).waitFor();
   const high = (b) => [b.scrollTop, b.scrollHeight > b.clientHeight];
   assert.deepEqual(await servers.locator("#stage").evaluate(high), [0, true]);
 }));
 
 test("what a real server answered is one click away from the answer", page(async ({ open }) => {
-  const tab = await openLesson(open, "#/lesson/one-redis?event=30");
+  const tab = await inspect(open, "#/lesson/one-redis?event=30");
   const box = await tab.locator(".picture text", { hasText: "OK" }).first().boundingBox();
   await tab.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   const badge = tab.locator(".chosen .badge").first();

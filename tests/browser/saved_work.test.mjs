@@ -8,24 +8,23 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
-import { focusIs, page, passes, running, shot, unfold } from "./lib.mjs";
+import { focusIs, page, passes, running, shot } from "./lib.mjs";
+import { addEdits, editsOf, showTools, tool, workbench } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
 const KEY = "lockscope.kept.lease-expiration";
 
 const step = (tab) => tab.locator(".stage").getAttribute("data-step");
-const edits = (tab) => tab.locator(".edits code").allTextContents();
 const rows = (tab) => tab.locator(".branches > ul > li .branch-name").allTextContents();
-const undo = (tab) => tab.locator(".edits").getByRole("button", { name: "Undo", exact: true });
-const redo = (tab) => tab.locator(".edits").getByRole("button", { name: "Redo", exact: true });
-const switchOf = (tab) => tab.getByRole("switch", { name: "The resource checks the token" });
+const undo = (tab) => tab.locator(".history").getByRole("button", { name: "Undo", exact: true });
+const redo = (tab) => tab.locator(".history").getByRole("button", { name: "Redo", exact: true });
+const switchOf = (tab) => workbench(tab).getByRole("switch", { name: "The resource checks the token" });
 const kept = (tab) => tab.evaluate((key) => localStorage.getItem(key), KEY);
 
 async function add(tab, edit) {
-  await tab.locator("#edit").fill(edit);
-  await tab.keyboard.press("Enter");
+  await addEdits(tab, edit);
   await tab.locator(".edits code").getByText(edit, { exact: true }).first().waitFor();
-  await unfold(tab, "runs");
+  await showTools(tab, "Runs");
 }
 
 /** Waits until the saved work contains all these texts. */
@@ -38,38 +37,39 @@ async function reload(tab) {
 }
 
 test("branches, undo, predictions and solved tasks survive a reload", page(async ({ open }) => {
-  const tab = await open(LESSON);
-  for (let turn = 0; turn < 9 && !(await tab.locator("#predict").isVisible()); turn += 1) {
-    await tab.keyboard.press("Control+ArrowRight");
-    await tab.waitForTimeout(100);
-  }
-  await tab.locator("#predict").getByRole("radio").first().check();
-  await tab.locator("#predict").getByRole("radio", { name: "70 %" }).check();
-  await tab.getByRole("button", { name: "Commit" }).click();
+  const tab = await open(LESSON, { reducedMotion: "reduce" });
+  const answer = tab.locator("#predict button").first();
+  for (let turn = 0; turn < 20 && !(await answer.isVisible()); turn += 1) await tab.keyboard.press("PageDown");
+  await answer.click();
+  const feedback = await tab.locator(".feedback").innerText();
+  await passes(tab, 300);
+  const answered = tab.url();
   await add(tab, "at 5s crash client-b");
+  await showTools(tab);
   await switchOf(tab).click();
   // A learner pauses before undoing, so the page has already saved the edit.
-  await keeps(tab, "at 5s crash client-b", "resource.check", "\"sure\":70");
+  await keeps(tab, "at 5s crash client-b", "resource.check");
   await undo(tab).click();
   // The saved work names the defence both before and after the undo. Wait until it can be redone.
   await tab.waitForFunction((key) => {
     const [{ undo }] = Object.values(JSON.parse(localStorage.getItem(key)).lessons);
     return undo.at(-1).future.length === 1;
   }, KEY);
-  const before = [await hash(tab), await step(tab), await edits(tab), await rows(tab)];
+  const before = [await hash(tab), await step(tab), await editsOf(tab), await rows(tab)];
   assert.equal(before[3].length, 3);
 
   await reload(tab);
-  assert.deepEqual([await hash(tab), await step(tab), await edits(tab), await rows(tab)], before);
+  assert.deepEqual([await hash(tab), await step(tab), await editsOf(tab), await rows(tab)], before);
   await redo(tab).click();
-  assert.ok((await edits(tab)).includes("set resource.check token"));
+  assert.ok((await editsOf(tab)).includes("set resource.check token"));
   await undo(tab).click();
   await undo(tab).click();
-  assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
-  // Undo leads back to where the prediction was made.
-  await tab.getByText(/^You said: .*70 % sure/).first().waitFor();
+  assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
+  const again = await tab.context().newPage();
+  await again.goto(answered);
+  assert.equal(await again.locator(".feedback").innerText(), feedback);
 
-  await tab.getByRole("button", { name: "Help me" }).click();
+  await tab.getByRole("button", { name: "Exercise" }).click();
   await tab.getByRole("button", { name: "Show a solution" }).click();
   await tab.locator("#lesson").focus();
   await tab.keyboard.press("End");
@@ -87,20 +87,16 @@ test("branches are opened, named, deleted and brought back with keys alone", pag
   const other = await hash(tab);
   await accessible(tab);
   const row = tab.locator(".branches > ul > li").first();
-  await row.locator("summary").focus();
-  await tab.keyboard.press("Enter");
-  await row.getByRole("textbox").focus();
+  await row.getByRole("button", { name: /^Open/ }).press("Enter");
+  assert.notEqual(await hash(tab), other);
+  await tool(tab, "Rename").press("Enter");
   await tab.keyboard.type("the worked example");
   await tab.keyboard.press("Enter");
   await tab.locator(".branch-name", { hasText: "the worked example" }).waitFor();
   await accessible(tab);
-  await row.getByRole("button", { name: "Open: the worked example" }).focus();
-  await tab.keyboard.press("Enter");
-  await tab.waitForFunction((was) => document.querySelector(".stage").getAttribute("data-run-hash") !== was, other);
-  assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
+  assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
+  await showTools(tab, "Runs");
   const second = tab.locator(".branches > ul > li").nth(1);
-  await second.locator("summary").focus();
-  await tab.keyboard.press("Space");
   await second.getByRole("button", { name: /^Delete/ }).focus();
   await tab.keyboard.press("Enter");
   await tab.getByText("Deleted: A long pause, with: at 5s crash client-b.").first().waitFor();
@@ -131,9 +127,9 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
   // Each tab undoes its own edit.
   for (const [tab, edit] of [[one, "at 5s crash client-b"], [two, "at 6s crash client-a"]]) {
     await reload(tab);
-    assert.equal((await edits(tab)).at(-1), edit);
+    assert.equal((await editsOf(tab)).at(-1), edit);
     await undo(tab).click();
-    assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
+    assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
     assert.equal((await rows(tab)).length, 3);
   }
 }));
@@ -141,12 +137,9 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
 async function choose(tab, name, content) {
   const path = join(tmpdir(), `lockscope-${process.pid}-${name}`);
   await writeFile(path, content);
-  await unfold(tab, "runs");
+  await showTools(tab, "Runs");
   const before = await tab.locator("#work-told").textContent();
-  const chooser = tab.waitForEvent("filechooser");
-  await tab.locator(".files summary").evaluate((summary) => { summary.parentElement.open = true; });
-  await tab.locator("input[type=file]").evaluate((field) => field.click());
-  await (await chooser).setFiles(path);
+  await tab.locator("input[type=file]").setInputFiles(path);
   await tab.waitForFunction((old) => !["", old].includes(document.querySelector("#work-told").textContent), before);
   return tab.locator("#work-told").textContent();
 }
@@ -154,7 +147,6 @@ async function choose(tab, name, content) {
 test("all branches go into a file and come back in another browser; a bad file changes nothing", page(async ({ open }) => {
   const tab = await open(`${LESSON}?event=200`);
   await add(tab, "at 5s crash client-b");
-  await tab.locator(".files summary").click();
   const download = tab.waitForEvent("download");
   await tab.getByRole("button", { name: "Save to a file" }).click();
   const file = await readFile(await (await download).path(), "utf8");
@@ -166,11 +158,10 @@ test("all branches go into a file and come back in another browser; a bad file c
   assert.match(bad, /Nothing was loaded: `lessons\.lease-expiration\.branches\.\d\.run`: expected a text\./);
   assert.deepEqual(await rows(other), []);
   const text = await choose(other, "text.json", "{ \"lockscope\": 1,");
-  assert.match(text, /Nothing was loaded: it is no JSON, character \d+: expected .* “Load a file” reads what “Save to a file” has written/);
+  assert.match(text, /Nothing was loaded: it is no JSON, character \d+: expected .* A JSON file must come from “Save to a file”/);
   const good = await choose(other, "good.json", file);
-  assert.match(good, /^Loaded: 2 branches in this lesson, under “Other runs, and your branches”\.$/);
+  assert.match(good, /^Loaded: 2 runs in this lesson\.$/);
   await other.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
-  await other.locator(".branches > ul > li summary").nth(1).click();
   await other.getByRole("button", { name: /^Open: A long pause, with/ }).click();
   await other.waitForFunction((hash) => document.querySelector(".stage").getAttribute("data-run-hash") === hash, await hash(tab));
   await shot(other, "branches");
@@ -192,7 +183,7 @@ for (const [what, prepare, words] of [
     await tab.getByRole("alert").filter({ hasText: words }).waitFor();
     for (const [width, height] of [[390, 844], [1280, 800]]) {
       await tab.setViewportSize({ width, height });
-      await tab.locator("#edit").scrollIntoViewIfNeeded();
+      await tab.locator(".files").scrollIntoViewIfNeeded();
       // The warning stays visible, even after an edit far down the page.
       await tab.waitForFunction(() => [...document.querySelectorAll("#keeping button")].every((button) => {
         const { x, y, width: wide, height: high } = button.getBoundingClientRect();
@@ -202,13 +193,13 @@ for (const [what, prepare, words] of [
     }
     assert.equal((await rows(tab)).length, 2);
     await undo(tab).click();
-    assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
+    assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
     // The tab stayed open, so the work survives a visit to another lesson.
     await tab.evaluate(() => { location.hash = "#/lesson/clocks-lie"; });
-    await tab.locator(".story h1", { hasText: "Clocks lie" }).waitFor();
+    await tab.locator(".lesson-title", { hasText: "Clocks lie" }).waitFor();
     await tab.evaluate((to) => { location.hash = to; }, `${LESSON}?event=200`);
     await tab.locator(".branch-name", { hasText: "crash client-b" }).waitFor({ state: "attached" });
-    await unfold(tab, "runs");
+    await showTools(tab, "Runs");
     assert.equal((await rows(tab)).length, 2);
     if (what === "full") {
       const file = await readFile(new URL("../released/kept/lockscope-branches.json", import.meta.url), "utf8");
@@ -227,13 +218,14 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
   test(`a defence on and off is one press: both pictures, the first difference in both (${viewport.width} px)`, page(async ({ open }) => {
     const tab = await open(`${LESSON}?event=200`, { viewport, hasTouch: viewport.width < 500 });
     const press = (target) => (viewport.width < 500 ? target.tap() : target.click());
-    await press(tab.getByRole("button", { name: "Compare on and off: The resource checks the token" }));
+    await showTools(tab);
+    await press(tab.getByRole("button", { name: "Compare with the fixed run: The resource checks the token" }));
     const dialog = tab.getByRole("dialog", { name: "The resource checks the token" });
     await dialog.waitFor();
-    assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with it: Resource rejects .* Without it: Resource accepts /);
+    assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with the fix: Resource rejects .* Without it: Resource accepts /);
     const sides = dialog.locator(".edge-side");
-    assert.match(await sides.nth(0).getByRole("heading").textContent(), /On: Rejected\./);
-    assert.match(await sides.nth(1).getByRole("heading").textContent(), /Off: Corrupted\./);
+    assert.match(await sides.nth(0).getByRole("heading").textContent(), /With the fix: Rejected\./);
+    assert.match(await sides.nth(1).getByRole("heading").textContent(), /Without the fix: Corrupted\./);
     const boxes = await Promise.all([0, 1].map((i) => sides.nth(i).locator("svg.still").evaluate((svg) => svg.getBoundingClientRect().toJSON())));
     assert.equal(Math.round(boxes[0].height), Math.round(boxes[1].height), "one scale");
     if (viewport.width < 500) assert.ok(boxes[1].top > boxes[0].bottom, "stacked");
@@ -242,9 +234,9 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     assert.match(await dialog.locator(".figures").textContent(), /of these, accepted01/);
     await accessible(tab);
     await shot(tab, `compare-${viewport.width}`);
-    await press(sides.nth(0).getByRole("button", { name: "Open this run: On" }));
+    await press(sides.nth(0).getByRole("button", { name: "Watch this run: With the fix" }));
     await dialog.waitFor({ state: "detached" });
-    assert.ok((await edits(tab)).includes("set resource.check token"));
+    assert.ok((await editsOf(tab)).includes("set resource.check token"));
   }));
 }
 
@@ -252,13 +244,11 @@ test("two branches are compared with keys alone", page(async ({ open }) => {
   const tab = await open(`${LESSON}?event=200`);
   await add(tab, "at 5s crash client-b");
   const row = tab.locator(".branches > ul > li").first();
-  await row.locator("summary").focus();
-  await tab.keyboard.press("Enter");
   await row.getByRole("button", { name: /^Compare/ }).focus();
   await tab.keyboard.press("Enter");
   const dialog = tab.getByRole("dialog", { name: "Two runs compared" });
   await dialog.waitFor();
-  assert.match(await dialog.locator("#parting").textContent(), /Then here, at 5\.00 s: Client B crashes/);
+  assert.match(await dialog.locator("#parting").textContent(), /Then in run 1, at 5\.00 s: Client B crashes/);
   await tab.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
 }));
@@ -314,7 +304,7 @@ test("the address carries twenty edits in three hundred characters and brings th
   const address = new URL(tab.url()).hash;
   assert.ok(address.length <= 300, `${address.length}: ${address}`);
   const other = await open(address);
-  assert.deepEqual([await hash(other), await step(other), await edits(other)], [await hash(tab), await step(tab), await edits(tab)]);
+  assert.deepEqual([await hash(other), await step(other), await editsOf(other)], [await hash(tab), await step(tab), await editsOf(tab)]);
   assert.equal(await other.locator(".about-link").count(), 0);
 }));
 
@@ -323,10 +313,7 @@ test("the address carries twenty edits in three hundred characters and brings th
 test("a tab that was hidden for a minute while playing goes on where it stopped", page(async ({ open }) => {
   const tab = await open(LESSON);
   const run = await hash(tab);
-  await tab.getByRole("button", { name: "Settings" }).click();
-  await tab.getByRole("switch", { name: "Stop at beats" }).click();
-  await tab.keyboard.press("Escape");
-  await tab.getByRole("dialog").waitFor({ state: "detached" });
+  await showTools(tab);
   // A hidden tab draws no frames, and its clock goes on: the next frame comes a minute later.
   await tab.evaluate(() => {
     const real = globalThis.requestAnimationFrame.bind(globalThis);
@@ -343,9 +330,9 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
       return 0;
     };
   });
-  const at = () => tab.locator(".scrubber input").evaluate((range) => range.valueAsNumber);
-  await tab.getByRole("button", { name: "Play", exact: true }).click();
-  await tab.waitForFunction(() => document.querySelector(".scrubber input").valueAsNumber > 100_000);
+  const at = () => tab.locator(".timeline input").evaluate((range) => range.valueAsNumber);
+  await tool(tab, "Play the run").click();
+  await tab.waitForFunction(() => document.querySelector(".timeline input").valueAsNumber > 100_000);
   await tab.evaluate(() => globalThis.hide());
   await tab.waitForTimeout(200);
   const before = [await at(), await step(tab)];
@@ -355,7 +342,7 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
     const seen = [];
     globalThis.comeBack();
     const look = () => {
-      seen.push(document.querySelector(".scrubber input").valueAsNumber);
+      seen.push(document.querySelector(".timeline input").valueAsNumber);
       if (seen.length < 4) setTimeout(look, 40);
       else resolve(seen);
     };

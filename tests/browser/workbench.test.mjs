@@ -122,3 +122,12 @@ test("Share starts at the link, and saves the full picture in the page's colours
   assert.match(svg, /release/);
   assert.doesNotMatch(svg, /prefers-color-scheme/);
 }));
+
+test("the rules of the lock service are listed with where they come from", page(async ({ open }) => {
+  const tab = await openTools(open, RACE, "More");
+  await tab.getByText("Rules and evidence").click();
+  const rules = tab.locator(".rules li");
+  assert.ok((await rules.count()) >= 12);
+  for (const text of await rules.allInnerTexts()) assert.match(text, /^(recorded|source|document|inference|disputed)\s*: see the evidence/);
+  await accessible(tab);
+}));

@@ -19,17 +19,21 @@ pub const LETTER_KEYS: &[(&str, &str)] = &[
     ("K", "play or stop the run"),
     ("G", "go to a step by its number"),
     (", and .", "slower and faster"),
-    ("[ and ]", "select the previous and the next lane"),
     ("I", "add a fault at this moment"),
     ("E", "change the length of the first pause"),
     ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
     ("F", "switch the first fix on or off"),
-    ("1, 2, 3, 4", "without a question: to the log, the picture, the program, what each one knows"),
     ("L", "copy the link to this moment"),
-    ("W", "why did the selected event happen; again, and the answer goes"),
-    ("V", "the topology in place of the diagram, and back"),
-    ("S", "see as the selected lane, and back"),
     ("?", "this help"),
+];
+pub const WORKBENCH_KEYS_TITLE: &str = "With the workbench open";
+pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
+    ("Page down and Page up", "scroll"),
+    ("1, 2, 3, 4", "go to the log, the picture, the program, what each one knows"),
+    ("[ and ]", "select the previous and the next lane"),
+    ("W", "show or hide why the selected event happened"),
+    ("V", "show the topology in place of the diagram, and back"),
+    ("S", "see as the selected lane, and back"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
 pub const PRESENT_KEYS: &[(&str, &str)] =

@@ -4,6 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Html, component, use_effect_with, use_node_ref};
 
 use super::dialog::select_on_focus;
+use super::widgets::toggle;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
@@ -24,10 +25,7 @@ pub fn fixes(props: &StateProps) -> Html {
         let label = if on { strings::COMPARE_UNFIXED } else { strings::COMPARE_FIXED };
         html! {
             <li key={i}>
-                <button type="button" role="switch" class="switch" aria-checked={on.to_string()} {onclick}>
-                    <span>{ &defence.title }</span>
-                    <span class="knob" aria-hidden="true"></span>
-                </button>
+                { toggle(&defence.title, on, onclick) }
                 <button type="button" class="link quiet" aria-haspopup="dialog" onclick={compare}
                     aria-label={strings::act_on(label, &defence.title)}>{ label }</button>
             </li>

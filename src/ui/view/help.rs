@@ -24,6 +24,8 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
             <p class="quiet">{ strings::KEYS_NOTE }</p>
             <h3>{ strings::LETTERS }</h3>
             { list(strings::LETTER_KEYS) }
+            <h3>{ strings::WORKBENCH_KEYS_TITLE }</h3>
+            { list(strings::WORKBENCH_KEYS) }
             <h3>{ strings::PRESENT_KEYS_TITLE }</h3>
             { list(strings::PRESENT_KEYS) }
             <h3>{ strings::HOW_TO_READ }</h3>
