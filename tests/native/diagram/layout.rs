@@ -3,8 +3,7 @@
 
 use crate::support::replay_hint;
 use lockscope::diagram::{
-    Area, Fate, Layout, Mark, Picture, Primitive, Scale, Shape, header, layout, paths, svg,
-    timeline_signs,
+    Area, Fate, Layout, Mark, Picture, Scale, Shape, header, layout, paths, svg, timeline_signs,
 };
 use lockscope::narrate;
 use lockscope::run::{ClientSpec, Run, Scenario, compile};
