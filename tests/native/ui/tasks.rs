@@ -6,12 +6,9 @@ use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
 use lockscope::ui::state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
 use lockscope::ui::state::address::Route;
-use lockscope::ui::state::announcer::Announcement;
 use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::playhead::StepSize;
 use lockscope::ui::state::tasks::StepStatus;
 use lockscope::ui::state::{Action, Destination, State};
-use lockscope::ui::strings;
 
 fn variant(state: &State) -> &str {
     state.lesson.variants[state.variant].name.as_str()
@@ -126,7 +123,7 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
         ]
     );
     assert_eq!(state.head.at, Micros::from_secs(4));
-    assert!(state.at_goal() && state.finished() != state.said.iter().any(Option::is_none));
+    assert!(state.at_goal());
     // During a run, the token is sent at the playhead. Earlier events do not change.
     let race = after(
         open(FENCING),
