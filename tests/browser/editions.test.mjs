@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { lockscope } from "./cli.mjs";
-import { DIST, LESSONS, ROOT, focusIs, page, running, serveDist, shot } from "./lib.mjs";
+import { DIST, LESSONS, ROOT, focusIs, page, serveDist, shot } from "./lib.mjs";
 
 const { url, close } = await serveDist({ site: DIST });
 after(close);
@@ -17,6 +17,7 @@ const newest = await lockscope(["run", "lessons/05-lease-expiration.md"]);
 
 const shows = (tab, run) => tab.locator(`.stage[data-run-hash="${run.hash}"]`).waitFor();
 const toNewest = (tab) => tab.getByRole("link", { name: "Open the newest edition" });
+const toRuns = (tab) => tab.getByRole("tab", { name: "Runs" }).click();
 const rows = (tab) => tab.locator(".branches > ul > li");
 
 test("a link to a run opens the first edition, which leads to the newest", page(async ({ open }) => {
@@ -56,14 +57,16 @@ test("the static page of an earlier edition opens that edition", page(async ({ o
 test("the newest edition lists released work, and opens it in the first", page(async ({ open }) => {
   const { branches } = JSON.parse(await readFile(KEPT, "utf8")).lessons["lease-expiration"];
   const tab = await open(`${LESSON}?workbench=1`, { url });
+  await toRuns(tab);
   await tab.locator("input[type=file]").setInputFiles(KEPT);
   await tab.locator("#work-told", { hasText: "in edition 1 of this lesson" }).waitFor();
   assert.equal(await rows(tab).filter({ hasText: "Edition 1" }).count(), branches.length);
   await shot(tab, "edition-rows");
   await tab.reload();
-  await running(tab);
+  await toRuns(tab);
   await rows(tab).last().getByRole("link").click();
   await toNewest(tab).waitFor();
+  await toRuns(tab);
   assert.equal(await rows(tab).count(), branches.length, "the link made no new run");
   assert.equal(await rows(tab).last().getAttribute("aria-current"), "true");
 

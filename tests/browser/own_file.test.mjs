@@ -16,7 +16,11 @@ program = ["acquire", "read balance", "work 15s", "write balance = balance + 10"
 
 const input = (tab) => tab.locator("input[type=file]");
 const choose = (tab, content) => input(tab).setInputFiles({ name: "My race.toml", mimeType: "text/plain", buffer: Buffer.from(content) });
-const told = (tab, hasText) => tab.locator("#work-told", { hasText }).waitFor();
+
+async function told(tab, hasText) {
+  await tab.getByRole("tab", { name: "Runs" }).click();
+  await tab.locator("#work-told", { hasText }).waitFor();
+}
 
 async function shows(tab, text, ...options) {
   const { hash } = await lockscope(["run", "-", ...options], text);

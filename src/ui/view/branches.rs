@@ -15,9 +15,10 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::{self, Listener, storage};
-use crate::ui::state::Action;
 use crate::ui::state::action::{Against, PageAction, SearchAction, WorkAction};
+use crate::ui::state::model::Tab;
 use crate::ui::state::other_edition::EditionBranch;
+use crate::ui::state::{Action, State};
 use crate::ui::strings;
 
 /// How many of the latest branches are shown.
@@ -41,11 +42,15 @@ impl PartialEq for ListProps {
     fn eq(&self, other: &ListProps) -> bool {
         let (a, b) = (&self.page.state, &other.page.state);
         Rc::ptr_eq(&a.work.kept, &b.work.kept)
-            && a.workbench == b.workbench
+            && in_sight(a) == in_sight(b)
             && a.work.branch == b.work.branch
             && a.work.deleted == b.work.deleted
             && a.work.unopened == b.work.unopened
     }
+}
+
+fn in_sight(state: &State) -> bool {
+    state.workbench && state.tools.tab == Tab::Runs
 }
 
 /// The branches of other editions, and a callback that reads them again.
@@ -135,8 +140,8 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
     let (state, id) = (&props.state, branch.id);
     let name = state.name_of(branch);
     let here = id == state.work.branch;
-    // A verdict costs a simulation, and nobody sees it while the workbench is closed.
-    let verdict = state.workbench.then(|| state.verdict_of(branch)).flatten();
+    // A verdict costs a simulation, so a hidden list has none.
+    let verdict = in_sight(state).then(|| state.verdict_of(branch)).flatten();
     let word = verdict.as_ref().map_or(strings::NOT_SEEN, |v| v.1.as_str());
     let act = |word: &'static str, action: Action| {
         let to = props.to.clone();

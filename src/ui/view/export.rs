@@ -73,8 +73,8 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             <h3>{ strings::FOR_A_CLASS }</h3>
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
-                if state.lesson.report.is_none() {
-                    <a href={format!("lessons/{}-teacher.html", state.lesson.id)}>{ strings::TEACHER }</a>
+                if state.lesson.report.is_none() && state.own_file.is_none() {
+                    <a href={format!("lessons/{}-teacher.html", state.lesson.stem())}>{ strings::TEACHER }</a>
                 }
             </div>
         </>

@@ -21,7 +21,8 @@ pub fn fixes(props: &StateProps) -> Html {
     let switches = state.lesson.defences.iter().enumerate().map(|(i, defence)| {
         let on = state.edits.contains(&defence.edit.text);
         let onclick = on_click(to, Action::Edit(EditAction::Defend(i)));
-        let compare = on_click(to, Action::Search(SearchAction::Compare(Some(Against::Defence(i)))));
+        let compare =
+            on_click(to, Action::Search(SearchAction::Compare(Some(Against::Defence(i)))));
         let label = if on { strings::COMPARE_UNFIXED } else { strings::COMPARE_FIXED };
         html! {
             <li key={i}>
