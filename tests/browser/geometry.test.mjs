@@ -1,0 +1,54 @@
+// No result is off the screen: every slide of every lesson, at three sizes.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { page } from "./lib.mjs";
+import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday } from "./story.mjs";
+
+/** Runs in the page. Names what is not wholly in sight. */
+function outOfSight() {
+  const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
+  const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+  const picture = { ...box("#stage"), top: box(".stage-head").bottom };
+  const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
+    && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+  const begun = Number(document.querySelector(".stage").dataset.step) > 0;
+  const needed = [["#main", screen], ["#verdict", screen], ["#stage", screen], ["#words h1", box("#words")]];
+  const ifThere = [[".news .switch", screen], [".ring > *", picture], [".answer.happened", box("#words")]];
+  (begun ? needed : ifThere).push([".news-area", picture]);
+  const lost = [...needed, ...ifThere.filter(([selector]) => box(selector))]
+    .filter(([selector, frame]) => !box(selector) || !within(box(selector), frame))
+    .map(([selector]) => selector);
+  const { scrollWidth, scrollHeight } = document.documentElement;
+  return scrollWidth > innerWidth || scrollHeight > innerHeight ? [...lost, "the page can scroll"] : lost;
+}
+
+/** Runs in the page. Counts the visible controls and words, those in the picture too. Figures are no words. */
+function firstSight() {
+  const seen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".aloud");
+  const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary, [role=slider]")];
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  const words = [];
+  while (walker.nextNode()) {
+    if (seen(walker.currentNode.parentElement)) words.push(...walker.currentNode.data.replace(/\d\sm?s\b/g, "").split(/\s+/));
+  }
+  return { controls: controls.filter(seen).length, words: words.filter((word) => /\p{L}/u.test(word)).length };
+}
+
+for (const [size, options] of Object.entries(SIZES)) {
+  test(`${size}: every lesson opens with little, and keeps its news in sight`, page(async ({ open }) => {
+    const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
+    const faults = [];
+    for (const id of [...LESSON_IDS, ...CASE_IDS]) {
+      await tab.evaluate((lesson) => { location.hash = `#/lesson/${lesson}`; }, id);
+      await tab.locator('#lesson:not([data-slide="story.end"]) #main:focus').waitFor();
+      await tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+      const { controls, words } = await tab.evaluate(firstSight);
+      if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);
+      await eachSlide(tab, async (slide) => {
+        faults.push(...(await tab.evaluate(outOfSight)).map((what) => `${id}, ${slide}: ${what}`));
+      });
+    }
+    assert.deepEqual(faults, []);
+  }));
+}

@@ -1,0 +1,57 @@
+// Walks through a lesson's story.
+
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { after } from "node:test";
+import { PHONE } from "./lesson_page.mjs";
+import { DIST, ROOT, serveDist } from "./lib.mjs";
+
+/** Options of `open`. A window of 1280 by 720 at 200 % zoom has 640 by 360 CSS pixels. */
+export const SIZES = { window: {}, phone: PHONE, zoomed: { viewport: { width: 640, height: 360 } } };
+
+const idsIn = (folder) => readdirSync(join(ROOT, folder))
+  .filter((name) => name.endsWith(".md") && name !== "README.md")
+  .map((name) => name.replace(/^\d+-|\.md$/g, ""));
+export const LESSON_IDS = idsIn("lessons");
+export const CASE_IDS = idsIn("lessons/cases");
+
+let server;
+after(async () => (await server)?.close());
+
+/** Opens an address of the site with today's lessons. */
+export async function openToday(open, address, options = {}) {
+  server ??= serveDist({ site: DIST });
+  return open(address, { url: (await server).url, ...options });
+}
+
+export const main = (tab) => tab.locator("#main");
+export const words = (tab) => tab.locator("#words");
+export const slide = (tab) => tab.locator("#lesson").getAttribute("data-slide");
+
+/** Waits until the story shows this slide. It may have to be read up to there. */
+export const reaches = (tab, id) => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 });
+
+/** Turns to the next slide. Returns its id once the picture has adapted to the new words. */
+export async function nextSlide(tab) {
+  const before = await slide(tab);
+  await tab.keyboard.press("PageDown");
+  return tab.evaluate(async (left) => {
+    const frame = () => new Promise((next) => { requestAnimationFrame(next); });
+    const { dataset } = document.querySelector("#lesson");
+    for (let frames = 0; dataset.slide === left; frames += 1) {
+      if (frames > 1200) throw new Error(`The story stays at ${left}.`);
+      await frame();
+    }
+    await frame();
+    await frame();
+    return dataset.slide;
+  }, before);
+}
+
+/** Calls `visit` with the id of each slide, from the one on screen to the end. */
+export async function eachSlide(tab, visit) {
+  for (let id = await slide(tab); ; id = await nextSlide(tab)) {
+    await visit(id);
+    if (id === "story.end") return;
+  }
+}

@@ -1,0 +1,128 @@
+// What a newcomer does in the first lessons.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, hash, heard, step, verdict } from "./lesson_page.mjs";
+import { focusIs, page, passes, shot } from "./lib.mjs";
+import { SIZES, main, nextSlide, openToday, reaches, slide, words } from "./story.mjs";
+
+const FIRST = "#/lesson/break-it";
+const at = (part, lesson = FIRST) => `${lesson}?edition=2&part=${part}`;
+
+test("three presses corrupt the data and one more stops it", { concurrency: true }, async (t) => {
+  const sizes = { ...SIZES, "reduced motion": { reducedMotion: "reduce" } };
+  await Promise.all(Object.entries(sizes).map(([size, options]) => t.test(size, page(async ({ open }) => {
+    const press = (control) => (options.hasTouch ? control.tap() : control.click());
+    const tab = await openToday(open, "", options);
+    await press(tab.getByRole("link", { name: "Break a lock in sixty seconds" }));
+    await press(button(tab, "Pause A for 12 s"));
+    const place = await main(tab).boundingBox();
+    await reaches(tab, "question.1");
+    await press(tab.getByRole("button", { name: /The write is rejected/ }));
+    await reaches(tab, "answer.1");
+    assert.match(await verdict(tab).innerText(), /^Lost update/);
+    assert.match(await tab.locator(".answer.guessed").innerText(), /is rejected.*your guess/s);
+    assert.match(await tab.locator(".answer.happened").innerText(), /drops to 110/);
+    assert.match(await tab.locator(".feedback").innerText(), /storage knows nothing about locks/);
+    await shot(tab, `harm-${size}`);
+    await press(tab.getByRole("switch", { name: "The storage compares tokens" }));
+    await reaches(tab, "rejected");
+    assert.match(await verdict(tab).innerText(), /rejected/);
+    assert.deepEqual(await main(tab).boundingBox(), place, "the main button stays where it is");
+  }))));
+});
+
+test("keyboard and announcements alone lead through the whole lesson", page(async ({ open }) => {
+  const tab = await openToday(open, FIRST, { reducedMotion: "reduce" });
+  for (const [key, id, said] of [
+    ["Enter", "break", /A is paused\. Any program/],
+    ["Space", "expired", /is called a lease/],
+    ["Space", "b-deposits", /writes 120/],
+    ["Space", "question.1", /What happens\? 1: .* 2: .* 3: /],
+    ["1", "answer.1", /drops to 110.*knows nothing about locks/],
+    ["Space", "lost", /lost update/],
+    ["Space", "mend", /Who can stop it\?/],
+    ["Space", "rejected", /fencing token/],
+    ["Space", "again", /writes 130/],
+    ["Space", "story.end", /longer than the TTL/],
+  ]) {
+    await tab.keyboard.press(key);
+    await reaches(tab, id);
+    assert.match(await heard(tab), said);
+    await focusIs(tab, id === "question.1" ? "question" : "main");
+  }
+  assert.equal(await tab.evaluate(() => localStorage["lockscope.done.break-it"]), "1");
+  await tab.keyboard.press("Enter");
+  await tab.waitForURL(/why-a-mutex/);
+}));
+
+test("Stop holds the story, Back and the list of parts lead through it, and it can start over", page(async ({ open }) => {
+  const tab = await openToday(open, FIRST);
+  const healthy = await hash(tab);
+  await main(tab).click();
+  await tab.locator(".reading").waitFor({ state: "attached" });
+  await button(tab, "Stop").click();
+  assert.equal(await tab.locator(".reading").count(), 0);
+  const before = await step(tab);
+  await button(tab, "One event back").click();
+  assert.ok(await step(tab) < before);
+  await button(tab, "Back").click();
+  assert.equal(await hash(tab), healthy);
+  await tab.getByRole("button", { name: /All parts/ }).click();
+  await button(tab, "Summary").click();
+  await words(tab).getByText("Go deeper").click();
+  await button(tab, "If A crashes").click();
+  await button(tab, "Back to the summary").click();
+  await button(tab, "Start over").click();
+  assert.deepEqual([await slide(tab), await hash(tab)], ["in-turn", healthy]);
+}));
+
+test("the learner beats the check by moving the pause, and is told what a try lacks", page(async ({ open }) => {
+  const tab = await openToday(open, at("beat-it", "#/lesson/lease-expiration"));
+  await button(tab, "read").click();
+  assert.match(await tab.locator(".feedback").innerText(), /stale write/i);
+  await button(tab, "write").click();
+  await reaches(tab, "gap");
+}));
+
+test("a class votes twice, sees two bars an answer, and keeps its hands", page(async ({ open }) => {
+  const tab = await openToday(open, at("b-deposits"), { viewport: { width: 1024, height: 768 } });
+  await button(tab, "Present").click();
+  await main(tab).dblclick();
+  await focusIs(tab, "hands-0");
+  const hands = ["12", "5", "3", "4", "14", "2"];
+  for (const count of hands) await tab.keyboard.type(`${count}\n`);
+  await focusIs(tab, "main");
+  assert.equal(await nextSlide(tab), "answer.1");
+  assert.deepEqual(await tab.locator(".hands b").allInnerTexts(), ["12", "4", "5", "14", "3", "2"]);
+  assert.ok(await words(tab).evaluate((box) => box.scrollHeight <= box.clientHeight + 1), "the result fits its slide");
+  await shot(tab, "vote");
+  await button(tab, "Ask again").click();
+  assert.equal(await tab.locator("#hands-4").inputValue(), "14");
+}));
+
+test("the workbench is remembered, and a link opens it without changing that", page(async ({ open }) => {
+  const tab = await openToday(open, `${FIRST}?workbench=1`);
+  const toggle = tab.getByRole("switch", { name: "Workbench" });
+  const afterVisit = async () => {
+    await tab.getByRole("link", { name: "Lockscope" }).click();
+    await tab.reload();
+    await tab.evaluate((address) => { location.hash = address; }, FIRST);
+    return toggle.isChecked();
+  };
+  assert.ok(await toggle.isChecked());
+  assert.equal(await afterVisit(), false);
+  await toggle.click();
+  assert.equal(await afterVisit(), true);
+}));
+
+test("a lesson in a frame takes no focus, so its page does not jump", page(async ({ open }) => {
+  const tab = await openToday(open, "");
+  const course = new URL("course.html", tab.url()).href;
+  const body = `<link rel="icon" href="data:,"><p style="height:2000px">Week 3</p><iframe width="800" height="600" src="./${FIRST}"></iframe>`;
+  await tab.route(course, (route) => route.fulfill({ contentType: "text/html", body }));
+  await tab.goto(course);
+  await tab.frameLocator("iframe").locator("#main").waitFor();
+  await passes(tab, 200);
+  assert.equal(await tab.evaluate(() => scrollY), 0);
+}));
