@@ -1,7 +1,7 @@
 //! Renders a debate as tables: claims and replies, rulings, and the designs that earn a label. All
 //! outcomes come from running the variants.
 
-use super::prose::{Prose, plain, run_address, said, tag};
+use super::prose::{Prose, address, plain, run_link, said, tag};
 use crate::diagram::Element;
 use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
@@ -123,7 +123,8 @@ impl DebateSheet<'_> {
         let title = self.lesson.variant(variant).map_or("", |v| v.title.as_str());
         match self.ways {
             RunLinks::Paper => said("em", "", title),
-            RunLinks::Site => said("a", "", title).with("href", run_address(self.lesson, variant)),
+            RunLinks::Site => said("a", "", title)
+                .with("href", address(self.lesson, run_link(self.lesson, variant))),
             RunLinks::Page => {
                 let button = said("button", "link", title).with("type", "button");
                 let button = button.with("data-run", variant);

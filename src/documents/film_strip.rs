@@ -1,11 +1,11 @@
 //! The film strip: a captioned diagram crop for each key moment of a run.
 
-use super::prose::{Prose, address, plain, said, tag};
+use super::prose::{Prose, address, plain, run_link, said, tag};
 use crate::diagram::{Element, Picture, Still, still};
 use crate::lesson::{Beat, Block, Lesson};
 use crate::narrate;
-use crate::run::Run;
 use crate::run::event::{self, Weight};
+use crate::run::{Link, Run};
 use crate::sim::{EventId, Micros, What, sort};
 
 const NOTHING_DONE: &str = "nothing, everybody is punctual.";
@@ -84,14 +84,18 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         let shown = begun(run, frame.event).filter(|_| at == Micros::ZERO).unwrap_or(at);
         let image = still(run, picture, &window(picture, before, shown, frame.event));
         before = at;
-        let mut moment = format!("{} · {}", index + 1, narrate::moment(at));
+        let mut moment = narrate::moment(at);
         if shown > at {
             moment += &format!(" {} {}", UNTIL, narrate::moment(shown));
+        }
+        if frames.len() > 1 {
+            moment = format!("{} · {moment}", index + 1);
         }
         let caption = [said("p", "kicker", moment), said("h3", "", frame.title(run))];
         let caption = tag("figcaption", "prose", caption)
             .holding(prose.blocks(frame.blocks()))
-            .holding(frame.beat.and_then(|beat| prose.linked(beat)));
+            .holding(frame.beat.and_then(|beat| prose.linked(beat)))
+            .holding(frame.beat.and_then(|beat| deed(prose.lesson, beat)));
         let image = tag("div", "frame-picture", [image]).holding(way(prose, frame, at));
         let figure = tag("figure", "frame", [caption, image]);
         let item = tag("li", "", [figure]);
@@ -101,6 +105,16 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         }
     });
     tag("ol", "film", items)
+}
+
+/// A deed for a reader, who has no button to press.
+fn deed(lesson: &Lesson, beat: &Beat) -> Option<Element> {
+    let deed = beat.deed.as_ref()?;
+    let words = match deed.goal {
+        Some(_) => "Try it before you read on.".into(),
+        None => format!("{}: see the run “{}”.", deed.button, lesson.variant(&deed.variant)?.title),
+    };
+    Some(tag("p", "", [said("strong", "", words)]))
 }
 
 /// The time of the next delivery to an event's node. A frame at time zero would be empty before
@@ -115,8 +129,9 @@ fn begun(run: &Run, event: EventId) -> Option<Micros> {
 /// keyboard scroll the picture's box.
 fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     let beat = frame.beat.filter(|_| prose.links)?;
-    let to = address(prose.lesson, &beat.variant, Some(frame.event), false);
-    let link = said("a", "", see_moment(&narrate::moment(at))).with("href", format!("../{to}"));
+    let to = Link { event: Some(frame.event.0), ..run_link(prose.lesson, &beat.variant) };
+    let link =
+        said("a", "", see_moment(&narrate::moment(at))).with("href", address(prose.lesson, to));
     Some(tag("p", "quiet screen", [link]))
 }
 

@@ -1,11 +1,12 @@
-//! The printable hand-out: film strips, then pages for drawing, questions and answers.
+//! The printable hand-out: questions and a page to draw on first, then the runs, then the answers.
 
 use std::rc::Rc;
 
 use super::debate::{self, RunLinks};
-use super::film_strip::{self, Frame, LOG};
+use super::film_strip::{self, LOG};
 use super::prose::{Prose, plain, said, tag};
 use super::questions::PrintedQuestion;
+use super::scenes::{PrintedRun, Scenes};
 use super::{cards, real_server};
 use crate::diagram::{Element, Picture, blank, defs};
 use crate::lesson::{CaseReport, Lesson};
@@ -15,11 +16,11 @@ const DONE_TO: &str = "What is done to this run: ";
 const EVIDENCE: &str = "Where this comes from";
 const DRAW: &str = "Draw it yourself";
 const DRAW_NOTE: &str = "Time runs down. Draw each message as a slanted arrow with the number \
-    that it carries. To the left of a client’s line draw two bars: when it believes that it holds the \
-    lock, and when the lock service says so.";
+    that it carries. Beside each client’s line, draw a bar while it has the lock. Hatch the bar \
+    where the client only thinks so.";
 const BLANK_LABEL: &str = "Empty lifelines, to draw on";
-const QUESTIONS: &str = "Questions";
-const ANSWERS: &str = "Answers";
+const REMEMBER: &str = "Remember";
+const DEEPER: &str = "Go deeper";
 const REPORTED: &str = "Reported: ";
 const THREAD: &str = "Told after the public thread ";
 const OWN_WORDS: &str = ". The run here is ours, and so is every word.";
@@ -27,41 +28,72 @@ const OWN_WORDS: &str = ". The run here is ours, and so is every word.";
 /// The height of empty lifelines: they fill a page below its heading.
 const BLANK: i32 = 680;
 
-/// A run shown on the hand-out.
-#[derive(Clone, Debug)]
-pub struct PrintedRun<'l> {
-    /// The heading.
-    pub title: String,
-    /// The run.
-    pub run: &'l Run,
-    /// The run's diagram, [`super::WIDTH`] wide.
-    pub picture: &'l Picture,
-    /// The run's key moments.
-    pub frames: Vec<Frame<'l>>,
-    /// How many decisions have no frame.
-    pub left: usize,
-}
-
-/// Builds a lesson's hand-out. `written` holds the already computed runs, by variant index.
+/// Builds a hand-out of these runs. `written` holds the already computed runs, by variant index.
 pub fn handout(
     lesson: &Lesson,
     printed_runs: &[PrintedRun<'_>],
+    written: &[Option<Rc<Run>>],
+) -> Element {
+    pages(lesson, printed_runs, &[], written)
+}
+
+/// Builds a hand-out of all runs that a lesson tells.
+pub fn story_handout(lesson: &Lesson) -> Element {
+    let scenes = Scenes::of(lesson);
+    pages(lesson, &scenes.story(), &scenes.deeper(), &scenes.runs)
+}
+
+fn pages(
+    lesson: &Lesson,
+    story: &[PrintedRun<'_>],
+    deeper: &[PrintedRun<'_>],
     written: &[Option<Rc<Run>>],
 ) -> Element {
     let prose = Prose { lesson, links: false };
     let asked = PrintedQuestion::of(lesson, written);
     tag("article", "handout", [patterns()])
         .holding(opening(prose))
-        .holding(printed_runs.iter().map(|printed| shown(prose, printed)))
-        .holding(printed_runs.first().map(|printed| logged(printed)))
+        .holding(exercises(lesson, &asked, story))
+        .holding(told(prose, story, deeper))
+        .holding(log(story).map(|log| tag("section", "", [said("h2", "", LOG)]).holding(log)))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
-        .holding(printed_runs.first().map(|printed| to_draw(printed.picture)))
-        .holding(cards::to_cut(lesson))
-        .holding(to_answer(&asked))
-        .holding(cards::sorted(lesson))
+        .holding(solutions(lesson, &asked))
         .holding(debate::debated(lesson, RunLinks::Paper))
         .holding(debate::pinned(lesson, RunLinks::Paper))
+}
+
+/// What a reader does on paper before seeing the run: predict, draw and sort.
+pub fn exercises(
+    lesson: &Lesson,
+    asked: &PrintedQuestion<'_>,
+    story: &[PrintedRun<'_>],
+) -> Vec<Element> {
+    let lifelines = story.first().map(|printed| to_draw(printed.picture));
+    [asked.predictions(), lifelines].into_iter().flatten().chain(cards::to_cut(lesson)).collect()
+}
+
+/// The story's runs, the summary, and the runs that go deeper.
+pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>]) -> Vec<Element> {
+    let mut sections: Vec<Element> = story.iter().map(|printed| shown(prose, printed)).collect();
+    sections.extend(remember(prose));
+    if !deeper.is_empty() {
+        let strips = deeper.iter().map(|p| film_strip::strip(prose, p.run, p.picture, &p.frames));
+        sections.push(tag("section", "scene", [said("h2", "", DEEPER)]).holding(strips));
+    }
+    sections
+}
+
+/// The lesson's summary.
+pub fn remember(prose: Prose<'_>) -> Option<Element> {
+    let lines = &prose.lesson.remember;
+    let list = (!lines.is_empty()).then(|| tag("div", "prose", prose.blocks(lines)))?;
+    Some(tag("section", "to-remember", [said("h2", "", REMEMBER), list]))
+}
+
+/// The last pages on paper: the recall questions, then all answers.
+pub fn solutions(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Vec<Element> {
+    [asked.recall(), asked.answers()].into_iter().flatten().chain(cards::sorted(lesson)).collect()
 }
 
 /// The patterns that hatched areas refer to, once for all pictures.
@@ -103,7 +135,7 @@ pub fn reported(report: &CaseReport) -> Element {
 }
 
 /// The section for one run: its edits, film strip and verdict.
-pub fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
+fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
     let more = (printed.left > 0).then(|| said("p", "quiet", more_in_log(printed.left)));
     tag(
         "section",
@@ -118,8 +150,10 @@ pub fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
     .holding([film_strip::verdict(printed.run)])
 }
 
-fn logged(printed: &PrintedRun<'_>) -> Element {
-    tag("section", "", [said("h2", "", LOG), film_strip::log(printed.run)])
+/// The title and the log of the first run that does harm, or else of the first run.
+pub fn log(story: &[PrintedRun<'_>]) -> Option<[Element; 2]> {
+    let printed = story.iter().find(|p| p.run.judgement.verdict.harmed()).or(story.first())?;
+    Some([said("p", "quiet", &printed.title), film_strip::log(printed.run)])
 }
 
 /// The sources for claims that no run can show.
@@ -137,24 +171,8 @@ pub fn to_draw(picture: &Picture) -> Element {
     )
 }
 
-/// A page of questions, and one of answers.
-pub fn to_answer(asked: &PrintedQuestion<'_>) -> Vec<Element> {
-    if asked.each().next().is_none() {
-        return Vec::new();
-    }
-    vec![
-        tag("section", "leaf", [said("h2", "", QUESTIONS), asked.sheet()]),
-        tag("section", "leaf decided", [said("h2", "", ANSWERS), asked.answers()]),
-    ]
-}
-
 fn kicker(minutes: u32) -> String {
     format!("Lockscope · {minutes} min")
-}
-
-/// The heading above a run's pictures.
-pub fn heading(title: &str) -> String {
-    format!("The run “{title}”")
 }
 
 fn more_in_log(count: usize) -> String {

@@ -23,6 +23,7 @@ mod questions;
 #[cfg(not(target_arch = "wasm32"))]
 mod read_and_print;
 mod real_server;
+mod scenes;
 #[cfg(not(target_arch = "wasm32"))]
 mod start_page;
 #[cfg(not(target_arch = "wasm32"))]
@@ -37,12 +38,13 @@ pub use debate::{RunLinks, debate, figures, withstood};
 pub use evidence::{Recording, evidence_page, recording_page};
 pub use evidence_links::{evidence_of, whereabouts};
 pub use film_strip::{Frame, WIDTH, story};
-pub use handout::{PrintedRun, handout, heading, reported};
+pub use handout::{handout, reported, story_handout};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
 #[cfg(not(target_arch = "wasm32"))]
 pub use read_and_print::lesson_page;
 pub use real_server::shell_lines;
+pub use scenes::{PrintedRun, heading};
 #[cfg(not(target_arch = "wasm32"))]
 pub use start_page::start_page;
 #[cfg(not(target_arch = "wasm32"))]

@@ -2,7 +2,7 @@
 
 use crate::diagram::Element;
 use crate::lesson::{BASE, Beat, Block, Inline, Lesson, LinkTarget, Variant};
-use crate::sim::EventId;
+use crate::run::Link;
 
 /// An element with a class and children.
 pub fn tag(tag: &'static str, class: &str, children: impl IntoIterator<Item = Element>) -> Element {
@@ -21,24 +21,16 @@ pub fn plain(text: impl Into<String>) -> Element {
     Element { text: text.into(), ..Element::new("") }
 }
 
-/// The URL of an event in a lesson, relative to the start page. `present` selects presenter mode.
-pub fn address(lesson: &Lesson, variant: &str, event: Option<EventId>, present: bool) -> String {
-    let mut address = format!("#/lesson/{}", lesson.id);
-    let edition = lesson.has_editions().then(|| format!("edition={}", lesson.edition));
-    let run = (variant != BASE).then(|| format!("run={variant}"));
-    let event = event.map(|e| format!("event={}", e.0));
-    let present = present.then(|| "present=1".to_string());
-    for (index, pair) in [edition, run, event, present].into_iter().flatten().enumerate() {
-        address.push(if index == 0 { '?' } else { '&' });
-        address.push_str(&pair);
-    }
-    address
+/// A link to a variant's run.
+pub fn run_link(lesson: &Lesson, variant: &str) -> Link {
+    let variant = (variant != BASE).then(|| variant.into());
+    Link { lesson: lesson.id.clone(), variant, ..Link::default() }
 }
 
-/// The URL of a variant's run, relative to the static lesson pages.
-pub fn run_address(lesson: &Lesson, variant: &str) -> String {
-    let edition = lesson.has_editions().then(|| format!("edition={}&", lesson.edition));
-    format!("../#/lesson/{}?{}run={variant}", lesson.id, edition.unwrap_or_default())
+/// The URL of a link, relative to a lesson's static page. The URL is tied to the edition, because
+/// paper and bookmarks outlive it.
+pub fn address(lesson: &Lesson, link: Link) -> String {
+    format!("../{}", link.of_edition(lesson.edition).write_plain())
 }
 
 /// The renderer for a lesson's prose. `links` is false for paper.
@@ -114,16 +106,19 @@ impl Prose<'_> {
 
     /// The URL of a link target, relative to the static lesson pages.
     fn address(&self, target: &LinkTarget) -> Option<String> {
-        Some(match target {
+        let lesson = self.lesson;
+        let link = match target {
             LinkTarget::Live(_) => return None,
-            LinkTarget::Beat(id) => format!("#{id}"),
-            LinkTarget::Lesson(id) => format!("{id}.html"),
-            LinkTarget::Run(name) | LinkTarget::Search(name) => run_address(self.lesson, name),
+            LinkTarget::Beat(id) => return Some(format!("#{id}")),
+            LinkTarget::Lesson(id) => return Some(format!("{id}.html")),
+            LinkTarget::Run(name) => run_link(lesson, name),
+            LinkTarget::Search(name) => Link { workbench: true, ..run_link(lesson, name) },
             LinkTarget::Level(level) => {
-                let task = self.lesson.task(*level).map_or("", |(_, t)| t.variant.as_str());
-                format!("{}&level={}", run_address(self.lesson, task), level.word())
+                let (_, task) = lesson.task(*level)?;
+                Link { level: Some(level.word().into()), ..run_link(lesson, &task.variant) }
             }
-        })
+        };
+        Some(address(lesson, link))
     }
 
     /// The sources for claims that no run can show, numbered like the footnote marks.

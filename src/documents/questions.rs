@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
-use super::prose::{plain, said, tag};
+use super::prose::{Prose, plain, said, tag};
 use crate::diagram::Element;
-use crate::lesson::{Assertion, Lesson, Predict, anchor};
+use crate::lesson::{Answer, Assertion, Beat, Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::Run;
 
+const QUESTIONS: &str = "Questions";
+const ANSWERS: &str = "Answers";
 const QUESTIONS_NOTE: &str =
     "Decide before you look at the run: tick one answer, say how sure you are, and why.";
 const HOW_SURE: &str = "How sure?";
@@ -43,10 +45,13 @@ impl<'l> PrintedQuestion<'l> {
         self.lesson.predictions.iter().zip(self.runs.iter().map(|r| r.as_deref()))
     }
 
-    /// The worksheet: questions with tick boxes and blank lines, without the answers.
-    pub fn sheet(&self) -> Element {
+    /// The story up to its first question, then the predictions with tick boxes and blank lines.
+    pub fn predictions(&self) -> Option<Element> {
+        let known = self.each().map(|(question, run)| self.beats_before(question, run)).min()?;
+        let prose = Prose { lesson: self.lesson, links: false };
+        let story = self.lesson.beats[..known].iter().flat_map(|beat| prose.blocks(&beat.blocks));
         let asked = self.each().map(|(question, run)| {
-            let answers = question.answers.iter().map(|a| tick("li", &a.text));
+            let answers = shuffled(self.lesson, question).map(|(_, a)| tick("li", &a.text));
             let sure = SURE.iter().map(|s| tick("span", s));
             tag("li", "asked", [])
                 .holding(run.and_then(|run| self.place(question, run)))
@@ -58,19 +63,42 @@ impl<'l> PrintedQuestion<'l> {
                 ])
                 .holding(lines(1))
         });
-        let recall = self.lesson.recall.iter().map(|item| {
-            tag("li", "asked", [said("p", "question", &item.question)]).holding(lines(2))
-        });
-        tag(
-            "div",
-            "",
+        Some(tag(
+            "section",
+            "paper worksheet",
             [
+                tag("div", "prose", story),
+                said("h2", "", QUESTIONS),
                 said("p", "quiet", QUESTIONS_NOTE),
                 tag("ol", "questions", asked),
-                said("h3", "", MEMORY),
-                tag("ol", "questions", recall),
             ],
-        )
+        ))
+    }
+
+    /// How many beats of the story come before a question.
+    fn beats_before(&self, question: &Predict, run: Option<&Run>) -> usize {
+        let event = |line: &str| anchor(run?, line).ok();
+        let (asked, shown) = (event(&question.at.text), event(&question.shown.text));
+        let same_run = |beat: &Beat| beat.variant == question.variant;
+        let before = |beat: &Beat| {
+            event(&beat.at.text).is_some_and(|at| Some(at) <= asked && Some(at) < shown)
+        };
+        let story = self.lesson.story();
+        match story.iter().rposition(|beat| same_run(beat) && before(beat)) {
+            Some(last) => last + 1,
+            None => story.iter().position(same_run).unwrap_or(0),
+        }
+    }
+
+    /// The recall questions and the interviewer's question, with blank lines.
+    pub fn recall(&self) -> Option<Element> {
+        let questions =
+            self.lesson.recall.iter().map(|item| &item.question).chain(&self.lesson.ask);
+        let items: Vec<Element> = questions
+            .map(|text| tag("li", "asked", [said("p", "question", text)]).holding(lines(2)))
+            .collect();
+        let list = (!items.is_empty()).then(|| tag("ol", "questions", items))?;
+        Some(tag("section", "paper", [said("h2", "", MEMORY), list]))
     }
 
     /// Names the time and the run that a question refers to.
@@ -82,7 +110,11 @@ impl<'l> PrintedQuestion<'l> {
     }
 
     /// The answer page: each run's result with its explanation, and the points to remember.
-    pub fn answers(&self) -> Element {
+    pub fn answers(&self) -> Option<Element> {
+        let Lesson { predictions, recall, ask, say, .. } = self.lesson;
+        if predictions.is_empty() && recall.is_empty() && ask.is_none() {
+            return None;
+        }
         let decided = self.each().map(|(question, run)| {
             let answer = run.and_then(|run| decided(question, run));
             let text = answer.map_or(NONE_OF_THESE, |i| {
@@ -91,19 +123,24 @@ impl<'l> PrintedQuestion<'l> {
             let words = said("strong", "", the_run_says(text));
             tag("li", "", [tag("p", "", [words]), said("p", "", &question.why)])
         });
-        let recall = self.lesson.recall.iter().map(|r| said("li", "", &r.answer));
-        tag(
-            "div",
-            "",
-            [
-                tag("ol", "questions", decided),
-                said("h3", "", MEMORY),
-                tag("ol", "questions", recall),
-                said("h3", "", SAY),
-                said("p", "say", &self.lesson.say),
-            ],
-        )
+        let remembered = tag("ol", "questions", recall.iter().map(|r| said("li", "", &r.answer)));
+        let answers = tag("div", "", [tag("ol", "questions", decided)])
+            .holding(
+                [said("h3", "", MEMORY), remembered].into_iter().filter(|_| !recall.is_empty()),
+            )
+            .holding([said("h3", "", ask.as_deref().unwrap_or(SAY)), said("p", "say", say)]);
+        Some(tag("section", "leaf decided", [said("h2", "", ANSWERS), answers]))
     }
+}
+
+/// A prediction's answers with their indices, in the order in which the page shows them.
+pub fn shuffled<'q>(
+    lesson: &Lesson,
+    question: &'q Predict,
+) -> impl Iterator<Item = (usize, &'q Answer)> {
+    let index = lesson.predictions.iter().position(|other| other.id == question.id);
+    let order = index.map(|index| lesson.answer_order(index)).unwrap_or_default();
+    order.into_iter().map(|index| (index, &question.answers[index]))
 }
 
 /// The answer that comes true in a run, by its index.

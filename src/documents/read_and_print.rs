@@ -1,20 +1,17 @@
 //! A lesson's “Read and print” page. Any browser shows it without WebAssembly or scripts.
 
-use std::rc::Rc;
-
 use super::cards::{self, SHOW_ANSWER};
 use super::debate::{self, RunLinks};
-use super::film_strip::{self, LOG, story};
-use super::handout::{PrintedRun, heading, opening, shown, sources, to_answer, to_draw};
-use super::prose::{Prose, address, plain, said, tag};
-use super::questions::{NONE_OF_THESE, PrintedQuestion, SAY, decided, the_run_says};
+use super::film_strip::LOG;
+use super::handout::{exercises, log, opening, solutions, sources, told};
+use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::questions::{NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says};
 use super::real_server;
-use super::static_page::{Shell, page, pictures, runs};
+use super::scenes::Scenes;
+use super::static_page::{Shell, page};
 use super::teacher::TEACHER;
-use crate::diagram::{Element, Picture};
-use crate::lesson::{BASE, Lesson, anchor};
-use crate::run::Run;
-use crate::sim::EventId;
+use crate::diagram::Element;
+use crate::lesson::{BASE, Lesson};
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
@@ -24,57 +21,35 @@ const DECIDE_FIRST: &str = "Decide first";
 /// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for
 /// drawing, questions and answers.
 pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
-    let (prose, runs) = (Prose { lesson, links: true }, runs(lesson));
-    let pictures = pictures(&runs);
-    let printed_runs = printed_runs(lesson, &runs, &pictures);
-    let asked = PrintedQuestion::of(lesson, &runs);
-    let base = printed_runs.first();
+    let (prose, scenes) = (Prose { lesson, links: true }, Scenes::of(lesson));
+    let (story, asked) = (scenes.story(), PrintedQuestion::of(lesson, &scenes.runs));
     let main = tag("main", "handout site", opening(prose))
+        .holding(outdated(lesson))
         .holding([ways(lesson)])
-        .holding(asked.each().next().is_some().then(|| decide(&asked)))
+        .holding(asked.each().next().is_some().then(|| decide(lesson, &asked)))
         .holding(cards::to_unfold(lesson))
-        .holding(printed_runs.iter().map(|printed| shown(prose, printed)))
+        .holding(exercises(lesson, &asked, &story))
+        .holding(told(prose, &story, &scenes.deeper()))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding([recall(lesson)])
-        .holding(base.map(|printed| folded(LOG, [film_strip::log(printed.run)])))
-        .holding(pictures.first().map(to_draw))
-        .holding(cards::to_cut(lesson))
-        .holding(to_answer(&asked))
-        .holding(cards::sorted(lesson));
+        .holding(log(&story).map(|log| folded(LOG, log)))
+        .holding(solutions(lesson, &asked));
     page(shell, &lesson.title, &lesson.hook, main)
 }
 
-/// One scene for each variant that has beats, in order of first appearance.
-fn printed_runs<'l>(
-    lesson: &'l Lesson,
-    runs: &'l [Option<Rc<Run>>],
-    pictures: &'l [Picture],
-) -> Vec<PrintedRun<'l>> {
-    let mut names: Vec<&str> = vec![BASE];
-    for beat in &lesson.beats {
-        if !names.contains(&beat.variant.as_str()) {
-            names.push(&beat.variant);
-        }
-    }
-    let printed = |name: &&str| {
-        let place = lesson.variants.iter().position(|v| v.name == **name)?;
-        let run = runs.get(place)?.as_deref()?;
-        let beats = lesson.beats.iter().enumerate().filter(|(_, b)| b.variant == **name);
-        let told: Vec<(usize, EventId)> =
-            beats.filter_map(|(i, b)| Some((i, anchor(run, &b.at.text).ok()?))).collect();
-        let (frames, left) = story(lesson, run, &told, None);
-        let title = heading(&lesson.variants.get(place)?.title);
-        Some(PrintedRun { title, run, picture: pictures.get(place)?, frames, left })
-    };
-    names.iter().filter_map(printed).collect()
+/// Leads from an earlier edition to the newest.
+fn outdated(lesson: &Lesson) -> Option<Element> {
+    let newest = said("a", "", format!("Read edition {}", lesson.newest_edition?));
+    let own = plain(format!("This is edition {}. ", lesson.edition));
+    Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html", lesson.id))]))
 }
 
 fn ways(lesson: &Lesson) -> Element {
     let link = |to: String, text: &str| said("a", "", text).with("href", to);
-    let open = link(format!("../{}", address(lesson, BASE, None, false)), OPEN);
+    let open = link(address(lesson, run_link(lesson, BASE)), OPEN);
     if lesson.report.is_some() {
         return tag("p", "ways screen", [open]);
     }
@@ -91,9 +66,9 @@ fn ways(lesson: &Lesson) -> Element {
 }
 
 /// The predictions, each with an answer that stays collapsed until the learner opens it.
-fn decide(asked: &PrintedQuestion<'_>) -> Element {
+fn decide(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Element {
     let each = asked.each().map(|(question, run)| {
-        let answers = question.answers.iter().map(|a| said("li", "", &a.text));
+        let answers = shuffled(lesson, question).map(|(_, a)| said("li", "", &a.text));
         let answer = run.and_then(|run| decided(question, run));
         let text = answer.and_then(|i| question.answers.get(i));
         let text = text.map_or(NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
@@ -120,9 +95,12 @@ fn recall(lesson: &Lesson) -> Element {
         tag("details", "", [said("summary", "", &item.question), said("p", "", &item.answer)])
     });
     let title = (!lesson.recall.is_empty()).then(|| said("h2", "", RECALL));
-    tag("section", "screen", title)
-        .holding(items)
-        .holding([said("h2", "", SAY), said("p", "say", &lesson.say)])
+    let answer = said("p", "say", &lesson.say);
+    let answer = match &lesson.ask {
+        Some(ask) => tag("details", "", [said("summary", "", ask), answer]),
+        None => answer,
+    };
+    tag("section", "screen", title).holding(items).holding([said("h2", "", SAY), answer])
 }
 
 /// A section that is collapsed on screen and expanded on paper.

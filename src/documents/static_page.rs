@@ -1,14 +1,9 @@
-//! What static pages share: the HTML around their content, and the runs that they show.
+//! What static pages share: the HTML around their content.
 
-use std::rc::Rc;
-
-use super::film_strip::WIDTH;
 use super::handout::patterns;
 use super::html::html;
 use super::prose::{said, tag};
-use crate::diagram::{Element, Layout, Picture, layout};
-use crate::lesson::{BASE, Lesson};
-use crate::run::Run;
+use crate::diagram::Element;
 
 /// The Content Security Policy. These pages run no code.
 const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
@@ -22,25 +17,6 @@ pub struct Shell<'s> {
     pub icon: &'s str,
     /// The start page, relative to the page.
     pub home: &'s str,
-}
-
-/// Runs the base and each variant that a beat or prediction uses. The result is indexed by variant.
-pub(super) fn runs(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
-    let told = |name: &str| {
-        name == BASE
-            || lesson.beats.iter().any(|b| b.variant == name)
-            || lesson.predictions.iter().any(|p| p.variant == name)
-    };
-    let run = |v: &crate::lesson::Variant| {
-        let compiled = told(&v.name).then(|| lesson.compile(&v.name, &[]).ok()).flatten();
-        compiled.map(|c| Rc::new(Run::of(c)))
-    };
-    lesson.variants.iter().map(run).collect()
-}
-
-pub(super) fn pictures(runs: &[Option<Rc<Run>>]) -> Vec<Picture> {
-    let size = Layout { width: WIDTH, ..Layout::default() };
-    runs.iter().map(|run| run.as_ref().map(|r| layout(r, &size)).unwrap_or_default()).collect()
 }
 
 pub(super) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -> String {

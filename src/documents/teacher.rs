@@ -2,17 +2,18 @@
 
 use super::cards::{self, CARDS_SORTED, belief_note};
 use super::debate::{self, RunLinks};
-use super::prose::{Prose, address, plain, said, tag};
-use super::questions::{PrintedQuestion, decided};
-use super::static_page::{Shell, page, pictures, runs};
+use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::questions::{PrintedQuestion, decided, shuffled};
+use super::scenes::{self, Scenes};
+use super::static_page::{Shell, page};
 use super::{handout, real_server};
 use crate::diagram::{Element, Picture};
-use crate::lesson::{Answer, BASE, Beat, Lesson, Predict, anchor, misconception};
+use crate::lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, misconception};
 use crate::narrate;
-use crate::run::Run;
+use crate::run::{Link, Run};
 
 pub(super) const TEACHER: &str = "Teacher’s sheet";
-const ON_THE_WALL: &str = "Show the lesson to a room";
+const ON_THE_WALL: &str = "Present the lesson";
 const FOR_THE_CLASS: &str = "Hand-out to print";
 const SCRIPT: &str = "What to say, in three minutes";
 const MINUTE: &str = "Minute";
@@ -20,9 +21,13 @@ const SAY_THIS: &str = "Say, and show";
 const SHOW: &str = "On the wall: ";
 const BOARD: &str = "On the board";
 const VOTES: &str = "Let them vote";
-const VOTES_NOTE: &str = "Hands first, then half a minute with a neighbour, then hands again. \
-    Say nothing about who is right: the run does. Behind each other answer stands what makes it tempting.";
-const ASK_AT: &str = "Stop here to ask: ";
+const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. The main button or PageDown plays \
+    to the next part, and waits there.";
+const VOTES_NOTE: &str = "Count hands, and type them into the first column. After half a minute with a \
+    neighbour, count again for the second column. Do not say who is right: “Let the run decide” shows \
+    both votes as bars. Behind each other answer stands what makes it tempting.";
+const ASK_AT: &str = "The page asks here: ";
+const PRESS: &str = "The main button then says: ";
 const CAME_TRUE: &str = "(this is what the run does)";
 const DISCUSS: &str = "Talk about it";
 const TAKE_ALONG: &str = "To take along";
@@ -41,6 +46,7 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
             said("p", "hook", &lesson.hook),
             sheet.ways(),
             heading(SCRIPT),
+            said("p", "quiet", SCRIPT_NOTE),
             sheet.script(),
             heading(BOARD),
             said("pre", "board", &lesson.teach.board).with("tabindex", 0),
@@ -54,14 +60,11 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
         }))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
-        .holding([
-            heading(DISCUSS),
-            sheet.discussion(),
-            heading(TAKE_ALONG),
-            said("p", "say", &lesson.say),
-            heading(MOMENTS),
-            sheet.moments(),
-        ])
+        .holding([heading(DISCUSS), sheet.discussion()])
+        .holding(handout::remember(prose))
+        .holding([heading(TAKE_ALONG)])
+        .holding(lesson.ask.as_ref().map(|ask| said("p", "question", ask)))
+        .holding([said("p", "say", &lesson.say), heading(MOMENTS), sheet.moments()])
         .holding(real_server::section(lesson))
         .holding(handout::sources(prose))
         .holding([handout::to_draw(picture)])
@@ -76,27 +79,33 @@ struct TeacherSheet<'l> {
 impl TeacherSheet<'_> {
     /// Links to the lesson's presenter mode and to its hand-out.
     fn ways(&self) -> Element {
-        let wall = address(self.lesson, BASE, None, true);
+        let wall = address(self.lesson, Link { present: true, ..run_link(self.lesson, BASE) });
         let leaf = format!("{}.html", self.lesson.stem());
-        tag(
-            "p",
-            "ways",
-            [link(&format!("../{wall}"), ON_THE_WALL), plain(" · "), link(&leaf, FOR_THE_CLASS)],
-        )
+        tag("p", "ways", [link(&wall, ON_THE_WALL), plain(" · "), link(&leaf, FOR_THE_CLASS)])
     }
 
     fn script(&self) -> Element {
-        let row = |cue: &crate::lesson::Cue| {
-            let shown = cue.show.as_ref().and_then(|show| {
-                let beat = self.lesson.beats.iter().find(|b| b.id == show.text)?;
-                Some(tag("p", "show", [plain(SHOW), self.beat(beat)]))
-            });
-            let minute = said("td", "time", format!("{}:00", cue.minute));
-            tag("tr", "", [minute, tag("td", "", [said("p", "", &cue.say)]).holding(shown)])
+        let cue = |cue: &Cue| {
+            let beat = cue
+                .show
+                .as_ref()
+                .and_then(|show| self.lesson.beats.iter().find(|b| b.id == show.text));
+            let shown = beat.map(|beat| tag("p", "show", [plain(SHOW), self.beat(beat)]));
+            let deed = beat.and_then(|beat| beat.deed.as_ref());
+            let press = deed.map(|deed| said("p", "show", format!("{PRESS}“{}”", deed.button)));
+            [Some(said("p", "", &cue.say)), shown, press].into_iter().flatten()
+        };
+        let row = |cues: &[Cue]| {
+            let minute = said("td", "time", format!("{}:00", cues[0].minute));
+            tag("tr", "", [minute, tag("td", "", cues.iter().flat_map(cue))])
         };
         let head = [MINUTE, SAY_THIS].map(|w| said("th", "", w).with("scope", "col"));
         let head = tag("thead", "", [tag("tr", "", head)]);
-        let body = tag("tbody", "", self.lesson.teach.script.iter().map(row));
+        let body = tag(
+            "tbody",
+            "",
+            self.lesson.teach.script.chunk_by(|a, b| a.minute == b.minute).map(row),
+        );
         tag("table", "events script", [head, body])
     }
 
@@ -109,22 +118,33 @@ impl TeacherSheet<'_> {
         let place = self.lesson.variants.iter().position(|v| v.name == variant);
         let run = place.and_then(|p| self.runs.get(p)).and_then(Option::as_ref);
         let event = run.and_then(|run| Some((run, anchor(run, line).ok()?)));
-        let to = address(self.lesson, variant, event.map(|e| e.1), true);
+        let to = address(
+            self.lesson,
+            Link {
+                event: event.map(|(_, id)| id.0),
+                present: true,
+                ..run_link(self.lesson, variant)
+            },
+        );
         let at = event.and_then(|(run, e)| run.record.events.get(e.0 as usize)).map(|e| e.at);
         let at = at.map_or_else(String::new, |at| format!(", {}", narrate::moment(at)));
         let named = format!("{title}{at}");
-        tag("span", "", [link(&format!("../{to}"), &named), plain(" "), said("code", "paper", to)])
+        tag(
+            "span",
+            "",
+            [link(&to, &named), plain(" "), said("code", "paper", to.trim_start_matches("../"))],
+        )
     }
 
     /// A question for a class vote, with the misconception behind each wrong answer.
     fn vote(&self, question: &Predict, run: Option<&Run>) -> Element {
         let right = run.and_then(|run| decided(question, run));
-        let answers = question.answers.iter().enumerate().map(|(i, answer)| {
+        let answers = shuffled(self.lesson, question).map(|(i, answer)| {
             let meaning = if right == Some(i) { came_true() } else { behind(answer) };
-            tag("li", "", [plain(format!("{} ", answer.text)), meaning])
+            tag("li", "", [plain(format!("{}. ", answer.text.trim_end_matches('.'))), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        let ask = self.moment(&handout::heading(title), &question.variant, &question.at.text);
+        let ask = self.moment(&scenes::heading(title), &question.variant, &question.at.text);
         tag(
             "li",
             "asked",
@@ -168,8 +188,7 @@ fn link(to: &str, text: &str) -> Element {
 
 /// The teacher's sheet of a lesson.
 pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
-    let runs = runs(lesson);
-    let pictures = pictures(&runs);
+    let Scenes { runs, pictures, .. } = Scenes::of(lesson);
     let picture = pictures.into_iter().next().unwrap_or_default();
     let title = teacher_title(&lesson.title);
     page(shell, &title, &lesson.hook, teacher(lesson, &runs, &picture))

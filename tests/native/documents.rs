@@ -7,7 +7,7 @@ use crate::support::lessons;
 use lockscope::diagram::{Element, Layout, layout};
 use lockscope::documents::{self, PrintedRun, Shell, WIDTH};
 use lockscope::lesson::{self, Lesson, anchor, misconception};
-use lockscope::run::Run;
+use lockscope::run::{Link, Run};
 use lockscope::sim::EventId;
 
 const SHELL: Shell<'_> = Shell { style: "../style.css", icon: "../favicon.svg", home: "../" };
@@ -192,8 +192,11 @@ fn the_page_of_questions_tells_no_answer() {
     for lesson in lessons() {
         let page = documents::lesson_page(&lesson, &SHELL);
         let (_, after) = page.split_once("<h2>Questions</h2>").expect("there are questions");
-        let (questions, answers) =
+        let (between, answers) =
             after.split_once("<section class=\"leaf decided\">").expect("and answers");
+        let (predictions, _) = between.split_once("</section>").expect("they end");
+        let (_, recall) = between.split_once("<h2>From memory</h2>").expect("recall follows");
+        let questions = [predictions, recall].concat();
         let written = |text: &str| lockscope::diagram::escape(text);
         assert!(!questions.contains("The run:"), "{}", lesson.id);
         for question in &lesson.predictions {
@@ -208,6 +211,44 @@ fn the_page_of_questions_tells_no_answer() {
                     && answers.contains(&written(&item.answer))
             );
         }
+    }
+}
+
+#[test]
+fn a_handout_asks_before_it_tells_and_orders_answers_as_the_page_does() {
+    for lesson in lessons() {
+        let mut expected = vec!["Decide before you look"];
+        for (index, question) in lesson.predictions.iter().enumerate() {
+            expected.push(&question.question);
+            expected.extend(lesson.answer_order(index).iter().map(|i| &*question.answers[*i].text));
+        }
+        expected.push("Draw it yourself");
+        let (story, deeper) = lesson.beats.split_at(lesson.story().len());
+        expected.extend(story.iter().map(|beat| &*beat.title));
+        expected.extend(lesson.remember.first().map(|_| "Remember"));
+        expected.extend(deeper.iter().map(|beat| &*beat.title));
+        expected.extend(lesson.ask.as_deref());
+        expected.extend(["Answers", &lesson.say]);
+        let text = spoken(&documents::story_handout(&lesson));
+        let mut rest = text.as_str();
+        for words in expected {
+            (_, rest) = rest.split_once(words).unwrap_or_else(|| panic!("{}: {words}", lesson.id));
+        }
+    }
+}
+
+#[test]
+fn every_link_into_the_page_opens_the_edition_of_its_document() {
+    for lesson in lessons().into_iter().chain(crate::support::earlier()) {
+        let pages =
+            documents::lesson_page(&lesson, &SHELL) + &documents::teacher_page(&lesson, &SHELL);
+        let links = pages
+            .split("href=\"../#")
+            .skip(1)
+            .filter_map(|rest| Link::read(rest.split('"').next()?));
+        let opened: Vec<_> = links.map(|link| (link.edition(), link.unread)).collect();
+        assert!(opened.len() > lesson.beats.len());
+        assert!(opened.iter().all(|o| *o == (Some(lesson.edition), vec![])), "{}", lesson.id);
     }
 }
 
@@ -243,8 +284,15 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
             } else {
                 format!("run={}&amp;", beat.variant)
             };
-            let address =
-                format!("href=\"../#/lesson/{}?{variant}event={event}&amp;present=1\"", lesson.id);
+            let edition = if lesson.edition > 1 {
+                format!("edition={}&amp;", lesson.edition)
+            } else {
+                String::new()
+            };
+            let address = format!(
+                "href=\"../#/lesson/{}?{edition}{variant}event={event}&amp;present=1\"",
+                lesson.id
+            );
             assert!(page.contains(&address), "{} {address}", lesson.id);
         }
         for cue in &lesson.teach.script {

@@ -109,6 +109,32 @@ impl Link {
 
     /// The fragment, with its `#`. `nodes` are the ids of the variant's nodes, `run` is the run's hash.
     pub fn write(&self, nodes: &[String], run: u64) -> String {
+        let mut parts = self.parameters();
+        parts.extend(self.edits.as_ref().map(|e| format!("e={}", shorten(e, nodes))));
+        let lesson = &self.lesson;
+        let present = if self.present { "&present=1" } else { "" };
+        let workbench = if self.workbench { "&workbench=1" } else { "" };
+        if parts.is_empty() && !self.present && !self.workbench {
+            return format!("#/lesson/{lesson}");
+        }
+        let rest = parts.join("&");
+        let marks = format!("{}.{}", checked(lesson, &rest), mark(run));
+        let and = if rest.is_empty() { "" } else { "&" };
+        format!("#/lesson/{lesson}?v={VERSION}.{RULES}.{marks}{and}{rest}{workbench}{present}")
+    }
+
+    /// The fragment in its hand-written form, which a reader can type from paper.
+    pub fn write_plain(&self) -> String {
+        let mut parts = self.parameters();
+        parts.extend(self.edits.as_ref().map(|e| format!("edits={}", encode(&e.join(";")))));
+        parts.extend(self.workbench.then(|| "workbench=1".into()));
+        parts.extend(self.present.then(|| "present=1".into()));
+        let query = if parts.is_empty() { "" } else { "?" };
+        format!("#/lesson/{}{query}{}", self.lesson, parts.join("&"))
+    }
+
+    /// The parameters that both forms write alike.
+    fn parameters(&self) -> Vec<String> {
         let mut parts = Vec::new();
         let mut say = |key: &str, value: Option<String>| {
             parts.extend(value.map(|value| format!("{key}={value}")));
@@ -122,17 +148,7 @@ impl Link {
         say("time", self.time.map(|t| t.to_string()));
         say("part", self.part.as_deref().map(encode));
         say("view", self.view.as_deref().map(encode));
-        say("e", self.edits.as_ref().map(|e| shorten(e, nodes)));
-        let lesson = &self.lesson;
-        let present = if self.present { "&present=1" } else { "" };
-        let workbench = if self.workbench { "&workbench=1" } else { "" };
-        if parts.is_empty() && !self.present && !self.workbench {
-            return format!("#/lesson/{lesson}");
-        }
-        let rest = parts.join("&");
-        let marks = format!("{}.{}", checked(lesson, &rest), mark(run));
-        let and = if rest.is_empty() { "" } else { "&" };
-        format!("#/lesson/{lesson}?v={VERSION}.{RULES}.{marks}{and}{rest}{workbench}{present}")
+        parts
     }
 
     /// Parses a fragment, with or without its `#`. Returns `None` if it is not a lesson link.

@@ -43,6 +43,11 @@ pub fn use_handout(state: &State) -> Html {
 /// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
 fn handout(state: &State) -> Html {
     let (lesson, show) = (&state.lesson, &state.show);
+    // A story with deeds moves from run to run, so a single one of its runs would say little.
+    let has_deeds = lesson.beats.iter().any(|beat| beat.deed.is_some());
+    if has_deeds && own_edits(lesson, show.variant) == state.edits {
+        return node(&documents::story_handout(lesson));
+    }
     let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
     let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();

@@ -43,6 +43,11 @@ pub fn cases() -> Vec<Lesson> {
     lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/cases"))
 }
 
+/// Every earlier edition that the site keeps.
+pub fn earlier() -> Vec<Lesson> {
+    lessons_in(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/earlier"))
+}
+
 /// The lessons of a folder, in the order of their files.
 pub fn lessons_in(folder: &str) -> Vec<Lesson> {
     let paths = std::fs::read_dir(folder).expect("the folder is there").flatten().map(|e| e.path());
