@@ -7,7 +7,7 @@ impl Lesson {
     /// only on the file, so a whole class and its hand-outs agree.
     pub fn answer_order(&self, question: usize) -> Vec<usize> {
         let Some(prediction) = self.predictions.get(question) else { return Vec::new() };
-        let key = self.id.bytes().chain([0]).chain(prediction.id.bytes());
+        let key = self.id.bytes().chain(*b":").chain(prediction.id.bytes());
         let mut random =
             key.fold(mix(self.scenario.seed), |state, byte| mix(state ^ u64::from(byte)));
         let mut order: Vec<usize> = (0..prediction.answers.len()).collect();

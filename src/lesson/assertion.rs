@@ -8,12 +8,15 @@
 //! no reject client-a                             an event that must not happen
 //! setting resource.check token                   a setting, from the start to the end
 //! at most 2 faults                               a limit on the number of faults
+//! without pause freeze on client-a               faults that must not happen
+//! paused less than 9s                            a limit on the length of all pauses
 //! 0 of 81 pauses do harm                         the result of the exhaustive search
 //! ```
 
 use std::fmt;
 
 use super::figures::{FIGURES, figures};
+use super::restriction::{Without, fault_count, pause_length, scan_node};
 use crate::judge::Testimony;
 use crate::run::{self, Names, Run, event};
 use crate::search::{ExhaustiveSearch, SearchGoal};
@@ -34,7 +37,7 @@ pub struct EventRef {
 
 /// A fact about an event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum EventFact {
+pub(super) enum EventFact {
     At(Micros),
     Token(i64),
     Value(i64),
@@ -42,10 +45,10 @@ enum EventFact {
 
 /// A parsed assertion.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Assertion(AssertionForm);
+pub struct Assertion(pub(super) AssertionForm);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum AssertionForm {
+pub(super) enum AssertionForm {
     /// The expression is not 0; its variables are figures and then cells.
     Holds(Expr),
     /// The figure at this index is null if the flag is true, and not null otherwise.
@@ -58,6 +61,10 @@ enum AssertionForm {
     Setting(String, String),
     /// At most this many edits are faults.
     AtMost(usize),
+    /// These faults do not happen.
+    Without(Without),
+    /// Something is paused, and all pauses together are shorter than this.
+    PausedLess(Micros),
     /// The exhaustive search tries so many pauses, and so many of them do harm.
     Pauses { harmful: usize, tried: usize },
 }
@@ -81,12 +88,7 @@ impl EventRef {
             let message = format!("no kind of event `{}`{known}", token.text);
             return Err(s.wrong(token, message));
         };
-        let token = s.take("the id of a node")?;
-        let Some(node) = names.find(token.text) else {
-            let known = instead(token.text, "nodes", names.nodes.iter().map(|n| n.id.as_str()));
-            let message = format!("no node `{}`{known}", token.text);
-            return Err(s.wrong(token, message));
-        };
+        let node = scan_node(s, names)?;
         let mut number = 1;
         if s.accept("#") {
             if s.peek_text() == "0" {
@@ -181,8 +183,15 @@ impl Assertion {
             AssertionForm::Happen(events) => happen(events, run),
             AssertionForm::Setting(key, value) => set(key, value, run),
             AssertionForm::Pauses { harmful, tried } => pauses_do_harm(*harmful, *tried, run),
+            AssertionForm::Without(without) => {
+                without.broken_by(run).map_or(Ok(()), |edit| Err(format!("`{edit}` happened")))
+            }
+            AssertionForm::PausedLess(limit) => match pause_length(run) {
+                length if Micros::ZERO < length && length < *limit => Ok(()),
+                length => Err(format!("paused for {}", seconds(length))),
+            },
             AssertionForm::AtMost(most) => {
-                let given = run.compiled.edits.iter().filter(|edit| edit.fault.is_fault).count();
+                let given = fault_count(run);
                 if given <= *most { Ok(()) } else { Err(format!("{given} faults")) }
             }
         }
@@ -240,6 +249,14 @@ impl AssertionForm {
         }
         let joins = ["", "and", "or"].contains(&second);
         if second.starts_with(char::is_alphabetic) && !joins && s.peek_text() != "not" {
+            if s.accept("without") {
+                return Without::scan(s, names).map(AssertionForm::Without);
+            }
+            if second == "less" && s.accept("paused") {
+                s.demand("less")?;
+                s.demand("than")?;
+                return s.duration().map(AssertionForm::PausedLess);
+            }
             return AssertionForm::scan_event(s, names);
         }
         let figure = FIGURES.iter().position(|f| f.key == s.peek_text());
@@ -308,11 +325,15 @@ fn variables(names: &Names) -> impl Iterator<Item = &str> {
     FIGURES.iter().map(|f| f.key).chain(names.cells.iter().map(String::as_str))
 }
 
-fn holds(expr: &Expr, run: &Run) -> Result<(), String> {
-    let figures = figures(&run.judgement);
-    let mut values: Vec<Option<i64>> =
-        figures.iter().map(|f| f.map(|n| i64::try_from(n).unwrap_or(i64::MAX))).collect();
-    values.extend(cells_at_end(run).into_iter().map(Some));
+/// The values of the [`variables`]. `None` for a figure that does not arise in this run.
+pub(super) fn values(run: &Run) -> Vec<Option<i64>> {
+    let figures = figures(&run.judgement).into_iter();
+    let figures = figures.map(|f| f.map(|n| i64::try_from(n).unwrap_or(i64::MAX)));
+    figures.chain(cells_at_end(run).into_iter().map(Some)).collect()
+}
+
+pub(super) fn holds(expr: &Expr, run: &Run) -> Result<(), String> {
+    let values = values(run);
     let mut used = Vec::new();
     collect(expr, &mut used);
     if let Some(index) = used.iter().find(|i| values.get(**i).copied().flatten().is_none()) {
@@ -361,7 +382,7 @@ fn shown(index: usize, given: Option<u64>) -> String {
 }
 
 /// Checks that these events happen in this order, each with its facts.
-fn happen(events: &[(EventRef, Vec<EventFact>)], run: &Run) -> Result<(), String> {
+pub(super) fn happen(events: &[(EventRef, Vec<EventFact>)], run: &Run) -> Result<(), String> {
     let mut last: Option<(EventRef, EventId)> = None;
     for (event, facts) in events {
         let id = event.find(run).ok_or_else(|| event.absence(run))?;
@@ -503,6 +524,9 @@ mod tests {
             ("grant client-a at -1s", 18, "expected a duration"),
             ("no", 2, "expected the kind of an event"),
             ("at most two faults", 8, "expected how many faults"),
+            ("without paus", 8, "did you mean `pause`?"),
+            ("without pause on", 16, "the id of a node"),
+            ("0 of 81 pauses", 14, "`do`"),
             ("at most 2", 9, "`faults`"),
             ("", 0, "expected a number, a name or `(`"),
         ] {

@@ -20,7 +20,7 @@ pub struct Predict {
     pub answers: Vec<Answer>,
     /// The event that shows the answer.
     pub shown: SourceText,
-    /// Whether the learner is asked what happened at the resource before it is explained.
+    /// Whether the question is about a stale write. The run must then have one.
     #[serde(default)]
     pub look: bool,
     /// The explanation, in a sentence or two.

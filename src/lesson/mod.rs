@@ -18,6 +18,7 @@ mod misconception;
 mod model;
 mod packed;
 mod position;
+mod restriction;
 mod text;
 mod unmet;
 

@@ -20,6 +20,7 @@ pub struct Lesson {
     /// The name in links and file names: `lease-expiration`.
     pub id: String,
     /// The edition, from 1. Links and saved work open the edition that they were made on.
+    #[serde(default = "first_edition")]
     pub edition: u32,
     /// The site's newest edition, if this one is outdated. The site build fills it in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -96,6 +97,10 @@ pub struct Lesson {
     /// The summary that ends the story: the list below `# Remember`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remember: Vec<Block>,
+}
+
+fn first_edition() -> u32 {
+    run::link::FIRST_EDITION
 }
 
 /// The lesson that follows another one.

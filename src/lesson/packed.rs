@@ -10,6 +10,7 @@ use super::model::{
 use super::position::{SourcePosition, SourceText};
 use super::text::{Block, Inline, LinkTarget};
 use crate::json::Json;
+use crate::run::link::FIRST_EDITION;
 use crate::run::{ClientSpec, ResourceSpec, Scenario};
 use crate::sim::Table;
 use crate::systems::Basis;
@@ -40,10 +41,10 @@ fn inside(name: &str, wrong: String) -> String {
     format!("{name}: {wrong}")
 }
 
-fn field<T: Packed>(json: &Json, name: &str) -> Result<T, String> {
+fn field<T: Packed>(json: &Json, name: &str, default: Option<T>) -> Result<T, String> {
     match json.get(name) {
         Some(value) => T::read(value).map_err(|wrong| inside(name, wrong)),
-        None => T::missing().ok_or_else(|| inside(name, "it is missing".into())),
+        None => default.or_else(T::missing).ok_or_else(|| inside(name, "it is missing".into())),
     }
 }
 
@@ -176,12 +177,13 @@ impl Packed for Teach {
     }
 }
 
-/// Implements `Packed` for structs, field by field. `field = "key"` gives a different JSON key.
+/// Implements `Packed` for structs, field by field. `field = "key"` gives a different JSON key, and
+/// `field: default` the value of a missing field.
 macro_rules! packed {
-    ($($name:ident { $($field:ident $(= $key:literal)?),* $(,)? })*) => {$(
+    ($($name:ident { $($field:ident $(= $key:literal)? $(: $default:expr)?),* $(,)? })*) => {$(
         impl Packed for $name {
             fn read(json: &Json) -> Result<$name, String> {
-                Ok($name { $($field: field(json, packed!(@ $field $($key)?))?),* })
+                Ok($name { $($field: field(json, packed!(@ $field $($key)?), None$(.or(Some($default)))?)?),* })
             }
         }
     )*};
@@ -193,7 +195,7 @@ packed! {
     Lesson {
         id, number, title, minutes, class, covers, faults, hook, say, scenario, variants, defences, predictions, recall, tasks,
         cards, debate, rulings = "verdict", pin, evidence, machines, report, teach, intro, beats,
-        edition, newest_edition, next, ask, remember,
+        edition: FIRST_EDITION, newest_edition, next, ask, remember,
     }
     NextLesson { id, title }
     Variant { name, title, settings, clients, cells, invariant, gateway, edits, expect, shows, at }

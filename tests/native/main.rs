@@ -56,6 +56,8 @@ mod lesson {
     mod claims;
     mod files;
     mod manual;
+    mod story;
+    mod tasks;
 }
 mod conformance {
     mod real_server;

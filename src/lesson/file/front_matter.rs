@@ -8,6 +8,7 @@ use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue, one_of};
 use super::variants::default_base;
 use crate::lesson::model::{Class, Lesson};
+use crate::run::link::FIRST_EDITION;
 
 pub const MOST_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
@@ -25,7 +26,7 @@ impl FrontMatterReader<'_, '_> {
     fn front(&mut self, table: &DeTable<'_>) -> Option<Lesson> {
         let mut f = Fields::root(table);
         let id = self.required_to_publish(&mut f, "id", Self::id);
-        let edition = self.optional(&mut f, "edition", Self::edition).unwrap_or(1);
+        let edition = self.optional(&mut f, "edition", Self::edition).unwrap_or(FIRST_EDITION);
         let title = self.required_to_publish(&mut f, "title", Self::words);
         let minutes = self.required_to_publish(&mut f, "minutes", Self::minutes);
         let class = self.required_to_publish(&mut f, "class", Self::class);

@@ -197,6 +197,17 @@ pub const ASSERTIONS: &[Form] = &[
         "No more edits than that break something: settings, restarts, repairs and tokens by hand do not.",
     ),
     form(
+        "without KIND... [on NODE...]",
+        "without pause suspend freeze",
+        "No edit of these kinds takes effect, anywhere or on these nodes. The kind `faults` stands for \
+         all; with `on` it leaves out those of the network.",
+    ),
+    form(
+        "paused less than DURATION",
+        "paused less than 9s",
+        "A process or task is paused, suspended or frozen, and these stops add up to less than that.",
+    ),
+    form(
         "NUMBER of NUMBER pauses do harm",
         "0 of 81 pauses do harm",
         "What `lockscope search` counts under the variant's own resource check; only in `expect`.",

@@ -117,7 +117,7 @@ pub const KEYS: &[Key] = &[
         "predict[].look",
         "true or false",
         Some("false"),
-        "Asks what happened at the resource before it is explained; there has to be a late write.",
+        "The question is about a stale write; the run has to have one.",
     ),
     key("predict[].why", "text", None, "Why, in a sentence or two."),
     key("recall[].question", "text", None, "A question at the end."),

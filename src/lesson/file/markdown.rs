@@ -389,6 +389,10 @@ impl MarkdownReader<'_, '_> {
             let message = format!("found a heading of level {}", level as usize);
             let expected = "expected `## ` for a beat, `# Remember` or `# Go deeper`";
             self.wrong(range.start, format!("{message}, {expected}"));
+            if !self.source.text[self.base..][range.clone()].contains('{') {
+                self.body.headings += 1;
+                return;
+            }
         } else if self.section == Section::Remember {
             self.wrong(
                 range.start,

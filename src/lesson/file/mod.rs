@@ -10,6 +10,7 @@ mod front_matter;
 mod grammar;
 mod heading;
 mod keys;
+mod length;
 mod markdown;
 mod own_file;
 mod pack;

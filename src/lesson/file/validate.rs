@@ -6,6 +6,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::heading::BeatDraft;
+use super::length;
 use super::markdown::LessonBody;
 use super::scenario::copied;
 use super::source::Source;
@@ -74,6 +75,15 @@ impl Checker<'_, '_, '_> {
                 let message = format!("found the prediction `{}` twice", prediction.id);
                 self.wrong(&["predict", &index.to_string(), "id"], 0, message);
             }
+        }
+        // Hints would only distract from errors.
+        if self.source.errors.is_empty() {
+            length::hints(
+                self.source,
+                lesson,
+                words,
+                self.base + find(self.tree, &["say"]).0.start,
+            );
         }
     }
 

@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::manual::examples;
-use crate::support::{cases, lessons, released};
+use crate::support::{cases, earlier, lessons, released};
 use lockscope::judge::Testimony;
-use lockscope::lesson::{self, BASE, Block, Class, Inline, Lesson, Level};
+use lockscope::lesson::{self, BASE, Block, Lesson};
 use lockscope::run::Run;
 
 /// The number of mutated lessons to try.
@@ -26,7 +26,7 @@ fn run(lesson: &Lesson, variant: &str) -> Run {
 
 #[test]
 fn every_assertion_of_every_lesson_holds_and_every_edit_finds_its_occasion() {
-    for lesson in lessons() {
+    for lesson in lessons().into_iter().chain(earlier()) {
         let checked = lesson::check(&lesson);
         assert_eq!(checked.failed, [], "{}", lesson.id);
         assert_eq!(checked.notes, [], "{}", lesson.id);
@@ -51,18 +51,9 @@ fn every_case_has_its_thread_its_timeline_and_a_run_that_mends_it() {
 }
 
 #[test]
-fn the_base_of_a_lesson_does_harm_and_its_fix_does_not() {
-    for lesson in lessons() {
-        let verdict = |name| lesson.variant(name).map(|_| run(&lesson, name).judgement.verdict);
-        let bad = verdict(BASE).expect("every lesson has a base");
-        // An efficiency lesson must show waste: a duplicate job, or more wake-ups than releases.
-        let metrics = &run(&lesson, BASE).judgement.metrics;
-        let waste = bad.duplicate_work > Some(0) || metrics.wakeups > metrics.releases;
-        match lesson.class {
-            Class::Correctness => assert!(bad.harmed(), "{}", lesson.id),
-            Class::Efficiency => assert!(waste, "{}", lesson.id),
-        }
-        assert!(!verdict("fixed").is_some_and(|v| v.harmed()), "{}", lesson.id);
+fn the_fix_of_a_lesson_does_no_harm() {
+    for lesson in lessons().iter().filter(|lesson| lesson.variant("fixed").is_some()) {
+        assert!(!run(lesson, "fixed").judgement.verdict.harmed(), "{}", lesson.id);
     }
 }
 
@@ -71,19 +62,9 @@ fn the_base_of_a_lesson_does_harm_and_its_fix_does_not() {
 fn every_lesson_has_its_beats_its_predictions_and_something_to_break() {
     for lesson in lessons() {
         assert!((6..=14).contains(&lesson.beats.len()), "{}", lesson.id);
-        // The base run needs six beats. Three suffice if the story compares four or more runs.
-        let told =
-            |v: &lesson::Variant| lesson.beats.iter().filter(|b| b.variant == v.name).count();
-        let runs = lesson.variants.iter().filter(|v| told(v) > 0).count();
-        let least = if runs >= 4 { 3 } else { 6 };
-        assert!(lesson.variant(BASE).is_some_and(|v| told(v) >= least), "{}", lesson.id);
         assert!((1..=3).contains(&lesson.predictions.len()), "{}", lesson.id);
         assert_eq!(lesson.recall.len(), 2, "{}", lesson.id);
         assert!(!lesson.faults.is_empty(), "{}", lesson.id);
-        assert!(Level::ALL.iter().all(|l| lesson.task(*l).is_some()), "{}", lesson.id);
-        // If the base run has a stale write, a prediction must ask the learner to observe it.
-        let late = run(&lesson, BASE).judgement.verdict.stale_attempts > 0;
-        assert!(!late || lesson.predictions.iter().any(|p| p.look), "{}", lesson.id);
         assert!(!lesson.evidence.is_empty(), "{}", lesson.id);
         for beat in &lesson.beats {
             let words = count(&beat.blocks);
@@ -93,23 +74,8 @@ fn every_lesson_has_its_beats_its_predictions_and_something_to_break() {
 }
 
 fn count(blocks: &[Block]) -> usize {
-    let block = |b: &Block| match b {
-        Block::Paragraph(inlines) => inlines.iter().map(words).sum(),
-        Block::List(items) | Block::Steps(items) => items.iter().map(|i| count(i)).sum(),
-        Block::Quote(blocks) => count(blocks),
-        Block::Code(_) => 0,
-    };
-    blocks.iter().map(block).sum()
-}
-
-fn words(inline: &Inline) -> usize {
-    match inline {
-        Inline::Text(text) | Inline::Code(text) => text.split_whitespace().count(),
-        Inline::Emphasis(all) | Inline::Strong(all) | Inline::Link(_, all) => {
-            all.iter().map(words).sum()
-        }
-        Inline::Evidence(_) => 0,
-    }
+    let prose = blocks.iter().filter(|block| !matches!(block, Block::Code(_)));
+    prose.map(|block| block.plain_text().split_whitespace().count()).sum()
 }
 
 #[test]

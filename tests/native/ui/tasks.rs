@@ -19,10 +19,10 @@ const RACE: &str = "05-lease-expiration";
 const FENCING: &str = "06-fencing-tokens";
 
 #[test]
-fn every_lesson_has_help_and_a_challenge_that_only_a_change_fulfils() {
+fn only_a_change_fulfils_a_task() {
     for lesson in lessons() {
         let file = lesson.id.as_str();
-        for level in Level::ALL {
+        for level in lesson.tasks.iter().map(|task| task.level) {
             let state = opened(lesson.clone()).after(Action::Task(TaskAction::Level(Some(level))));
             let (index, task) = state.task().expect(file);
             assert_eq!(variant(&state), task.variant, "{file}");

@@ -1,0 +1,49 @@
+//! Hints about text that is longer or shorter than the page suits. A hint never fails a check.
+
+use super::heading::BeatDraft;
+use super::markdown::LessonBody;
+use super::source::Source;
+use crate::lesson::model::Lesson;
+use crate::lesson::text::Block;
+
+const MOST_WORDS: usize = 45;
+const MOST_PARTS: usize = 8;
+
+/// Adds at most one hint of each kind. `say_byte` is the offset of the value of `say`.
+pub fn hints(source: &mut Source<'_>, lesson: &Lesson, body: &LessonBody, say_byte: usize) {
+    let counted = body.beats.iter().map(|draft| (draft, words(draft)));
+    let long: Vec<_> = counted.filter(|(_, words)| *words > MOST_WORDS).collect();
+    if let Some((first, _)) = long.first() {
+        let each =
+            long.iter().map(|(draft, words)| format!("{words} words in `#{}`", draft.beat.id));
+        let found = each.collect::<Vec<_>>().join(", ");
+        source.note(first.heading_byte, format!("{found}; aim for at most {MOST_WORDS} in a part"));
+    }
+    if let Some(extra) = body.beats.get(MOST_PARTS).filter(|draft| !draft.beat.deeper) {
+        let advice = format!("aim for at most {MOST_PARTS}, and move the rest below `# Go deeper`");
+        source.note(
+            extra.heading_byte,
+            format!("{} parts in the story; {advice}", lesson.story().len()),
+        );
+    }
+    match sentences(&lesson.say) {
+        // A missing `say` has its own message.
+        0 | 2 | 3 => {}
+        1 => source.note(say_byte, "1 sentence in `say`; aim for 2 or 3"),
+        count => source.note(say_byte, format!("{count} sentences in `say`; aim for 2 or 3")),
+    }
+}
+
+fn words(draft: &BeatDraft) -> usize {
+    let prose = draft.beat.blocks.iter().filter(|block| !matches!(block, Block::Code(_)));
+    prose.map(|block| block.plain_text().split_whitespace().count()).sum()
+}
+
+fn sentences(text: &str) -> usize {
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let ends = |word: &&str| {
+        let word = word.trim_matches(['"', '”', '’', '(', ')']);
+        word.ends_with(['.', '!', '?']) && !["e.g.", "i.e.", "vs."].contains(&word)
+    };
+    words.split_inclusive(ends).count()
+}

@@ -1,0 +1,65 @@
+//! Tells a learner which condition of a goal is still missing. Authors get the terser messages of
+//! [`Assertion::test`].
+
+mod events;
+mod figures;
+
+use super::assertion::{Assertion, AssertionForm};
+use super::live::LiveValue;
+use super::position::SourceText;
+use super::restriction::{fault_count, pause_length};
+use crate::narrate::{self, span};
+use crate::run::Run;
+use crate::sim::Micros;
+
+/// The first condition of `goal` that the run misses, as a sentence. `None` if the goal holds.
+pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {
+    let Ok(assertion) = Assertion::parse(&goal.text, run.names()) else {
+        return Some("The goal is about another run.".into());
+    };
+    let result = assertion.test(run).err()?;
+    let words = match &assertion.0 {
+        AssertionForm::Holds(expr) => figures::missed(run, expr),
+        AssertionForm::Null(index, wanted) => figures::presence(run, *index, !wanted),
+        AssertionForm::Happen(events) => events::missed(run, events),
+        AssertionForm::Never(event) => events::forbidden(run, event),
+        AssertionForm::Setting(key, value) => setting(key, value),
+        AssertionForm::AtMost(0) => "the run must have no faults".into(),
+        AssertionForm::AtMost(most) => {
+            format!("the run has {} faults; it may have only {most}", fault_count(run))
+        }
+        AssertionForm::Without(without) => {
+            let edit = without.broken_by(run)?;
+            let fault = narrate::edit_text(run.names(), edit, edit.fault.says);
+            match edit.setting() {
+                Some(_) => "the settings must stay as they are".into(),
+                None => format!("{fault}; the goal does not allow that"),
+            }
+        }
+        AssertionForm::PausedLess(limit) => match pause_length(run) {
+            Micros::ZERO => "nobody was paused yet".into(),
+            length => {
+                format!("the pauses last {}; they must stay below {}", span(length), span(*limit))
+            }
+        },
+        AssertionForm::Pauses { harmful, tried } => {
+            format!("{result}; it must be {harmful} of {tried}")
+        }
+    };
+    let mut sentence = words + ".";
+    if let Some(first) = sentence.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    Some(sentence)
+}
+
+fn setting(key: &str, value: &str) -> String {
+    let value = LiveValue::parse(value).map_or_else(|| format!("“{value}”"), |v| v.to_string());
+    let rule = match (key, value.as_str()) {
+        ("resource.check", "“token”") => "the token check must be on".into(),
+        ("resource.check", "“none”") => "the resource must check nothing".into(),
+        _ if key.ends_with(".ttl") => format!("the TTL must be {value}"),
+        _ => format!("the setting “{key}” must be {value}"),
+    };
+    rule + " for the whole run"
+}

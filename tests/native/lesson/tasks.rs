@@ -1,0 +1,136 @@
+//! Tests that a task accepts every true way to its goal, refuses cheats, and says what is missing.
+
+use crate::support::{earlier, lessons, lines, race};
+use expect_test::expect_file;
+use lockscope::lesson::Level::{self, Challenge, Help};
+use lockscope::lesson::{FIGURES, Lesson, SourceText, unmet};
+use lockscope::run::Run;
+
+/// A lesson's number and edition, a task, and all edits of a run.
+type Attempt = (u32, u32, Level, &'static str);
+
+const OTHER_WAYS: &[Attempt] = &[
+    (1, 1, Help, "delay client-a>resource#2 by 6s"),
+    (1, 1, Help, "freeze client-a before write#1 for 6s"),
+    (1, 2, Challenge, "pause client-a.main before write#1 for 8.95s"),
+    (2, 1, Help, "delay client-a>resource#2 by 12s"),
+    (5, 1, Help, "delay client-a>resource#2 by 12s"),
+    (5, 1, Challenge, "at 1s cut client-a resource for 12s"),
+    (6, 2, Challenge, "set resource.check token; at 2s send storage 99"),
+    (8, 1, Help, "set lease.clock mono; pause client-a before write#1 for 8s"),
+    (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
+    (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
+];
+
+const CHEATS: &[Attempt] = &[
+    (1, 1, Challenge, "at 1s pause client-a for 1ms; delay client-a>resource#2 by 6s"),
+    (1, 2, Challenge, "pause client-a before write#1 for 12s"),
+    (1, 2, Challenge, "pause client-a before write#1 for 3s; set lease.ttl 2s"),
+    (1, 2, Challenge, "pause client-a before write#1 for 8s; set link.delay 400ms"),
+    (5, 1, Challenge, "pause client-a.main before write#1 for 12s"),
+    (5, 1, Challenge, "freeze client-a before write#1 for 12s"),
+    (6, 2, Challenge, "set resource.check token-once"),
+    (6, 2, Challenge, "set resource.check token; at 1.9s send storage 42; at 2s send storage 43"),
+    (8, 1, Help, "set lease.clock mono; at 1s rate lock-service 4"),
+    (8, 1, Challenge, "set client.clock boot; pause client-a.main before write#1 for 12s"),
+    (9, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (12, 1, Challenge, "at 800ms pause zk-b for 5m; at 800ms pause zk-c for 5m"),
+    (13, 1, Help, "at 0s kill zk-a; at 0s kill zk-b"),
+    (13, 1, Challenge, "set lock.watch predecessor; at 0s kill zk-a; at 0s kill zk-b"),
+    (
+        15,
+        1,
+        Challenge,
+        "at 1s kill redis-c; at 1s kill redis-d; at 1s kill redis-e; \
+         at 2s restart redis-c; at 2s restart redis-d; at 2s restart redis-e",
+    ),
+    (16, 1, Help, "at 2500ms kill redis-c"),
+    (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
+    (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
+];
+
+fn line(text: &str) -> SourceText {
+    SourceText { text: text.into(), place: Default::default() }
+}
+
+fn editions() -> Vec<Lesson> {
+    [lessons(), earlier()].concat()
+}
+
+fn missing(all: &[Lesson], &(number, edition, level, edits): &Attempt) -> Option<String> {
+    let lesson = all
+        .iter()
+        .find(|l| (l.number, l.edition) == (Some(number), edition))
+        .expect("the lesson exists");
+    let (_, task) = lesson.task(level).expect("the task exists");
+    let edits: Vec<SourceText> = lines(edits).iter().map(|edit| line(edit)).collect();
+    let run = Run::of(lesson.compile_edited(&task.variant, &edits).expect("the edits compile"));
+    task.done.iter().find_map(|goal| unmet(&run, goal))
+}
+
+#[test]
+fn another_way_to_the_goal_counts() {
+    let all = editions();
+    let refused = OTHER_WAYS.iter().filter_map(|way| Some((way, missing(&all, way)?)));
+    assert_eq!(refused.collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn a_cheat_is_refused_with_its_reason() {
+    let (all, mut text) = (editions(), String::new());
+    for cheat in CHEATS {
+        let reason = missing(&all, cheat).unwrap_or_else(|| panic!("accepted: {cheat:?}"));
+        text += &format!("{cheat:?}\n    {reason}\n");
+    }
+    expect_file!["../../snapshots/cheats.txt"].assert_eq(&text);
+}
+
+#[test]
+fn every_open_condition_of_every_task_has_a_sentence() {
+    let mut text = String::new();
+    for lesson in editions() {
+        for task in &lesson.tasks {
+            let run = Run::of(lesson.compile(&task.variant, &[]).expect("it compiles"));
+            for goal in task.done.iter().chain(task.steps.iter().map(|step| &step.done)) {
+                let entry = unmet(&run, goal).map(|why| format!("{}\n    {why}\n", goal.text));
+                let new = entry.filter(|entry| !text.contains(entry));
+                text.extend(new);
+            }
+        }
+    }
+    expect_file!["../../snapshots/unmet.txt"].assert_eq(&text);
+}
+
+#[test]
+fn the_sentence_names_the_part_that_fails() {
+    let run = race().run();
+    for (goal, sentence) in [
+        ("grants == 2 and stale_rejected >= 1", "No stale write was rejected yet."),
+        (
+            "paused_us > 0 and paused_us < 9000000",
+            "The pauses last 12 s; they must stay below 9 s.",
+        ),
+        ("not (stalled or stale_accepted)", "1 stale write was accepted; that must not happen."),
+        ("80 >= balance", "The final “balance” is 90; it must be at most 80."),
+        (
+            "stalled or stale_rejected",
+            "No client was left waiting yet. Or: no stale write was rejected yet.",
+        ),
+        ("no pause client-a", "Client A must not be paused."),
+        ("setting lease.ttl 5s", "The TTL must be 5 s for the whole run."),
+        ("grant nobody", "The goal is about another run."),
+    ] {
+        assert_eq!(unmet(&run, &line(goal)).as_deref(), Some(sentence));
+    }
+    assert_eq!(unmet(&run, &line("without faults on client-b")), None);
+}
+
+#[test]
+fn every_figure_has_words() {
+    let run = race().run();
+    for figure in FIGURES {
+        let sentence = unmet(&run, &line(&format!("{} == 777", figure.key))).expect(figure.key);
+        assert!(!sentence.contains(['_', '“']), "{sentence}");
+    }
+}
