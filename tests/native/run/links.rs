@@ -198,7 +198,7 @@ fn a_lesson_that_has_changed_opens_with_what_is_still_there() {
     )
     .expect("it runs");
     let notes = moved.notices.notes.join(" ");
-    for words in ["no task “Help me”", "no run “fixed”", "beyond the end"] {
+    for words in ["no task “Exercise”", "no run “fixed”", "beyond the end"] {
         assert!(notes.contains(words), "{words}: {notes}");
     }
     assert_eq!((moved.tasks.level, moved.variant), (None, 0));
