@@ -50,6 +50,7 @@ mod diagram {
     mod consensus;
     mod crop;
     mod layout;
+    mod story;
     mod topology;
 }
 mod lesson {

@@ -26,17 +26,39 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "Time runs down",
-            "One lane a process. Where nothing happens, the lane is folded and the seconds are \
-             written.",
+            "The lock service is on the left, the data on the right. Waves stand for time in \
+             which nothing new happens.",
         )),
         samples: &[],
     },
     LegendEntry {
-        help: Some(("Hatched bar: belief", "The client will act as holder, without asking again.")),
+        help: Some((
+            "One bar, in the story",
+            "Solid: the client has the lock. Hatched: it only thinks so. Empty: it waits in a \
+             queue, or works without a lock.",
+        )),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some(("Eye, large dot", "A client watches another one; it is notified.")),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some((
+            "Question mark, ring",
+            "The run waits for your answer; this event decided it.",
+        )),
+        samples: &[],
+    },
+    LegendEntry {
+        help: Some((
+            "Hatched bar, in the workbench",
+            "The client will act as holder, without asking again.",
+        )),
         samples: &[(Swatch::Belief(Role::Hold), "believes it holds")],
     },
     LegendEntry {
-        help: Some(("Solid bar: truth", "The lock service says that it is the holder.")),
+        help: Some(("Solid bar, in the workbench", "The lock service says that it is the holder.")),
         samples: &[(Swatch::Truth, "the service says so")],
     },
     LegendEntry {

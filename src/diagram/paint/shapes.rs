@@ -87,7 +87,9 @@ fn dots(xs: &[i32], y: i32, radius: i32, role: Role) -> Primitive {
     let arc = |across: i32| format!("a{radius} {radius} 0 1 0 {across} 0");
     let circle = arc(2 * radius) + &arc(-2 * radius);
     let data = xs.iter().map(|x| format!("M{} {y}", x - radius) + &circle).collect();
-    Primitive::Path { data, pen: None, fill: Fill::Solid(role) }
+    // A rim sets a large dot off from the bar behind it.
+    let pen = (radius > 4).then_some(Pen { ink: Ink::Ground, tenths: 12, dash: Dash::Solid });
+    Primitive::Path { data, pen, fill: Fill::Solid(role) }
 }
 
 fn plaque(area: &Area, words: &str, role: Role) -> Vec<Primitive> {

@@ -255,7 +255,7 @@ impl Shape {
         let no_outline = |base| ShapeBehaviour { outlined: false, ..base };
         match self {
             Shape::Band { .. } => background(growing(0)),
-            Shape::Backing { .. } => no_outline(background(whole(4))),
+            Shape::Backing { .. } => no_outline(background(whole(5))),
             Shape::Dot { .. } | Shape::Dots { .. } => whole(6),
             Shape::Lifeline { .. } | Shape::Guide { .. } => no_outline(background(growing(1))),
             Shape::Tick { .. } => no_outline(background(whole(1))),

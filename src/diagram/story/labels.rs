@@ -4,21 +4,21 @@ use super::canvas::Canvas;
 use super::plot::model::{Note, Subject};
 use super::rows::sign;
 use crate::diagram::picture::{Anchor, Area, DurationSlot, Point, Shape, Words};
-use crate::diagram::text_width::{fit, width};
+use crate::diagram::text_width::{SIZE, fit, width};
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::sim::{Micros, What};
+use crate::sim::{EventId, Micros, What};
 
 /// The least size of the field for a duration.
-const FIELD: (i32, i32) = (56, 24);
+const FIELD: (i32, i32) = (52, 24);
 /// Costs, in the unit of the penalties for crossing a line. Two pixels of distance cost one.
-const SHORTER: i32 = 5;
-const LINE_BREAK: i32 = 6;
+const LINE_BREAK: i32 = 5;
 const OTHER_SIDE: i32 = 14;
 const ACROSS: i32 = 20;
+/// The cost of a shorter wording, in a narrow picture and in a wide one.
+const SHORTER: [i32; 2] = [4, 14];
 
 /// One way to set a label.
-#[derive(Clone)]
 struct Setting {
     lines: Vec<String>,
     area: Area,
@@ -32,33 +32,77 @@ impl Canvas<'_> {
     /// Places a note's words at most `reach` from their best height. Returns whether they fit.
     pub(super) fn label(&mut self, note: &Note, y: i32, reach: i32) -> bool {
         let mut best: Option<Setting> = None;
-        // Words may follow their bar downwards, but not stand above it.
-        let (up, down) =
-            if note.subject == Subject::Bar { (4, reach + 16) } else { (reach, reach) };
-        for setting in self.settings(note, y) {
-            for shift in (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1).filter(|d| *d >= -up) {
-                let least = setting.cost + shift.abs() / 2;
-                if best.as_ref().is_some_and(|best| best.cost <= least) {
-                    break;
-                }
-                let Area { top, bottom, .. } = setting.area;
-                let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
-                let claim = padded(area);
-                if !self.space.is_free(&claim) {
-                    continue;
-                }
-                let crossings = self.space.crossings(&claim) + self.uprights.crossings(&claim);
-                let cost = least + crossings * if note.duration.is_some() { 3 } else { 1 };
-                if best.as_ref().is_none_or(|best| cost < best.cost) {
-                    best = Some(Setting { area, cost, ..setting.clone() });
+        let server = self.server_name(note);
+        let shorter = SHORTER[usize::from(self.picture.style.text() > SIZE)];
+        for (anchor, x, side_cost) in self.sides(note, y) {
+            for (rank, wording) in (0..).zip(&note.wordings) {
+                let (cost, mut tried) = (side_cost + shorter * rank, i32::MAX);
+                for most in self.line_widths(anchor, x) {
+                    let limit = best.as_ref().map_or(i32::MAX, |best| best.cost);
+                    if cost < limit && most < tried {
+                        let mut setting = self.set(
+                            note,
+                            &format!("{server}{wording}"),
+                            most,
+                            anchor,
+                            Point { x, y },
+                        );
+                        tried = setting.area.right - setting.area.left;
+                        setting.cost += cost;
+                        best = self.shifted(note, setting, reach, limit).or(best);
+                    }
                 }
             }
         }
         best.map(|setting| self.write(note, setting)).is_some()
     }
 
+    /// The setting at the free height that costs least, if that is less than `limit`.
+    fn shifted(
+        &self,
+        note: &Note,
+        setting: Setting,
+        reach: i32,
+        mut limit: i32,
+    ) -> Option<Setting> {
+        // Words may follow their bar downwards. Across another lane they would seem to be about it.
+        let (up, down, gap_weight) =
+            if note.subject == Subject::Bar { (4, reach + 16, 3) } else { (reach, reach, 1) };
+        // A line through words harms them more than a gap harms a lane.
+        let line_weight = if note.duration.is_some() { 20 } else { 2 };
+        let mut best = None;
+        for shift in (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1).filter(|d| *d >= -up) {
+            let least = setting.cost + shift.abs() / 2;
+            if least >= limit {
+                break;
+            }
+            let Area { top, bottom, .. } = setting.area;
+            let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
+            let claim = padded(area);
+            if self.space.is_free(&claim) {
+                let cost = least
+                    + line_weight * self.space.crossings(&claim)
+                    + gap_weight * self.uprights.crossings(&claim);
+                if cost < limit {
+                    (best, limit) = (Some(area), cost);
+                }
+            }
+        }
+        Some(Setting { area: best?, cost: limit, ..setting })
+    }
+
     fn line_height(&self) -> i32 {
         self.picture.style.text() + 3
+    }
+
+    /// The reads and writes on a note's lane in its instant.
+    fn arrows_with(&self, note: &Note) -> impl Iterator<Item = EventId> {
+        let notes = &self.plot.notes;
+        let from_then = notes[notes.partition_point(|other| other.at < note.at)..].iter();
+        from_then
+            .take_while(|other| other.at == note.at)
+            .filter(|other| other.node == note.node && matches!(other.subject, Subject::Arrow(_)))
+            .map(|other| other.event)
     }
 
     /// The sides of a note: where its words begin or end, and what that side costs.
@@ -68,13 +112,17 @@ impl Canvas<'_> {
         let clear = sign(note, Point::default()).map_or(9, |sign| sign.bounds().right + 6);
         let mut left = x - clear;
         if self.plot.is_client(note.node) {
-            let taken =
-                |left: i32| self.uprights.crossings(&Area::sized(left - 13, y - 4, 15, 24)) > 0;
+            let gap = if self.picture.style.text() > SIZE { 7 } else { 3 };
+            let taken = |left: i32| {
+                self.uprights.crossings(&Area::sized(left - 13, y - 4, 13 + gap, 24)) > 0
+            };
             left = (0..12).map(|n| left - 4 * n).find(|left| !taken(*left)).unwrap_or(left);
         }
         let prefers_left = match note.subject {
             Subject::Bar => !self.plot.crowd,
             Subject::Arrow(other) | Subject::Watch(other) => self.x(other) < x,
+            // The right side belongs to the read or write of the same instant.
+            Subject::Moment => note.duration.is_none() && self.arrows_with(note).next().is_some(),
             _ => false,
         };
         let [right_cost, left_cost] =
@@ -101,51 +149,48 @@ impl Canvas<'_> {
         [edge - 2, lane - 3, lane - 3 - self.bar_measures().0]
     }
 
-    fn settings(&self, note: &Note, y: i32) -> Vec<Setting> {
+    /// Sets a wording in lines of at most this width, at its best height beside a point.
+    fn set(
+        &self,
+        note: &Note,
+        wording: &str,
+        most: i32,
+        anchor: Anchor,
+        Point { x, y }: Point,
+    ) -> Setting {
         let (size, line) = (self.picture.style.text(), self.line_height());
         let measure = |text: &str| width(text, size, note.strong, false);
-        let (server, field_width) = (self.server_name(note), self.field_width(note));
-        let mut settings: Vec<Setting> = Vec::new();
-        for (anchor, x, side_cost) in self.sides(note, y) {
-            for (rank, wording) in (0..).zip(&note.wordings) {
-                for most in self.line_widths(anchor, x) {
-                    let lines = wrapped(&format!("{server}{wording}"), most, &measure);
-                    let cut = |text: &String| fit(text, self.picture.width - 8, size, note.strong);
-                    let lines: Vec<String> = lines.iter().map(cut).collect();
-                    let mut breaks = (lines.len() - wording.lines().count()) as i32;
-                    let mut wide = lines.iter().map(|text| measure(text)).max().unwrap_or(0);
-                    let mut high = line * lines.len() as i32;
-                    let mut field = Point::default();
-                    match field_width {
-                        Some(more) if lines.len() == 1 && wide + 3 + more <= most => {
-                            field.x = wide + 3;
-                            (wide, high) = (field.x + more, FIELD.1);
-                        }
-                        Some(more) => {
-                            field.y = high;
-                            (wide, high, breaks) = (wide.max(more), high + FIELD.1, breaks + 1);
-                        }
-                        None => {}
-                    }
-                    let left = match anchor {
-                        Anchor::Start => x,
-                        Anchor::End => x - wide,
-                        Anchor::Middle => (x - wide / 2).min(self.picture.width - wide - 2).max(2),
-                    };
-                    let top = match note.subject {
-                        Subject::Bar => y + 4,
-                        Subject::Arrow(_) | Subject::Watch(_) => y - high - 2,
-                        _ => y - high / 2,
-                    };
-                    let area = Area::sized(left, top, wide, high);
-                    let cost = side_cost + SHORTER * rank + LINE_BREAK * breaks;
-                    if settings.last().is_none_or(|last| last.area != area) {
-                        settings.push(Setting { lines, area, anchor, field, cost });
-                    }
-                }
+        let lines = wrapped(wording, most, &measure);
+        let cut = |text: &String| fit(text, self.picture.width - 8, size, note.strong);
+        let lines: Vec<String> = lines.iter().map(cut).collect();
+        let mut breaks = (lines.len() - wording.lines().count()) as i32;
+        let mut wide = lines.iter().map(|text| measure(text)).max().unwrap_or(0);
+        let mut high = line * lines.len() as i32;
+        let mut field = Point::default();
+        match self.field_width(note) {
+            Some(more) if lines.len() == 1 && wide + 3 + more <= most => {
+                field.x = wide + 3;
+                (wide, high) = (field.x + more, FIELD.1);
             }
+            Some(more) => {
+                field.y = high;
+                (wide, high, breaks) = (wide.max(more), high + FIELD.1, breaks + 1);
+            }
+            None => {}
         }
-        settings
+        let left = match anchor {
+            Anchor::Start => x,
+            Anchor::End => x - wide,
+            Anchor::Middle => (x - wide / 2).min(self.picture.width - wide - 2).max(2),
+        };
+        let top = match note.subject {
+            Subject::Bar => y + 4,
+            Subject::Arrow(_) if self.arrows_with(note).any(|other| other < note.event) => y + 10,
+            Subject::Arrow(_) | Subject::Watch(_) => y - high - 2,
+            _ => y - high / 2,
+        };
+        let cost = LINE_BREAK * breaks * (breaks + 1) / 2;
+        Setting { lines, area: Area::sized(left, top, wide, high), anchor, field, cost }
     }
 
     /// `Redis C: `, if a sign concerns one server and its words cannot stand at a lane of its own.
@@ -183,7 +228,7 @@ impl Canvas<'_> {
             self.put(note.event, note.role, from, Shape::Backing { area: claim });
         }
         let halo = self.space.crossings(&claim) > 0;
-        self.space.block(claim);
+        self.space.block(Area { top: claim.top - 2, bottom: claim.bottom + 2, ..claim });
         let words = |text: &str, x, top, anchor| {
             let plain =
                 Words::new(text.replace('\u{a0}', " "), Point { x, y: top + size - 1 }, anchor);
@@ -217,6 +262,10 @@ fn padded(area: Area) -> Area {
 fn wrapped(text: &str, most: i32, measure: &dyn Fn(&str) -> i32) -> Vec<String> {
     let mut lines = Vec::new();
     for paragraph in text.lines() {
+        if measure(paragraph) <= most {
+            lines.push(paragraph.into());
+            continue;
+        }
         let mut line = String::new();
         for word in paragraph.split(' ') {
             let longer = if line.is_empty() { word.into() } else { format!("{line} {word}") };

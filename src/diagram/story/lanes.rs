@@ -118,7 +118,7 @@ fn singles_out_a_server(plot: &Plot) -> bool {
 fn widths(columns: &[Column], room: i32) -> (i32, Vec<i32>) {
     let count = (columns.len() as i32).max(1);
     let extra = |column: &Column| match (column.unfolded, column.kind) {
-        (true, NodeKind::Service) => SERVER * (column.nodes.len() as i32 - 2),
+        (true, NodeKind::Service) => SERVER * (column.nodes.len() as i32 - 2).max(2),
         _ => 0,
     };
     let free = room - columns.iter().map(extra).sum::<i32>();
@@ -199,7 +199,8 @@ fn name(run: &Run, column: &Column, most: i32, size: i32) -> String {
         _ => vec![label.clone(), words.next_back().unwrap_or(first).into()],
     };
     // The header sets a name in lighter letters if bold ones do not fit.
-    fitting(&wordings, most, size)
+    let bold = wordings.iter().take(2).find(|words| width(words, size, true, false) <= most);
+    bold.cloned().unwrap_or_else(|| fitting(&wordings, most, size))
 }
 
 fn statuses(plot: &Plot, column: &Column, most: i32, size: i32) -> Vec<LaneStatus> {
@@ -215,6 +216,6 @@ fn statuses(plot: &Plot, column: &Column, most: i32, size: i32) -> Vec<LaneStatu
 
 /// The first wording that fits, or else the start of the last one.
 fn fitting(wordings: &[String], most: i32, size: i32) -> String {
-    let found = wordings.iter().find(|words| width(words, size, false, false) + 4 <= most);
+    let found = wordings.iter().find(|words| width(words, size, false, false) + 2 <= most);
     found.or(wordings.last()).map(|words| fit(words, most, size, false)).unwrap_or_default()
 }

@@ -12,7 +12,7 @@ mod rows;
 mod spans;
 
 use super::palette::Role;
-use super::picture::{Picture, Point, Shape};
+use super::picture::{Area, Picture, Point, Shape};
 use super::scene::messages::flights;
 use super::scene::model::Flight;
 use crate::judge::Testimony;
@@ -68,7 +68,7 @@ pub fn layout_story(run: &Run, options: &StoryLayout) -> Picture {
         }
     }
     picture.marks.retain(|mark| options.tokens || !matches!(mark.shape, Shape::Plate { .. }));
-    sort_by_key(&mut picture.marks, |mark| mark.shape.behaviour().layer);
+    sort_by_key(&mut picture.marks, |mark| (mark.shape.behaviour().layer, !mark.grows()));
     sort_by_key(&mut picture.durations, |slot| slot.edit);
     picture
 }
@@ -111,6 +111,7 @@ fn signs(canvas: &mut Canvas, notes: &[(&Note, i32)]) -> Table<MsgId, (Point, i3
             canvas.watch(note, target, y);
         }
         if note.subject == Subject::Moment {
+            canvas.space.block(Area::around(at, 3));
             canvas.put(note.event, note.role, note.at, Shape::Dot { at, radius: 3 });
         }
         let Some(sign) = rows::sign(note, at) else { continue };
@@ -119,8 +120,8 @@ fn signs(canvas: &mut Canvas, notes: &[(&Note, i32)]) -> Table<MsgId, (Point, i3
         }
         if let Some(Testimony::Hand(..)) = canvas.plot.run.record.event(note.event).note() {
             let (from, to) =
-                (Point { x: at.x - 56, y: y - 10 }, Point { x: sign.bounds().left, y });
-            canvas.space.draw(from, to);
+                (Point { x: at.x - 48, y: y - 10 }, Point { x: sign.bounds().left, y });
+            canvas.space.block(Shape::Hand { from, to }.bounds());
             canvas.put(note.event, Role::Ink, note.at, Shape::Hand { from, to });
         }
         canvas.space.block(sign.bounds());

@@ -15,9 +15,13 @@ pub(super) const IDLE: Micros = Micros::from_millis(4_000);
 /// Shorter gaps get less than the usual room, and longer ones more.
 const USUAL: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(500)];
 /// The visible height holds this many rows: two clients' turns and one fault.
-const VISIBLE_ROWS: i32 = 24;
+const VISIBLE_ROWS: i32 = 22;
 /// The least and the greatest usual distance between rows.
-const STEP: [i32; 2] = [15, 28];
+const STEP: [i32; 2] = [16, 28];
+/// With more lanes than this, labels need more lines, so rows are at least this far apart.
+const DENSE: (usize, i32) = (4, 23);
+/// Words of more letters than this are likely to take several lines.
+const ONE_LINE: usize = 12;
 /// The radius of the largest sign that a write can get.
 const RESULT: i32 = 16;
 
@@ -69,10 +73,11 @@ pub(super) fn rows(
     extra: &[i32],
 ) -> Rows {
     let visible = height - frame.header_height;
-    let step = (visible / VISIBLE_ROWS).clamp(STEP[0], STEP[1]);
+    let least = if plot.run.names().nodes.len() > DENSE.0 { DENSE.1 } else { STEP[0] };
+    let step = (visible / VISIBLE_ROWS).clamp(least, STEP[1]);
     // Each turn of a crowd has three rows, and all turns should be in sight together.
     let thin = if plot.crowd {
-        (visible / (4 * frame.lanes.len() as i32)).clamp(2, step / 2)
+        (visible / (3 * frame.lanes.len() as i32)).clamp(2, step / 2)
     } else {
         step
     };
@@ -85,6 +90,7 @@ pub(super) fn rows(
         let usual = if notes.is_empty() { thin } else { step };
         y += extra;
         y += match rows.knots.last().map(|last| at.since(last.at)) {
+            None if notes.iter().any(|note| note.strong) => step,
             None => 0,
             Some(gap) if gap >= IDLE => step + 36,
             Some(gap) if gap >= USUAL[1] => usual * 5 / 4,
@@ -110,12 +116,16 @@ pub(super) fn rows(
             let own = claim(note).map_or(row, |(x, radius, _)| {
                 let free = free.entry(x).or_default();
                 let own = row.max(*free + radius);
-                *free = own + radius + 2;
+                let long = note.wordings.first().is_some_and(|words| words.len() > ONE_LINE);
+                *free = own + radius + if long { 20 } else { 2 };
                 own
             });
             rows.notes.push(own);
             y = y.max(own);
         }
+        // Several faults at one moment need room for their words.
+        let worded = notes.iter().filter(|note| note.strong);
+        y += step * (worded.count() as i32 - 1).max(0);
     }
     rows
 }

@@ -5,12 +5,16 @@ use super::plot::model::Standing;
 use super::rows::IDLE;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Area, Point, Shape};
+use crate::diagram::scene::model::CutSpan;
 use crate::diagram::scene::names::short;
 use crate::diagram::scene::votes::held_by;
+use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, Set, Table};
 
 /// The side of the square that names the holder on a server's bar.
 const HOLDER: i32 = 16;
+/// The length of the line for a cut from some servers of a group.
+const STUB: i32 = 24;
 
 impl Canvas<'_> {
     pub(super) fn lifelines(&mut self) {
@@ -96,11 +100,23 @@ impl Canvas<'_> {
         }
     }
 
+    fn spares_a_server(&self, cut: &CutSpan) -> bool {
+        let names = self.plot.run.names();
+        let (client, peer) = (cut.from.min(cut.to), cut.from.max(cut.to));
+        let alike = |other: &&CutSpan| other.at == cut.at && other.from.min(other.to) == client;
+        self.plot.is_client(client)
+            && names.member(peer).is_some()
+            && self.plot.spans.cuts.iter().filter(alike).count()
+                < names.of_kind(NodeKind::Service).count()
+    }
+
     pub(super) fn cuts(&mut self) {
         let mut drawn = Set::new();
         for cut in &self.plot.spans.cuts {
             let (x, top, bottom) =
                 (self.cut_x(cut.from, cut.to), self.y(cut.at), self.y(cut.until));
+            // A line of full length would seem to cut a client off from all servers.
+            let bottom = if self.spares_a_server(cut) { bottom.min(top + STUB) } else { bottom };
             if drawn.insert((x, top, bottom)) {
                 self.stand(
                     cut.event,
@@ -117,7 +133,7 @@ impl Canvas<'_> {
         let mut across: Vec<(i32, i32)> = Vec::new();
         for lane in &self.picture.lanes {
             let bar = if plot.is_client(lane.node) { self.bar_measures().0 } else { 0 };
-            let (left, right) = (lane.x - (bar / 8 + 1) * 8, lane.x + 8);
+            let (left, right) = (lane.x - ((bar + 2) / 8 + 1) * 8, lane.x + 8);
             match across.last_mut().filter(|last| last.1 >= left) {
                 Some(last) => last.1 = right,
                 None => across.push((left, right)),

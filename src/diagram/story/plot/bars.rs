@@ -18,7 +18,7 @@ impl Plot<'_> {
         for belief in of_kind(IntervalKind::Belief) {
             believed.entry(belief.grant).or_insert((belief, belief)).1 = belief;
             // The first bar explains the others. A second holder at the same time is news.
-            let worded = busy_until.is_none_or(|until| belief.from < until && !self.crowd)
+            let worded = !self.crowd && busy_until.is_none_or(|until| belief.from < until)
                 || self.run.names().locks.len() > 1
                 || self.told.contains(&belief.began);
             self.belief(belief, truths.get(&belief.grant).copied(), worded);
@@ -47,14 +47,21 @@ impl Plot<'_> {
         let has = if belief.mode == Mode::Shared { "shares" } else { "has" };
         let ttl = truth.filter(|_| self.bars.is_empty()).and_then(|truth| self.ttl(truth));
         let ttl = ttl.map_or(String::new(), |ttl| format!("\nfor {}", narrate::span(ttl)));
-        let words = [&*format!("{has} {lock}{ttl}"), &format!("{has} {it}{ttl}")];
+        let words = [&*format!("{has} {lock}{ttl}"), &format!("{has}\u{a0}{it}{ttl}")];
         self.bar(ClientBar { to: turn, ..held(belief) }, if worded { &words } else { &[] });
         if let Some(truth) = lost {
             let ended = truth.ended.filter(|_| turn > belief.from);
             let (event, still) = ended.map_or((belief.began, ""), |event| (event, "still "));
             let bar = ClientBar { event, standing: Standing::Stale, from: turn, ..held(belief) };
             let full = format!("{still}thinks it\nhas {lock}");
-            self.bar(bar, &[&full, &format!("{still}thinks it has\u{a0}{it}")]);
+            self.bar(
+                bar,
+                &[
+                    &full,
+                    &format!("{still}thinks it has\u{a0}{it}"),
+                    &format!("thinks it\u{a0}has {it}"),
+                ],
+            );
         }
     }
 
@@ -73,7 +80,11 @@ impl Plot<'_> {
     /// of a grant or a release is left out.
     fn unused(&mut self, truth: &Interval, beliefs: Option<(&Interval, &Interval)>, slow: Micros) {
         let known = beliefs.map_or(truth.to, |(first, _)| first.from.min(truth.to));
-        if known.since(truth.from) > slow {
+        if self.crowd && beliefs.is_some() {
+            // A crowd has no arrows that would explain a gap between two turns.
+            let words: &[&str] = if truth.ordinal == 1 { &["has the\u{a0}lock"] } else { &[] };
+            self.bar(ClientBar { to: known, ..held(truth) }, words);
+        } else if known.since(truth.from) > slow {
             let words = ["has the lock,\nbut does not know", "has it, unaware"];
             self.bar(ClientBar { to: known, ..held(truth) }, &words);
         }

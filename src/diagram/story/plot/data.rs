@@ -51,8 +51,8 @@ impl Plot<'_> {
         let Some(Testimony::Serve(op, _, read)) = answer.note() else { return };
         self.draw(self.reply(served), Arrow::ROUTINE);
         self.draw(self.trigger(id), Arrow::ROUTINE);
-        let full = format!("reads {}{read}", self.cell_prefix(op.cell));
-        self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads {read}")]);
+        let full = format!("reads\u{a0}{}{read}", self.cell_prefix(op.cell));
+        self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads\u{a0}{read}")]);
     }
 
     fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
@@ -130,8 +130,8 @@ impl Plot<'_> {
                 };
                 let change = self.ledger.change(op, write).filter(|change| *change != 0);
                 let what = change.map_or("write".into(), |n| n.to_string().replace('-', "−"));
-                let full = format!("{}’s {what} is\u{a0}gone", short(run, op.section.client));
-                (0, sign(SignKind::Corruption, &[&full, &format!("{what} gone")]))
+                let full = format!("{}’s\u{a0}{what} is\u{a0}gone", short(run, op.section.client));
+                (0, sign(SignKind::Corruption, &[&full]))
             }
             Finding::Corruption { .. } => {
                 (1, sign(SignKind::Corruption, &["inconsistent data", "corrupt"]))

@@ -30,6 +30,10 @@ impl Plot<'_> {
                     }
                     (Subject::Moment, format!("{} delayed", self.message_name(message)), "by")
                 }
+                (What::Outside(_), _) => {
+                    self.order(id);
+                    continue;
+                }
                 _ => continue,
             };
             let note = self.say(id, subject, &[&format!("{what} {preposition}"), &what]);
@@ -38,6 +42,16 @@ impl Plot<'_> {
         self.stray_messages();
         for cuts in self.spans.cuts.clone().chunk_by(|a, b| (a.at, a.until) == (b.at, b.until)) {
             self.cut(cuts);
+        }
+    }
+
+    /// An order by hand is shown by its effect, or else by words of its own.
+    fn order(&mut self, id: EventId) {
+        let at = self.run.record.event(id).at;
+        let effects = self.notes.iter().filter(|note| note.at == at && note.event > id);
+        match effects.map(|note| note.event).min() {
+            Some(effect) => self.shared.push((id, effect)),
+            None => self.mention(id),
         }
     }
 
@@ -84,14 +98,14 @@ impl Plot<'_> {
         if first.both && (far.len(), far[0]) < (near.len(), near[0]) {
             (near, far) = (far, near);
         }
-        if near.len() > 1 && cuts.len() != near.len() * far.len() {
-            // These cuts do not part two sides, so each needs its own words.
-            return cuts.chunks(1).for_each(|cut| self.cut(cut));
+        if cuts.iter().any(|cut| cut.from != first.from) && cuts.len() != near.len() * far.len() {
+            // These cuts do not part two sides, so each node needs its own words.
+            return cuts.chunk_by(|a, b| a.from == b.from).for_each(|cut| self.cut(cut));
         }
         let verb = if first.both { "cut off from" } else { "cannot reach" };
         let (these, those) = (listed(self.run, &near), listed(self.run, &far));
-        let wordings = [&*format!("{these} {verb} {those}"), &format!("{these} cut\u{a0}off")];
-        let note = self.say(first.event, Subject::Moment, &wordings);
+        let words = format!("{these} {verb} {those}");
+        let note = self.say(first.event, Subject::Moment, &[&words]);
         (note.node, note.strong) = (near[0], true);
         self.shared.extend(cuts[1..].iter().map(|cut| (cut.event, first.event)));
         if let Some(healed) = first.healed {

@@ -10,6 +10,7 @@ use crate::diagram::scene::votes::{VoteCount, vote_counts};
 use crate::judge::{Ask, Grant, ServerRole, SessionState, Testimony, TruthEnd};
 use crate::narrate;
 use crate::run::event;
+use crate::run::why::forgotten;
 use crate::sim::{EventId, ProcId, Set, Table, What};
 
 /// How many renewals of one grant, or like vote counts in a row, are shown before the rest is not.
@@ -28,11 +29,27 @@ impl Plot<'_> {
                 Subject::Sign(sign.kind)
             };
             let between = if sign.kind == SignKind::Rejected { "\n" } else { " " };
-            let words = sign.words.last().map(|lines| lines.join(between)).unwrap_or_default();
+            let mut lines = sign.words.last().cloned().unwrap_or_default();
+            let said = self.run.record.event(sign.event).note();
+            if let Some(Testimony::Free(..)) = said {
+                // The second line is the time, and this picture has no axis.
+                lines.truncate(1);
+            }
+            if sign.kind == SignKind::Restart {
+                let highest = forgotten(self.run, sign.event).iter().map(|mark| mark.1).max();
+                lines.extend(
+                    highest.map(|token| {
+                        format!("forgets {}", narrate::figure(self.run.names(), token))
+                    }),
+                );
+            }
+            let words = lines.join(between);
             let mut note = Note::new(self.run, sign.event, subject, &[&words]);
             (note.at, note.node, note.role) = (sign.at, sign.node, sign.role);
             (note.message, note.strong) = (sign.message, sign.kind != SignKind::Bare);
-            match self.run.record.event(sign.event).note() {
+            match said {
+                // Red is for what a client loses.
+                Some(Testimony::Grant { .. } | Testimony::Mint(..)) => note.role = Role::Stale,
                 Some(Testimony::Free(grant, why)) => self.word_end(&mut note, *grant, *why),
                 Some(Testimony::Reject(_, None, _) | Testimony::Mark(_)) => {
                     note.message = self.trigger(sign.event);

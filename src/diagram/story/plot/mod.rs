@@ -16,10 +16,11 @@ use crate::diagram::scene::spans::LaneSpans;
 use crate::run::Run;
 use crate::sim::{EventId, sort, sort_by_key};
 use ledger::Ledger;
+use model::Standing;
 
 pub(super) use draft::Plot;
 
-/// The plot of a run, with its notes and bars in time order.
+/// The plot of a run, with its notes in time order and its bars in drawing order.
 pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> {
     let mut plot = Plot {
         run,
@@ -44,7 +45,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], crowd: bool) -> Plot<'r> 
     plot.faults();
     plot.told_events();
     sort_by_key(&mut plot.notes, |note| (note.at, note.event));
-    sort_by_key(&mut plot.bars, |bar| bar.from);
+    sort_by_key(&mut plot.bars, |bar| (bar.standing != Standing::Queued, bar.from));
     sort(&mut plot.shared);
     plot
 }

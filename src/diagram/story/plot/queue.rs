@@ -23,7 +23,7 @@ impl Plot<'_> {
         let mut seen = Set::new();
         for watch in watches(run) {
             let worded = self.has_room_for(watch.event) || few && seen.is_empty();
-            if few && seen.insert((watch.watcher, watch.of)) || worded {
+            if few && seen.insert((watch.watcher, watch.of)) || self.told.contains(&watch.event) {
                 let whom = watch.of.map_or("the queue".into(), |client| short(run, client));
                 let words = if worded { format!("watches {whom}") } else { String::new() };
                 let subject = Subject::Watch(watch.of.unwrap_or(watch.server));

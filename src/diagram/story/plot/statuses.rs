@@ -129,7 +129,7 @@ impl<'r> Plot<'r> {
     fn holders(&self, state: &State) -> Vec<String> {
         match state.open[..] {
             // A replica does not decide who holds the lock.
-            _ if state.idle.is_empty() => Vec::new(),
+            _ if state.idle.is_empty() => vec!["replica".into()],
             [] => vec![state.idle.into()],
             [truth] => {
                 let names = self.run.names();

@@ -65,6 +65,7 @@ impl Plot<'_> {
             Some(Testimony::Ask { .. }) => "request",
             Some(Testimony::Wake(..)) => "notification",
             None if self.is_client(info.to) => "answer",
+            None if self.is_client(info.from) => "request",
             _ => info.body.name,
         }
     }
@@ -79,6 +80,9 @@ impl Plot<'_> {
             What::Hold(_) => format!("{message} stuck"),
             What::Work(span) => format!("works for {}", narrate::span(span)),
             What::Sleep(span) => format!("sleeps for {}", narrate::span(span)),
+            What::Outside(index) => {
+                format!("{} by hand", self.run.compiled.edits.get(index)?.fault.word)
+            }
             What::Resume => "wakes up".into(),
             What::Reset(_) => "connection lost".into(),
             What::Handle(_) => "handler runs".into(),

@@ -1,0 +1,189 @@
+//! Tests of the story's picture: it fits its width, its words are readable, and it has the news.
+
+use crate::support::{Case, cases, lessons, nth_event, random_case, released, replay_hint, seeds};
+use lockscope::diagram::{
+    Area, Layout, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
+    question_mark,
+};
+use lockscope::lesson::anchor;
+use lockscope::run::{EditForm, Run};
+use lockscope::sim::{EventId, Micros, ProcId, What};
+
+const SIZES: [(i32, i32); 3] = [(896, 630), (390, 420), (320, 300)];
+const PAUSE: &str = "pause client-a before write#1 for 12s";
+
+fn story(run: &Run, (width, height): (i32, i32), told: &[EventId]) -> Picture {
+    layout_story(run, &StoryLayout { width, height, tokens: true, told: told.to_vec() })
+}
+
+fn deposits() -> Case {
+    let program =
+        |n| format!("acquire; read balance; work 1s; write balance = balance + {n}; release");
+    Case::new(&[("balance", 100)])
+        .set("lease.ttl", "10s")
+        .set("lock.first_token", "41")
+        .client("client-a", "0s", &program(10))
+        .client("client-b", "500ms", &program(20))
+}
+
+fn text(mark: &Mark) -> Option<&str> {
+    if let Shape::Words(words) = &mark.shape { Some(&words.text) } else { None }
+}
+
+fn words_at(picture: &Picture, event: EventId) -> String {
+    let own = picture.marks.iter().filter(|mark| mark.event == picture.shows(event));
+    own.filter_map(text).collect::<Vec<_>>().join(" ")
+}
+
+fn is_inside(picture: &Picture, area: Area) -> bool {
+    let whole =
+        Area { left: 0, top: picture.header_height, right: picture.width, bottom: picture.height };
+    whole.union(&area) == whole
+}
+
+fn assert_readable(picture: &Picture, name: &str) {
+    assert!(picture.knots.windows(2).all(|k| k[0].at < k[1].at && k[0].y < k[1].y), "{name}");
+    let is_label = |mark: &&Mark| matches!(mark.shape, Shape::Words(_) | Shape::Plate { .. });
+    let labels: Vec<&Mark> = picture.marks.iter().filter(is_label).collect();
+    for (index, label) in labels.iter().enumerate() {
+        assert!(is_inside(picture, label.bounds), "{name}: {label:?}");
+        let covered = labels[..index].iter().find(|other| other.bounds.meets(&label.bounds));
+        assert_eq!(covered, None, "{name}: {label:?}");
+    }
+    for slot in &picture.durations {
+        let area = slot.area;
+        assert!(area.right - area.left >= 52 && area.bottom - area.top >= 24, "{name}");
+        assert_eq!(labels.iter().filter(|label| label.bounds.meets(&area)).count(), 1, "{name}");
+    }
+}
+
+fn assert_has_the_news(run: &Run, picture: &Picture, told: &[EventId], name: &str) {
+    let harms = run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event());
+    for harm in harms.clone() {
+        assert!(words_at(picture, harm).contains(char::is_alphabetic), "{name}: {harm:?}");
+    }
+    for star in picture.marks.iter().filter(|mark| matches!(mark.shape, Shape::Corruption { .. })) {
+        assert!(harms.clone().any(|harm| harm == star.event), "{name}: {star:?}");
+    }
+    for id in harms.chain(told.iter().copied()) {
+        let marked = picture.marks.iter().any(|mark| mark.event == picture.shows(id));
+        let event = run.record.event(id);
+        assert!(marked || event.what == What::End(0), "{name}: {event:?}");
+        assert!(is_inside(picture, picture.news(run, id)), "{name}: {event:?}");
+    }
+    for (index, (edit, id)) in run.compiled.edits.iter().zip(&run.edit_events).enumerate() {
+        let Some(id) = id.filter(|_| edit.fault.is_fault) else { continue };
+        assert!(picture.marks.iter().any(|m| m.event == picture.shows(id)), "{name}: {edit}");
+        if matches!(edit.fault.form, EditForm::Stop(_) | EditForm::MessageBy(_)) {
+            assert!(picture.durations.iter().any(|slot| slot.edit == index), "{name}: {edit}");
+        }
+    }
+}
+
+#[test]
+fn every_variant_is_readable_and_has_its_news_at_every_width() {
+    for lesson in lessons().into_iter().chain(cases()) {
+        for variant in &lesson.variants {
+            let run = Run::of(lesson.compile(&variant.name, &[]).expect("the variant compiles"));
+            let beats = lesson.beats.iter().filter(|beat| beat.variant == variant.name);
+            let questions = lesson.predictions.iter().filter(|q| q.variant == variant.name);
+            let anchors =
+                beats.map(|beat| &beat.at).chain(questions.flat_map(|q| [&q.at, &q.shown]));
+            let told: Vec<EventId> = anchors.filter_map(|at| anchor(&run, &at.text).ok()).collect();
+            for size in SIZES {
+                let name = format!("{} {} at {size:?}", lesson.id, variant.name);
+                let picture = story(&run, size, &told);
+                assert_eq!(picture.width, size.0, "{name}");
+                assert_readable(&picture, &name);
+                assert_has_the_news(&run, &picture, &told, &name);
+            }
+        }
+    }
+}
+
+#[test]
+fn random_faults_keep_the_picture_readable() {
+    for seed in seeds(30) {
+        let run = random_case(seed).run();
+        let told = [EventId((seed * 7 % run.record.events.len() as u64) as u32)];
+        let picture = story(&run, SIZES[seed as usize % SIZES.len()], &told);
+        assert_readable(&picture, &replay_hint(seed));
+        assert_has_the_news(&run, &picture, &told, &replay_hint(seed));
+    }
+}
+
+#[test]
+fn the_numbers_show_the_loss() {
+    let run = deposits().edits(PAUSE).run();
+    let picture = story(&run, SIZES[0], &[]);
+    let harm = nth_event(&run, "accept", "resource", 2);
+    assert_eq!(words_at(&picture, nth_event(&run, "write", "client-a", 1)), "writes 100 + 10");
+    assert_eq!(words_at(&picture, harm), "110 B’s 20 is gone");
+    let statuses = |at| picture.lanes.iter().map(|lane| lane.status(at)).collect::<Vec<_>>();
+    let both = Micros::from_millis(11_000);
+    assert_eq!(statuses(both), ["B has it", "“I have the lock”", "“I have the lock”", "100"]);
+    let role = |node| Some(picture.lane(ProcId(node))?.status_line(both)?.role);
+    assert_eq!([role(0), role(1)], [Some(Role::Stale), Some(Role::Hold)]);
+    assert_eq!(statuses(run.record.event(harm).at)[3], "110, not 130");
+}
+
+#[test]
+fn the_accident_fits_and_the_rejection_takes_the_place_of_the_star() {
+    let harmed = deposits().edits(PAUSE).run();
+    let fenced = deposits().set("resource.check", "token").edits(PAUSE).run();
+    for size in [SIZES[0], SIZES[1]] {
+        let [before, after] = [&harmed, &fenced].map(|run| story(run, size, &[]));
+        assert!(before.height <= size.1, "{} at {size:?}", before.height);
+        let replaced = |mark: &Mark| match mark.shape {
+            Shape::Corruption { at } => {
+                after.marks.iter().any(|m| m.shape == Shape::Rejected { at })
+            }
+            _ => false,
+        };
+        assert!(before.marks.iter().any(replaced), "{size:?}");
+    }
+}
+
+#[test]
+fn tokens_move_nothing() {
+    let run = deposits().edits(PAUSE).run();
+    for (width, height) in SIZES {
+        let plain =
+            layout_story(&run, &StoryLayout { width, height, tokens: false, told: Vec::new() });
+        let mut numbered = story(&run, (width, height), &[]);
+        assert_eq!(numbered.marks.len(), plain.marks.len() + 4, "two grants and two writes");
+        numbered.marks.retain(|mark| !matches!(mark.shape, Shape::Plate { .. }));
+        assert_eq!(numbered, plain);
+    }
+}
+
+#[test]
+fn the_question_mark_is_the_same_for_either_outcome() {
+    let [accepted, rejected] =
+        [("none", "accept", 2), ("token", "reject", 1)].map(|(check, kind, n)| {
+            let run = deposits().set("resource.check", check).edits(PAUSE).run();
+            let told =
+                [nth_event(&run, "resume", "client-a", 1), nth_event(&run, kind, "resource", n)];
+            question_mark(&run, &story(&run, SIZES[0], &told), told[0], told[1])
+        });
+    assert!(matches!(accepted[0], Primitive::Line { .. }));
+    assert_eq!(accepted, rejected);
+}
+
+#[test]
+fn a_crowd_has_one_dot_for_each_wake_up() {
+    let run = Run::of(released("13-herd").compile("fifty", &[]).expect("the variant compiles"));
+    let picture = story(&run, SIZES[1], &[]);
+    let dots = |mark: &Mark| if let Shape::Dots { xs, .. } = &mark.shape { xs.len() } else { 0 };
+    assert_eq!(picture.marks.iter().map(dots).sum::<usize>(), 1225);
+    assert_eq!(picture.groups[0].status(run.end).map(|s| &*s.text), Some("1225 wake-ups"));
+}
+
+#[test]
+fn neither_picture_says_no_harm_beside_a_double_charge() {
+    let lesson = released("03-efficiency-or-correctness");
+    let run = Run::of(lesson.compile("payment", &[]).expect("the variant compiles"));
+    for picture in [story(&run, SIZES[0], &[]), layout(&run, &Layout::default())] {
+        assert!(picture.marks.iter().filter_map(text).all(|words| !words.contains("no harm")));
+    }
+}
