@@ -4,6 +4,7 @@
 use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
 use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Style, Words};
+use super::scene::names::lane_order;
 use super::text_width::{SIZE, fit, width as width_of};
 use crate::judge::Testimony;
 use crate::narrate;
@@ -70,14 +71,15 @@ fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
     let count = nodes.len() as i32;
     let width = width.max(AXIS + BARS + 76 * count);
     let spacing = (width - AXIS - BARS - 50) / (count - 1).max(1);
-    let lanes = nodes.iter().enumerate().map(|(index, node)| {
+    let lanes = lane_order(run).into_iter().enumerate().map(|(index, proc)| {
+        let node = run.names().node(proc);
         let x = AXIS + BARS + 6 + spacing * index as i32;
         let half = (spacing - 8).clamp(60, 128) / 2;
         let left = (x - half).max(2);
         let header = Area { left, top: 8, right: (x + half).min(width - 2), bottom: HEADER - 8 };
         let (size, strong) = name_font(&header);
         let label = fit(&node.label, header.right - header.left - 6, size, strong);
-        let (proc, kind) = (ProcId(index as u16), node.kind);
+        let kind = node.kind;
         let statuses = Vec::new();
         let roles = Vec::new();
         Lane {

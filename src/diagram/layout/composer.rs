@@ -94,15 +94,20 @@ impl<'r> Composer<'r> {
     }
 
     pub(super) fn lane(&self, node: ProcId) -> Option<&Lane> {
-        self.picture.lanes.get(usize::from(node.0))
+        self.picture.lane(node)
     }
 
     pub(super) fn x(&self, node: ProcId) -> i32 {
         self.lane(node).map_or(0, |l| l.x)
     }
 
+    /// The index of a node's lane, from the left.
+    pub(super) fn position(&self, node: ProcId) -> usize {
+        self.picture.lanes.iter().position(|lane| lane.node == node).unwrap_or(0)
+    }
+
     pub(super) fn reach(&self, node: ProcId) -> i32 {
-        self.reaches.get(usize::from(node.0)).copied().unwrap_or(0)
+        self.reaches.get(self.position(node)).copied().unwrap_or(0)
     }
 
     pub(super) fn push(
@@ -138,12 +143,12 @@ impl<'r> Composer<'r> {
         legs.iter().map(line).collect()
     }
 
-    /// Whether labels may cross lifelines. Consensus systems with close lanes need this for their
-    /// many labels.
+    /// Whether labels may cross lifelines. Narrow pages need this, and so do consensus systems with
+    /// close lanes.
     pub(super) fn labels_cross_lanes(&self) -> bool {
         let close = |pair: &[Lane]| !pair[1].grouped && pair[1].x - pair[0].x < ROOMY;
-        let narrow = self.tight || self.picture.lanes.windows(2).any(close);
-        self.run.names().deployment.is_consensus() && narrow && !self.scene.crowd
+        let consensus = self.run.names().deployment.is_consensus();
+        (self.tight || consensus && self.picture.lanes.windows(2).any(close)) && !self.scene.crowd
     }
 
     /// Adds a wrapped form to a label if the lanes are compressed.

@@ -9,7 +9,7 @@ use crate::diagram::scene::names::short;
 use crate::sim::ProcId;
 
 /// The distance of a cut from a grouped lane, and the length of its line.
-const NEAR: i32 = 22;
+const NEAR: i32 = 10;
 const STUB: i32 = 30;
 
 impl Composer<'_> {
@@ -19,12 +19,13 @@ impl Composer<'_> {
         let both = [a, b].iter().all(|node| names.member(*node).is_some());
         if let Some(member) = self.member_of(a, b).filter(|_| !both) {
             // Draw next to this lane, because its close neighbours are not cut.
-            return self.x(member) - NEAR;
+            return self.x(member) + NEAR;
         }
-        let (low, high) = (a.min(b), a.max(b));
-        let left = ProcId(low.0 + (high.0 - low.0).saturating_sub(1) / 2);
-        let right = ProcId(left.0 + 1);
-        (self.x(left) + self.x(right) - self.reach(right)) / 2 + 4
+        let middle = (self.position(a) + self.position(b)).saturating_sub(1) / 2;
+        match &self.picture.lanes[middle..] {
+            [left, right, ..] => (left.x + right.x - self.reach(right.node)) / 2 + 4,
+            _ => self.x(a),
+        }
     }
 
     /// The first of the two nodes that belongs to a server group.

@@ -60,7 +60,7 @@ impl Composer<'_> {
         let mut slots = Vec::new();
         for block in 0..text.forms() {
             let (wide, high) = text.size(block);
-            for off in [0, 8, -8, 14, -14, 20, -20, 28, -28] {
+            for off in [0, 8, -8, 14, -14, 20, -20, 28, -28, 38, 48, 58] {
                 for (left, anchor) in [(last, Anchor::Start), (first - wide, Anchor::End)] {
                     let top = y + off - high / 2;
                     let area = Area::sized(left, top, wide, high);

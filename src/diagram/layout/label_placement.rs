@@ -202,7 +202,11 @@ fn beside(
         let both = move |y| sides.map(|(x, anchor)| at_side(size, i, x, y, anchor));
         heights.into_iter().flat_map(both)
     });
-    near(full).chain(lower).chain(under).chain(near([None, None, third]))
+    // The first lane has no left side, so its labels may have to cross the lifeline.
+    let across = [-32, 32, -44, 44, -60, 60, -76, 76]
+        .into_iter()
+        .flat_map(move |off| forms(sizes, at.x - 10, at.y + off, Anchor::Start));
+    near(full).chain(lower).chain(under).chain(near([None, None, third])).chain(across)
 }
 
 /// Slots above and below a line for one form of a label. `stretches` lists free gaps in order of

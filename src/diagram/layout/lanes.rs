@@ -5,6 +5,7 @@ use super::short_names::{crowd_name, cut_short};
 use super::status_lines::{LaneStatuses, crowd_statuses, shorten};
 use crate::diagram::picture::{Area, GroupHeader, Lane, LaneStatus};
 use crate::diagram::scene::Scene;
+use crate::diagram::scene::names::lane_order;
 use crate::diagram::text_width::{SIZE, width as width_of};
 use crate::run::{NodeKind, Run};
 use crate::sim::ProcId;
@@ -58,7 +59,7 @@ fn group(run: &Run, tight: bool) -> (String, i32, i32) {
 
 /// How lanes are spread over a width.
 struct Spread {
-    /// The x coordinate of the first lane.
+    /// The x coordinate of the first lane, if it had a client's bars.
     first: i32,
     /// Lane distances: by default, between clients, within a group and within a crowd.
     spacing: i32,
@@ -139,19 +140,23 @@ pub(super) fn lanes(
     let names = run.names();
     let spread = spread(run, scene, axis, width, tight);
     let Spread { first, spacing, clients, close, narrow, half, crowd, width } = spread;
+    // The lock service has no bars. The room for them goes to the first client, as far as the
+    // service's header can spare it.
+    let bars = (first - axis - if names.group.is_some() { SLIM + 8 } else { half - 16 }).max(0);
     let statuses = LaneStatuses::of(run);
     let mut lanes: Vec<Lane> = Vec::new();
-    for (index, node) in names.nodes.iter().enumerate() {
-        let proc = ProcId(index as u16);
+    for proc in lane_order(run) {
+        let node = names.node(proc);
         let member = names.member(proc);
         let crowded = crowd && node.kind == NodeKind::Client;
         let grouped = member.is_some() || crowded;
         let pitch = if crowded { narrow } else { close };
-        let x = lanes.last().map_or(first, |last| {
+        let x = lanes.last().map_or(first - bars, |last| {
             last.x
                 + match (last.grouped && grouped, last.kind == node.kind, node.kind) {
                     (true, true, _) => pitch,
                     (_, true, NodeKind::Client) => clients,
+                    (_, false, NodeKind::Client) => spacing + bars,
                     _ => spacing,
                 }
         });

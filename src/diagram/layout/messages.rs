@@ -111,6 +111,7 @@ impl Composer<'_> {
         if self.labels_cross_lanes() {
             // A label across a lifeline is better than no label.
             stretches.insert(0, (left + 9, right - 12));
+            stretches.insert(0, (left + 4, right - 1));
         }
         stretches
     }

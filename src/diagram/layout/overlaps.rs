@@ -12,13 +12,13 @@ use crate::sim::{EventId, Micros, ProcId};
 
 impl Composer<'_> {
     pub(super) fn overlaps(&mut self) {
-        let served = |l: &&Lane| l.kind == NodeKind::Service;
-        let right =
-            self.picture.lanes.iter().rev().find(served).map_or(self.picture.width, |l| l.x);
+        // The band ends before the lane that follows the clients.
+        let behind = |l: &&Lane| matches!(l.kind, NodeKind::Gateway | NodeKind::Resource);
+        let right = self.picture.lanes.iter().find(behind).map_or(self.picture.width, |l| l.x);
         for finding in &self.run.judgement.findings {
             let Finding::Overlap { event, from, to, clients, .. } = finding else { continue };
             let (top, bottom) = (self.y(*from), self.y(*to));
-            let area = Area { left: self.left + 6, top, right: right + 10, bottom };
+            let area = Area { left: self.left + 6, top, right: right - 18, bottom };
             self.push(*event, Role::Danger, *from, Some(*to), Shape::Band { area });
             self.space.block(Area { right: area.left + 8, ..area });
             for y in [top, bottom] {

@@ -70,7 +70,7 @@ impl Composer<'_> {
         let names = self.run.names();
         let served = |lane: &&Lane| names.node(lane.node).kind == NodeKind::Service;
         let last = self.picture.lanes.iter().rfind(served);
-        let next = last.and_then(|l| self.picture.lanes.get(usize::from(l.node.0) + 1));
+        let next = last.and_then(|l| self.picture.lanes.get(self.position(l.node) + 1));
         let (Some(last), Some(next)) = (last, next) else { return DRAWN };
         // A queue may cross the next lifeline if labels may.
         let room = match self.labels_cross_lanes() {

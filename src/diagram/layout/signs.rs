@@ -71,7 +71,7 @@ impl Composer<'_> {
             let slots = self.beside_servers(&text, at.y);
             return (text, slots);
         }
-        let text = self.wrap_if_tight(blocks(&sign.words, sign.strong));
+        let text = blocks(&sign.words, sign.strong).or_wrapped(SHORT_LINE);
         let left = self.reach(sign.node).max(reach + 6);
         let (right, left) = (reach.max(6) + 6, left + 2);
         (text, LabelSlots::Beside { at, right, left, down: 0 })

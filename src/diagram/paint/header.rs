@@ -14,7 +14,7 @@ use crate::sim::Micros;
 /// The inset of a crowd's name from the edge of its first lane, which may have a frame.
 const INSET: i32 = 24;
 
-/// Draws the header: name boxes, status lines and the dotted line from the lock to its resource.
+/// Draws the header: name boxes, status lines and the dotted line from a gateway to its resource.
 /// Before the first event `at` is `None`, and the full picture shows no status.
 pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     if picture.style != Style::Full {
@@ -23,8 +23,7 @@ pub fn header(picture: &Picture, at: Option<Micros>) -> Vec<Primitive> {
     let mut drawn = Vec::new();
     for pair in picture.lanes.windows(2) {
         let (from, to) = (&pair[0], &pair[1]);
-        let guards = matches!(from.kind, NodeKind::Service | NodeKind::Gateway);
-        if guards && matches!(to.kind, NodeKind::Gateway | NodeKind::Resource) {
+        if from.kind == NodeKind::Gateway {
             let y = (HEADER - 8 + 8) / 2;
             let pen = pen(Role::Ink, 15, Dash::Dotted);
             drawn.push(level(from.header.right, to.header.left, y, pen));

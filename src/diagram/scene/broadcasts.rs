@@ -80,13 +80,9 @@ pub(super) fn share_labels(
             let place = |id: &MsgId| flights.binary_search_by_key(id, |flight| flight.id).ok();
             ids.iter().filter_map(place).collect()
         };
-        let mut out = drawn(&broadcast.out, flights);
+        let out = drawn(&broadcast.out, flights);
         let words = out.first().and_then(|i| flights.get(*i)).map(|f| f.words.clone());
         let said = (words.unwrap_or_default(), out.len());
-        let sent = |index: &usize| flights.get(*index).map(|f| f.sent);
-        if out.windows(2).all(|pair| sent(&pair[0]) == sent(&pair[1])) {
-            out.reverse();
-        }
         label_first(flights, &out, broadcast.token, &[said]);
         let mut back = drawn(&broadcast.back, flights);
         back.retain(|index| flights.get(*index).is_some_and(quick));
@@ -98,7 +94,7 @@ pub(super) fn share_labels(
             (Some(End::Arrives(at)), Some(count)) => at <= count.at,
             _ => true,
         };
-        let (heard, late): (Vec<usize>, Vec<usize>) = back.into_iter().partition(in_time);
+        let (heard, late): (Vec<usize>, Vec<usize>) = back.into_iter().rev().partition(in_time);
         for part in [heard, late] {
             label_replies(run, flights, &part, soft);
         }

@@ -223,7 +223,7 @@ fn fifty_clients_on_five_servers_have_names_that_can_be_read_and_few_elements() 
     for (watch, width) in [("parent", 800), ("predecessor", 390)] {
         let run = many(50, "5", watch);
         let picture = picture(&run, width);
-        let lanes: Vec<_> = picture.lanes.iter().take(50).collect();
+        let lanes: Vec<_> = picture.lanes.iter().skip(5).take(50).collect();
         assert!(lanes.windows(2).all(|pair| pair[1].x - pair[0].x >= 16));
         assert_eq!(lanes[49].label, "50");
         assert_eq!(picture.groups.len(), 2);
@@ -417,7 +417,8 @@ fn five_clients_and_three_servers_are_whole_beside_a_lesson_on_a_small_screen() 
     let run = many(5, "3", "parent");
     let picture = picture(&run, 608);
     assert_eq!(picture.width, 608);
-    let labels: Vec<&str> = picture.lanes.iter().take(5).map(|l| l.label.as_str()).collect();
+    let labels: Vec<&str> =
+        picture.lanes.iter().skip(3).take(5).map(|l| l.label.as_str()).collect();
     assert!(labels.iter().all(|label| !label.contains('…')), "{labels:?}");
     let counted = words(&picture).into_iter().filter(|w| w.0.ends_with(" in all"));
     let rights: Vec<i32> = counted.map(|w| w.1.bounds.right).collect();
@@ -446,6 +447,6 @@ fn a_head_says_thinks_when_another_server_than_the_one_that_granted_ended_the_gr
         _ => false,
     });
     let ended = ended.expect("another server leads when the session ends").at;
-    let head = picture(&run, 800).lanes[0].status(ended).to_string();
+    let head = picture(&run, 800).lanes[3].status(ended).to_string();
     assert!(head.starts_with("thinks"), "{head}");
 }

@@ -50,7 +50,7 @@ fn a_still_picture_says_what_was_so_at_its_moment_and_nothing_later() {
     assert!(whole.iter().any(|w| w == "stale 41") && whole.iter().any(|w| w == "2 believers"));
     assert!(
         attribute(&early, "aria-label")
-            .starts_with("Space-time diagram at 1.20 s. Client A: holds 41.")
+            .starts_with("Space-time diagram at 1.20 s. Lock service: 41 → A. Client A: holds 41.")
     );
 }
 

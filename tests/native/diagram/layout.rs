@@ -7,7 +7,7 @@ use lockscope::diagram::{
 };
 use lockscope::narrate;
 use lockscope::run::{ClientSpec, Run, Scenario, compile};
-use lockscope::sim::{Micros, Purpose, Table, keyed, up_to};
+use lockscope::sim::{Micros, ProcId, Purpose, Table, keyed, up_to};
 use lockscope::systems::Registry;
 
 const PAUSE: &str = "pause client-a before write#1 for 12s";
@@ -465,7 +465,8 @@ fn clients_whose_names_begin_alike_or_are_the_same_are_told_apart() {
         let run = run(&scenario, &[]);
         for width in [360, 640, 1200] {
             let picture = layout(&run, &Layout { width, ..Layout::default() });
-            let names: Vec<&str> = picture.lanes.iter().take(3).map(|l| l.label.as_str()).collect();
+            let names: Vec<&str> =
+                picture.lanes.iter().skip(1).take(3).map(|l| l.label.as_str()).collect();
             assert!(names.iter().zip(shown).all(|(name, part)| name.contains(part)), "{names:?}");
         }
     }
@@ -491,7 +492,9 @@ fn an_empty_stretch_of_the_picture_has_no_marks_but_those_that_pass_through_it()
 fn a_lane_says_what_is_so_at_each_moment() {
     let run = race(&[PAUSE, CHECK]);
     let picture = picture(&run);
-    let said = |lane: usize, ms| picture.lanes[lane].status(Micros::from_millis(ms)).to_string();
+    let said = |node, ms| {
+        picture.lane(ProcId(node)).expect("a lane").status(Micros::from_millis(ms)).to_string()
+    };
     assert_eq!(said(0, 0), "asks");
     assert_eq!(said(0, 5_000), "holds 41");
     assert_eq!(said(0, 10_060), "thinks 41");
@@ -501,7 +504,7 @@ fn a_lane_says_what_is_so_at_each_moment() {
     assert_eq!(said(3, 0), "balance = 100");
     assert_eq!(said(3, 12_600), "highest seen 42");
     let header = format!("{:?}", header(&picture, Some(run.end)));
-    assert!(header.contains("Lock service") && header.contains("Dotted"));
+    assert!(header.contains("Lock service"));
 }
 
 #[test]

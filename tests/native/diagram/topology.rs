@@ -273,7 +273,8 @@ fn a_press_means_the_nearest_mark_within_reach() {
     for mark in &picture.marks {
         let Shape::Message { track, .. } = &mark.shape else { continue };
         let (from, to) = (track[0], track[1]);
-        let at = Point { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+        // The middle of a long arrow lies on the lane that it passes.
+        let at = Point { x: (from.x + 2 * to.x) / 3, y: (from.y + 2 * to.y) / 3 };
         let found = hit(picture.marks.iter(), at, 14);
         all += 1;
         meant += usize::from(found.is_some_and(|m| m.event == mark.event));

@@ -70,7 +70,7 @@ pub(super) fn of_testimony(
         Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
             if findings.regress.contains(&id) =>
         {
-            let words = [format!("{} is not", figure(*token)), "a higher number".into()];
+            let words = [format!("{} is", figure(*token)), "out of order".into()];
             make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
         }
         Testimony::Grant { .. } if findings.double.contains(&id) => {
