@@ -38,7 +38,8 @@ pub fn question_mark(
     let x = from.x + gap.map_or(0, |gap| gap - (gap / 5).max(2 * RADIUS));
     let is_free = |y: &i32| {
         let area = Area::around(Point { x, y: *y }, RADIUS + 1);
-        let mut drawn = picture.marks.iter().filter(|m| !m.grows() && m.from <= event.at);
+        let mut drawn =
+            picture.marks.iter().filter(|m| !m.grows() && (m.from, m.event) <= (event.at, asked));
         drawn.all(|mark| !mark.bounds.meets(&area))
     };
     let [highest, lowest] = DROP.map(|drop| from.y + drop);

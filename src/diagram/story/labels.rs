@@ -7,7 +7,7 @@ use crate::diagram::picture::{Anchor, Area, DurationSlot, Point, Shape, Words};
 use crate::diagram::text_width::{SIZE, fit, width};
 use crate::judge::Testimony;
 use crate::narrate;
-use crate::sim::{EventId, Micros, What};
+use crate::sim::{EventId, What};
 
 /// The least size of the field for a duration.
 const FIELD: (i32, i32) = (52, 24);
@@ -218,14 +218,8 @@ impl Canvas<'_> {
 
     fn write(&mut self, note: &Note, Setting { lines, area, anchor, field, .. }: Setting) {
         let (size, line, claim) = (self.picture.style.text(), self.line_height(), padded(area));
-        // A question may stop the run in the instant of a write, and must not show the write.
-        let event = self.plot.run.record.event(note.event);
-        let waits = matches!(event.note(), Some(Testimony::Write(..)))
-            && matches!(note.subject, Subject::Arrow(_))
-            && !self.plot.told.contains(&note.event);
-        let from = note.at.plus(Micros(u64::from(waits)));
         if self.uprights.crossings(&claim) > 0 || self.plot.crowd {
-            self.put(note.event, note.role, from, Shape::Backing { area: claim });
+            self.put(note.event, note.role, note.at, Shape::Backing { area: claim });
         }
         let halo = self.space.crossings(&claim) > 0;
         self.space.block(Area { top: claim.top - 2, bottom: claim.bottom + 2, ..claim });
@@ -243,12 +237,12 @@ impl Canvas<'_> {
         let centred = (FIELD.1 - line + 1) / 2;
         let top = area.top + if field.x > 0 { centred } else { 0 };
         for (row, text) in (0..).zip(&lines) {
-            self.put(note.event, note.role, from, words(text, x, top + row * line, anchor));
+            self.put(note.event, note.role, note.at, words(text, x, top + row * line, anchor));
         }
         if let Some(((edit, lasts), wide)) = note.duration.zip(self.field_width(note)) {
             let area = Area::sized(area.left + field.x, area.top + field.y, wide, FIELD.1);
             let shape = words(&narrate::span(lasts), area.left + 2, area.top + centred, anchor);
-            self.put(note.event, note.role, from, shape);
+            self.put(note.event, note.role, note.at, shape);
             self.picture.durations.push(DurationSlot { edit, event: note.event, area });
         }
     }

@@ -66,10 +66,19 @@ impl Plot<'_> {
             || sign.kind == SignKind::Corruption
             || matches!(event.note(), Some(Testimony::Accept(..)))
             || matches!(event.what, What::PauseTask(..));
-        let minor = matches!(
-            event.note(),
-            Some(Testimony::Stand(ServerRole::Seeks) | Testimony::Session(SessionState::Resumed))
+        // A failed check already says why the belief ends.
+        let before = self.run.record.event(EventId(sign.event.0.saturating_sub(1))).note();
+        let checked = matches!(
+            (before, event.note()),
+            (Some(Testimony::Check(_, false)), Some(Testimony::Doubt(..)))
         );
+        let minor = checked
+            || matches!(
+                event.note(),
+                Some(
+                    Testimony::Stand(ServerRole::Seeks) | Testimony::Session(SessionState::Resumed)
+                )
+            );
         let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
         wanted && !has_own_words && !sign.words.is_empty()
     }
