@@ -52,11 +52,12 @@ pub fn question_mark(
 }
 
 /// The receiver of the next message of the node that is asked about, if that message is a write
-/// which leaves by `shown`.
+/// which leaves at once. After a check, a line would show that the check passed.
 fn next_write_to(run: &Run, asked: EventId, shown: EventId) -> Option<ProcId> {
     let events = run.record.events.get(asked.0 as usize..=shown.0 as usize)?;
-    let node = events.first()?.node;
-    let sent = events.iter().find(|e| e.node == node && matches!(e.what, What::Send(..)))?;
+    let (node, at) = events.first().map(|event| (event.node, event.at))?;
+    let mut own = events.iter().take_while(|e| e.at == at).filter(|e| e.node == node);
+    let sent = own.find(|e| matches!(e.what, What::Send(..) | What::Note(Testimony::Check(..))))?;
     let message = sent.message().filter(|_| matches!(sent.note(), Some(Testimony::Write(..))))?;
     Some(run.record.message(message).to)
 }
