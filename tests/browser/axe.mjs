@@ -9,92 +9,52 @@ const SOURCE = await readFile(createRequire(import.meta.url).resolve("axe-core/a
 /** Rules that axe-core leaves out unless it is asked. */
 const MORE_RULES = ["target-size", "label-content-name-mismatch", "css-orientation-lock", "focus-order-semantics"];
 
-/** Accepted findings that axe-core cannot decide, each with its reason. Any other finding fails. */
+/** The reasons that axe-core gives when boxes overlap. It names the overlap of a single character as short text. */
+const OVERLAP = ["bgOverlap", "elmPartiallyObscured", "elmPartiallyObscuring", "shortTextContent", "emptyValue"];
+
+/**
+ * Where axe-core may leave a rule undecided, and why. A violation always fails.
+ * Undecided text outside a picture must still have enough contrast with the background of its own box.
+ */
 const UNDECIDED = [
   {
-    rule: "target-size",
-    where: ".tabs *",
-    key: "partiallyObscured",
-    why: "What lies below the bar that sticks to the bottom of a phone scrolls into view.",
+    rule: "color-contrast",
+    where: "svg *",
+    why: "It cannot see what lies behind a picture's words. A native test checks the palette.",
   },
   {
     rule: "color-contrast",
-    where: "svg *, .lane",
-    why: "It cannot see what lies behind a picture's words; the palette's contrasts are a native test.",
+    where: ".stage *, .timeline *, .frame-picture a, .site .ends, .site .ends *",
+    why: "These words lie over a drawing, or over the part of it that its frame cuts off.",
   },
   {
     rule: "color-contrast",
-    where: ".unit, .grip-hint",
-    why: "A unit of one letter, and a hint that lies over the picture where nothing else stands.",
+    where: "dialog *, :popover-open *",
+    why: "It does not know that the top layer lies above the page.",
   },
   {
     rule: "color-contrast",
-    where: "dialog *",
-    why: "It does not know that a modal dialog lies above everything, and takes the page for what covers it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".words *, .side *, .tabpanel *",
-    key: "elmPartiallyObscured",
+    where: ".slide *, .tool-scroll *, .lesson > .note *",
+    keys: OVERLAP,
     why: "A box that scrolls cuts its words at its edge.",
   },
   {
     rule: "color-contrast",
-    where: ".words *, .side *, .tabpanel *, .tablist *, #transport *",
-    key: "elmPartiallyObscuring",
-    why: "The same, seen from the other side; and the bar that sticks to the bottom of a phone.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".tabpanel input",
-    key: "emptyValue",
-    why: "An empty field that lies under the same bar; it scrolls into view.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".frame-picture a",
-    why: "What the edge of a picture cuts off counts as lying behind the words below it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".handout code",
-    why: "Code in a line of text that breaks into two boxes; its colours are those of the text around it.",
+    where: ".handout code, .machine samp",
+    keys: OVERLAP,
+    why: "An inline box of several lines overlaps its neighbours.",
   },
   {
     rule: "color-contrast",
     where: ".changed",
-    key: "nonBmp",
-    why: "A sign, in the colour of the words around it; the word for it stands beside it.",
+    keys: ["nonBmp"],
+    why: "It does not measure a symbol.",
   },
   {
-    rule: "color-contrast",
-    where: ".tabs *, .stage-scroll *",
-    key: "bgOverlap",
-    why: "What lies below the bar that sticks to the bottom of a phone scrolls into view.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".site .ends, .site .ends *",
-    key: "bgOverlap",
-    why: "A frame of a film strip shows a piece of its picture, and axe takes the rest for a thing that lies over what follows.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".knows th, .knows th *",
-    key: "bgOverlap",
-    why: "A heading beside several rows of a table lies over all of them, and they have the page's own ground.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".knows td",
-    key: "shortTextContent",
-    why: "Below the edge of a box that scrolls it sees no ground, and then says of a single digit that it is short; its colours are those of the longer words beside it.",
-  },
-  {
-    rule: "color-contrast",
-    where: ".machine samp",
-    key: "bgOverlap",
-    why: "What a terminal prints in several lines is one inline box that the next line lies over, on the same ground.",
+    rule: "target-size",
+    where: ".tool-scroll *",
+    keys: ["partiallyObscured"],
+    why: "A tool under the foot of the workbench scrolls into view.",
   },
 ];
 
@@ -119,20 +79,34 @@ const atRest = (tab) => tab.evaluate(() => new Promise((resolve) => {
 /** Every rule still runs on every element. These options only skip describing the passes and computing selectors. */
 const SHORT_REPORT = { resultTypes: ["violations", "incomplete"], selectors: false, elementRef: true };
 
-/** Fails on any finding of axe-core, and lists its elements. */
-export async function accessible(tab, options = {}) {
+/** Runs in the page. Returns one line for each element that fails a rule. */
+async function findings([within, options, exemptions]) {
+  const { axe } = globalThis;
+  // The scroll shadow is a gradient, and axe-core measures no text on a gradient.
+  const noShadow = new CSSStyleSheet();
+  noShadow.replaceSync(".slide { background-image: none !important; }");
+  document.adoptedStyleSheets.push(noShadow);
+  const { violations, incomplete } = await axe.run(within ?? document, options).finally(() => document.adoptedStyleSheets.pop());
+
+  const { Color, flattenColors, getContrast } = axe.commons.color;
+  const colour = (element, property) => new Color().parseString(getComputedStyle(element)[property]);
+  const ground = (element) => (element ? flattenColors(colour(element, "backgroundColor"), ground(element.parentElement)) : new Color(255, 255, 255));
+  const readable = (element) => element instanceof SVGElement || getContrast(ground(element), colour(element, "color")) >= 4.5;
+
+  const each = (results) => results.flatMap(({ id, nodes }) => nodes.map(({ element, html, any, all, none }) =>
+    ({ id, element, html, checks: [...any, ...all, ...none] })));
+  const exempt = ({ id, element, checks }) => exemptions.some(({ rule, where, keys }) => rule === id && element?.matches(where)
+    && (!keys || checks.some(({ data }) => keys.includes(data?.messageKey)))
+    && (id !== "color-contrast" || readable(element)));
+  const line = (kind) => ({ id, html, checks }) => `${id} ${kind}: ${html.slice(0, 200)} ${checks.map(({ message }) => message).join(". ")}`;
+  return [...each(violations).map(line("violated")), ...each(incomplete).filter((one) => !exempt(one)).map(line("undecided"))];
+}
+
+/** Fails on any finding of axe-core. The selector `within` limits the check. Other options go to axe-core. */
+export async function accessible(tab, { within, ...options } = {}) {
   await loadAxe(tab);
   await atRest(tab);
-  const rules = Object.fromEntries(MORE_RULES.map((rule) => [rule, { enabled: true }]));
-  const found = await tab.evaluate(async ([axeOptions, allowed]) => {
-    const result = await globalThis.axe.run(document, axeOptions);
-    const keys = (node) => [...node.any, ...node.all, ...node.none].map(({ data }) => data?.messageKey ?? "");
-    const told = ({ id, help, nodes }) => ({ id, help, nodes: nodes.map((node) => [node.html.slice(0, 200), ...(node.any ? keys(node) : [])].join(" ")) });
-    const open = ({ id, nodes }) => nodes.filter((node) => !allowed.some(({ rule, where, key }) =>
-      rule === id && node.element?.matches(where) && (!key || keys(node).includes(key))));
-    const all = [...result.violations, ...result.incomplete];
-    const left = all.map((finding) => ({ ...finding, nodes: open(finding) }));
-    return left.filter(({ nodes }) => nodes.length > 0).map(told);
-  }, [{ ...SHORT_REPORT, ...options, rules: { ...rules, ...options.rules } }, UNDECIDED]);
-  assert.deepEqual(found, []);
+  const rules = { ...Object.fromEntries(MORE_RULES.map((rule) => [rule, { enabled: true }])), ...options.rules };
+  const found = await tab.evaluate(findings, [within, { ...SHORT_REPORT, ...options, rules }, UNDECIDED]);
+  assert.ok(found.length === 0, [`axe-core at ${tab.url()}`, ...found].join("\n"));
 }
