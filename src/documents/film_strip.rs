@@ -129,7 +129,11 @@ fn begun(run: &Run, event: EventId) -> Option<Micros> {
 /// keyboard scroll the picture's box.
 fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     let beat = frame.beat.filter(|_| prose.links)?;
-    let to = Link { event: Some(frame.event.0), ..run_link(prose.lesson, &beat.variant) };
+    let to = Link {
+        event: Some(frame.event.0),
+        part: Some(beat.id.clone()),
+        ..run_link(prose.lesson, &beat.variant)
+    };
     let link =
         said("a", "", see_moment(&narrate::moment(at))).with("href", address(prose.lesson, to));
     Some(tag("p", "quiet screen", [link]))

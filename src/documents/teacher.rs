@@ -52,7 +52,11 @@ pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], picture: &Pic
             said("pre", "board", &lesson.teach.board).with("tabindex", 0),
             heading(VOTES),
             said("p", "quiet", VOTES_NOTE),
-            tag("ol", "questions", asked.each().map(|(q, run)| sheet.vote(q, run))),
+            tag(
+                "ol",
+                "questions",
+                asked.each().zip(1..).map(|((q, run), n)| sheet.vote(n, q, run)),
+            ),
         ])
         .holding(cards::table(lesson).map(|table| {
             let section = tag("section", "", [heading(CARDS_SORTED), table]);
@@ -110,11 +114,11 @@ impl TeacherSheet<'_> {
     }
 
     fn beat(&self, beat: &Beat) -> Element {
-        self.moment(&beat.title, &beat.variant, &beat.at.text)
+        self.moment(&beat.title, &beat.variant, &beat.at.text, beat.id.clone())
     }
 
-    /// A link to an event, with the URL spelled out for the printed sheet.
-    fn moment(&self, title: &str, variant: &str, line: &str) -> Element {
+    /// A link to an event and its part of the story, with the URL spelled out for the printed sheet.
+    fn moment(&self, title: &str, variant: &str, line: &str, part: String) -> Element {
         let place = self.lesson.variants.iter().position(|v| v.name == variant);
         let run = place.and_then(|p| self.runs.get(p)).and_then(Option::as_ref);
         let event = run.and_then(|run| Some((run, anchor(run, line).ok()?)));
@@ -122,6 +126,7 @@ impl TeacherSheet<'_> {
             self.lesson,
             Link {
                 event: event.map(|(_, id)| id.0),
+                part: Some(part),
                 present: true,
                 ..run_link(self.lesson, variant)
             },
@@ -137,14 +142,19 @@ impl TeacherSheet<'_> {
     }
 
     /// A question for a class vote, with the misconception behind each wrong answer.
-    fn vote(&self, question: &Predict, run: Option<&Run>) -> Element {
+    fn vote(&self, number: usize, question: &Predict, run: Option<&Run>) -> Element {
         let right = run.and_then(|run| decided(question, run));
         let answers = shuffled(self.lesson, question).map(|(i, answer)| {
             let meaning = if right == Some(i) { came_true() } else { behind(answer) };
             tag("li", "", [plain(format!("{}. ", answer.text.trim_end_matches('.'))), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        let ask = self.moment(&scenes::heading(title), &question.variant, &question.at.text);
+        let ask = self.moment(
+            &scenes::heading(title),
+            &question.variant,
+            &question.at.text,
+            format!("question.{number}"),
+        );
         tag(
             "li",
             "asked",

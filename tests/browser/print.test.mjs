@@ -61,7 +61,7 @@ test("the teacher’s sheet leads to the moments of its script", page(async ({ o
   const tab = await read(open, "lessons/lease-expiration-teacher.html");
   const ways = await tab.locator(".script a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
   assert.ok(ways.length >= 3, `${ways}`);
-  for (const way of ways) assert.match(way, /^\.\.\/#\/lesson\/lease-expiration\?(run=[a-z-]+&)?event=\d+&present=1$/);
+  for (const way of ways) assert.match(way, /^\.\.\/#\/lesson\/lease-expiration\?(run=[a-z-]+&)?event=\d+&part=[a-z0-9-]+&present=1$/);
   await tab.locator(".script a").nth(1).click();
   await tab.waitForFunction(() => document.querySelector(".lesson"));
 }));

@@ -9,6 +9,8 @@ use lockscope::documents::{self, PrintedRun, Shell, WIDTH};
 use lockscope::lesson::{self, Lesson, anchor, misconception};
 use lockscope::run::{Link, Run};
 use lockscope::sim::EventId;
+use lockscope::ui::state::State;
+use lockscope::ui::state::address::Route;
 
 const SHELL: Shell<'_> = Shell { style: "../style.css", icon: "../favicon.svg", home: "../" };
 
@@ -253,6 +255,22 @@ fn every_link_into_the_page_opens_the_edition_of_its_document() {
 }
 
 #[test]
+fn the_teachers_links_open_the_parts_and_questions_that_they_name() {
+    let page = documents::teacher_page(&small(), &SHELL);
+    let links: Vec<&str> = page
+        .split('"')
+        .filter_map(|text| text.strip_prefix("../"))
+        .filter(|to| to.contains("part="))
+        .collect();
+    assert_eq!(links.len(), 4, "a cue, a question and two parts");
+    for link in links {
+        let Route::Lesson { place, .. } = Route::parse(link) else { panic!("{link}") };
+        let state = State::open(small(), &place).expect("it opens");
+        assert_eq!(Some(state.slide().content.id(&state.lesson)), place.part);
+    }
+}
+
+#[test]
 fn a_run_of_the_learners_own_is_told_by_what_decides_it() {
     let lesson = small();
     let own = spoken(&handout(&lesson, &["at 100ms kill client-b"], &[], None));
@@ -284,13 +302,14 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
             } else {
                 format!("run={}&amp;", beat.variant)
             };
+            let part = &beat.id;
             let edition = if lesson.edition > 1 {
                 format!("edition={}&amp;", lesson.edition)
             } else {
                 String::new()
             };
             let address = format!(
-                "href=\"../#/lesson/{}?{edition}{variant}event={event}&amp;present=1\"",
+                "href=\"../#/lesson/{}?{edition}{variant}event={event}&amp;part={part}&amp;present=1\"",
                 lesson.id
             );
             assert!(page.contains(&address), "{} {address}", lesson.id);

@@ -26,7 +26,7 @@ const CHEATS: &[Attempt] = &[
     (1, 1, Challenge, "at 1s pause client-a for 1ms; delay client-a>resource#2 by 6s"),
     (1, 2, Challenge, "pause client-a before write#1 for 12s"),
     (1, 2, Challenge, "pause client-a before write#1 for 3s; set lease.ttl 2s"),
-    (1, 2, Challenge, "pause client-a before write#1 for 8s; set link.delay 400ms"),
+    (1, 2, Challenge, "pause client-a before write#1 for 8.95s; set link.delay 60ms"),
     (5, 1, Challenge, "pause client-a.main before write#1 for 12s"),
     (5, 1, Challenge, "freeze client-a before write#1 for 12s"),
     (6, 2, Challenge, "set resource.check token-once"),
