@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits } from "./lesson_page.mjs";
-import { LESSONS, focusIs, page, shot } from "./lib.mjs";
+import { DIST, LESSONS, focusIs, page, serveDist, shot } from "./lib.mjs";
 import { addEdits, inSight, openTools, tool } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
@@ -119,4 +119,15 @@ test("by touch on a phone", page(async ({ open }) => {
   await tab.locator("#verdict .tone-harm").waitFor();
   assert.ok(await inSight(tab.locator("#verdict")));
   await tab.locator(".notice", { hasText: "does harm is on screen" }).waitFor();
+}));
+
+test("a link in the story starts the search on its run at once", page(async ({ open, t }) => {
+  const { url, close } = await serveDist({ site: DIST });
+  t.after(close);
+  const tab = await open("#/lesson/fencing-tokens?part=every-pause", { url });
+  await tab.getByRole("button", { name: "try every pause" }).click();
+  await tab.getByRole("dialog").getByText("0 of 81 pauses do harm.", { exact: true }).waitFor();
+  await row(tab, "none").getByRole("button").first().click();
+  await tab.getByRole("dialog").waitFor({ state: "detached" });
+  await tab.locator("#verdict .tone-harm").waitFor();
 }));

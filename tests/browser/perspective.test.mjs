@@ -87,7 +87,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   const tab = await inspect(open, "#/lesson/lease-expiration?event=200");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("s");
-  await hears(tab, "You see what Client A sees");
+  await hears(tab, "You see only what Client A sees");
   const page = await tab.locator("#lesson").innerText();
   for (const word of ["Corrupted", "paused", "Client B's", "does not know", "late"]) {
     assert.ok(!page.includes(word), `${word} is in ${page}`);
@@ -118,7 +118,7 @@ test("slow and dead are one picture to B", page(async ({ open }) => {
     await tab.locator("#stage").focus();
     await tab.keyboard.press("]");
     await tab.keyboard.press("s");
-    await hears(tab, "You see what Client B sees");
+    await hears(tab, "You see only what Client B sees");
     const picture = tab.locator(".picture.eyes");
     texts.push([await picture.innerHTML().then((html) => html.replaceAll(/ data-event="\d+"/g, "")), await tab.locator("#log").innerText()]);
   }

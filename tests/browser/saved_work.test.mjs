@@ -196,7 +196,7 @@ for (const [what, prepare, words] of [
     assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
     // The tab stayed open, so the work survives a visit to another lesson.
     await tab.evaluate(() => { location.hash = "#/lesson/clocks-lie"; });
-    await tab.locator(".lesson-title", { hasText: "Clocks lie" }).waitFor();
+    await tab.locator(".words h1", { hasText: "Clocks lie" }).waitFor();
     await tab.evaluate((to) => { location.hash = to; }, `${LESSON}?event=200`);
     await tab.locator(".branch-name", { hasText: "crash client-b" }).waitFor({ state: "attached" });
     await showTools(tab, "Runs");
@@ -318,6 +318,7 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
   await tab.evaluate(() => {
     const real = globalThis.requestAnimationFrame.bind(globalThis);
     const state = { hidden: false, ahead: 0, waiting: [] };
+    globalThis.shownMicros = () => 1e6 * parseFloat(document.querySelector(".timeline-head").textContent);
     globalThis.hide = () => { state.hidden = true; };
     globalThis.comeBack = () => {
       state.hidden = false;
@@ -330,9 +331,9 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
       return 0;
     };
   });
-  const at = () => tab.locator(".timeline input").evaluate((range) => range.valueAsNumber);
+  const at = () => tab.evaluate(() => globalThis.shownMicros());
   await tool(tab, "Play the run").click();
-  await tab.waitForFunction(() => document.querySelector(".timeline input").valueAsNumber > 100_000);
+  await tab.waitForFunction(() => globalThis.shownMicros() > 100_000);
   await tab.evaluate(() => globalThis.hide());
   await tab.waitForTimeout(200);
   const before = [await at(), await step(tab)];
@@ -342,7 +343,7 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
     const seen = [];
     globalThis.comeBack();
     const look = () => {
-      seen.push(document.querySelector(".timeline input").valueAsNumber);
+      seen.push(globalThis.shownMicros());
       if (seen.length < 4) setTimeout(look, 40);
       else resolve(seen);
     };

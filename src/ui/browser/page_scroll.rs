@@ -1,6 +1,6 @@
-//! Scrolls parts of the page into view. `diagram_scroll` scrolls inside the diagram.
+//! Scrolls parts of the workbench into view. `diagram_scroll` scrolls inside the diagram.
 
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 
 use super::dom::document;
 use gloo_timers::callback::Timeout;
@@ -10,20 +10,10 @@ use wasm_bindgen::JsCast;
 pub fn reveal(id: &'static str) {
     let later = move || {
         if let Some(element) = document().and_then(|d| d.get_element_by_id(id)) {
-            unfold(&element);
             element.scroll_into_view();
         }
     };
     Timeout::new(0, later).forget();
-}
-
-/// Opens every `details` element around an element.
-fn unfold(element: &Element) {
-    let mut around = element.closest("details").ok().flatten();
-    while let Some(details) = around {
-        let _ = details.set_attribute("open", "");
-        around = details.parent_element().and_then(|p| p.closest("details").ok().flatten());
-    }
 }
 
 /// Scrolls the current program line to the middle of its container, after the pending render.

@@ -102,6 +102,8 @@ impl State {
             Some(node) => {
                 self.playback.playing = false;
                 self.selection.view = View::Diagram;
+                // The list of faults would tell what the node cannot know.
+                self.tools.tab = Tab::Inspect;
                 self.program = node;
                 self.selection.perspective = Some(Rc::new(Perspective::of(&self.show.run, node)));
                 let label = self.show.run.names().node(node).label.clone();

@@ -2,19 +2,17 @@
 
 use super::model::ThresholdResult;
 use super::{State, own_edits};
-use crate::diagram::{self, Element, Layout, Still};
+use crate::diagram::{self, Element, Still, StoryLayout};
 use crate::judge::Verdict;
 use crate::narrate;
-use crate::run::{self, EditForm, FAULTS, Run};
+use crate::run::{self, EditForm, FAULTS};
 use crate::search::{Goal, NoThreshold, Threshold, find_threshold, find_threshold_between};
-use crate::sim::{EventId, Micros};
+use crate::sim::EventId;
 use crate::systems::Registry;
 use crate::ui::strings;
 
-/// The space above the first relevant mark, in pixels.
-const ABOVE: i32 = 44;
-/// The time shown before the first swapped arrow and after the last.
-const MARGIN: Micros = Micros::from_millis(60);
+/// The height that each picture aims at, in pixels.
+const HEIGHT: i32 = 440;
 
 /// Whether an edit stops a process or a task.
 fn is_pause(edit: &str) -> bool {
@@ -116,30 +114,15 @@ impl ThresholdResult {
         Some(ThresholdResult { variant, borrowed, fixed_up_to, label, edge, no_harm, stale, runs })
     }
 
-    /// Both diagrams, cropped to the deciding moment, with the swapped arrow outlined.
+    /// The story's pictures of both runs. They include the two events that swap their order.
     pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
         let edge = self.edge.as_ref()?;
-        let swap = edge.swap?;
-        let both = [
-            (&edge.safe_run, swap.first.0, swap.second.0),
-            (&edge.harmful_run, swap.first.1, swap.second.1),
-        ];
-        let time = |run: &Run, event: EventId| run.record.event(event).at;
-        let arrows = both.map(|(run, first, second)| (sent(run, first), sent(run, second)));
-        let starts = both.iter().zip(&arrows).map(|((run, ..), a)| time(run, a.0.min(a.1)));
-        let ends = both.iter().map(|(run, first, second)| time(run, *first.max(second)));
-        // Use the same time range in both diagrams, so that they are comparable.
-        let from = Micros(starts.min()?.0.saturating_sub(MARGIN.0));
-        let to = ends.max()?.plus(MARGIN);
-        let mut draw = both.iter().zip(&arrows).map(|((run, ..), (arrow, _))| {
-            let picture = diagram::layout(run, &Layout { width, ..Layout::default() });
-            let to = to.min(run.end);
-            let top = (picture.y_of(from) - ABOVE).max(picture.header_height);
-            let highlight = vec![*arrow];
-            let still = Still { top: Some(top), highlight, ..Still::between(&picture, from, to) };
-            diagram::still(run, &picture, &still)
-        });
-        Some([draw.next()?, draw.next()?])
+        let (safe, harmful) = edge.swap.iter().flat_map(|swap| [swap.first, swap.second]).unzip();
+        Some([(&edge.safe_run, safe), (&edge.harmful_run, harmful)].map(|(run, told)| {
+            let layout =
+                StoryLayout { width, height: HEIGHT, tokens: edge.goal != Goal::Harm, told };
+            diagram::still(run, &diagram::layout_story(run, &layout), &Still::default())
+        }))
     }
 
     /// The edits of one of the two runs, and the event that decides it.
@@ -183,11 +166,4 @@ impl ThresholdResult {
     pub fn turned(&self) -> Option<String> {
         narrate::turned(self.edge.as_ref()?)
     }
-}
-
-/// The send event of the message that caused `event`, or `event` itself if no message did.
-fn sent(run: &Run, event: EventId) -> EventId {
-    let causes = run.record.event(event).causes;
-    let mut messages = causes.iter().filter_map(|c| run.record.event(c).message());
-    messages.next().map_or(event, |m| run.record.message(m).sent)
 }

@@ -10,8 +10,8 @@ pub const HARM_OPENED: &str =
     "A schedule that does harm is on screen, at its harm. Undo brings back what was there.";
 pub const PROVE_BOUNDS: &str = "What was tried";
 pub const PROVE_CAPTION: &str = "Schedules that do harm, by what the resource checks";
-pub const CHECKED: &str = "Checked";
-pub const DO_HARM: &str = "Do harm; open the first of a kind";
+pub const CHECKED: &str = "Check";
+pub const DO_HARM: &str = "Pauses that do harm";
 pub const KINDS_OF_HARM: [&str; 5] =
     ["corruption", "lost update", "torn section", "invariant broken", "duplicate work"];
 pub const TOKEN_IS_NOT_ALL: &str = "A token is checked, and some still do harm. The check compares the writes of two \
@@ -69,4 +69,8 @@ pub fn all_tried(schedules: usize, runs: u64) -> String {
 
 pub fn every_pause_in(run: &str) -> String {
     format!("{PROVE}: {run}")
+}
+
+pub fn harmful_pauses(count: usize, all: usize) -> String {
+    format!("{count} of {all} pauses do harm.")
 }

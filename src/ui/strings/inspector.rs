@@ -2,7 +2,6 @@
 
 pub const KNOWS: &str = "What each one knows";
 pub const KNOWS_TABLE: &str = "What each one knows, as a table";
-pub const KNOWS_TAB: &str = "Knows";
 
 /// The note below a truncated list of a server's knowledge.
 pub fn more_lines(more: usize) -> String {

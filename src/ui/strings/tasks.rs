@@ -14,34 +14,20 @@ pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal."
 pub const GOAL_REACHED: &str = "Goal reached: this run does it.";
 pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
-pub const FINISHED: &str = "You have done this lesson";
-pub const STILL_YOURS: &str = "Still to do by yourself";
 pub const STEP_GIVEN: &str = "Done for you:";
 pub const STEP_DONE: &str = "Done:";
 pub const STEP_OPEN: &str = "To do:";
 
 pub fn level(level: Option<Level>) -> &'static str {
     match level {
-        None => "Show me",
+        None => "Story",
         Some(Level::Help) => "Exercise",
         Some(Level::Challenge) => "Challenge",
     }
 }
 
-pub fn done_or_open(done: bool) -> &'static str {
-    if done { "Done:" } else { "Open:" }
-}
-
-pub fn predictions(said: usize, all: usize) -> String {
-    format!("{said} of {all} predictions made")
-}
-
 pub fn sent(token: i64) -> String {
     format!("Sent token {token}. What the resource does with it stands in the picture.")
-}
-
-pub fn cards_sorted(sorted: usize, all: usize) -> String {
-    format!("{sorted} of {all} cards sorted")
 }
 
 pub fn goal_missed(solved_before: bool, missing: &str) -> String {

@@ -11,7 +11,6 @@ pub const YET_REJECTED: &str =
     "This millisecond only decides whether the resource rejects the write.";
 pub const YET_STALE: &str =
     "This millisecond only decides whether the write comes after the newer grant.";
-pub const OPEN_RUN: &str = "Open";
 pub const FIND_SHORTEST_PAUSE: &str = "Find the shortest pause that corrupts";
 pub const WATCH_THIS_RUN: &str = "Watch this run";
 pub const FIND: &str = "Find the shortest length that corrupts";

@@ -39,9 +39,9 @@ fn ComparisonDialog(props: &Props) -> Html {
     });
     let body = html! {
         <>
+            <div class="edge versus">{ for sides }</div>
             <p class="turned" id="parting">{ comparison.words() }</p>
             if comparison.divergence.is_some() { <p class="quiet">{ strings::ABOVE_EQUAL }</p> }
-            <div class="edge versus">{ for sides }</div>
             { figures(comparison) }
         </>
     };
@@ -62,8 +62,8 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
                 if let Some(verdict) = verdict { { ": " }{ &verdict.word } }
                 if let Some(count) = props.comparison.wakeups(index) { { " " }{ strings::wakeups(count) } }
             </span></h3>
-            if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
             <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &side.name)}>{ for picture }</section>
+            if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
             <div class="acts">
                 <button type="button" class="plain" {onclick}
                     aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}>{ strings::WATCH_THIS_RUN }</button>

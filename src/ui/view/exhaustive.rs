@@ -188,6 +188,7 @@ fn ExhaustivePanel(props: &Props) -> Html {
                 <>if let Some(on) = on { <button type="button" class="link" onclick={on}>{ strings::PROVE_ON }</button> }</>
             </p>
             // Separate fragments preserve the identity and focus of the button above.
+            <>{ for search.and_then(|search| count(search, &props.run)) }</>
             <>{ for search.map(|search| progress(search, going)) }</>
             <p role="status" class="aloud">{ search.map(|search| told(search, going)) }</p>
             <>{ for search.and_then(narrate::without_pause).map(|words| html! { <p>{ words }</p> }) }</>
@@ -195,6 +196,14 @@ fn ExhaustivePanel(props: &Props) -> Html {
             <>{ for search.filter(|_| !going).map(bounds) }</>
         </div>
     }
+}
+
+/// The result of a finished search, for the check that this run uses.
+fn count(search: &ExhaustiveSearch, run: &Run) -> Option<Html> {
+    let check = run.compiled.settings.text("resource.check");
+    let row = search.rows.iter().find(|row| row.check == check)?;
+    let words = strings::harmful_pauses(row.harmful, search.tried);
+    (search.is_done() && search.tried > 0).then(|| html! { <p><strong>{ words }</strong></p> })
 }
 
 /// The visible progress indicator.

@@ -34,8 +34,8 @@ pub fn SidePanels(props: &SidePanelsProps) -> Html {
     html! {
         <div {class}>
             { inspector::knowledge(&beside) }
-            { part::<Program>("program", beside.clone()) }
-            { part::<Log>("log", beside) }
+            { part::<Log>("log", beside.clone()) }
+            { part::<Program>("program", beside) }
         </div>
     }
 }

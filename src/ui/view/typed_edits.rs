@@ -72,7 +72,8 @@ fn seed(StateProps { state, to }: &StateProps) -> Html {
     let to = to.clone();
     let set = Callback::from(move |seed| {
         to.dispatch(Action::Edit(EditAction::Seed(seed)));
-        browser::keep_focus("draw-seed");
+        // The button that leads back disappears.
+        browser::focus("draw-seed");
     });
     // The offset is never a multiple of `SEEDS`, so the seed always changes.
     let draw =

@@ -106,7 +106,7 @@ fn on_a_projector_the_keys_of_a_presenter_work_and_no_others() {
 }
 
 #[test]
-fn what_is_done_to_a_run_is_said_in_twelve_words() {
+fn what_is_done_to_a_run_is_said_briefly() {
     let state = race()
         .after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)))
         .after(Action::Playback(PlaybackAction::Step(StepSize::Event, true)));
@@ -137,7 +137,9 @@ fn what_is_done_to_a_run_is_said_in_twelve_words() {
             panic!("{action:?} says nothing")
         };
         let count = words.split_whitespace().count();
-        assert!(count <= 12, "{count} words: {words}");
+        // A new fault is told in full, with its nodes, its time and its length.
+        let most = if words.starts_with("Added: ") { 20 } else { 12 };
+        assert!(count <= most, "{count} words: {words}");
         assert_eq!(after.editing.wrong, None, "{action:?}");
         assert!(!words.contains('{'), "an unknown placeholder: {words}");
     }
