@@ -44,6 +44,7 @@ mod narrate {
     mod headline;
     mod phases;
     mod sentences;
+    mod short_verdict;
     mod why;
 }
 mod diagram {
@@ -71,9 +72,11 @@ mod ui {
     mod debate;
     mod drag;
     mod editions;
+    mod number_field;
     mod own_file;
     mod page;
     mod saved_work;
+    mod stage;
     mod story;
     mod support;
     mod tasks;

@@ -1,0 +1,73 @@
+//! The verdict in a few words, and who holds the lock before there is one.
+
+use lockscope::narrate::{Tone, holders, short_verdict};
+use lockscope::sim::{EventId, Micros};
+use lockscope::ui::state::own_edits;
+use lockscope::ui::state::shown_run::ShownRun;
+
+use crate::support::{cases, lessons, nth_event, race};
+
+fn verdict_at(show: &ShownRun, event: u32) -> Option<String> {
+    let headline = show.verdict(show.head(Some(event)))?;
+    Some(short_verdict(&show.run, &headline, EventId(event), event >= show.finished))
+}
+
+/// The verdicts that follow each other while a run plays.
+fn verdicts(show: &ShownRun) -> Vec<String> {
+    let before = show.decisions.iter().copied().filter(|event| *event < show.finished);
+    let mut all: Vec<_> =
+        before.chain([show.finished]).filter_map(|e| verdict_at(show, e)).collect();
+    all.dedup();
+    all
+}
+
+#[test]
+fn every_variant_has_a_verdict_of_at_most_six_words() {
+    for lesson in lessons().into_iter().chain(cases()) {
+        for (index, variant) in lesson.variants.iter().enumerate() {
+            let show =
+                ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
+            let all = verdicts(&show);
+            let place = format!("{} {}: {all:?}", lesson.id, variant.name);
+            println!("V {place} {} {}", show.timeline_end, show.run.end);
+            assert!(all.iter().all(|words| words.split_whitespace().count() <= 6), "{place}");
+            assert_eq!(
+                all.last(),
+                show.last().and_then(|e| verdict_at(&show, e)).as_ref(),
+                "{place}"
+            );
+            let says_safe = all.iter().any(|words| words.starts_with("Safe"));
+            assert!(!(says_safe && show.headline.tone == Tone::Harm), "{place}");
+        }
+    }
+}
+
+#[test]
+fn the_verdict_names_the_lost_amount_and_the_balance() {
+    let lesson = lessons().into_iter().find(|l| l.id == "break-it").expect("the first lesson");
+    let told = |edits: &[&str]| {
+        let edits: Vec<_> = edits.iter().map(|edit| edit.to_string()).collect();
+        verdicts(&ShownRun::of(&lesson, 0, &edits, &[]).expect("it runs"))
+    };
+    let pause = "pause client-a before write#1 for 12s";
+    assert_eq!(told(&[]), ["Safe: balance is 130"]);
+    assert_eq!(told(&[pause]), ["Lost update: 20 is gone"]);
+    assert_eq!(told(&["pause client-a before write#1 for 9.5s"]), ["Lost update: 10 is gone"]);
+    assert_eq!(
+        told(&[pause, "set resource.check token"]),
+        ["Stale write rejected", "Retry accepted: balance is 130", "Safe: balance is 130"]
+    );
+}
+
+#[test]
+fn the_holder_is_told_apart_from_who_thinks_so() {
+    let run = race().run();
+    let after = |what, node, n| {
+        let event = nth_event(&run, what, node, n);
+        holders(&run, event, run.record.event(event).at)
+    };
+    assert_eq!(holders(&run, EventId(0), Micros::ZERO), "");
+    assert_eq!(after("believe", "client-a", 1), "A has the lock.");
+    assert_eq!(after("expire", "lock-service", 1), "A thinks it holds. Nobody does.");
+    assert_eq!(after("believe", "client-b", 1), "A thinks it holds. B does.");
+}
