@@ -11,13 +11,13 @@ import { LESSONS, ROOT, focusIs, page, passes, shot } from "./lib.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
-const LESSON = "#/lesson/lease-expiration";
-const SEEN = `${LESSON}?event=81`;
+const LESSON = "#/lesson/lease-expiration?workbench=1";
+const SEEN = `${LESSON}&event=81`;
 
 const verdict = (tab) => tab.locator("#verdict").innerText();
 const end = (tab) => tab.locator(".grip-end").first();
 const start = (tab) => tab.locator(".grip:not(.grip-end)").first();
-const length = (tab) => tab.getByRole("textbox", { name: "Length of the pause of Client A, seconds" }).first();
+const length = (tab) => tab.getByRole("spinbutton", { name: "Length of the pause of Client A, seconds" }).first();
 
 const lesson = (open, where = SEEN, options) => openLesson(open, where, options);
 
@@ -63,7 +63,7 @@ test("a pause is shortened with the mouse: the run changes on the way, and all o
     await tab.mouse.move(x, y - up);
     await tab.evaluate(() => new Promise(requestAnimationFrame));
     if (up % 20) continue;
-    seen.add((await verdict(tab)).split(".")[0]);
+    seen.add((await verdict(tab)).split(":")[0]);
     const [, now] = await middle(end(tab));
     assert.ok(Math.abs(now - (y - up)) <= 6, `the edge is at ${now}, the pointer at ${y - up}`);
     assert.match(await tab.locator(".grip-says").innerText(), /^paused [\d.]+ m?s$/);
@@ -72,7 +72,7 @@ test("a pause is shortened with the mouse: the run changes on the way, and all o
   const times = (await tab.evaluate(() => globalThis.frameTimes)).filter((time) => time > 0.1).sort((a, b) => a - b);
   const at = (share) => times[Math.floor((times.length - 1) * share)].toFixed(1);
   t.diagnostic(`${times.length} frames of dragging: median ${at(0.5)} ms, 95 of 100 within ${at(0.95)} ms`);
-  assert.ok(seen.has("Corrupted") && seen.has("Harmless"), [...seen].join(", "));
+  assert.ok(seen.has("Lost update") && seen.has("Harmless"), [...seen].join(", "));
 
   await tab.mouse.up();
   await tab.locator(".grip-says").waitFor({ state: "detached" });
@@ -186,7 +186,7 @@ test("a number that cannot be read stays, and what is expected is said", page(as
   for (const text of ["twelve", "-1", "601"]) {
     await length(tab).fill(text);
     await length(tab).press("Enter");
-    await tab.getByRole("alert").filter({ hasText: "A length is a number of seconds from 0.001 to 600" }).waitFor();
+    await tab.getByRole("alert").filter({ hasText: "Type 0.001 to 600 seconds." }).waitFor();
     assert.equal(await length(tab).inputValue(), text);
     assert.equal(await length(tab).getAttribute("aria-invalid"), "true");
   }
@@ -196,14 +196,14 @@ test("a number that cannot be read stays, and what is expected is said", page(as
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9250ms"]);
   await tab.getByRole("button", { name: "Length of the pause of Client A: 0.1 s more" }).click();
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9350ms"]);
-  await tab.getByRole("textbox", { name: "Start of the pause of Client A, seconds" }).fill("1");
+  await tab.getByRole("spinbutton", { name: "Start of the pause of Client A, seconds" }).fill("1");
   await tab.keyboard.press("Enter");
   assert.deepEqual(await edits(tab), ["at 1s pause client-a for 9350ms"]);
 }));
 
 test("the millisecond is found in a moment, with both runs, and it is the command line's", page(async ({ open, t }) => {
   const tab = await lesson(open, LESSON);
-  const find = tab.getByRole("button", { name: "Find the millisecond" }).first();
+  const find = tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first();
   const box = await find.boundingBox();
   t.diagnostic(`the button ends at ${Math.round(box.y + box.height)} px`);
   const took = await find.evaluate(async (button) => {
@@ -216,21 +216,21 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   const dialog = tab.getByRole("dialog");
   await dialog.getByText("One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it.").waitFor();
   const lengths = await dialog.locator(".edge-side").evaluateAll((sides) => sides.map((side) => side.dataset.length));
-  const [safe, harmful] = lengths.map((text) => Number(text.replace(/\D/g, "")));
+  const [harmful, safe] = lengths.map((text) => Math.round(parseFloat(text) * 1000));
   assert.equal(harmful, safe + 1);
   const harm = async (ms) => (await native(`pause client-a before write#1 for ${ms}ms`)).verdict.corruption;
   assert.deepEqual([await harm(safe), await harm(harmful)], [0, 1]);
   // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
   assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
-  assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Harmless.`, `${lengths[1]}: Corrupted.`]);
-  await dialog.getByText(/At 9.101 ms already/).waitFor();
+  assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Corrupted.`, `${lengths[1]}: Harmless.`]);
+  await dialog.getByText(/At 9.101 s already/).waitFor();
   assert.equal(await dialog.locator(".edge-picture svg.still").count(), 2);
   await accessible(tab);
   await shot(tab, "hands-edge");
 
-  await dialog.getByRole("button", { name: /^Open the run with 9.201 ms/ }).click();
+  await dialog.getByRole("button", { name: /^Watch this run.*9.201 s/ }).click();
   await dialog.waitFor({ state: "detached" });
-  assert.match(await verdict(tab), /^Corrupted\./);
+  assert.match(await verdict(tab), /^Lost update/);
   assert.deepEqual(await edits(tab), [`pause client-a before write#1 for ${harmful}ms`]);
   assert.equal(await hash(tab), (await native(`pause client-a before write#1 for ${harmful}ms`)).hash);
   const other = await lesson(open, tab.url().slice(tab.url().indexOf("#")));
@@ -238,10 +238,10 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
 }));
 
 test("behind the check too, harm is found where it is, stacked on a phone", page(async ({ open }) => {
-  const tab = await lesson(open, `${LESSON}?run=fixed`, { viewport: { width: 390, height: 844 } });
-  await tab.getByRole("button", { name: "Find the millisecond" }).first().click();
+  const tab = await lesson(open, `${LESSON}&run=fixed`, { viewport: { width: 390, height: 844 } });
+  await tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first().click();
   const dialog = tab.getByRole("dialog");
-  await dialog.getByText(/^9.201 ms: Corrupted\.$/).waitFor();
+  await dialog.getByText(/^9.201 s: Corrupted\.$/).waitFor();
   const sides = await dialog.locator(".edge-side").evaluateAll((all) => all.map((side) => side.getBoundingClientRect()).map((box) => [box.x, box.y]));
   assert.ok(sides[0][0] === sides[1][0] && sides[0][1] < sides[1][1], "stacked on a phone");
   await shot(tab, "hands-edge-phone");
@@ -264,8 +264,8 @@ test("the play head is dragged by its plate", page(async ({ open }) => {
 }));
 
 test("the menu offers what the lesson needs, also for a single message", page(async ({ open }) => {
-  const tab = await lesson(open, `${LESSON}?event=15`);
-  await tab.getByRole("button", { name: "Break it", exact: true }).click();
+  const tab = await lesson(open, `${LESSON}&event=15`);
+  await tab.getByRole("button", { name: "Add a fault", exact: true }).click();
   const dialog = tab.getByRole("dialog");
   assert.equal(await dialog.getByRole("button", { name: "Lose the next message" }).count(), 0, "this lesson loses none");
   await dialog.getByText("This lesson offers: a pause, a cut, a death, a message delayed.").waitFor();
@@ -273,7 +273,7 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   for (const name of ["Lose the next message", "Let a copy of the next message arrive too", "Set forward", "Freeze its machine"]) {
     assert.equal(await dialog.getByRole("button", { name }).count(), 1, name);
   }
-  await dialog.getByRole("combobox", { name: "The way to" }).selectOption({ label: "Resource" });
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "Resource" });
   await accessible(tab);
   await shot(tab, "hands-break");
   await dialog.getByRole("button", { name: "Delay the next message" }).click();
@@ -281,7 +281,7 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   assert.match((await edits(tab)).at(-1), /^delay client-a>resource#2 by 12s$/);
   await tab.locator("#stage").focus();
   await tab.keyboard.press("i");
-  await dialog.getByRole("combobox", { name: "The way to" }).selectOption({ label: "two sides…" });
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
   await dialog.getByRole("checkbox", { name: "Resource" }).check();
   await accessible(tab);
   await shot(tab, "hands-sides");
@@ -289,12 +289,12 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   assert.match((await edits(tab)).at(-1), /cut \{resource client-a\}\|\{client-b lock-service\} for 12s$/);
   // An impossible fault gives its reason: all nodes are on one side, or the client is already paused.
   await tab.keyboard.press("i");
-  await dialog.getByRole("combobox", { name: "The way to" }).selectOption({ label: "two sides…" });
+  await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
   for (const box of await dialog.getByRole("checkbox").all()) await box.check();
   const nobody = dialog.getByRole("button", { name: "Cut Nobody is left on the other side." });
   assert.equal(await nobody.getAttribute("aria-disabled"), "true");
   await tab.keyboard.press("Escape");
-  const paused = await lesson(open, `${LESSON}?event=40`);
+  const paused = await lesson(open, `${LESSON}&event=40`);
   await paused.locator("#stage").focus();
   await paused.keyboard.press("i");
   await paused.getByRole("button", { name: /^Pause now It is stopped already, until 13\.20 s\./ }).waitFor();

@@ -13,7 +13,15 @@ import { SUB_PATH, TESTED, page, passes, running, serveDist, shot } from "./lib.
 const MOST = 3000;
 
 const at = (tab) => tab.locator(".stage").getAttribute("data-step").then(Number);
-const slider = (tab) => tab.getByRole("slider", { name: "Position in the run" });
+
+/** Clicks the time line at this share of its length. */
+async function seek(tab, share) {
+  const box = await tab.getByRole("slider", { name: "Position in the run" }).boundingBox();
+  await tab.mouse.click(box.x + (box.width - 1) * share, box.y + box.height / 2);
+}
+
+/** Opens a tab of the workbench. */
+const tools = (tab, name) => tab.getByRole("tab", { name }).click();
 
 /** Two clients that take turns 450 times each. */
 async function longLesson() {
@@ -49,8 +57,9 @@ for (const viewport of VIEWPORTS) {
       },
     });
     try {
-      const tab = await open("#/lesson/lease-expiration", { url: server.url, viewport });
+      const tab = await open("#/lesson/lease-expiration?workbench=1", { url: server.url, viewport });
       await tab.locator(".stage[data-run-hash]").waitFor({ timeout: 60_000 });
+      await tools(tab, "Inspect");
       const [run, counts] = [await hash(tab), [await small(tab, "at the start")]];
 
       // To the end, back a step, a decision, and to the start.
@@ -58,9 +67,6 @@ for (const viewport of VIEWPORTS) {
       await tab.keyboard.press("End");
       await tab.waitForFunction(() => Number(document.querySelector(".stage").dataset.step) > 1000);
       counts.push(await small(tab, "at the end"));
-      // The end of a run comes a little after its last event.
-      await tab.keyboard.press("ArrowLeft");
-      await passes(tab, 100);
       const last = await at(tab);
       for (let back = 1; back <= 3; back += 1) {
         await tab.keyboard.press("ArrowLeft");
@@ -71,9 +77,8 @@ for (const viewport of VIEWPORTS) {
 
       // Scrubbing to the same position gives the same step from either direction.
       const seen = new Map();
-      const most = Number(await slider(tab).getAttribute("max"));
       for (const share of [0.5, 0.1, 0.9, 0.3, 0.5, 0.9, 0.1]) {
-        await slider(tab).fill(String(Math.floor(most * share)));
+        await seek(tab, share);
         await passes(tab, 120);
         const step = await at(tab);
         assert.equal(seen.get(share) ?? step, step, `${share} of the run is one step`);
@@ -103,14 +108,15 @@ for (const viewport of VIEWPORTS) {
       await tab.keyboard.press("s");
 
       // A fault in the middle, and undo.
-      await button(tab, "Break it").click();
+      await tools(tab, "Change");
+      await button(tab, "Add a fault").click();
       await button(tab.getByRole("dialog"), "Pause now").click();
       await tab.waitForFunction((old) => document.querySelector(".stage").getAttribute("data-run-hash") !== old, run);
       counts.push(await small(tab, "after a fault"));
       await tab.keyboard.press("Control+z");
       await tab.waitForFunction((old) => document.querySelector(".stage").getAttribute("data-run-hash") === old, run);
 
-      await button(tab, "Export").click();
+      await button(tab, "Share").click();
       const json = JSON.parse(await saved(tab, "Download run (JSON)"));
       assert.ok(json.events.length >= 10_000, `${json.events.length} events`);
       assert.equal(json.hash, run);
@@ -136,16 +142,16 @@ for (const viewport of VIEWPORTS) {
 
 for (const viewport of VIEWPORTS) {
   test(`fifty clients on five servers are shown within the same bounds (${viewport.width} px)`, page(async ({ open, t }) => {
-    const tab = await openLesson(open, "#/lesson/herd?run=fifty", { viewport });
+    const tab = await openLesson(open, "#/lesson/herd?run=fifty&workbench=1", { viewport });
+    await tools(tab, "Inspect");
     const counts = [await small(tab, "at the start")];
-    const most = Number(await slider(tab).getAttribute("max"));
     for (let place = 1; place <= 12; place += 1) {
-      await slider(tab).fill(String(Math.floor((most * place) / 12)));
+      await seek(tab, place / 12);
       // The log fills again when scrubbing stops.
       await passes(tab, 600);
       counts.push(await small(tab, `at ${place} of 12`));
     }
-    await slider(tab).fill(String(Math.floor(most / 2)));
+    await seek(tab, 0.5);
     await button(tab, "Topology").click();
     await tab.getByRole("img", { name: /^Topology/ }).waitFor();
     counts.push(await small(tab, "in the topology"));
