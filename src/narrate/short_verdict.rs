@@ -73,9 +73,12 @@ impl Narrator<'_> {
         }
     }
 
-    /// `A` for `Client A`.
+    /// `A` for `Client A`. A bare number would read as a count, so `Client 1` stays.
     fn short_label(&self, client: ProcId) -> String {
-        self.label(client).trim_start_matches("Client ").into()
+        let label = self.label(client);
+        let short =
+            label.strip_prefix("Client ").filter(|rest| rest.starts_with(char::is_alphabetic));
+        short.unwrap_or(&label).into()
     }
 
     fn findings_so_far(&self) -> impl Iterator<Item = &Finding> {
@@ -129,9 +132,11 @@ impl Narrator<'_> {
     /// `balance is 130`, if the run has one cell and somebody has written it.
     fn only_value(&self) -> Option<String> {
         let [cell] = self.run.names().cells.as_slice() else { return None };
+        // `seats is 3` would be bad grammar.
+        let is = if cell.ends_with('s') { "=" } else { "is" };
         self.events.iter().rev().find_map(|event| match event.note()? {
             Testimony::Accept(_, write, ..) => {
-                Some(format!("{} is {}", one_line(cell), write.value))
+                Some(format!("{} {is} {}", one_line(cell), write.value))
             }
             _ => None,
         })

@@ -11,6 +11,19 @@ pub const TOPOLOGY: &str = "Topology";
 pub const SHOWS_DIAGRAM: &str = "The picture is the diagram: time runs down.";
 pub const SHOWS_TOPOLOGY: &str = "The picture is the topology: this moment on a plane.";
 
+/// The figures under the full verdict, by their keys. Exports have the others too.
+pub const VERDICT_FIGURES: [(&str, &str); 9] = [
+    ("grants", "Times a lock was granted"),
+    ("overlap_us", "Two holders at once"),
+    ("broken_promises", "Leases that ended early"),
+    ("stale_accepted", "Stale writes accepted"),
+    ("stale_rejected", "Stale writes rejected"),
+    ("lost_updates", "Lost updates"),
+    ("torn_sections", "Half-finished updates"),
+    ("duplicate_work", "Jobs done again"),
+    ("foreign_release", "Releases of another client’s lock"),
+];
+
 pub fn break_node(label: &str) -> String {
     format!("{label}: break it")
 }

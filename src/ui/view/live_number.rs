@@ -160,13 +160,17 @@ fn NumberField(props: &FieldProps) -> Html {
     let style = format!("--digits:{}", text.chars().count().clamp(1, 9));
     let message_id = props.message.map(|_| format!("{}-wrong", props.id));
     html! {
-        <span class="number-field" {onpointerdown} {onpointermove} {onlostpointercapture} {onclick}>
-            <input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" id={props.id.clone()}
-                value={text} {style} title={strings::FIELD_HINT} aria-label={label} aria-valuenow={number}
-                aria-invalid={props.message.map(|_| "true")} aria-describedby={message_id.clone()}
-                {onfocus} {oninput} onblur={props.handler(FieldProps::on_blur)} onkeydown={props.handler(FieldProps::on_key)} />
-            <span class="unit" aria-hidden="true">{ unit }</span>
-            if let Some(message) = props.message { <span role="alert" id={message_id}>{ message }</span> }
-        </span>
+        <>
+            <span class="number-field" {onpointerdown} {onpointermove} {onlostpointercapture} {onclick}>
+                <input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" id={props.id.clone()}
+                    value={text} {style} title={strings::FIELD_HINT} aria-label={label} aria-valuenow={number}
+                    aria-invalid={props.message.map(|_| "true")} aria-describedby={message_id.clone()}
+                    {onfocus} {oninput} onblur={props.handler(FieldProps::on_blur)} onkeydown={props.handler(FieldProps::on_key)} />
+                <span class="unit" aria-hidden="true">{ unit }</span>
+            </span>
+            if let Some(message) = props.message {
+                <span class="number-message" role="alert" id={message_id}>{ message }</span>
+            }
+        </>
     }
 }

@@ -41,8 +41,10 @@ fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) 
     let words = narrate::short_verdict(run, headline, EventId(event), is_final);
     // The figures count the whole run, so they would tell what is still to come.
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
-    let figures =
-        counts.map(|c| html! { <li><b>{ c.text() }</b>{ " " }<span>{ c.about }</span></li> });
+    let figures = counts.filter_map(|count| {
+        let (_, name) = strings::VERDICT_FIGURES.iter().find(|(key, _)| *key == count.key)?;
+        Some(html! { <li>{ *name }{ " " }<b>{ count.text() }</b></li> })
+    });
     html! {
         <>
             <button type="button" popovertarget="verdict-details" title={strings::VERDICT_DETAILS}>
@@ -52,10 +54,10 @@ fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) 
                     if let Some(step) = step { { " " }{ step } }
                 </span>
             </button>
-            <div popover="auto" id="verdict-details" role="group" tabindex="0" aria-label={strings::VERDICT_DETAILS}>
+            <section popover="auto" id="verdict-details" tabindex="0" aria-label={strings::VERDICT_DETAILS}>
                 <p><b>{ &headline.word }</b>{ " " }{ &headline.rest }</p>
                 if is_final { <ul>{ for figures }</ul> }
-            </div>
+            </section>
         </>
     }
 }

@@ -29,7 +29,6 @@ fn every_variant_has_a_verdict_of_at_most_six_words() {
                 ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
             let all = verdicts(&show);
             let place = format!("{} {}: {all:?}", lesson.id, variant.name);
-            println!("V {place} {} {}", show.timeline_end, show.run.end);
             assert!(all.iter().all(|words| words.split_whitespace().count() <= 6), "{place}");
             assert_eq!(
                 all.last(),
