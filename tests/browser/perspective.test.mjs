@@ -108,7 +108,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   await tab.keyboard.press("Escape");
   await hears(tab, "You see everything again");
   await tab.locator(".picture [data-event]").first().waitFor();
-  await focusIs(tab, "stage");
+  await focusIs(tab, "main");
 }));
 
 test("slow and dead are one picture to B", page(async ({ open }) => {
