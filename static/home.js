@@ -9,6 +9,7 @@ const WORDS = {
 
 const LESSONS = "#/";
 const LAST_LESSON_KEY = "lockscope.last-lesson";
+const PATH_KEY = "lockscope.path";
 const PLACES_KEY = "lockscope.places";
 
 const home = document.getElementById("home");
@@ -118,11 +119,19 @@ function onRoute({ detail: { lessonId } }) {
   }
 }
 
+/** Tells the lesson page the reader's path, so that "Next lesson" follows it. Each line has an id and a title. */
+function rememberPath() {
+  const cards = routed?.startsWith("#/path/") ? views.get(routed)?.querySelectorAll(".card-link[data-lesson]") : [];
+  const lines = [...cards ?? []].map((card) => `${card.dataset.lesson} ${card.querySelector(".card-title").textContent}`);
+  tryStorage(() => sessionStorage.setItem(PATH_KEY, lines.join("\n")));
+}
+
 function onClick({ target }) {
   const link = target.closest("a");
   if (!link) return;
   if (link.getAttribute("href") === routed) scrollTo(0, 0);
   rememberPlace(link);
+  rememberPath();
 }
 
 // The ids and the static links serve readers without scripts. An id would make the browser scroll by itself.

@@ -97,6 +97,8 @@ test("a class votes twice, sees two bars an answer, and keeps its hands", page(a
   assert.deepEqual(await tab.locator(".hands b").allInnerTexts(), ["12", "4", "5", "14", "3", "2"]);
   assert.ok(await words(tab).evaluate((box) => box.scrollHeight <= box.clientHeight + 1), "the result fits its slide");
   await shot(tab, "vote");
+  await tab.waitForURL(/answer/);
+  await tab.reload();
   await button(tab, "Ask again").click();
   assert.equal(await tab.locator("#hands-4").inputValue(), "14");
 }));
@@ -114,6 +116,15 @@ test("the workbench is remembered, and a link opens it without changing that", p
   assert.equal(await afterVisit(), false);
   await toggle.click();
   assert.equal(await afterVisit(), true);
+}));
+
+test("the next lesson is the next one of the reader's path", page(async ({ open }) => {
+  const tab = await openToday(open, "#/path/class");
+  await tab.locator('.card-link[data-lesson="break-it"]:visible').click();
+  await tab.getByRole("button", { name: /All parts/ }).click();
+  await button(tab, "Summary").click();
+  await button(tab, "Next lesson: Fencing tokens").click();
+  await tab.waitForURL(/fencing-tokens.*present=1/);
 }));
 
 test("a lesson in a frame takes no focus, so its page does not jump", page(async ({ open }) => {

@@ -20,6 +20,7 @@ mod preferences;
 pub(super) mod storage;
 pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
+pub(super) mod tab_memory;
 mod transfer;
 
 pub use device::{apple, is_dark, is_narrow, now, reduced_motion, use_media};

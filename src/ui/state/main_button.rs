@@ -59,7 +59,8 @@ impl State {
             _ if self.story.slide > self.story.script.end => strings::BACK_TO_SUMMARY.into(),
             // The title of a later moment would tell its outcome before the picture does.
             (_, Content::Part(_))
-                if next.variant == self.slide().variant
+                if next.content.deed(&self.lesson).is_none()
+                    && next.variant == self.slide().variant
                     && self.event_of_slide(next) > self.head.event =>
             {
                 strings::GO_ON.into()

@@ -90,7 +90,7 @@ impl State {
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
     pub fn shows_tokens(&self) -> bool {
         self.story.slide >= self.story.script.tokens_from
-            || self.show.last().is_some_and(|last| self.show.run.compares_tokens(EventId(last)))
+            || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
     }
 
     /// The events of this run that the words speak of.

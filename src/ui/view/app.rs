@@ -15,7 +15,7 @@ use crate::lesson::Lesson;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
-use crate::ui::browser::{self, Listener, lessons, own_file, storage};
+use crate::ui::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 use crate::ui::state::address::Route;
 use crate::ui::state::own_file::OwnFile;
 use crate::ui::state::{Destination, State};
@@ -146,7 +146,8 @@ fn Loader(props: &LoaderProps) -> Html {
 }
 
 async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
-    let (lesson, file) = load(id, place).await?;
+    let (mut lesson, file) = load(id, place).await?;
+    tab_memory::follow_path(&mut lesson);
     let title = lesson.title.clone();
     // A link to a part of the story opens the view that its sender had.
     let remembered = browser::settings().workbench && place.part.is_none();
@@ -154,6 +155,7 @@ async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
     let mut state = State::open(lesson, &place)
         .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
+    tab_memory::recall_hands(&mut state);
     Ok(storage::recall(state))
 }
 

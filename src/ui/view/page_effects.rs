@@ -44,7 +44,7 @@ pub fn use_focus(state: &State) {
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
 }
 
-/// Applies the setting for waiting. Remembers the workbench switch and a finished lesson.
+/// Applies the setting for waiting. Remembers the workbench switch, hands and a finished lesson.
 #[hook]
 pub fn use_preferences(props: &StateProps) {
     let (state, to) = (&props.state, props.to.clone());
@@ -60,6 +60,8 @@ pub fn use_preferences(props: &StateProps) {
             browser::change_settings(PageSettings { workbench: *open, ..browser::settings() });
         }
     });
+    let voted = state.clone();
+    use_effect_with(state.answers.hands.clone(), move |_| browser::tab_memory::keep_hands(&voted));
     let finished = (state.slide().content == Content::End && state.own_file.is_none())
         .then(|| state.lesson.id.clone());
     use_effect_with(finished, |finished| finished.iter().for_each(|id| browser::mark_done(id)));
