@@ -218,7 +218,9 @@ fn work_that_a_browser_or_a_file_has_kept_is_there_again() {
         assert_eq!(lost(&in_full(was), &in_full(&all["lessons"][id]), id), Vec::<String>::new());
     }
     let settings = storage["lockscope.settings"].as_str().expect("it is a line");
-    assert_eq!(PageSettings::parse(settings).line(), settings);
+    // The story no longer stops at every part, so `stops=off` has nothing left to switch off.
+    let kept = settings.strip_suffix(" stops=off").expect("the sample has it");
+    assert_eq!(PageSettings::parse(settings).line(), format!("{kept} wait=off workbench=off"));
 }
 
 /// Users may host their own packed lessons next to the page.

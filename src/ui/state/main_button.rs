@@ -34,6 +34,9 @@ impl State {
     pub fn main_button(&self) -> MainButton {
         let (label, action) = if self.playback.playing && !self.is_travelling() {
             (strings::STOP_PLAYING.into(), Action::Playback(PlaybackAction::Pause))
+        } else if self.lesson.beats.is_empty() {
+            // A scenario file has a run, but no story.
+            (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play))
         } else if !self.shows_slide() && !self.is_travelling() {
             self.button_beside_story()
         } else if self.slide().content == Content::End {
