@@ -26,23 +26,30 @@ pub fn focus(id: &str) -> bool {
     element.is_some_and(|e| e.focus().is_ok())
 }
 
-/// Focuses an element after the pending render.
-pub fn focus_soon(id: &'static str) {
+/// Acts in the next task. Yew may spread a slow render over more tasks, so this finishes it first.
+fn after_render(act: impl FnOnce() + 'static) {
     let later = move || {
-        focus(id);
+        flush_renders();
+        act();
     };
     Timeout::new(0, later).forget();
 }
 
+/// Focuses an element after the pending render.
+pub fn focus_soon(id: &'static str) {
+    after_render(move || {
+        focus(id);
+    });
+}
+
 /// Focuses this element after the pending render, if that render removed the focused element.
 pub fn keep_focus(id: &'static str) {
-    let later = move || {
+    after_render(move || {
         let active = document().and_then(|d| d.active_element());
         if active.is_none_or(|e| e.tag_name() == "BODY") {
             offer_focus(id);
         }
-    };
-    Timeout::new(0, later).forget();
+    });
 }
 
 /// Focuses the field with this id and selects its text. Returns whether it exists.
@@ -58,10 +65,9 @@ pub fn select(id: &str) -> bool {
 
 /// Focuses a field and selects its text after the pending render.
 pub fn select_soon(id: String) {
-    Timeout::new(0, move || {
+    after_render(move || {
         select(&id);
-    })
-    .forget();
+    });
 }
 
 /// Selects a field's text after the pending render and before the next key. The render may replace
