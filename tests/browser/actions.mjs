@@ -4,38 +4,15 @@
 // `keyboard.test.mjs` and `touch.test.mjs` run the same actions.
 
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { dialog, step } from "./lesson_page.mjs";
+import { readFile } from "node:fs/promises";
+import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
 import { passes } from "./lib.mjs";
+import { main, openToday, reaches, words } from "./story.mjs";
+import { tool, workbench } from "./workbench.mjs";
 
 // ---- Input ---------------------------------------------------------------------------------------------------------
 
-/** How long a requested element may take to appear, in milliseconds. */
-const SOON = 500;
-
-const comes = (target, timeout = SOON) => target.first().waitFor({ timeout }).then(() => true, () => false);
 const button = (within, name) => within.getByRole("button", { name, exact: typeof name === "string" });
-
-/** Makes the target visible. On a narrow screen it looks through the tabs. */
-async function bring(device, target) {
-  if (await comes(target)) return;
-  const tabs = device.tab.getByRole("tab");
-  for (let n = 0; n < (await tabs.count()); n += 1) {
-    await device.turn(n);
-    if (await comes(target)) return;
-  }
-  assert.ok(await comes(target, 2000), `${target} is nowhere`);
-}
-
-/** Opens the section with this heading, if it is folded. */
-async function unfold(device, name) {
-  const fold = device.tab.locator("summary", { hasText: name });
-  // Some layouts do not fold this section.
-  if (!(await bring(device, fold).then(() => true, () => false))) return;
-  if (await fold.first().evaluate((summary) => !summary.parentElement.open)) await device.press(fold);
-}
 
 /** Finds a point in the diagram that shows the mark of a past event. */
 export async function inSight(tab) {
@@ -68,12 +45,16 @@ export function keys(tab) {
     if (now === element) return "here";
     return element.compareDocumentPosition(now) & Node.DOCUMENT_POSITION_FOLLOWING ? "before" : "after";
   });
+  /** A press may remove its own control. The focus must then move to another. */
+  const activate = async (name) => {
+    await key(name);
+    await tab.waitForFunction(() => document.activeElement !== document.body && document.activeElement.checkVisibility())
+      .catch(() => assert.fail(`the focus is lost after ${name}`));
+  };
   const device = {
     tab,
-    key,
     /** Moves the focus to the target with Tab or Shift+Tab. */
     async reach(target) {
-      await bring(device, target);
       const where = await stand(target);
       // Finding an element by its role is slow. Do it again only when the element has the focus or was replaced.
       const element = await target.first().elementHandle();
@@ -86,11 +67,11 @@ export function keys(tab) {
     },
     async press(target) {
       await device.reach(target);
-      await key("Enter");
+      await activate("Enter");
     },
     async toggle(target) {
       await device.reach(target);
-      await key("Space");
+      await activate("Space");
     },
     async pick(target, label) {
       await device.reach(target);
@@ -104,36 +85,23 @@ export function keys(tab) {
       await key("Control+a");
       await tab.keyboard.type(text);
     },
-    /** A radio button: Tab leads to its group, arrows to it. */
-    async mark(target) {
-      await bring(device, target);
-      const name = await target.getAttribute("name");
-      const group = () => tab.evaluate((n) => document.activeElement?.getAttribute("name") === n, name);
-      for (let presses = 0; !(await group()); presses += 1) {
-        assert.ok(presses < 250, `${target} cannot be reached with Tab`);
-        await key("Tab");
-      }
-      if ((await stand(target)) === "here") await key("Space");
-      for (let presses = 0; !(await target.isChecked()); presses += 1) {
-        assert.ok(presses < 12, `${target} cannot be chosen with arrows`);
-        await key("ArrowDown");
-      }
-    },
-    async turn(n) {
-      const tabs = tab.getByRole("tab");
+    /** Turns to a tab of the workbench: Tab leads to the row, arrows to the tab. */
+    async turn(name) {
       const chosen = tab.getByRole("tab", { selected: true });
-      const now = await chosen.evaluate((one) => [...one.parentElement.querySelectorAll("[role=tab]")].indexOf(one));
       await device.reach(chosen);
-      for (let at = now; at !== n; at += Math.sign(n - now)) await key(n > now ? "ArrowRight" : "ArrowLeft");
-      assert.equal(await tabs.nth(n).getAttribute("aria-selected"), "true");
+      for (let presses = 0; (await chosen.innerText()) !== name; presses += 1) {
+        assert.ok(presses < 4, `${name} cannot be reached with arrows`);
+        await key("ArrowRight");
+      }
     },
     /** Works with the focus anywhere outside a text field. */
-    async undo() { await key("Control+z"); },
-    async redo() { await key("Control+Shift+z"); },
-    async close() { await key("Escape"); },
+    async undo() { await activate("Control+z"); },
+    async redo() { await activate("Control+Shift+z"); },
+    async confirm() { await activate("Enter"); },
+    async close() { await activate("Escape"); },
     async scrub(slider) {
       await device.reach(slider);
-      await key("PageUp", "PageUp");
+      await key("ArrowUp", "ArrowUp");
     },
     async longer(edge) {
       await device.reach(edge);
@@ -145,10 +113,10 @@ export function keys(tab) {
       await tab.locator("#lesson").focus();
       await key("w", "w");
     },
-    async choose(name, path) {
+    async choose(name, file) {
       const chooser = tab.waitForEvent("filechooser");
       await device.press(tab.getByLabel(name));
-      await (await chooser).setFiles(path);
+      await (await chooser).setFiles(file);
     },
   };
   return device;
@@ -159,12 +127,10 @@ export function finger(tab) {
   const device = {
     tab,
     async press(target) {
-      await bring(device, target);
       await target.first().tap();
     },
     toggle: (target) => device.press(target),
     async pick(target, label) {
-      await bring(device, target);
       // The phone shows a list of its own.
       await target.selectOption({ index: (await choice(target, label))[0] });
     },
@@ -172,21 +138,16 @@ export function finger(tab) {
       await device.press(target);
       await target.fill(text);
     },
-    async mark(target) {
-      await bring(device, target);
-      await target.tap();
-      assert.ok(await target.isChecked());
-    },
-    turn: (n) => tab.getByRole("tab").nth(n).tap(),
-    undo: () => device.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Undo")),
-    redo: () => device.press(button(tab.getByRole("region", { name: "What is done to this run" }), "Redo")),
+    turn: (name) => tab.getByRole("tab", { name }).tap(),
+    undo: () => device.press(tool(tab, "Undo")),
+    redo: () => device.press(tool(tab, "Redo")),
+    confirm: () => tab.keyboard.press("Enter"),
     close: () => device.press(button(tab.getByRole("dialog"), "Close")),
     async scrub(slider) {
       const box = await slider.boundingBox();
       await tab.touchscreen.tap(box.x + box.width * 0.6, box.y + box.height / 2);
     },
     async longer(edge) {
-      await bring(device, edge);
       await edge.scrollIntoViewIfNeeded();
       const box = await edge.boundingBox();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -199,10 +160,10 @@ export function finger(tab) {
     },
     /** Selects a past event that is visible in the diagram. */
     select: async () => tab.touchscreen.tap(...(await inSight(tab))),
-    async choose(name, path) {
+    async choose(name, file) {
       const chooser = tab.waitForEvent("filechooser");
       await device.press(tab.getByText(name, { exact: true }));
-      await (await chooser).setFiles(path);
+      await (await chooser).setFiles(file);
     },
   };
   return device;
@@ -210,12 +171,8 @@ export function finger(tab) {
 
 // ---- What a person sees --------------------------------------------------------------------------------------------
 
-const done = (tab) => tab.getByRole("region", { name: "What is done to this run" });
-const edits = async (device) => {
-  await bring(device, done(device.tab));
-  return done(device.tab).locator("li > span > code").allTextContents();
-};
-const run = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
+/** The run's edits as text. */
+const done = (tab) => tab.getByRole("region", { name: "This run as text" }).getByRole("list");
 
 /** Waits for a change of the run on screen. */
 async function changes(tab, was) {
@@ -223,6 +180,19 @@ async function changes(tab, was) {
 }
 
 // ---- Actions -------------------------------------------------------------------------------------------------------
+
+const unfold = (device, name) => device.press(device.tab.locator("summary", { hasText: name }));
+
+async function addEdit(device, text) {
+  await device.type(device.tab.getByRole("textbox", { name: /^Add edits/ }), text);
+  await device.press(tool(device.tab, "Add"));
+  await done(device.tab).getByText(text).waitFor();
+}
+
+async function goToPart(device, name) {
+  await device.press(button(device.tab, /All parts$/));
+  await device.press(button(device.tab.getByRole("navigation", { name: "All parts" }), name));
+}
 
 /**
  * Every fault of the menu: a lesson that offers it, the event, and the controls to use.
@@ -257,13 +227,13 @@ const MENU = [
   ]],
 ];
 
-async function breakIt(device, { press, node, way, next, task, rate, length }) {
+async function addFault(device, { press, node, way, next, task, rate, length }) {
   const { tab } = device;
-  const was = await run(tab);
-  await device.press(button(tab, "Break it"));
+  const was = await hash(tab);
+  await device.press(tool(tab, "Add a fault"));
   const sheet = dialog(tab);
   await sheet.waitFor();
-  const choices = [["Which one", node], ["The way to", way], ["Its next", next], ["Only its task", task], ["Their speed", rate]];
+  const choices = [["Who", node], ["Its link to", way], ["Its next", next], ["Only its task", task], ["Their speed", rate]];
   for (const [name, label] of choices.filter((c) => c[1])) {
     await device.pick(sheet.getByRole("combobox", { name }), label);
   }
@@ -271,41 +241,39 @@ async function breakIt(device, { press, node, way, next, task, rate, length }) {
   await device.press(button(sheet, press));
   await sheet.waitFor({ state: "detached" });
   await changes(tab, was);
-  return (await edits(device)).at(-1);
+  return (await edits(tab)).at(-1);
 }
 
 async function menu(device, acts) {
   const { tab } = device;
   for (const [first, wanted, second, after] of acts) {
-    const before = [await run(tab), await edits(device)];
-    const edit = await breakIt(device, first);
+    const before = [await hash(tab), await edits(tab)];
+    const edit = await addFault(device, first);
     assert.match(edit, wanted);
     if (second) {
       // The earlier fault takes effect one step later.
       await device.press(button(tab, "Step forward"));
-      const was = await run(tab);
-      assert.match(await breakIt(device, second), after);
+      const was = await hash(tab);
+      assert.match(await addFault(device, second), after);
       await device.undo();
-      await changes(tab, await run(tab).then((now) => (now === was ? "" : now)));
+      await changes(tab, await hash(tab).then((now) => (now === was ? "" : now)));
     }
-    const now = await run(tab);
+    const now = await hash(tab);
     await device.undo();
     if (now !== before[0]) await changes(tab, now);
-    assert.deepEqual([await run(tab), await edits(device)], before, `${edit} is undone`);
+    assert.deepEqual([await hash(tab), await edits(tab)], before, `${edit} is undone`);
   }
 }
 
-/** Each action has a name, a start address and its steps. */
-export const ACTIONS = [
+/** What a learner does in the workbench of a released lesson. */
+const WITH_TOOLS = [
   ...MENU.map(([where, acts]) => [`every fault that ${where.replace(/\?.*/, "")} offers is injected from the page, and undone`, where, (device) => menu(device, acts)]),
 
   ["an edit is written in words", "lease-expiration?event=15", async (device) => {
     const { tab } = device;
-    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 4s rate client-b 3/2");
-    await device.press(button(tab, "Add"));
-    await done(tab).getByText("at 4s rate client-b 3/2").waitFor();
-    await device.press(button(tab, "Remove: at 4s rate client-b 3/2"));
-    assert.deepEqual(await edits(device), ["pause client-a before write#1 for 12s"]);
+    await addEdit(device, "at 4s rate client-b 3/2");
+    await device.press(tool(tab, /^Remove: .*Client B/));
+    assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"]);
   }],
 
   ["a token is sent by hand", "fencing-tokens?event=40", async (device) => {
@@ -317,13 +285,13 @@ export const ACTIONS = [
 
   ["the edge of a pause is dragged, and typed; undo and redo", "lease-expiration?event=81", async (device) => {
     const { tab } = device;
-    const before = await edits(device);
-    const first = await run(tab);
+    const before = await edits(tab);
+    const first = await hash(tab);
     const by = await device.longer(tab.getByRole("button", { name: /^Length of the pause of Client A/ }).and(tab.locator(".grip")).first());
     await changes(tab, first);
     // The next frame draws the last move. The drag ends only then.
     await passes(tab, 500);
-    const [moved] = await edits(device);
+    const [moved] = await edits(tab);
     assert.notEqual(moved, before[0]);
     if (by) assert.equal(moved, `pause client-a before write#1 for ${12_000 + by}ms`);
     await device.undo();
@@ -331,7 +299,7 @@ export const ACTIONS = [
     await device.redo();
     await done(tab).getByText(moved).waitFor();
     await device.undo();
-    const field = tab.getByRole("textbox", { name: "Length of the pause of Client A, seconds" });
+    const field = workbench(tab).getByRole("spinbutton", { name: "Length of the pause of Client A, seconds" });
     await device.type(field, "9.25");
     await device.press(button(tab, "Length of the pause of Client A: 0.1 s more"));
     await done(tab).getByText("pause client-a before write#1 for 9350ms").waitFor();
@@ -339,59 +307,47 @@ export const ACTIONS = [
 
   ["a branch is named, opened, compared, deleted and brought back", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    const first = await run(tab);
-    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
-    await device.press(button(tab, "Add"));
-    await changes(tab, first);
-    const second = await run(tab);
-    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 6s kill client-a");
-    await device.press(button(tab, "Add"));
-    await changes(tab, second);
-    await unfold(device, "branches");
-    const branches = tab.getByRole("region", { name: "Branches" });
-    const row = branches.getByRole("listitem").filter({ hasText: "at 5s kill client-b" }).first();
-    await device.press(row.locator("summary"));
-    await device.type(row.getByRole("textbox", { name: /^Name/ }), "of my own");
-    await device.press(button(row, "Rename"));
-    await branches.getByText("of my own").first().waitFor();
-    const named = branches.getByRole("listitem").filter({ hasText: "of my own" }).first();
-    await device.press(button(named, "Compare: of my own"));
+    await addEdit(device, "at 5s kill client-b");
+    const second = await hash(tab);
+    await device.turn("Runs");
+    const branches = tab.getByRole("region", { name: "Your runs" });
+    await device.press(button(branches, "Rename"));
+    await device.type(branches.getByRole("textbox", { name: "Name" }), "of my own");
+    await device.press(button(branches, "Rename"));
+    await device.turn("Change");
+    await addEdit(device, "at 6s kill client-a");
+    await device.turn("Runs");
+    const other = await branches.locator("[aria-current] .branch-name").innerText();
+    await device.press(button(branches, "Compare: of my own"));
     await dialog(tab).locator("#parting").waitFor();
     await device.close();
     await dialog(tab).waitFor({ state: "detached" });
-    await device.press(button(named, "Open: of my own"));
+    await device.press(button(branches, "Open: of my own"));
     await tab.waitForFunction((wanted) => document.querySelector(".stage").getAttribute("data-run-hash") === wanted, second);
-    await unfold(device, "branches");
-    const other = branches.getByRole("listitem").filter({ has: tab.locator(".branch-name", { hasText: "kill client-a" }) }).first();
-    await device.press(other.locator("summary"));
-    await device.press(button(other, /^Delete: /));
+    await device.press(button(branches, `Delete: ${other}`));
     await branches.getByText(/^Deleted: /).waitFor();
     await device.press(button(branches, "Undo"));
-    await branches.locator(".branch-name", { hasText: "kill client-a" }).waitFor();
+    await button(branches, `Open: ${other}`).waitFor();
   }],
 
   ["all work is saved to a file, and a file is loaded", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    await device.type(tab.getByRole("textbox", { name: /^Add an edit/ }), "at 5s kill client-b");
-    await device.press(button(tab, "Add"));
-    await done(tab).getByText("at 5s kill client-b").waitFor();
-    await unfold(device, "branches");
-    await unfold(device, "Your work");
+    await addEdit(device, "at 5s kill client-b");
+    await device.turn("Runs");
     const saved = tab.waitForEvent("download");
     await device.press(button(tab, "Save to a file"));
     const text = await readFile(await (await saved).path(), "utf8");
-    const path = join(tmpdir(), `lockscope-action-${process.pid}.json`);
-    await writeFile(path, text.replaceAll("at 5s kill client-b", "at 6s kill client-b"));
-    await device.choose("Load a file", path);
+    const buffer = Buffer.from(text.replaceAll("at 5s kill client-b", "at 6s kill client-b"));
+    await device.choose("Open a file…", { name: "work.json", mimeType: "application/json", buffer });
     await tab.getByRole("status").getByText(/^Loaded/).waitFor();
-    await tab.locator(".branch-name", { hasText: "at 6s kill client-b" }).waitFor();
+    await tab.getByTitle("at 6s kill client-b").waitFor();
   }],
 
   ["a run is taken along as link, diagram, picture, data and report", "lease-expiration?event=40", async (device) => {
     const { tab } = device;
     const copied = () => tab.evaluate(() => navigator.clipboard.readText());
-    await device.press(button(tab, "Export"));
-    for (const [name, wanted] of [["Copy link", /#\/lesson\/lease-expiration\?/], ["Copy as Mermaid", /^sequenceDiagram/]]) {
+    await device.press(button(tab, "Share"));
+    for (const [name, wanted] of [["Copy link to this moment", /#\/lesson\/lease-expiration\?/], ["Copy as Mermaid", /^sequenceDiagram/]]) {
       await device.press(button(dialog(tab), name));
       await tab.waitForFunction(([source]) => navigator.clipboard.readText().then((text) => new RegExp(source).test(text)), [wanted.source]);
       assert.match(await copied(), wanted);
@@ -405,11 +361,12 @@ export const ACTIONS = [
     await dialog(tab).waitFor({ state: "detached" });
   }],
 
-  ["what a lesson offers to do on a real server is unfolded and copied", "one-redis", async (device) => {
+  ["what a lesson offers to do on a real server is unfolded and copied", "one-redis?event=0", async (device) => {
     const { tab } = device;
-    await unfold(device, "Do it on your machine");
-    await device.press(button(tab, "Copy the lines"));
-    await tab.locator(".notice").getByText("Lines copied.").waitFor();
+    await device.turn("More");
+    await unfold(device, "Try it on a real server");
+    await device.press(button(tab, "Copy the commands"));
+    await tab.locator(".notice").getByText("Commands copied.").waitFor();
     const typed = await tab.locator(".machine code").allInnerTexts();
     assert.ok(typed.length > 5 && typed[0].startsWith("redis-cli SET "), typed[0]);
     assert.equal(await tab.evaluate(() => navigator.clipboard.readText()), typed.map((line) => `${line}\n`).join(""));
@@ -435,12 +392,13 @@ export const ACTIONS = [
     await chosen.waitFor({ state: "detached" });
   }],
 
-  ["the page is seen through the eyes of B, and the fog lifts", "lease-expiration?event=60", async (device) => {
+  ["the run is seen as B sees it, and then in full again", "lease-expiration?event=60", async (device) => {
     const { tab } = device;
+    await device.turn("Inspect");
     await device.press(button(tab.getByRole("group", { name: "Program" }), "Client B"));
     await device.press(button(tab, "See as Client B"));
     await tab.getByRole("img", { name: /^What Client B has seen/ }).waitFor();
-    await device.press(button(tab, "Lift the fog").first());
+    await device.press(button(tab, "See everything").first());
     await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
   }],
 
@@ -458,6 +416,7 @@ export const ACTIONS = [
     }
     await device.press(button(tab, "Topology"));
     await tab.getByRole("img", { name: /^Space-time diagram/ }).waitFor();
+    await device.turn("Inspect");
     const entry = tab.getByRole("region", { name: "Event by event" }).getByRole("button", { name: /Client A asks/ }).first();
     await device.press(entry);
     await entry.and(tab.locator("[aria-current=step]")).waitFor();
@@ -467,126 +426,96 @@ export const ACTIONS = [
     await device.press(button(tab.getByRole("table", { name: "What each one knows" }), "Resource"));
   }],
 
-  ["the millisecond is found, and its run opened", "lease-expiration?event=200", async (device) => {
+  ["the shortest pause is found, and its run opened", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    await device.press(button(tab, "Find the millisecond"));
-    await device.press(button(dialog(tab), /^Open the run with 9.201 ms/));
+    await device.press(tool(tab, "Find the shortest pause that corrupts"));
+    await device.press(button(dialog(tab), /^Watch this run: 9\.201\ss/));
     await dialog(tab).waitFor({ state: "detached" });
-    assert.deepEqual(await edits(device), ["pause client-a before write#1 for 9201ms"]);
+    assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
   }],
 
   ["every pause is tried, and a harmful one opened", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    const before = await edits(device);
-    await unfold(device, "Proof in the small");
+    const before = await edits(tab);
     await device.press(button(tab, "Try every pause"));
     await tab.getByText(/^All \d+ schedules are tried/).waitFor({ timeout: 60_000 });
     await device.press(tab.getByRole("row", { name: /^token/ }).getByRole("button").first());
-    await tab.locator("#verdict", { hasText: "Corrupted" }).waitFor();
-    assert.equal((await edits(device))[0], "set resource.check token");
+    await verdict(tab).locator(".word-harm").waitFor();
+    assert.equal((await edits(tab))[0], "set resource.check token");
     await device.undo();
     await done(tab).getByText(before[0]).waitFor();
   }],
 
   ["trying every pause is stopped, and begun again", "renewal-is-not-ownership?event=200", async (device) => {
     const { tab } = device;
-    // On a slow machine there is time to stop it.
-    const client = await tab.context().newCDPSession(tab);
-    await client.send("Emulation.setCPUThrottlingRate", { rate: 12 });
-    await unfold(device, "Proof in the small");
+    // The search goes on for as long as its timers fire. Slow timers leave time to stop it on any machine.
+    await tab.evaluate(() => {
+      const { setTimeout } = globalThis;
+      globalThis.setTimeout = (run, wait = 0) => setTimeout(run, wait + 300);
+    });
     await device.press(button(tab, "Try every pause"));
     await device.press(button(tab, "Stop"));
     await tab.locator(".so-far", { hasText: /^Stopped after \d+ of \d+/ }).waitFor();
-    await device.press(button(tab, "Try again"));
+    await device.press(button(tab, "Try every pause again"));
     await button(tab, "Stop").waitFor();
   }],
 
   ["a defence is switched on and off, and both are compared", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    const was = await run(tab);
+    const was = await hash(tab);
     const defence = tab.getByRole("switch", { name: "The resource checks the token" });
     await device.toggle(defence);
     await changes(tab, was);
-    assert.ok((await edits(device)).includes("set resource.check token"));
-    await device.press(button(tab, "Compare on and off: The resource checks the token"));
-    await device.press(button(dialog(tab), "Open this run: Off"));
+    assert.ok((await edits(tab)).includes("set resource.check token"));
+    await device.press(button(tab, "Compare with the run without it: The resource checks the token"));
+    await device.press(button(dialog(tab), "Watch this run: Without the fix"));
     await dialog(tab).waitFor({ state: "detached" });
-    assert.equal(await run(tab), was);
+    assert.equal(await hash(tab), was);
   }],
 
-  ["the story is followed, and a prediction made", "lease-expiration", async (device) => {
-    const { tab } = device;
-    const question = tab.getByRole("region", { name: "Before you go on" });
-    for (let turns = 0; turns < 9 && !(await comes(question, 150)); turns += 1) {
-      await device.press(button(tab, /^(Begin|Next)$/));
-    }
-    await device.mark(question.getByRole("radio").first());
-    await device.mark(question.getByRole("radio", { name: "70 %" }));
-    await device.press(button(question, "Commit"));
-    await tab.getByText(/Noted\. The run decides\.|You said: /).first().waitFor();
-  }],
-
-  ["a card is sorted", "efficiency-or-correctness", async (device) => {
-    const { tab } = device;
-    const card = tab.getByRole("region", { name: /^Card \d+ of 12$/ });
-    await device.press(button(card, "Wrong"));
-    await card.getByText(/^You said “wrong”/).waitFor();
-    await device.press(button(card, "Next card"));
-    await card.getByText("Card 2 of 12").waitFor();
-    await device.press(button(tab, "Back to the story"));
-    await button(tab, "Begin").waitFor();
-  }],
-
-  ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire", async (device) => {
-    const { tab } = device;
-    const title = tab.locator("#point-title");
-    await device.press(button(tab, "K5: A master forgets"));
-    await title.filter({ hasText: "K5" }).waitFor();
-    await device.press(button(tab, "It wrote before it answered"));
-    await tab.locator(".hearing [aria-pressed=true]").filter({ hasText: "It wrote before it answered" }).waitFor();
-    await device.press(button(tab, "R5: A delayed restart"));
-    await title.filter({ hasText: "R5" }).waitFor();
-    await device.press(button(tab, "All claims side by side, and what comes of it"));
-    await device.press(button(dialog(tab), "Asleep; A reads boot time"));
-    await title.filter({ hasText: "K6" }).waitFor();
-    await device.press(button(tab, "Back to the story"));
-    await button(tab, "Begin").waitFor();
-  }],
-
-  ["a label is pinned, falls off, and stays on another design", "redlock-under-fire", async (device) => {
+  ["a label is pinned, falls off, and stays on another design", "redlock-under-fire?event=0", async (device) => {
     const { tab } = device;
     const pinning = tab.locator("#pinning");
     await device.press(button(tab, "Pin the label “correctness-safe”"));
     await pinning.getByText(/fell off: 6 of 6/).waitFor();
     await device.press(button(tab, "See the run: A write on its way for long"));
-    await tab.locator("#verdict").getByText("Corrupted.").waitFor();
+    await verdict(tab).locator(".word-harm").waitFor();
     await device.press(tab.getByRole("switch", { name: "The resource compares versions" }));
     await device.press(button(tab, "Pin the label “correctness-safe”"));
     await pinning.getByText(/stays: none of the 6/).waitFor();
   }],
 
-  ["help and challenge are turned to, and a solution is shown", "lease-expiration", async (device) => {
+  ["the TTL and the seed are changed", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
-    await device.press(button(tab, "Help me"));
-    await device.press(button(tab, "Show a solution"));
-    await tab.getByText("A solution is on screen").first().waitFor();
-    await device.press(button(tab, "Challenge"));
-    await tab.getByRole("heading", { name: "Challenge" }).waitFor();
-    await device.press(button(tab, "Show me"));
+    await device.type(tab.getByRole("spinbutton", { name: "TTL, seconds" }), "20");
+    await device.confirm();
+    await done(tab).getByText("set lease.ttl 20s").waitFor();
+    const was = await hash(tab);
+    await device.press(tool(tab, "Draw another seed"));
+    await device.press(tool(tab, "Back to the lesson’s seed"));
+    assert.equal(await hash(tab), was);
+  }],
+
+  ["a setting is changed, and the workbench closed", "lease-expiration?event=15", async (device) => {
+    const { tab } = device;
+    await device.turn("More");
+    await device.press(tool(tab, "Settings"));
+    await device.toggle(dialog(tab).getByRole("switch", { name: "Wait after every part" }));
+    await dialog(tab).getByRole("switch", { name: "Wait after every part", checked: true }).waitFor();
+    await device.close();
+    await device.toggle(tab.getByRole("switch", { name: "Workbench" }));
+    await workbench(tab).waitFor({ state: "hidden" });
   }],
 
   ["a run is played, stepped and scrubbed", "lease-expiration?event=29", async (device) => {
     const { tab } = device;
-    // The learner must stop playback, not the story. No question follows for some seconds.
-    await device.press(button(tab, "Settings"));
-    await device.toggle(dialog(tab).getByRole("switch", { name: "Stop at beats" }));
-    await device.close();
-    await dialog(tab).waitFor({ state: "detached" });
+    // The learner must stop the run before it stops by itself.
+    await device.pick(tab.getByRole("combobox", { name: "Speed" }), "0.25×");
     const first = await step(tab);
-    await device.press(button(tab, "Play"));
+    await device.press(tool(tab, "Play the run"));
     await tab.waitForFunction((from) => Number(document.querySelector(".stage").dataset.step) > from, first);
-    await device.press(button(tab, "Pause playing"));
-    await button(tab, "Play").waitFor();
+    await device.press(tool(tab, "Stop the run"));
+    await tool(tab, "Play the run").waitFor();
     const before = await step(tab);
     await device.press(button(tab, "Step forward"));
     assert.equal(await step(tab), before + 1);
@@ -596,15 +525,118 @@ export const ACTIONS = [
     assert.equal(await step(tab), 0);
     await device.scrub(tab.getByRole("slider", { name: "Position in the run" }));
     await tab.waitForFunction(() => Number(document.querySelector(".stage").dataset.step) > 1);
+    await device.press(tool(tab, /Go to step…/));
+    await device.type(dialog(tab).getByRole("spinbutton"), "25");
+    await device.press(button(dialog(tab), "Go"));
+    assert.equal(await step(tab), 25);
+  }],
+];
+
+/** What a learner does in the story. These use today's lessons, because no released lesson has a deed. */
+const IN_THE_STORY = [
+  ["a question is answered, the verdict read, and the fix switched on", "break-it", async (device) => {
+    const { tab } = device;
+    await goToPart(device, "A question");
+    await device.press(button(words(tab), /The write is rejected/));
+    await reaches(tab, "answer.1");
+    await device.press(button(verdict(tab), /^Lost update/));
+    await tab.getByRole("group", { name: "The verdict in full" }).waitFor();
+    await device.press(button(verdict(tab), /^Lost update/));
+    await device.toggle(tab.getByRole("switch", { name: "The storage compares tokens" }));
+    await reaches(tab, "rejected");
   }],
 
-  ["a case that happened is opened from the list, with what an operator saw", "lease-expiration", async (device) => {
+  ["a deed is done, stopped and taken back", "break-it", async (device) => {
     const { tab } = device;
-    await device.press(tab.getByRole("link", { name: "Lockscope" }).first());
-    await device.press(tab.locator("#home nav").getByRole("link", { name: "Reported" }));
-    await device.press(tab.getByRole("link", { name: /^The stale lock was removed/ }).first());
-    await tab.locator(".stage[data-run-hash]").waitFor();
-    await tab.getByRole("link", { name: "bman654/clodex#8" }).waitFor();
-    await device.press(button(tab, "Begin"));
+    const healthy = await hash(tab);
+    await device.press(button(tab, "Pause A for 12 s"));
+    await changes(tab, healthy);
+    await device.press(button(tab, "Stop"));
+    while (await button(tab, "Back").count()) await device.press(button(tab, "Back"));
+    assert.equal(await hash(tab), healthy);
   }],
+
+  ["a number in the words is changed", "break-it?edition=2&part=expired", async (device) => {
+    const { tab } = device;
+    const was = await hash(tab);
+    await device.type(words(tab).getByRole("spinbutton", { name: /pause/i }), "20");
+    await device.confirm();
+    await changes(tab, was);
+  }],
+
+  ["a pause is moved to reach a goal", "lease-expiration?edition=2&part=beat-it", async (device) => {
+    await device.press(button(device.tab, "write"));
+    await reaches(device.tab, "gap");
+  }],
+
+  ["a class votes", "break-it?edition=2&part=question.1", async (device) => {
+    const { tab } = device;
+    await device.press(button(tab, "Present"));
+    await device.type(tab.getByRole("textbox", { name: /^Hands/ }).first(), "12");
+    await device.press(main(tab));
+    await reaches(tab, "answer.1");
+    assert.equal(await tab.locator(".hands b").first().innerText(), "12");
+    await device.press(button(tab, "Leave class view"));
+    await button(tab, "Present").waitFor();
+  }],
+
+  ["the summary leads deeper, and back to the start", "break-it?edition=2&part=story.end", async (device) => {
+    const { tab } = device;
+    await unfold(device, "Go deeper");
+    for (const name of ["If A crashes", "Back to the summary", "Start over"]) await device.press(button(tab, name));
+    await reaches(tab, "in-turn");
+  }],
+
+  ["a card is sorted", "efficiency-or-correctness?part=card.1", async (device) => {
+    const { tab } = device;
+    await device.press(button(words(tab), "Wrong"));
+    await words(tab).getByText(/^You said “wrong”/).waitFor();
+    await device.press(main(tab));
+    await words(tab).getByText("Card 2 of 12").waitFor();
+  }],
+
+  ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire?part=point.1", async (device) => {
+    const { tab } = device;
+    const title = (name) => words(tab).getByRole("heading", { name });
+    await device.press(button(tab, "All claims side by side, and what comes of it"));
+    await device.press(button(dialog(tab), "It wrote before it answered"));
+    await title("K5").waitFor();
+    const other = await words(tab).locator(".shown [aria-pressed=false]").first().innerText();
+    await device.press(button(words(tab), other));
+    await words(tab).getByRole("button", { name: other, pressed: true }).waitFor();
+    await device.press(button(tab, "R5: A delayed restart"));
+    await title("R5").waitFor();
+  }],
+
+  ["a task is opened, its solution shown, and the story resumed", "lease-expiration?edition=1&part=story.end", async (device) => {
+    const { tab } = device;
+    const toggle = tab.getByRole("switch", { name: "Workbench" });
+    await device.press(button(words(tab), "Exercise"));
+    // On a phone the workbench covers the words.
+    if (await toggle.isChecked()) await device.toggle(toggle);
+    await device.press(button(words(tab), "Show a solution"));
+    await words(tab).getByText(/A solution is on screen/).waitFor();
+    await device.press(button(words(tab), "Back to the story"));
+    await device.press(button(words(tab), "Challenge"));
+    await tab.getByRole("heading", { name: "Challenge" }).waitFor();
+  }],
+
+  ["a reported case is opened from the list, with its source", "break-it", async (device) => {
+    const { tab } = device;
+    await device.press(tab.getByRole("link", { name: "Lockscope" }));
+    await device.press(tab.getByRole("link", { name: "Reported" }));
+    await device.press(tab.getByRole("link", { name: /^The stale lock was removed/ }));
+    await device.press(button(tab, "Play"));
+    await words(tab).getByRole("link", { name: "bman654/clodex#8" }).waitFor();
+  }],
+];
+
+const permissions = ["clipboard-read", "clipboard-write"];
+
+/** Each action has a `name`. `start(open, options)` opens its page, and `perform(device)` does it. */
+export const ACTIONS = [
+  ...IN_THE_STORY.map(([name, where, perform]) =>
+    ({ name, perform, start: (open, options) => openToday(open, `#/lesson/${where}`, options) })),
+  ...WITH_TOOLS.map(([name, where, perform]) =>
+    ({ name, perform, start: (open, options) => openLesson(open, `#/lesson/${where}&workbench=1`, { permissions, ...options }) })),
 ];

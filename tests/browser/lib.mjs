@@ -239,7 +239,7 @@ export async function running(tab) {
     if (document.querySelector("#home")) return "running";
     // A lesson takes the focus once it listens to keys.
     const listens = document.querySelector("#lesson") && document.activeElement !== document.body;
-    return listens || document.querySelector(".wall, #app .page [role=alert]") ? "running" : false;
+    return listens || document.querySelector("#app .page [role=alert]") ? "running" : false;
   });
   assert.equal(await state.jsonValue(), "running");
   // The diagram adapts its width after the first layout.

@@ -2,12 +2,12 @@
 
 import { test } from "node:test";
 import { ACTIONS, finger } from "./actions.mjs";
-import { PHONE, openLesson } from "./lesson_page.mjs";
+import { PHONE } from "./lesson_page.mjs";
 import { page } from "./lib.mjs";
 
-for (const [name, where, action] of ACTIONS) {
+for (const { name, start, perform } of ACTIONS) {
   test(`by touch: ${name}`, page(async ({ open }) => {
-    const tab = await openLesson(open, `#/lesson/${where}`, { ...PHONE, permissions: ["clipboard-read", "clipboard-write"] });
-    await action(finger(tab));
+    const tab = await start(open, PHONE);
+    await perform(finger(tab));
   }));
 }
