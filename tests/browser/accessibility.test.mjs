@@ -1,226 +1,335 @@
-// Accessibility. axe-core checks every lesson at its first, middle and last beat.
-// It covers light and dark, wide and narrow screens, and a projector. Other tests cover focus, zoom and forced colours.
+// Accessibility of the lesson page, with today's lessons: axe-core, focus, small screens, forced colours and text spacing.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
-import { after, describe, test } from "node:test";
+import { describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { openLesson, sideways, stage } from "./lesson_page.mjs";
-import { DIST, page, serveDist, shot } from "./lib.mjs";
+import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
+import { drawn, focusIs, page, shot } from "./lib.mjs";
+import { CASE_IDS, LESSON_IDS, SIZES, main, openToday, reaches, slide, words } from "./story.mjs";
+import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 
-// These tests open the current lessons, not the released ones.
-const today = await serveDist({ site: DIST });
-after(() => today.close());
-const { url } = today;
-const LESSONS = readdirSync(join(DIST, "lessons"))
-  .filter((name) => name.endsWith(".json"))
-  .map((name) => name.slice(0, -".json".length));
+/** axe-core checks every slide of these lessons. In the others it checks each slide that has new markup. */
+const MODELS = ["break-it", "lease-expiration", "fencing-tokens"];
+const OTHERS = [...LESSON_IDS, ...CASE_IDS].filter((id) => !MODELS.includes(id));
+/** What differs between two slides of the same markup, except for the drawings. */
+const CHANGING = ".words, .story-controls, .durations, .news-line";
+const TABS = ["Change", "Inspect", "Runs", "More"];
 
-const WIDE = { width: 1280, height: 800 };
-const PHONE = { width: 390, height: 844 };
+const at = (part, id = "break-it") => `#/lesson/${id}?edition=2&part=${part}`;
 
-const lesson = (open, id, options, query = "") => openLesson(open, `#/lesson/${id}${query}`, options);
-
-/** Calls `visit` at the first, a middle and the last beat. */
-async function atBeats(tab, visit) {
-  await visit("first");
-  const next = tab.locator(".story .turns button").last();
-  const place = await tab.locator(".story .turns .quiet").innerText();
-  const all = Number(place.match(/of (\d+)/)[1]);
-  // A question takes a turn but is not a beat.
-  let told = 0;
-  for (let turns = 0; turns < 3 * all && told < all; turns++) {
-    await next.click();
-    const before = told;
-    told = Number((await tab.locator(".story .turns .quiet").innerText()).match(/^\d+/)[0]);
-    if (before < all / 2 && told >= all / 2) await visit("middle");
-  }
-  await visit("last");
-}
-
-test("every dialog has no accessibility findings, and Esc gives the focus back", page(async ({ open }) => {
-  const tab = await lesson(open, "lease-expiration", {});
-  for (const name of ["Export", "Settings", "Help", "Break it"]) {
-    const opener = tab.getByRole("button", { name, exact: true });
-    await opener.click();
-    await tab.getByRole("dialog").waitFor();
-    await accessible(tab);
-    await tab.keyboard.press("Escape");
-    await tab.getByRole("dialog").waitFor({ state: "detached" });
-    assert.ok(await opener.evaluate((b) => b === document.activeElement), `${name} has the focus again`);
-  }
-}));
-
-test("the focus goes from the skip link to words, prediction, transport and log, and meets no trap", page(async ({ open }) => {
-  const tab = await lesson(open, "lease-expiration", {});
-  for (let i = 0; i < 60 && !(await tab.locator("#predict").isVisible()); i++) await tab.keyboard.press("ArrowRight");
-  // The skip link must be the first focusable element.
-  await tab.evaluate(() => document.querySelector("#app :is(a, button, input, select, [tabindex='0'])").focus());
-  assert.ok(await tab.locator(".skip").evaluate((skip) => skip === document.activeElement));
-  await tab.keyboard.press("Enter");
-  assert.equal(await tab.evaluate(() => document.activeElement.id), "words");
-  const places = [["words", ".story"], ["prediction", "#predict"], ["transport", "#transport"],
-    ["log", ".log"]];
-  const seen = [];
-  let stops = 0;
-  for (; stops < 400; stops++) {
-    await tab.keyboard.press("Tab");
-    const place = await tab.evaluate((all) => {
-      const element = document.activeElement;
-      if (!element || element === document.body) return "end";
-      return all.find(([, selector]) => element.closest(selector))?.[0] ?? "other";
-    }, places);
-    if (place === "end") break;
-    if (place !== "other" && !seen.includes(place)) seen.push(place);
-  }
-  assert.deepEqual(seen, places.map(([name]) => name));
-  assert.ok(stops < 400, "Tab leads through the page and out of it");
-}));
-
-test("nothing that has the focus is covered, and its ring is wide", page(async ({ open }) => {
-  for (const viewport of [WIDE, PHONE, { width: 640, height: 400 }]) {
-    const tab = await lesson(open, "lease-expiration", { viewport }, "?event=60");
-    await tab.evaluate(() => document.activeElement.blur());
-    for (let i = 0; i < 120; i++) {
-      await tab.keyboard.press("Tab");
-      const found = await tab.evaluate(() => {
-        const element = document.activeElement;
-        if (!element || element === document.body) return "end";
-        const bar = document.querySelector("#transport");
-        const [a, b] = [element.getBoundingClientRect(), bar.getBoundingClientRect()];
-        const fixed = getComputedStyle(bar).position === "sticky";
-        const covered = fixed && !bar.contains(element)
-          && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, 24) / 2
-          && a.height < innerHeight / 2;
-        const style = getComputedStyle(element);
-        const own = style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 3;
-        const ring = own || element.id === "stage" || element.matches(".skip");
-        return { covered, ring, what: element.outerHTML.slice(0, 120) };
-      });
-      if (found === "end") break;
-      assert.ok(!found.covered, `covered at ${viewport.width}: ${found.what}`);
-      assert.ok(found.ring, `no ring: ${found.what}`);
-    }
-  }
-}));
-
-test("phones of any width and way up, and a zoomed page, are usable", page(async ({ open }) => {
-  for (const viewport of [PHONE, { width: 320, height: 640 }, { width: 844, height: 390 }, { width: 640, height: 400 }]) {
-    const tab = await lesson(open, "lease-expiration", { viewport, hasTouch: true, isMobile: true });
-    assert.ok((await sideways(tab)) <= 0, `${viewport.width}`);
-    for (let i = 0; i < 5; i++) await tab.getByRole("button", { name: "Step forward" }).tap();
-    assert.equal(await stage(tab).getAttribute("data-step"), "5");
-    for (const name of ["Story", "Knows", "Program", "What happened"]) {
-      await tab.getByRole("tab", { name }).tap();
-      assert.equal(await tab.getByRole("tab", { name }).getAttribute("aria-selected"), "true");
-      assert.ok((await sideways(tab)) <= 0, `${viewport.width} ${name}`);
-    }
-    await tab.getByRole("tab", { name: "Story" }).tap();
-    await tab.locator(".story .turns button").last().tap();
-    const small = await tab.evaluate(() => [...document.querySelectorAll("button, select, [role=tab]")]
-      .filter((b) => b.checkVisibility() && !b.closest(".stage, .prose") && !b.matches(".skip"))
-      .map((b) => [b.getBoundingClientRect(), b.textContent || b.ariaLabel])
-      .filter(([r]) => r.height < 43.5 || r.width < 24)
-      .map(([r, text]) => `${text}: ${Math.round(r.width)}×${Math.round(r.height)}`));
-    assert.deepEqual(small, [], `targets for fingers at ${viewport.width}`);
-    await shot(tab, `phone-${viewport.width}x${viewport.height}`);
-  }
-}));
-
-test("colours that the system forces keep every shape and pattern", page(async ({ open }) => {
-  const tab = await lesson(open, "lease-expiration", { forcedColors: "active" }, "?event=81");
-  const shapes = (page) => page.evaluate(() => [...document.querySelectorAll(".picture path, .picture text, .picture rect")]
-    .filter((e) => { const s = getComputedStyle(e); return s.fill === "none" && s.stroke === "none"; }).length);
-  const plain = await lesson(open, "lease-expiration", {}, "?event=81");
-  assert.equal(await shapes(tab), await shapes(plain), "nothing vanished");
-  const colours = await tab.evaluate(() => {
-    const probe = document.body.appendChild(document.createElement("i"));
-    probe.style.color = "CanvasText";
-    const wanted = getComputedStyle(probe).color;
-    probe.remove();
-    const used = ["ink", "muted", "hold", "stale", "danger", "fenced"]
-      .flatMap((role) => [...document.querySelectorAll(`.picture .f-${role}`)])
-      .map((e) => getComputedStyle(e).fill);
-    return { wanted, used: [...new Set(used)] };
-  });
-  assert.deepEqual(colours.used, [colours.wanted]);
-  await accessible(tab);
-  await shot(tab, "forced-colours");
-}));
-
-test("the text can be spaced out without losing any", page(async ({ open }) => {
-  const tab = await lesson(open, "lease-expiration", {}, "?event=60");
-  await tab.evaluate(() => {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync("* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important; }");
-    document.adoptedStyleSheets = [sheet];
-  });
-  const cut = await tab.evaluate(() => [...document.querySelectorAll("button, h1, h2, p, .verdict")]
-    .filter((e) => e.checkVisibility() && !e.closest(".aloud, .side .stands, svg"))
-    .filter((e) => e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).overflow === "hidden")
-    .map((e) => e.outerHTML.slice(0, 100)));
-  assert.deepEqual(cut, []);
-}));
+// ---- axe-core ------------------------------------------------------------------------------------------------------
 
 /** The dark scheme changes only colours, so it repeats only the rules that read colours. */
 const SCHEMES = { light: {}, dark: { runOnly: ["color-contrast", "link-in-text-block"] } };
 
-async function checkBeats(open, id) {
-  for (const viewport of [WIDE, PHONE]) {
-    const tab = await lesson(open, id, { url, viewport });
-    await atBeats(tab, async (beat) => {
-      // Only the style sheet reads the colour scheme, so one tab serves both.
-      for (const [colorScheme, rules] of Object.entries(SCHEMES)) {
-        await tab.emulateMedia({ colorScheme });
-        await accessible(tab, rules);
-        assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
-        await shot(tab, `${id}-${beat}-${colorScheme}-${viewport.width}`);
-      }
-    });
+async function inBothSchemes(tab, within) {
+  for (const [colorScheme, rules] of Object.entries(SCHEMES)) {
+    await tab.emulateMedia({ colorScheme });
+    await accessible(tab, { within, ...rules });
   }
+  assert.ok((await sideways(tab)) <= 0, "nothing scrolls sideways");
 }
 
-test("the check finds a nameless button, and text that only the dark scheme makes unreadable", page(async ({ open }) => {
-  const tab = await lesson(open, "lease-expiration");
-  await tab.locator("#words h1").evaluate((title) => { title.style.color = "#333"; });
-  await accessible(tab, SCHEMES.light);
-  await tab.emulateMedia({ colorScheme: "dark" });
-  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast/);
-  await tab.emulateMedia({ colorScheme: "light" });
-  await tab.locator("#words").evaluate((words) => words.prepend(document.createElement("button")));
-  await assert.rejects(accessible(tab, SCHEMES.light), /button-name/);
-}));
-
-async function checkProjector(open, id) {
-  const tab = await lesson(open, id, { url, viewport: { width: 1280, height: 720 } }, "?present=1");
-  for (const [place, turns] of [["first", 0], ["middle", 4], ["last", 30]]) {
-    for (let turn = 0; turn < turns; turn++) await tab.keyboard.press("PageDown");
-    await accessible(tab);
-    await shot(tab, `${id}-present-${place}`);
-  }
+/** Whether the page shows a kind of element in a kind of parent that is not in `seen`. Adds what it shows. */
+async function hasNewMarkup(tab, seen) {
+  const kinds = await tab.evaluate(() => {
+    const kind = (element) => [element.localName, ...element.classList, element.role, element.ariaPressed, element.ariaChecked].join();
+    const shown = [...document.querySelectorAll("body :not(svg, svg *)")].filter((element) => element.checkVisibility());
+    return shown.map((element) => `${kind(element.parentElement)} > ${kind(element)}`);
+  });
+  const before = seen.size;
+  for (const kind of kinds) seen.add(kind);
+  return seen.size > before;
 }
 
-// These tests are the longest part of the suite and measure no time, so several run at once.
-describe("every lesson", { concurrency: 3 }, () => {
-  test("without the program each lesson can still be read, in a page that needs nothing", page(async ({ open }) => {
-    const shell = await open("#/teachers", { url, started: false, javaScriptEnabled: false });
-    const links = shell.getByRole("link", { name: /^Read and print: / });
-    assert.equal(await links.count(), LESSONS.length);
-    for (const href of await links.evaluateAll((all) => all.map((a) => a.href))) {
-      const tab = await open("", { url, started: false });
-      await tab.goto(href);
-      assert.equal(await tab.getByRole("heading", { level: 1 }).count(), 1);
-      assert.ok((await tab.locator("svg").count()) > 2, "with its pictures");
-      assert.ok((await sideways(tab)) <= 0);
-      await accessible(tab);
-      await tab.close();
-    }
-  }));
-
-  for (const id of LESSONS) {
-    const passes = `the lesson ${id} has no accessibility findings`;
-    test(`${passes} at its beats, light and dark, wide and narrow`, page(({ open }) => checkBeats(open, id)));
-    test(`${passes} on a projector`, page(({ open }) => checkProjector(open, id)));
+/** Presses Page Down until the next slide is there. A second press skips the playback, so no frame may pass between them. */
+const skipToNextSlide = (tab) => tab.evaluate(async () => {
+  const lesson = document.querySelector("#lesson");
+  const left = lesson.dataset.slide;
+  for (let presses = 0; lesson.dataset.slide === left; presses += 1) {
+    if (presses > 3) throw new Error(`The story stays at ${left}.`);
+    lesson.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+    await Promise.resolve();
+    // A pointer event makes the page finish rendering.
+    dispatchEvent(new PointerEvent("pointerdown"));
   }
 });
+
+const unfoldAll = (within) => within.locator("details").evaluateAll((all) => all.forEach((details) => { details.open = true; }));
+
+/** Calls `visit` at each slide, with those of Go deeper. The focus must survive each turn. */
+async function throughLesson(tab, visit) {
+  const arrived = async () => {
+    await drawn(tab);
+    await focusIs(tab, /^(main|question)$/);
+    await visit();
+  };
+  for (; (await slide(tab)) !== "story.end"; await skipToNextSlide(tab)) await arrived();
+  await unfoldAll(words(tab));
+  await arrived();
+  for (const link of await words(tab).locator("details", { hasText: "Go deeper" }).locator("button").all()) {
+    await link.dispatchEvent("click");
+    await arrived();
+    await skipToNextSlide(tab);
+  }
+}
+
+/** Opens a dialog or a popover and checks it. Escape must give the focus back. */
+async function checkOverlay(tab, opener, prepare) {
+  const overlay = "dialog, :popover-open";
+  await opener.click();
+  await tab.locator(overlay).waitFor();
+  await prepare?.();
+  await inBothSchemes(tab, overlay);
+  await tab.keyboard.press("Escape");
+  await tab.locator(overlay).waitFor({ state: "detached" });
+  assert.ok(await opener.evaluate((element) => element === document.activeElement), `${opener} has the focus again`);
+}
+
+const searched = (tab) => tab.getByText(/^All \d+ schedules are tried/).waitFor({ timeout: 120_000 });
+
+/** Each check gets a function that opens an address at one screen size. */
+const CHECKS = {
+  async "every slide of the model lessons"(visit) {
+    const seen = new Set();
+    for (const id of MODELS) {
+      const tab = await visit(`#/lesson/${id}`);
+      await throughLesson(tab, async () => inBothSchemes(tab, (await hasNewMarkup(tab, seen)) ? undefined : CHANGING));
+      await tab.close();
+    }
+  },
+
+  async "each kind of slide of the other lessons and cases"(visit) {
+    const [tab, seen] = [await visit(""), new Set()];
+    for (const id of OTHERS) {
+      // One tab serves all lessons, so that the program and axe-core load once.
+      const title = await tab.title();
+      await tab.evaluate((address) => { location.hash = address; }, `#/lesson/${id}`);
+      await tab.waitForFunction((old) => document.title !== old && document.querySelector("#main"), title);
+      await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
+    }
+  },
+
+  async "a guess, a sorted card, a missed goal, a task and a run of one's own"(visit) {
+    for (const [address, act, result] of [
+      [at("question.1"), (tab) => tab.getByRole("button", { name: /is rejected/ }).click(), ".decided .guessed"],
+      ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Wrong").click(), ".feedback"],
+      [at("beat-it", "lease-expiration"), (tab) => button(tab, "read").click(), ".feedback"],
+      [at("story.end"), (tab) => tab.locator(".task-links button").first().click(), "#task-title"],
+      [at("expired"), (tab) => tab.locator("#live-pause").fill("2").then(() => tab.keyboard.press("Enter")), ".own-numbers"],
+    ]) {
+      const tab = await visit(address);
+      await act(tab);
+      await tab.locator(`#lesson:not([data-playing]) ${result}`).waitFor();
+      await inBothSchemes(tab);
+      await tab.close();
+    }
+  },
+
+  async "the class view with a vote"(visit) {
+    const tab = await visit(`${at("b-deposits")}&present=1`);
+    await inBothSchemes(tab);
+    await skipToNextSlide(tab);
+    await focusIs(tab, "hands-0");
+    await tab.keyboard.type("12\n5\n3\n4\n");
+    await inBothSchemes(tab);
+    await main(tab).click();
+    await reaches(tab, "answer.1");
+    await inBothSchemes(tab);
+    while ((await slide(tab)) !== "story.end") await skipToNextSlide(tab);
+    await inBothSchemes(tab);
+  },
+
+  async "every tab of the workbench"(visit) {
+    const tab = await visit(at("lost"));
+    await addEdits(tab, "at 20s kill client-b");
+    await addEdits(tab, "no edit");
+    for (const name of TABS) {
+      await showTools(tab, name);
+      await unfoldAll(workbench(tab));
+      await inBothSchemes(tab);
+    }
+  },
+
+  async "every dialog of the workbench"(visit) {
+    const tab = await visit(`${at("lost")}&workbench=1`);
+    await checkOverlay(tab, tool(tab, "Add a fault"), () => button(dialog(tab), "More faults").click());
+    for (const name of [/^Find the shortest pause/, /^Compare with/, /Go to step/]) await checkOverlay(tab, tool(tab, name));
+    await showTools(tab, "More");
+    for (const name of ["Settings", "Keys and help"]) await checkOverlay(tab, tool(tab, name));
+  },
+
+  async "every dialog and popover of the story"(visit) {
+    const debate = await visit("#/lesson/redlock-under-fire?part=point.1");
+    for (const name of ["Share", /All parts$/, /^All claims/, /where this comes from$/]) await checkOverlay(debate, button(debate, name));
+    await checkOverlay(debate, verdict(debate).getByRole("button"));
+    const search = await visit(at("every-pause", "fencing-tokens"));
+    await checkOverlay(search, button(search, "try every pause"), () => searched(search));
+  },
+};
+
+// These tests measure no time, so two run at once.
+describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
+  for (const [name, check] of Object.entries(CHECKS)) {
+    for (const size of ["window", "phone"]) {
+      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]))));
+    }
+  }
+});
+
+test("each lesson can be read without the program, and axe-core passes each kind of markup there", page(async ({ open }) => {
+  const shell = await openToday(open, "#/teachers", { started: false, javaScriptEnabled: false });
+  const hrefs = await shell.getByRole("link", { name: /^Read and print: / }).evaluateAll((all) => all.map((link) => link.href));
+  assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);
+  const [tab, seen] = [await openToday(open, ""), new Set()];
+  for (const href of hrefs) {
+    await tab.goto(href);
+    assert.equal(await tab.locator("h1").count(), 1, href);
+    assert.ok((await tab.locator("svg").count()) > 2, `${href} has its pictures`);
+    assert.ok((await sideways(tab)) <= 0, href);
+    if (await hasNewMarkup(tab, seen)) await accessible(tab);
+  }
+}));
+
+test("the check finds a nameless button, and faint text also where an exemption applies", page(async ({ open }) => {
+  const tab = await openToday(open, at("lost"));
+  const paint = (selector, color) => tab.locator(selector).first().evaluate((element, value) => { element.style.color = value; }, color);
+  await paint("#words h1", "#333");
+  await accessible(tab);
+  await tab.emulateMedia({ colorScheme: "dark" });
+  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast violated: <h1/);
+  await paint(".stage .unit", "#333");
+  await words(tab).evaluate((box) => box.prepend(document.createElement("button")));
+  await assert.rejects(accessible(tab), /button-name.*color-contrast undecided: <span[^>]*"unit"/s);
+  await button(tab, "Share").click();
+  await paint("#dialog-title", "#333");
+  await assert.rejects(accessible(tab, SCHEMES.dark), /color-contrast \w+: <h2/);
+}));
+
+// ---- Focus ---------------------------------------------------------------------------------------------------------
+
+const REGIONS = [".top", ".words", ".story-controls", ".stage", ".news", ".workbench"];
+
+/** Presses Tab from `first` to the end of the page. Each stop must be in sight, with a wide ring. Returns the regions passed. */
+async function tabThrough(tab, first) {
+  const regions = [];
+  await tab.keyboard.press("Shift");
+  await first.focus();
+  for (let stops = 0; stops < 200; stops += 1) {
+    const stop = await tab.evaluate((all) => {
+      const focused = document.activeElement;
+      if (focused === document.body) return null;
+      // A file field is hidden, and its label shows the focus.
+      const element = focused.closest("label.file") ?? focused;
+      const { left, top, width, height } = element.getClientRects()[0];
+      const shows = (share) => element.contains(document.elementFromPoint(left + width / 2, top + height * share));
+      const ringed = (style) => style.outlineStyle !== "none" && parseFloat(style.outlineWidth) >= 3;
+      // The stage draws its ring above the lane headers.
+      const framed = element.id === "stage" && getComputedStyle(element.parentElement, "::after").borderTopWidth === "3px";
+      return {
+        what: `${innerWidth} px: ${element.outerHTML.slice(0, 160)}`,
+        region: all.find((selector) => element.closest(selector)),
+        // A tall box may not fit into the box that scrolls it.
+        inSight: (height > 60 ? [0.02, 0.25, 0.5, 0.75, 0.98] : [0.5]).some(shows),
+        ring: framed || [element, element.parentElement].some((box) => ringed(getComputedStyle(box))),
+      };
+    }, REGIONS);
+    if (!stop) return regions;
+    assert.ok(stop.inSight, `covered at ${stop.what}`);
+    assert.ok(stop.ring, `no ring at ${stop.what}`);
+    if (regions.at(-1) !== stop.region) regions.push(stop.region);
+    await tab.keyboard.press("Tab");
+  }
+  assert.fail("Tab does not leave the page");
+}
+
+for (const [size, options] of Object.entries(SIZES)) {
+  test(`${size}: Tab passes the regions in order, and the focus is always in sight`, page(async ({ open }) => {
+    const tab = await openToday(open, at("question.1"), options);
+    const brand = tab.getByRole("link", { name: "Lockscope" });
+    await focusIs(tab, "question");
+    assert.deepEqual(await tabThrough(tab, brand), REGIONS.slice(0, -1));
+    await addEdits(tab, "at 20s kill client-b");
+    assert.deepEqual(await tabThrough(tab, brand), REGIONS);
+    for (const name of TABS.slice(1)) {
+      await showTools(tab, name);
+      await tabThrough(tab, tab.getByRole("tab", { name }));
+    }
+  }));
+}
+
+// ---- Small screens and the user's own styles -----------------------------------------------------------------------
+
+/** Calls `visit` in the story, and then in each tab of the workbench. */
+async function inEachView(tab, visit) {
+  await visit("story");
+  for (const name of TABS) {
+    await showTools(tab, name);
+    await visit(name);
+  }
+}
+
+for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) {
+  test(`a touch screen of ${width}×${height} needs no sideways scrolling, and has targets for fingers`, page(async ({ open }) => {
+    const tab = await openToday(open, at("lost"), { ...PHONE, viewport: { width, height } });
+    const before = await step(tab);
+    await button(tab, "One event back").tap();
+    assert.equal(await step(tab), before - 1);
+    await button(tab, "One event forward").tap();
+    await inEachView(tab, async (view) => {
+      await shot(tab, `phone-${width}x${height}-${view}`);
+      const overflow = await tab.locator("html, .slide, .tool-scroll").evaluateAll((all) => all.map((box) => box.scrollWidth - box.clientWidth));
+      assert.deepEqual(overflow, [0, 0, 0], view);
+      // The progress bar and the rows of a program or table are 24 px high at least, and all else 44 px.
+      const small = await tab.locator("button, select").evaluateAll((all) => all
+        .filter((control) => control.checkVisibility() && !control.closest(".stage, .prose"))
+        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".progress, .program, .knows")])
+        .filter(([box, , dense]) => box.height < (dense ? 24 : 43.5) || box.width < 24)
+        .map(([box, name]) => `${name}: ${Math.round(box.width)}×${Math.round(box.height)}`));
+      assert.deepEqual(small, [], view);
+    });
+  }));
+}
+
+test("forced colours keep every word, shape and pattern", page(async ({ open }) => {
+  const tab = await openToday(open, at("lost"));
+  const unpainted = () => tab.locator(".picture :is(path, text, rect)").evaluateAll((all) =>
+    all.map((shape) => getComputedStyle(shape)).filter(({ fill, stroke }) => fill === "none" && stroke === "none").length);
+  for (const view of ["story", "workbench"]) {
+    if (view === "workbench") await showTools(tab);
+    await tab.emulateMedia({ forcedColors: "active" });
+    await accessible(tab);
+    await shot(tab, `forced-colours-${view}`);
+    const fills = await tab.locator(".picture :is(.f-ink, .f-muted, .f-hold, .f-stale, .f-danger, .f-fenced)")
+      .evaluateAll((all) => [...new Set(all.map((shape) => getComputedStyle(shape).fill))]);
+    assert.deepEqual(fills, [await tab.evaluate(() => getComputedStyle(document.body).color)]);
+    // The browser puts the page's background behind text, which axe-core does not know.
+    const invisible = await tab.locator("body :not(svg *, :empty)").evaluateAll((all) => all.filter((element) => {
+      const { color, forcedColorAdjust } = getComputedStyle(element);
+      return forcedColorAdjust === "auto" && color === getComputedStyle(document.documentElement).backgroundColor;
+    }).map((element) => element.textContent));
+    assert.deepEqual(invisible, []);
+    const forced = await unpainted();
+    await tab.emulateMedia({ forcedColors: "none" });
+    assert.equal(forced, await unpainted(), "nothing vanished");
+  }
+}));
+
+for (const size of ["window", "phone"]) {
+  test(`${size}: the text can be spaced out without losing any`, page(async ({ open }) => {
+    const tab = await openToday(open, at("mend"), SIZES[size]);
+    await tab.evaluate(() => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync("* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important; }");
+      document.adoptedStyleSheets = [sheet];
+    });
+    await inEachView(tab, async (view) => {
+      await shot(tab, `spaced-${size}-${view}`);
+      const cut = await tab.locator("button, h1, h2, p, .verdict, .verdict span").evaluateAll((all) => all
+        .filter((box) => box.checkVisibility() && !box.closest(".aloud") && getComputedStyle(box).overflow === "hidden")
+        .filter((box) => box.scrollWidth > box.clientWidth + 1 || box.scrollHeight > box.clientHeight + 1)
+        .map((box) => box.outerHTML.slice(0, 100)));
+      assert.deepEqual(cut, [], view);
+    });
+  }));
+}

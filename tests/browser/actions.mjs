@@ -540,7 +540,7 @@ const IN_THE_STORY = [
     await device.press(button(words(tab), /The write is rejected/));
     await reaches(tab, "answer.1");
     await device.press(button(verdict(tab), /^Lost update/));
-    await tab.getByRole("group", { name: "The verdict in full" }).waitFor();
+    await tab.getByRole("region", { name: "The verdict in full" }).waitFor();
     await device.press(button(verdict(tab), /^Lost update/));
     await device.toggle(tab.getByRole("switch", { name: "The storage compares tokens" }));
     await reaches(tab, "rejected");

@@ -13,48 +13,36 @@ const MORE_RULES = ["target-size", "label-content-name-mismatch", "css-orientati
 const OVERLAP = ["bgOverlap", "elmPartiallyObscured", "elmPartiallyObscuring", "shortTextContent", "emptyValue"];
 
 /**
- * Where axe-core may leave a rule undecided, and why. A violation always fails.
+ * Where axe-core may leave a contrast undecided, and why. A violation always fails.
  * Undecided text outside a picture must still have enough contrast with the background of its own box.
  */
 const UNDECIDED = [
   {
-    rule: "color-contrast",
     where: "svg *",
     why: "It cannot see what lies behind a picture's words. A native test checks the palette.",
   },
   {
-    rule: "color-contrast",
     where: ".stage *, .timeline *, .frame-picture a, .site .ends, .site .ends *",
     why: "These words lie over a drawing, or over the part of it that its frame cuts off.",
   },
   {
-    rule: "color-contrast",
     where: "dialog *, :popover-open *",
     why: "It does not know that the top layer lies above the page.",
   },
   {
-    rule: "color-contrast",
     where: ".slide *, .tool-scroll *, .lesson > .note *",
     keys: OVERLAP,
     why: "A box that scrolls cuts its words at its edge.",
   },
   {
-    rule: "color-contrast",
-    where: ".handout code, .machine samp",
+    where: ".handout code, .machine samp, .verdict strong",
     keys: OVERLAP,
-    why: "An inline box of several lines overlaps its neighbours.",
+    why: "An inline box in tight lines overlaps its neighbours.",
   },
   {
-    rule: "color-contrast",
     where: ".changed",
     keys: ["nonBmp"],
     why: "It does not measure a symbol.",
-  },
-  {
-    rule: "target-size",
-    where: ".tool-scroll *",
-    keys: ["partiallyObscured"],
-    why: "A tool under the foot of the workbench scrolls into view.",
   },
 ];
 
@@ -83,9 +71,10 @@ const SHORT_REPORT = { resultTypes: ["violations", "incomplete"], selectors: fal
 async function findings([within, options, exemptions]) {
   const { axe } = globalThis;
   // The scroll shadow is a gradient, and axe-core measures no text on a gradient.
-  const noShadow = new CSSStyleSheet();
-  noShadow.replaceSync(".slide { background-image: none !important; }");
-  document.adoptedStyleSheets.push(noShadow);
+  // It also takes a tool that is scrolled half under a sticky bar for a small one.
+  const plain = new CSSStyleSheet();
+  plain.replaceSync(".slide { background-image: none !important; } .tool-foot, .history { position: static !important; }");
+  document.adoptedStyleSheets.push(plain);
   const { violations, incomplete } = await axe.run(within ?? document, options).finally(() => document.adoptedStyleSheets.pop());
 
   const { Color, flattenColors, getContrast } = axe.commons.color;
@@ -95,9 +84,8 @@ async function findings([within, options, exemptions]) {
 
   const each = (results) => results.flatMap(({ id, nodes }) => nodes.map(({ element, html, any, all, none }) =>
     ({ id, element, html, checks: [...any, ...all, ...none] })));
-  const exempt = ({ id, element, checks }) => exemptions.some(({ rule, where, keys }) => rule === id && element?.matches(where)
-    && (!keys || checks.some(({ data }) => keys.includes(data?.messageKey)))
-    && (id !== "color-contrast" || readable(element)));
+  const exempt = ({ id, element, checks }) => id === "color-contrast" && readable(element) && exemptions.some(({ where, keys }) =>
+    element.matches(where) && (!keys || checks.some(({ data }) => keys.includes(data?.messageKey))));
   const line = (kind) => ({ id, html, checks }) => `${id} ${kind}: ${html.slice(0, 200)} ${checks.map(({ message }) => message).join(". ")}`;
   return [...each(violations).map(line("violated")), ...each(incomplete).filter((one) => !exempt(one)).map(line("undecided"))];
 }
