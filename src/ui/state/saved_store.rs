@@ -119,6 +119,8 @@ impl StoredLesson {
         };
         for (_, kept) in saved_format::read(&text)?.iter().filter(|l| l.0 == self.id) {
             self.kept.merge(kept);
+            // Two tabs can write at once. The later write then lacks this tab's work.
+            self.ahead |= self.kept.has_more_than(kept);
         }
         self.copy = text;
         Ok(())

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::support::{after, race};
+use super::support::{after, race_in_workbench};
 use crate::support::{inject, released};
 use lockscope::narrate::Tone;
 use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
@@ -25,7 +25,8 @@ fn names(state: &State) -> Vec<String> {
 
 #[test]
 fn an_edit_keeps_the_old_future_as_a_branch() {
-    let state = race().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
+    let state =
+        race_in_workbench().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
     let pause = inject("Pause now", ProcId(1), MenuChoice::None, Micros::from_secs(4));
     let broken = state.after(pause);
     assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
@@ -44,10 +45,10 @@ fn an_edit_keeps_the_old_future_as_a_branch() {
 #[test]
 fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
     let many = (0..MOST_EDITS - 1).map(|n| format!("at {}ms send resource 1", 100 + n));
-    let own = race().edits.clone();
+    let own = race_in_workbench().edits.clone();
     let edits = own.into_iter().chain(many).collect();
     let full = State::open(
-        (*race().lesson).clone(),
+        (*race_in_workbench().lesson).clone(),
         &Destination { edits: Some(edits), ..Destination::default() },
     );
     let full = full.expect("it runs");
@@ -66,11 +67,12 @@ fn a_run_with_as_many_edits_as_it_may_have_says_why_nothing_more_happens() {
 
 #[test]
 fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends() {
-    let all = race().lesson.beats.len() + 12;
-    let read = after(race(), (0..all).map(|_| Action::Story(StoryAction::Next)));
+    let all = race_in_workbench().lesson.beats.len() + 12;
+    let read = after(race_in_workbench(), (0..all).map(|_| Action::Story(StoryAction::Next)));
     assert!(read.variant > 0, "the story turned to other runs");
     assert_eq!((read.work.kept.branches.list().len(), read.made()), (0, 0));
-    let made = after(race(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
+    let made =
+        after(race_in_workbench(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
     assert_eq!((names(&made).len(), made.made()), (2, 1));
     let other = made.work.kept.branches.list()[0].id;
     assert_eq!(made.verdict_of(made.work.kept.branches.list()[0]), None);
@@ -81,7 +83,7 @@ fn a_story_that_is_only_read_leaves_no_branches_and_a_comparison_tells_both_ends
 
 #[test]
 fn steps_of_one_number_and_one_drag_are_one_branch() {
-    let state = race().after(Action::Playback(PlaybackAction::End));
+    let state = race_in_workbench().after(Action::Playback(PlaybackAction::End));
     let nudged = after(
         state.clone(),
         (0..5).map(|_| Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 100_000))),
@@ -108,7 +110,7 @@ fn steps_of_one_number_and_one_drag_are_one_branch() {
 #[test]
 fn branches_are_renamed_deleted_and_brought_back() {
     let state = after(
-        race(),
+        race_in_workbench(),
         [
             Action::Edit(EditAction::Defend(0)),
             Action::Edit(EditAction::Add("at 5s crash client-b".into())),
@@ -129,11 +131,13 @@ fn branches_are_renamed_deleted_and_brought_back() {
 
 #[test]
 fn a_verdict_is_told_only_of_what_was_seen() {
-    let state = race().after(Action::Edit(EditAction::Defend(0)));
+    let state = race_in_workbench().after(Action::Edit(EditAction::Defend(0)));
     let first = |s: &State| s.verdict_of(s.work.kept.branches.list()[0]).map(|v| v.0);
     assert_eq!(first(&state), None);
-    let seen =
-        after(race(), [Action::Playback(PlaybackAction::End), Action::Edit(EditAction::Defend(0))]);
+    let seen = after(
+        race_in_workbench(),
+        [Action::Playback(PlaybackAction::End), Action::Edit(EditAction::Defend(0))],
+    );
     assert_eq!(first(&seen), Some(Tone::Harm));
     let second = seen.verdict_of(seen.work.kept.branches.list()[1]).map(|v| v.0);
     assert_eq!(second, Some(Tone::Fenced), "whoever has seen a verdict sees the next one's");
@@ -151,7 +155,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
     for run_key in [&gone, &bad] {
         kept.branches.visit(run_key, None, Micros::ZERO);
     }
-    let state = race().recall(kept, &[]);
+    let state = race_in_workbench().recall(kept, &[]);
     for (run_key, why) in [(gone, "no such run"), (bad, "character 7")] {
         let tried = state.after(Action::Work(WorkAction::Branch(run_key.id())));
         let (id, told) = tried.work.unopened.clone().expect("it is said");
@@ -166,7 +170,9 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
 
 #[test]
 fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resource_decides() {
-    for state in [race(), race().after(Action::Edit(EditAction::Defend(0)))] {
+    for state in
+        [race_in_workbench(), race_in_workbench().after(Action::Edit(EditAction::Defend(0)))]
+    {
         let comparison = Comparison::of(&state, &Against::Defence(0)).expect("there is a defence");
         let [on, off] = comparison.runs().expect("both run");
         let divergence = comparison.divergence.expect("they part");
@@ -202,7 +208,8 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
 
 #[test]
 fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
-    let state = after(race(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
+    let state =
+        after(race_in_workbench(), [Action::Edit(EditAction::Add("at 5s crash client-b".into()))]);
     let first = state.work.kept.branches.list()[0].id;
     let comparison = Comparison::of(&state, &Against::Branch(first)).expect("it is there");
     let divergence = comparison.divergence.expect("they part");
@@ -219,8 +226,8 @@ fn any_two_runs_are_compared_and_a_run_never_parts_from_itself() {
     assert_eq!((itself.divergence, itself.figures().len()), (None, 0));
     assert!(itself.words().contains("the same from the first event to the last"));
     // Runs with the same nodes but different programs also diverge.
-    let other = after(race(), [Action::Edit(EditAction::Variant(2))]);
-    let mine = race();
+    let other = after(race_in_workbench(), [Action::Edit(EditAction::Variant(2))]);
+    let mine = race_in_workbench();
     assert!(Divergence::of(&mine.show.run, &other.show.run).is_some());
 }
 
@@ -240,7 +247,7 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
 
 #[test]
 fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
-    let fixed = race().after(Action::Edit(EditAction::Variant(1)));
+    let fixed = race_in_workbench().after(Action::Edit(EditAction::Variant(1)));
     let pause = "pause client-a before write#1 for 12s";
     assert_eq!(fixed.edits, [pause, "set resource.check token"]);
     let own = fixed.edits.clone();

@@ -8,7 +8,7 @@ use lockscope::ui::state::saved_key::SavedKey;
 use lockscope::ui::state::saved_store::{SavedStore, StorageStatus, TextStorage, import_summary};
 use lockscope::ui::state::{Action, Destination, State};
 
-use super::support::{opened, race, race_lesson};
+use super::support::{opened, race, race_in_workbench, race_lesson};
 use crate::support::storage::Browser;
 
 /// Opens one of three editions.
@@ -43,7 +43,7 @@ fn the_address_reopens_its_edition() {
 #[test]
 fn the_address_keeps_a_time_between_two_events() {
     let time = Micros::from_millis(4_784);
-    let state = race().after(Action::Playback(PlaybackAction::Seek(time)));
+    let state = race_in_workbench().after(Action::Playback(PlaybackAction::Seek(time)));
     assert_eq!(state.head.at, time);
     assert_eq!(reopened(&Route::of(&state)).head, state.head);
     assert_eq!(reopened("#/lesson/x?time=4.784s").head, state.head);

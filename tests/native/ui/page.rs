@@ -1,6 +1,6 @@
 //! Native tests of the page: keyboard shortcuts and announcements.
 
-use super::support::{opened, race};
+use super::support::{opened, race, race_in_workbench};
 use crate::support::{inject, released};
 use lockscope::run::{FAULTS, MenuSlot};
 use lockscope::sim::{Micros, ProcId};
@@ -29,7 +29,7 @@ fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
 
 #[test]
 fn every_key_of_the_table_does_what_it_says() {
-    let state = race().after(Action::Page(PageAction::Workbench(true)));
+    let state = race_in_workbench();
     let act = |action| Some(KeyCommand::Do(action));
     let opens = |fault| act(Action::Page(PageAction::Dialog(Some(DialogKind::Fault(fault)))));
     for (keys, expected) in [
@@ -147,7 +147,8 @@ fn what_is_done_to_a_run_is_said_briefly() {
 
 #[test]
 fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
-    let state = race().after(Action::Playback(PlaybackAction::Step(StepSize::Decision, true)));
+    let state =
+        race_in_workbench().after(Action::Playback(PlaybackAction::Step(StepSize::Decision, true)));
     let Announcement::Step { words, decision: true } = &state.notices.spoken.1 else {
         panic!("it decides")
     };

@@ -571,3 +571,17 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     let words = import_summary(&came, "herd", true);
     assert!(words.contains("280 older ones are not here. A name keeps a run."), "{words}");
 }
+
+#[test]
+fn a_tab_writes_again_when_another_tab_has_overwritten_its_work() {
+    let work = |edit: &str| race().after(Action::Edit(EditAction::Add(edit.into()))).to_keep(1);
+    let (own, other) = (work("at 1s crash client-a"), work("at 2s crash client-b"));
+    let (mut store, browser, unaware) =
+        (SavedStore::default(), Browser::default(), Browser::default());
+    store.keep(&browser, "herd", &own);
+    SavedStore::default().keep(&unaware, "herd", &other);
+    browser.texts.swap(&unaware.texts);
+    store.recall(&browser, "herd");
+    let stored = found(&browser, "herd");
+    assert!(!own.has_more_than(&stored) && !other.has_more_than(&stored));
+}

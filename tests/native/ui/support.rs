@@ -1,7 +1,7 @@
 //! Helpers that open lessons and apply actions to them.
 
 use lockscope::lesson::{self, Lesson, Located};
-use lockscope::ui::state::action::{AnswerAction, PlaybackAction, StoryAction};
+use lockscope::ui::state::action::{AnswerAction, PageAction, PlaybackAction, StoryAction};
 use lockscope::ui::state::script::Content;
 use lockscope::ui::state::{Action, Destination, State};
 
@@ -61,4 +61,9 @@ pub fn next_slide(state: &State) -> State {
 pub fn guessed(state: State, answer: usize) -> State {
     let open = Action::Story(StoryAction::Open(Content::Question(0)));
     arrived(after(state, [open, Action::Answer(AnswerAction::Guess(answer))]))
+}
+
+/// Opens [`race_lesson`] in the workbench, where the playhead passes questions.
+pub fn race_in_workbench() -> State {
+    race().after(Action::Page(PageAction::Workbench(true)))
 }

@@ -1,6 +1,6 @@
 //! Tests of tasks, and of tokens sent by hand.
 
-use super::support::{after, open, opened, spoilt};
+use super::support::{after, open, opened, race_in_workbench, spoilt};
 use crate::support::{inject, lessons, released};
 use lockscope::lesson::Level;
 use lockscope::sim::{Micros, ProcId};
@@ -256,7 +256,7 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
 
 #[test]
 fn why_at_the_very_end_asks_about_the_last_event() {
-    let ended = open(RACE).after(Action::Playback(PlaybackAction::End));
+    let ended = race_in_workbench().after(Action::Playback(PlaybackAction::End));
     let asked = ended.after(Action::Select(SelectAction::Why(None)));
     assert_eq!(asked.selection.chosen, ended.show.last());
     assert!(
@@ -269,7 +269,8 @@ fn why_at_the_very_end_asks_about_the_last_event() {
 
 #[test]
 fn a_client_whose_program_is_over_can_be_broken_no_more() {
-    let going = open(RACE).after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
+    let going =
+        race_in_workbench().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
     let ended = going.after(Action::Playback(PlaybackAction::End));
     for client in [ProcId(0), ProcId(1)] {
         assert!(!going.show.world(going.head).has_ended(client));
