@@ -4,10 +4,6 @@ use crate::lesson::Class;
 
 /// Cards and trays.
 pub const ASK_TRAY: &str = "Two do it at once. What is it?";
-pub const NEXT_CARD: &str = "Next card";
-pub const CARD_BEFORE: &str = "Card before";
-pub const STORY_AGAIN: &str = "Back to the story";
-pub const RUN_DIFFERS: &str = "its run says otherwise";
 
 /// The button that puts a card into a tray, and the tray's name.
 pub const fn tray(tray: Class) -> &'static str {

@@ -2,16 +2,11 @@
 
 // The debate.
 
-pub const DEBATE: &str = "The debate";
-pub const DEBATE_ABOUT: &str = "Each claim is a run. Take one up, and change it as you like.";
 pub const ALL_CLAIMS: &str = "All claims side by side, and what comes of it";
 pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
-pub const POINT_BEFORE: &str = "Point before";
-pub const NEXT_POINT: &str = "Next point";
 pub const SHOWN_BY: &str = "What the runs show";
 /// The prefix for the metrics of a run that the learner has edited.
 pub const WITH_CHANGES: &str = "With your changes: ";
-pub const THE_RUN: &str = "The run: ";
 pub const GAVE_UP: &str = "What he gave up: ";
 pub const ANSWERS: &str = "Answers ";
 pub const ANSWERED_BY: &str = "Answered by ";

@@ -7,10 +7,10 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
 
-use super::edition::newest_link;
 use super::header::header;
 use super::lesson_page::LessonPage;
 use super::open_file::{OpenFile, OpenFileProps};
+use super::story::edition::newest_link;
 use crate::lesson::Lesson;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::Shared;

@@ -2,22 +2,22 @@
 
 use yew::{Html, Properties, component, use_effect, use_memo, use_reducer, use_state};
 
-use super::branches::StorageWarning;
-use super::debate_label::use_trial;
-use super::diagram::stage;
-use super::dialogs::dialogs;
+use super::dialogs::current::dialogs;
 use super::handout::use_handout;
 use super::header::lesson_header;
 use super::page_effects::{
     use_address, use_focus, use_live_region, use_preferences, use_reading_time,
 };
 use super::shortcuts::use_shortcuts;
-use super::story::words;
-use super::story_controls::story_controls;
-use super::timeline::timeline;
-use super::verdict::verdict;
+use super::stage::diagram::stage;
+use super::stage::timeline::timeline;
+use super::stage::verdict::verdict;
+use super::story::controls::story_controls;
+use super::story::words::words;
 use super::widgets::toggle;
-use super::workbench::workbench;
+use super::workbench::branches::StorageWarning;
+use super::workbench::debate_label::use_trial;
+use super::workbench::tabs::workbench;
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{PageStore, Shared, StateProps, on_click};

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use yew::{NodeRef, hook, use_effect, use_effect_with, use_mut_ref, use_node_ref, use_state};
 
-use super::vote;
+use super::story::vote;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::live_region::LiveRegion;
 use crate::ui::state::action::StoryAction;

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{hook, use_effect_with};
 
-use super::story_controls::press_main;
+use super::story::controls::press_main;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::{self, Listener};
 use crate::ui::state::Action;

@@ -1,0 +1,105 @@
+//! The share dialog: copies, downloads and prints the current run.
+
+use web_sys::MouseEvent;
+use yew::{Callback, Html, Properties, component, use_state_eq};
+
+use super::frame::dialog;
+use crate::ui::browser::dispatch::Shared;
+use crate::ui::browser::html::html;
+use crate::ui::state::State;
+use crate::ui::state::address::Route;
+use crate::ui::{browser, strings};
+use crate::{diagram, narrate};
+
+/// Mermaid's default `maxTextSize`.
+const MERMAID_LIMIT: usize = 50_000;
+
+#[derive(Properties, PartialEq)]
+pub struct ExportProps {
+    pub state: Shared<State>,
+    pub on_close: Callback<()>,
+}
+
+/// The share dialog: offers the run as a link, a picture, data and a report.
+#[component]
+pub fn ExportDialog(props: &ExportProps) -> Html {
+    let state = &props.state;
+    let told = use_state_eq(String::new);
+    // Text that the clipboard refused, shown for manual copying.
+    let left = use_state_eq(|| None::<String>);
+    let copy = |text: fn(&State) -> (String, &'static str)| {
+        let (state, told, left) = (state.clone(), told.setter(), left.setter());
+        Callback::from(move |_: MouseEvent| {
+            let ((text, copied), told, left) = (text(&state), told.clone(), left.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                if browser::copy(text.clone()).await {
+                    told.set(copied.into());
+                    left.set(None);
+                } else {
+                    told.set(strings::NOT_COPIED.into());
+                    left.set(Some(text));
+                }
+            });
+        })
+    };
+    let save = |word: &'static str,
+                ending: &'static str,
+                kind: &'static str,
+                text: fn(&State) -> String| {
+        let (state, told) = (state.clone(), told.setter());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let name = format!("lockscope-{}.{ending}", state.lesson.id);
+            if browser::save(&name, kind, &text(&state)) {
+                told.set(strings::saved_as(&name));
+            }
+        });
+        html! { <button type="button" class="plain" {onclick}>{ word }</button> }
+    };
+    let print = Callback::from(|_: MouseEvent| browser::print());
+    let body = html! {
+        <>
+            <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
+            <p role="status" class="quiet share-status">{ &*told }</p>
+            <>if let Some(text) = &*left {
+                <textarea readonly=true rows="4" aria-label={strings::EXPORT} value={text.clone()} />
+            }</>
+            <h3>{ strings::WHOLE_RUN }</h3>
+            <div class="acts column">
+                { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
+                { save(strings::SAVE_MARKDOWN, "md", "text/markdown", |s| narrate::markdown(&s.show.run)) }
+                { save(strings::SAVE_JSON, "json", "application/json", |s| format!("{:#}\n", narrate::json(&s.show.run))) }
+                <button type="button" class="plain" onclick={copy(mermaid)}>{ strings::COPY_MERMAID }</button>
+            </div>
+            <h3>{ strings::FOR_A_CLASS }</h3>
+            <div class="row">
+                <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
+                if state.lesson.report.is_none() && state.own_file.is_none() {
+                    <a href={format!("lessons/{}-teacher.html", state.lesson.stem())}>{ strings::TEACHER }</a>
+                }
+            </div>
+        </>
+    };
+    dialog(strings::EXPORT.into(), "", props.on_close.clone(), body)
+}
+
+/// The link, and the confirmation after copying it.
+fn link(state: &State) -> (String, &'static str) {
+    (browser::address(&Route::of(state)), strings::COPIED)
+}
+
+/// The Mermaid text, and the confirmation after copying it.
+fn mermaid(state: &State) -> (String, &'static str) {
+    let text = narrate::mermaid(&state.show.run);
+    let fits = text.chars().count() <= MERMAID_LIMIT;
+    (text, if fits { strings::COPIED } else { strings::MERMAID_TOO_LONG })
+}
+
+/// The full picture in the page's colours. The story's picture leaves messages out.
+fn picture(state: &State) -> String {
+    let run = &state.show.run;
+    diagram::svg_in_theme(
+        run,
+        &diagram::layout(run, &diagram::Layout::default()),
+        browser::is_dark(),
+    )
+}

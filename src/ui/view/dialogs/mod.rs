@@ -1,0 +1,12 @@
+//! The modal dialogs. `current` chooses the open one, and `frame` surrounds it.
+
+mod comparison;
+pub(super) mod current;
+pub(super) mod exhaustive;
+mod export;
+mod fault_menu;
+pub(super) mod frame;
+mod go_to_step;
+mod help;
+mod settings;
+pub(super) mod threshold;

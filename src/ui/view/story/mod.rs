@@ -1,0 +1,13 @@
+//! The story: its words, questions and main button.
+
+mod cards;
+mod contents;
+pub(super) mod controls;
+pub(super) mod debate;
+pub(super) mod edition;
+mod end;
+mod own_run;
+mod prediction;
+mod prose;
+pub(super) mod vote;
+pub(super) mod words;

@@ -1,0 +1,129 @@
+//! The words beside the picture: one slide of the story, or what takes its place.
+
+use yew::Html;
+
+use super::cards::card;
+use super::contents::contents;
+use super::debate::point;
+use super::edition::edition_note;
+use super::end::story_end;
+use super::own_run::own_run;
+use super::prediction::prediction;
+use super::prose::{blocks, evidence};
+use crate::documents::reported;
+use crate::lesson::{Beat, Block};
+use crate::ui::browser::dispatch::{StateProps, on_click};
+use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::node;
+use crate::ui::state::Action;
+use crate::ui::state::action::{PageAction, StoryAction};
+use crate::ui::state::model::DialogKind;
+use crate::ui::state::script::Content;
+use crate::ui::strings;
+use crate::ui::view::stage::perspective::perspective_card;
+use crate::ui::view::workbench::tasks::task;
+
+/// The region of the words.
+pub fn words(props: &StateProps) -> Html {
+    let state = &props.state;
+    let body = if state.selection.perspective.is_some() {
+        perspective_card(state, &props.to)
+    } else if state.tasks.level.is_some() {
+        task(props)
+    } else if state.shows_slide() {
+        slide(props)
+    } else {
+        own_run(props)
+    };
+    let class = if state.editing.tuning { "slide tuning" } else { "slide" };
+    html! {
+        <div class="words">
+            { contents(props) }
+            // The key gives each slide a new element, which starts scrolled to its top.
+            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>{ body }</section></>
+            { edition_note(state) }
+        </div>
+    }
+}
+
+fn slide(props: &StateProps) -> Html {
+    let lesson = &props.state.lesson;
+    match props.state.slide().content {
+        Content::Opening => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                <p class="hook">{ &lesson.hook }</p>
+                if props.state.story.script.position(Content::Intro).is_none() { { prose(&lesson.intro, props) } }
+            </>
+        },
+        Content::Intro => html! {
+            <>
+                <h1>{ &lesson.title }</h1>
+                { for lesson.report.as_ref().map(|report| node(&reported(report))) }
+                { prose(&lesson.intro, props) }
+            </>
+        },
+        Content::Part(beat) => story_part(&lesson.beats[beat], props),
+        Content::Question(index) => prediction(index, false, props),
+        Content::Feedback(index) => prediction(index, true, props),
+        Content::Card(index) => card(index, props),
+        Content::Point(index) => point(index, props),
+        Content::End => story_end(props),
+    }
+}
+
+fn prose(list: &[Block], props: &StateProps) -> Html {
+    html! { <div class="prose">{ blocks(list, props) }{ evidence(list, &props.state) }</div> }
+}
+
+fn story_part(beat: &Beat, props: &StateProps) -> Html {
+    let (state, lesson) = (&props.state, &props.state.lesson);
+    if let Some(variant) = state.linked_run() {
+        // The links to other runs stay, so that the learner can go from one to the next.
+        let links: Vec<Block> =
+            beat.blocks.iter().filter(|block| block.is_row()).cloned().collect();
+        return html! {
+            <>
+                <h1>{ &variant.title }</h1>
+                <p class="prose">{ variant.shows.as_ref().unwrap_or(&state.show.headline.rest) }</p>
+                { prose(&links, props) }
+                <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
+                    { strings::RESUME_STORY }
+                </button></p>
+            </>
+        };
+    }
+    let opens = state.story.slide == 0;
+    html! {
+        <>
+            <h1>{ if opens { &lesson.title } else { &beat.title } }</h1>
+            if opens { { prose(&lesson.intro, props) } }
+            { prose(&beat.blocks, props) }
+            if beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some()) { { goal(props) } }
+        </>
+    }
+}
+
+/// The means to reach a part's goal, and how the last attempt went.
+fn goal(StateProps { state, to }: &StateProps) -> Html {
+    let places = state.pause_places();
+    let buttons = places.iter().map(|place| {
+        let onclick = on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
+        html! { <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>{ &place.instruction }</button> }
+    });
+    let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+    let met = state.deed_is_done().then(|| strings::GOAL_MET.to_string());
+    html! {
+        <>
+            if places.is_empty() {
+                <p><button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>{ strings::CHANGE_THE_RUN }</button></p>
+            } else {
+                <fieldset class="pause-places">
+                    <legend>{ strings::PAUSE_BEFORE }</legend>
+                    <div class="run-row">{ for buttons }</div>
+                </fieldset>
+            }
+            if let Some(words) = met.or_else(|| state.missing_for_goal()) { <p class="feedback">{ words }</p> }
+        </>
+    }
+}
