@@ -66,6 +66,8 @@ impl ThrottledWrite {
 thread_local! {
     /// The URL fragment.
     static HASH: ThrottledWrite = const { ThrottledWrite::new() };
+    /// The fragment that the pending write replaces.
+    static REPLACED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Schedules a throttled change of the URL fragment.
@@ -73,12 +75,15 @@ pub fn replace_hash_soon(new: String) {
     if new == hash() {
         HASH.with(ThrottledWrite::forget);
     } else {
+        REPLACED.set(hash());
         HASH.with(|soon| soon.put(new, write_hash));
     }
 }
 
 fn write_hash() {
+    // The reader may have followed a link meanwhile. A late write would lead back.
     if let Some(new) = HASH.with(ThrottledWrite::take)
+        && REPLACED.with_borrow(|replaced| *replaced == hash())
         && !replace_hash(&new)
     {
         // The browser refused, so retry.
