@@ -1,4 +1,4 @@
-//! The printable hand-out of the current run. Its DOM nodes exist only while the browser prints.
+//! The printable hand-out. Its DOM nodes exist only while the browser prints.
 
 use yew::{Html, hook, use_effect_with, use_state_eq};
 
@@ -8,7 +8,8 @@ use crate::sim::EventId;
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
 use crate::ui::browser::{self, Listener, use_media};
-use crate::ui::state::{State, own_edits};
+use crate::ui::state::State;
+use crate::ui::state::model::Fit;
 use crate::ui::strings;
 
 /// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
@@ -40,21 +41,26 @@ pub fn use_handout(state: &State) -> Html {
     }
 }
 
-/// Builds the hand-out: this run's beats, then its decisions after it diverges from the story.
+/// The whole story while it is on screen. Any other run prints by itself.
 fn handout(state: &State) -> Html {
-    let (lesson, show) = (&state.lesson, &state.show);
-    // A story with deeds moves from run to run, so a single one of its runs would say little.
-    let has_deeds = lesson.beats.iter().any(|beat| beat.deed.is_some());
-    if has_deeds && own_edits(lesson, show.variant) == state.edits {
-        return node(&documents::story_handout(lesson));
+    // Some slides, such as the summary, stay beside a run of the learner's own.
+    let is_told = state.story.fit != Fit::Other || state.exact_variant().is_some();
+    if state.shows_slide() && is_told {
+        node(&documents::story_handout(&state.lesson))
+    } else {
+        run_handout(state)
     }
+}
+
+/// This run's beats, then its decisions after it diverges from the story.
+fn run_handout(state: &State) -> Html {
+    let (lesson, show) = (&state.lesson, &state.show);
     let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
     let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();
     let leaves = show.leaves.map(|(event, _)| EventId(event));
     let (frames, left) = documents::story(lesson, &show.run, &told, leaves);
-    let written = own_edits(lesson, show.variant) == state.edits;
-    let variant = lesson.variants.get(show.variant).filter(|_| written);
+    let variant = state.exact_variant();
     let title =
         variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| documents::heading(&v.title));
     let scene = PrintedRun { title, run: &show.run, picture: &picture, frames, left };
