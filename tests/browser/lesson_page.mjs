@@ -3,6 +3,9 @@
 /** Options of `open` for a phone. */
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
+/** The released lesson that most tests use. Its first run loses an update. */
+export const RACE = "#/lesson/lease-expiration";
+
 export const button = (tab, name) => tab.getByRole("button", { name, exact: true });
 export const dialog = (tab) => tab.getByRole("dialog");
 export const stage = (tab) => tab.locator(".stage");
@@ -14,6 +17,12 @@ export const step = async (tab) => Number(await stage(tab).getAttribute("data-st
 export const heard = (tab) => tab.locator("#said").innerText();
 /** By how many pixels the page is wider than its window. */
 export const sideways = (tab) => tab.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+
+/** Presses keys with the focus on the picture, where no control takes them. */
+export async function pressKeys(tab, ...keys) {
+  await tab.locator("#stage").focus();
+  for (const key of keys) await tab.keyboard.press(key);
+}
 
 /** Opens a lesson's address and waits until its run is visible. */
 export async function openLesson(open, address, options) {

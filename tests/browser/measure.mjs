@@ -1,4 +1,5 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
+// Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
 //     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd]
 
@@ -7,6 +8,7 @@ import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { TESTED, TYPES, launch } from "./lib.mjs";
+import { showTools, tool } from "./workbench.mjs";
 
 /** A static host that compresses, as real ones do; `change` may rewrite a file on its way. */
 async function host(change = (_, text) => text) {
@@ -73,14 +75,15 @@ async function frames(url, speed, most = 1e9) {
   });
   await tab.goto(url);
   await tab.locator(".stage").waitFor();
+  await showTools(tab, "Inspect");
   await tab.getByRole("combobox", { name: "Speed" }).selectOption({ label: speed });
   const lanes = await tab.locator(".lane").count();
   const end = Date.now() + most;
   for (let tries = 0; tries < 40 && Date.now() < end; tries++) {
-    await tab.getByRole("button", { name: "Play", exact: true }).click();
-    const rests = tab.getByRole("button", { name: "Play", exact: true });
+    await tool(tab, "Play the run").click();
+    const rests = tool(tab, "Play the run");
     await rests.waitFor({ timeout: Math.min(60_000, Math.max(1, end - Date.now())) }).catch(() => {});
-    const [step, all] = (await tab.locator(".readout span").first().innerText()).match(/\d+/g) ?? [];
+    const [step, all] = (await tab.locator(".event-number").innerText()).match(/\d+/g) ?? [];
     if (step === all) break;
   }
   const times = await tab.evaluate(() => globalThis.frameTimes);
@@ -103,6 +106,7 @@ async function opened(url) {
   await tab.goto(url);
   await tab.locator(".stage").waitFor({ timeout: 60_000 });
   const shown = Date.now() - start;
+  await showTools(tab, "Inspect");
   // Let the start-up work finish, so that it does not count towards the first action.
   await tab.waitForTimeout(500);
   return { tab, session, shown };
@@ -136,10 +140,12 @@ async function many({ tab, session }, name, times, act) {
   console.log(`${name}: script ${script}; with drawing ${all}`);
 }
 
+// The time line seeks only while it has captured the pointer, and a scripted pointer cannot be captured.
 const SCRUB = `
-  const range = document.querySelector("input[type=range]");
-  range.value = String(Math.floor(Number(range.max) * ((i * 183) % 301) / 301));
-  range.dispatchEvent(new Event("input", { bubbles: true }));`;
+  const line = document.querySelector("#timeline");
+  line.hasPointerCapture = () => true;
+  const { left, width } = line.getBoundingClientRect();
+  line.dispatchEvent(new PointerEvent("pointermove", { clientX: left + width * ((i * 183) % 301) / 301, bubbles: true }));`;
 const STEP_BACK = `
   const key = new KeyboardEvent("keydown", { key: "ArrowLeft", bubbles: true });
   document.querySelector("#lesson").dispatchEvent(key);`;
@@ -197,13 +203,13 @@ const parts = {
     await tab.locator("#lesson").focus();
     await tab.keyboard.press("End");
     await tab.waitForTimeout(500);
-    const steps = await tab.locator(".readout span").first().innerText();
+    const steps = await tab.locator(".event-number").innerText();
     console.log(`a long run (${steps.toLowerCase()}): open after ${eleven.shown} ms, ${await nodes(tab)} DOM nodes at its end`);
     await many(eleven, "scrubbing it", 300, SCRUB);
     await many(eleven, "stepping back", 40, STEP_BACK);
     await many(eleven, "selecting an event", 40, SELECT);
 
-    await tab.getByRole("button", { name: "Export" }).click();
+    await tab.getByRole("button", { name: "Share" }).click();
     for (const name of ["Download picture (SVG)", "Copy as Mermaid", "Download report (Markdown)", "Download run (JSON)"]) {
       const [time, size] = await tab.getByRole("button", { name }).evaluate(async (button) => {
         let size = 0;

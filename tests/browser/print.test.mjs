@@ -4,9 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { page, shot } from "./lib.mjs";
+import { openToday } from "./story.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
-const PAGES = LESSONS.flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);
+const MORE_LESSONS = ["why-a-mutex-does-not-stretch", "efficiency-or-correctness", "ask-the-resource"];
+const PAGES = [...LESSONS, ...MORE_LESSONS].flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);
 const still = { javaScriptEnabled: false, started: false };
 
 /** Opens a static page by its path below the start page. */
@@ -78,12 +80,12 @@ test("a lesson prints as its film strip, and nothing of it is in the page otherw
   const before = await nodes();
   assert.equal(await tab.locator(".handout").count(), 0);
   await paper(tab);
-  assert.equal(await shown(tab, ".frame .still").count(), 8);
+  assert.equal(await shown(tab, ".frame .still").count(), 13);
   for (const name of ["What happened", "Draw it yourself", "Questions", "Answers"]) {
     assert.equal(await shown(tab, `h2:text-is("${name}")`).count(), 1, name);
   }
   // Printing leaves out the screen's controls and uses a white background.
-  assert.equal(await shown(tab, ".top, .work, .transport").count(), 0);
+  assert.equal(await shown(tab, ".top, #lesson").count(), 0);
   assert.equal(await tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), "rgb(255, 255, 255)");
   const bars = tab.locator(".handout .h-hold");
   assert.match(await bars.first().evaluate((bar) => getComputedStyle(bar).fill), /#hatch-hold/);
@@ -95,10 +97,22 @@ test("a lesson prints as its film strip, and nothing of it is in the page otherw
   assert.equal(await nodes(), before);
 }));
 
+test("the first, a later and the last slide print the whole story, as the static page does", page(async ({ open }) => {
+  const scenes = (tab) => tab.locator(".handout .scene :is(h2, h3)").allTextContents();
+  const whole = await scenes(await openToday(open, "lessons/break-it.html", still));
+  assert.ok(whole.length > 8, whole.join());
+  for (const place of ["", "?edition=2&part=rejected", "?edition=2&part=story.end"]) {
+    const tab = await openToday(open, `#/lesson/break-it${place}`);
+    await paper(tab);
+    assert.deepEqual(await scenes(tab), whole, place);
+  }
+}));
+
 test("a run of one’s own prints with what was done to it and what was decided", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it?edits=at+1s+pause+client-a+for+3s;at+6s+crash+client-b");
   await tab.locator("#lesson").waitFor();
   await paper(tab);
+  assert.equal(await tab.locator(".handout .scene").count(), 1);
   const words = await tab.locator(".handout").innerText();
   for (const said of ["Your own run", "at 6s kill client-b", "Client B crashes."]) {
     assert.ok(words.includes(said), said);
@@ -121,7 +135,7 @@ test("the pages of paper do not cut a picture, and answers are not on the page o
   assert.deepEqual(await rules(".handout .leaf", "breakBefore"), ["page"]);
 }));
 
-test("the dialog for taking a run along prints it and leads to the teacher’s sheet", page(async ({ open }) => {
+test("Share prints the hand-out and leads to the teacher’s sheet", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it");
   // The browser captures the page right after `beforeprint`. No task runs in between.
   await tab.evaluate(() => {
@@ -131,7 +145,7 @@ test("the dialog for taking a run along prints it and leads to the teacher’s s
       dispatchEvent(new Event("afterprint"));
     };
   });
-  await tab.getByRole("button", { name: "Export" }).click();
+  await tab.getByRole("button", { name: "Share" }).click();
   const sheet = tab.getByRole("link", { name: "Teacher’s sheet" });
   assert.equal(await sheet.getAttribute("href"), "lessons/break-it-teacher.html");
   await tab.getByRole("button", { name: "Print hand-out" }).click();

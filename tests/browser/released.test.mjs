@@ -5,7 +5,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { SUB_PATH, page, running, serveDist, unfold } from "./lib.mjs";
+import { SUB_PATH, page, running, serveDist } from "./lib.mjs";
+import { editsOf, showTools } from "./workbench.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
 const text = (name) => readFileSync(path(name), "utf8");
@@ -30,7 +31,7 @@ test("a released link shows all that it says, and the page says whether its run 
   const notes = () => tab.locator(".about-link li").allTextContents();
   for (const { address, run, edits } of LINKS) {
     await follow(tab, address);
-    assert.deepEqual(await tab.locator(".edits li code").allTextContents(), edits, address);
+    assert.deepEqual(await editsOf(tab), edits, address);
     const same = (await stage(tab).getAttribute("data-run-hash")) === run;
     const said = same ? /^Rules of the simulation have changed.* comes out the same\.$/ : /does not come out as the one that was shared/;
     const [first, ...others] = await notes();
@@ -61,7 +62,7 @@ test("work that a browser or a file has kept since then is there again", page(as
   assert.equal(await tab.evaluate(() => document.documentElement.dataset.theme), "dark");
 
   const other = await open("#/lesson/lease-expiration");
-  await unfold(other, "runs");
+  await showTools(other, "Runs");
   await other.locator("input[type=file]").setInputFiles(path("kept/lockscope-branches.json"));
   await other.waitForFunction(() => document.querySelector("#work-told")?.textContent);
   assert.deepEqual(await branches(other), all["lease-expiration"]);

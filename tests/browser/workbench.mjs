@@ -1,6 +1,6 @@
 // Opens the workbench, and uses the tools that several test files need.
 
-import { openLesson } from "./lesson_page.mjs";
+import { dialog, openLesson } from "./lesson_page.mjs";
 
 export const workbench = (tab) => tab.locator(".workbench");
 /** A button of the workbench. The story may have one of the same name. */
@@ -18,6 +18,15 @@ export async function openTools(open, address, name, options) {
   const tab = await openLesson(open, address, options);
   await showTools(tab, name);
   return tab;
+}
+
+/** Opens the settings, calls `change` with their dialog, and closes them. */
+export async function changeSettings(tab, change) {
+  await showTools(tab, "More");
+  await tool(tab, "Settings").click();
+  await change(dialog(tab));
+  await tab.keyboard.press("Escape");
+  await dialog(tab).waitFor({ state: "detached" });
 }
 
 /** Types edits and submits them. */

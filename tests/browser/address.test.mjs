@@ -1,0 +1,72 @@
+// The page's address: reloading it, copying it, and one that leads nowhere.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { RACE, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
+import { page, passes } from "./lib.mjs";
+import { slide } from "./story.mjs";
+import { openTools } from "./workbench.mjs";
+
+test("a reload brings back the run, the step and the words", page(async ({ open }) => {
+  const tab = await openTools(open, RACE);
+  await pressKeys(tab, "Control+ArrowRight", "Control+ArrowRight", "f", "ArrowRight");
+  // The address updates after the input stops. It names the final position.
+  await tab.waitForFunction(() => location.hash.includes("event="));
+  await passes(tab, 600);
+  const before = [await step(tab), await hash(tab), await slide(tab), tab.url()];
+  await tab.reload();
+  await stage(tab).waitFor();
+  assert.deepEqual([await step(tab), await hash(tab), await slide(tab), tab.url()], before);
+  assert.equal(await tab.getByRole("switch", { name: /checks the token/ }).getAttribute("aria-checked"), "true");
+}));
+
+test("the link to this step is copied, and that is shown and said", page(async ({ open }) => {
+  const tab = await openTools(open, RACE, "Change", { permissions: ["clipboard-read", "clipboard-write"] });
+  // Safari refuses an address that changes too often.
+  await tab.evaluate(() => {
+    const replace = history.replaceState.bind(history);
+    globalThis.changes = 0;
+    history.replaceState = (...all) => {
+      globalThis.changes += 1;
+      if (globalThis.changes < 3) throw new DOMException("too often", "SecurityError");
+      replace(...all);
+    };
+  });
+  await pressKeys(tab, "ArrowRight", "ArrowRight", "l");
+  await tab.locator(".notice").getByText("Link copied.").waitFor();
+  assert.equal(await heard(tab), "Link copied.");
+  const link = await tab.evaluate(() => navigator.clipboard.readText());
+  // The address follows later; the copied link does not wait for it.
+  await tab.waitForURL(link);
+  const other = await openLesson(open, new URL(link).hash);
+  assert.deepEqual([await step(other), await hash(other)], [await step(tab), await hash(tab)]);
+  await tab.locator(".notice").waitFor({ state: "detached" });
+
+  // An arrow key is held down.
+  const [changes, time] = await tab.evaluate(async () => {
+    const [start, before] = [Date.now(), globalThis.changes];
+    for (let n = 0; n < 24; n += 1) {
+      document.querySelector("#stage").dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
+      await new Promise((next) => { setTimeout(next, 90); });
+    }
+    return [globalThis.changes - before, Date.now() - start];
+  });
+  assert.ok(changes > 0 && changes <= 11 + time / 350, `${changes} in ${time} ms`);
+}));
+
+test("an unknown address is explained, and leads to the lessons", page(async ({ open, trouble }) => {
+  for (const [where, words] of [
+    ["#/nowhere", /There is no page/],
+    ["#/lesson/no-such-lesson", /There is no lesson “no-such-lesson” here/],
+  ]) {
+    const tab = await open(where);
+    await tab.getByRole("alert").filter({ hasText: words }).waitFor();
+    await accessible(tab);
+    const all = tab.getByRole("link", { name: "All lessons" });
+    if (await all.isVisible()) await all.click();
+    await tab.getByRole("link", { name: /lease-expiration race/ }).first().waitFor();
+  }
+  // The browser itself logs the 404.
+  trouble.errors.length = 0;
+}));

@@ -1,0 +1,100 @@
+// The class view: legible letters, a presenter's keys and the vote.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { RACE, button, openLesson, sideways, stage, step } from "./lesson_page.mjs";
+import { focusIs, page, running } from "./lib.mjs";
+import { eachSlide, nextSlide, reaches, slide } from "./story.mjs";
+
+/** The font size of every visible word. In a diagram it includes the scale. */
+function letterSizes() {
+  const sizes = [];
+  for (const element of document.querySelectorAll("body *")) {
+    const own = [...element.childNodes].some((n) => n.nodeType === 3 && n.textContent.trim() !== "");
+    const box = element.getBoundingClientRect();
+    const style = getComputedStyle(element);
+    if (!own || box.width < 2 || box.height < 2 || style.visibility === "hidden" || style.clipPath !== "none") continue;
+    const scale = element instanceof SVGElement ? element.getScreenCTM().a : 1;
+    sizes.push([parseFloat(style.fontSize) * scale, element.textContent.trim().slice(0, 40)]);
+  }
+  return sizes.toSorted((a, b) => a[0] - b[0]);
+}
+
+for (const [width, height, least] of [[1280, 720, 18], [800, 600, 12]]) {
+  test(`on a projector of ${width} by ${height} all lanes fit, and no letter is below ${least} px`, page(async ({ open }) => {
+    const tab = await openLesson(open, RACE, { viewport: { width, height }, reducedMotion: "reduce" });
+    await button(tab, "Present").click();
+    await running(tab);
+    assert.equal(await tab.locator(".top, .workbench, .timeline").filter({ visible: true }).count(), 0);
+    await eachSlide(tab, async (id) => {
+      const [smallest] = await tab.evaluate(letterSizes);
+      assert.ok(Math.round(smallest[0]) >= least, `${id}: ${smallest}`);
+      assert.ok(await sideways(tab) <= 0, id);
+      assert.equal(await tab.locator("#stage").evaluate((box) => box.scrollWidth - box.clientWidth), 0, id);
+    });
+  }));
+}
+
+test("a presenter turns, blanks, leaves, and comes back to the same step", page(async ({ open }) => {
+  const tab = await open("", { started: false });
+  const address = new URL(tab.url());
+  address.search = "?present=1";
+  address.hash = RACE;
+  await tab.goto(address.href);
+  await tab.locator(".present").waitFor();
+  await nextSlide(tab);
+  await nextSlide(tab);
+  const here = [await step(tab), await slide(tab)];
+  assert.ok(here[0] > 0);
+  await tab.waitForURL(new RegExp(`part=${here[1]}`));
+  await tab.reload();
+  await tab.locator(".present").waitFor();
+  await stage(tab).waitFor();
+  assert.deepEqual([await step(tab), await slide(tab)], here);
+  await tab.keyboard.press("PageUp");
+  assert.ok((await step(tab)) < here[0]);
+
+  await tab.keyboard.press(".");
+  await tab.locator(".blank").waitFor();
+  const before = await step(tab);
+  await tab.keyboard.press("ArrowRight");
+  await tab.locator(".blank").waitFor({ state: "detached" });
+  assert.equal(await step(tab), before, "the key that brings the picture back does nothing else");
+  await tab.keyboard.press("b");
+  await tab.locator(".blank").waitFor();
+  await tab.keyboard.press("b");
+  await tab.locator(".blank").waitFor({ state: "detached" });
+
+  await tab.keyboard.press("Escape");
+  await tab.locator(".present").waitFor({ state: "detached" });
+  await tab.locator("#app header.top").waitFor();
+  await tab.waitForFunction(() => !location.href.includes("present"));
+  assert.equal(await step(tab), before);
+}));
+
+test("the class view takes a key as soon as it appears", page(async ({ open }) => {
+  const tab = await open("", { started: false });
+  const machine = await tab.context().newCDPSession(tab);
+  await machine.send("Emulation.setCPUThrottlingRate", { rate: 8 });
+  await tab.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const view = document.querySelector(".present");
+      if (!view) return;
+      observer.disconnect();
+      view.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
+    }).observe(document, { childList: true, subtree: true });
+  });
+  await tab.goto(`${tab.url()}${RACE}?part=granted&present=1`);
+  await tab.reload();
+  await reaches(tab, "paused");
+}));
+
+test("a remote control ends a vote from its field, and the hands are sent nowhere", page(async ({ open, trouble }) => {
+  const tab = await openLesson(open, `${RACE}?part=question.3&present=1`);
+  const before = trouble.requests.length;
+  await focusIs(tab, "hands-0");
+  await tab.keyboard.type("12\n9");
+  assert.equal(await nextSlide(tab), "answer.3");
+  assert.deepEqual(await tab.locator(".hands b").allInnerTexts(), ["12", "9"]);
+  assert.deepEqual(trouble.requests.slice(before).filter((url) => !url.includes("favicon")), []);
+}));

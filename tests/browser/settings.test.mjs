@@ -1,0 +1,72 @@
+// The settings: what they change, and how long they last.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { RACE, button, dialog, openLesson, pressKeys, stage, verdict } from "./lesson_page.mjs";
+import { page, shot } from "./lib.mjs";
+import { main, reaches } from "./story.mjs";
+import { changeSettings, openTools } from "./workbench.mjs";
+
+test("settings are remembered, and the address's colours win without being kept", page(async ({ open }) => {
+  const tab = await openTools(open, RACE);
+  const theme = () => tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+  const light = await theme();
+  await changeSettings(tab, async (sheet) => {
+    await sheet.getByRole("combobox", { name: "Colours" }).selectOption({ label: "Dark" });
+    await sheet.getByRole("combobox", { name: "Motion" }).selectOption({ label: "Reduced" });
+    await sheet.getByRole("switch", { name: "Wait after every part" }).click();
+    await shot(tab, "settings");
+  });
+  const dark = await theme();
+  assert.notEqual(dark, light);
+  await tab.reload();
+  await stage(tab).waitFor();
+  assert.equal(await theme(), dark);
+  await changeSettings(tab, async (sheet) => {
+    assert.equal(await sheet.getByRole("switch", { name: "Wait after every part" }).getAttribute("aria-checked"), "true");
+  });
+
+  const kept = await tab.evaluate(() => JSON.stringify(localStorage));
+  const address = new URL(tab.url());
+  address.search = "?theme=light";
+  await tab.goto(address.href);
+  await stage(tab).waitFor();
+  assert.equal(await theme(), light);
+  assert.equal(await tab.evaluate(() => JSON.stringify(localStorage)), kept);
+}));
+
+test("the story can wait after every part", page(async ({ open }) => {
+  const tab = await openLesson(open, `${RACE}?part=granted`);
+  await changeSettings(tab, (sheet) => sheet.getByRole("switch", { name: "Wait after every part" }).click());
+  await main(tab).click();
+  await reaches(tab, "paused");
+  assert.equal(await button(tab, "Stop").count(), 0);
+}));
+
+for (const [what, spoil] of [
+  ["that forbids its storage", () => {
+    Object.defineProperty(globalThis, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } });
+  }],
+  ["whose storage is full", () => {
+    Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); };
+  }],
+]) {
+  test(`a browser ${what} loses nothing but the memory of settings, and says so`, page(async ({ open }) => {
+    const tab = await open("", { started: false });
+    await tab.addInitScript(spoil);
+    await tab.goto(tab.url() + RACE);
+    await tab.reload();
+    await stage(tab).waitFor();
+    await changeSettings(tab, async (sheet) => {
+      await sheet.getByRole("combobox", { name: "Colours" }).selectOption({ label: "Dark" });
+      await sheet.getByText("This browser keeps nothing: settings last until you close the page.").waitFor();
+      assert.equal(await sheet.getByText("This browser keeps nothing").count(), 1);
+      await sheet.getByRole("switch", { name: "Single-letter keys" }).click();
+    });
+    assert.equal(await tab.evaluate(() => document.documentElement.dataset.theme), "dark");
+    await pressKeys(tab, "g");
+    assert.equal(await dialog(tab).count(), 0, "the settings hold");
+    await pressKeys(tab, "End");
+    assert.match(await verdict(tab).innerText(), /^Lost update/);
+  }));
+}
