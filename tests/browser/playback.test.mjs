@@ -54,7 +54,7 @@ test("the buttons step by an event or by a part, and lead to the start", page(as
     await tool(tab, name).click();
     assert.equal(await step(tab), wanted, name);
   }
-  await tab.getByRole("combobox", { name: "Step by" }).selectOption({ label: "Part" });
+  await tab.getByRole("combobox", { name: "Step by" }).selectOption({ label: "part" });
   await tool(tab, "Step forward").click();
   assert.equal(await slide(tab), "granted");
 }));
