@@ -25,11 +25,12 @@ test("a guess waits for its deciding event, and is never called wrong", page(asy
 }));
 
 test("new words start at their top", page(async ({ open }) => {
-  const tab = await openPart(open, "expired", { viewport: { width: 640, height: 360 } });
+  const tab = await openPart(open, "five-ways", { viewport: { width: 640, height: 260 } });
   const scrolled = () => words(tab).evaluate((box) => box.scrollTop);
   await words(tab).evaluate((box) => { box.scrollTop = 400; });
   assert.ok(await scrolled() > 0);
   await nextSlide(tab);
+  assert.ok(await words(tab).evaluate((box) => box.scrollHeight > box.clientHeight));
   assert.equal(await scrolled(), 0);
 }));
 
@@ -74,13 +75,12 @@ test("a run that the story does not describe replaces its words, and leads back"
   assert.notEqual(await hash(tab), own);
 }));
 
-test("reading a story saves no run, and an edit saves one", page(async ({ open }) => {
+test("reading a story saves no run, and an edit saves the new run with its origin", page(async ({ open }) => {
   const tab = await openPart(open, "corrupted", { reducedMotion: "reduce" });
   const runs = tab.locator(".branches > ul > li .branch-name");
-  const before = await runs.count();
-  await eachSlide(tab, async (id) => assert.equal(await runs.count(), before, id));
+  await eachSlide(tab, async (id) => assert.equal(await runs.count(), 0, id));
   await addEdits(tab, "at 1s pause client-b for 2s");
-  assert.equal(await runs.count(), before + 1);
+  assert.equal(await runs.count(), 2);
 }));
 
 test("the summary has one sentence, two questions with hidden answers, and a way to the tasks", page(async ({ open }) => {

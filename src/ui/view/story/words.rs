@@ -78,28 +78,29 @@ fn prose(list: &[Block], props: &StateProps) -> Html {
 
 fn story_part(beat: &Beat, props: &StateProps) -> Html {
     let (state, lesson) = (&props.state, &props.state.lesson);
-    if let Some(variant) = state.linked_run() {
-        // The links to other runs stay, so that the learner can go from one to the next.
-        let links: Vec<Block> =
-            beat.blocks.iter().filter(|block| block.is_row()).cloned().collect();
-        return html! {
-            <>
-                <h1>{ &variant.title }</h1>
+    let linked = state.linked_run();
+    let opens = state.story.slide == 0 && linked.is_none();
+    let title = linked.map_or(if opens { &lesson.title } else { &beat.title }, |run| &run.title);
+    // Beside a linked run only the rows of links stay. Each keeps its place, and so its focus.
+    let text = beat.blocks.iter().map(|block| {
+        let stays = linked.is_none() || block.is_row();
+        blocks(if stays { std::slice::from_ref(block) } else { &[] }, props)
+    });
+    let has_goal = linked.is_none() && beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some());
+    html! {
+        <>
+            <h1>{ title }</h1>
+            <>if opens { { prose(&lesson.intro, props) } }</>
+            <>if let Some(variant) = linked {
                 <p class="prose">{ variant.shows.as_ref().unwrap_or(&state.show.headline.rest) }</p>
-                { prose(&links, props) }
+            }</>
+            <div class="prose">{ for text }{ evidence(&beat.blocks, state) }</div>
+            <>if has_goal { { goal(props) } }</>
+            <>if linked.is_some() {
                 <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
                     { strings::RESUME_STORY }
                 </button></p>
-            </>
-        };
-    }
-    let opens = state.story.slide == 0;
-    html! {
-        <>
-            <h1>{ if opens { &lesson.title } else { &beat.title } }</h1>
-            if opens { { prose(&lesson.intro, props) } }
-            { prose(&beat.blocks, props) }
-            if beat.deed.as_ref().is_some_and(|deed| deed.goal.is_some()) { { goal(props) } }
+            }</>
         </>
     }
 }
