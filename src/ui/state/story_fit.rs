@@ -18,7 +18,12 @@ impl State {
 
     /// Whether the slide's words hold although they were written for another run.
     fn holds_for_this_run(&self) -> bool {
-        matches!(self.slide().content, Content::Point(_) | Content::End)
+        if let Content::Point(point) = self.slide().content {
+            // The learner may change a point's runs, but any other run says nothing about it.
+            let name = &self.lesson.variants[self.variant].name;
+            return self.lesson.debate[point].runs.iter().any(|run| run.variant.text == *name);
+        }
+        self.slide().content == Content::End
             || self.deed().is_some_and(|deed| deed.goal.is_some())
             || self.deed_is_done()
             || self.linked_run().is_some()
