@@ -44,7 +44,7 @@ test("a client is paused from its lane, the past stays, and undo brings the old 
   assert.match(await tab.locator(":focus").getAttribute("aria-label"), /^Client A: /);
   const after = await log(tab);
   assert.deepEqual(after.slice(0, past.length), past);
-  assert.match(after[past.length], /pause/i);
+  assert.match(after.at(-1), /pause/i);
   assert.match((await editsOf(tab)).join(), /at .* pause client-a for 20s/);
   assert.notEqual(await hash(tab), base);
   await tab.keyboard.press("Control+z");

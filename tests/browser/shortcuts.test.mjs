@@ -89,7 +89,7 @@ test("a hand that is faster than the machine loses no key", page(async ({ open }
   await machine.send("Emulation.setCPUThrottlingRate", { rate: 8 });
   await hurry(tab, "ArrowRight", "]", "]", "ArrowRight", "]", ".", ".");
   assert.equal(await step(tab), 2);
-  assert.match(await tab.locator(".lane.selected").getAttribute("aria-label"), /^Resource/);
+  assert.match(await tab.locator(".lane.selected").getAttribute("aria-label"), /^Lock service/);
   assert.match(await tab.getByRole("combobox", { name: "Speed" }).locator("option:checked").innerText(), /^4×/);
   await hurry(tab, "f", "ArrowRight", "f", "ArrowLeft", "f");
   assert.match((await editsOf(tab)).join(), /set resource\.check token/);

@@ -6,6 +6,7 @@ use super::action::{
 use super::model::{Act, DialogKind, Panel, View};
 use super::playhead::StepSize;
 use super::{Action, SPEEDS, State};
+use crate::run::NodeKind;
 use crate::sim::ProcId;
 
 /// A key press with its modifiers.
@@ -154,7 +155,10 @@ fn faster(state: &State, more: bool) -> Option<KeyCommand> {
 }
 
 fn neighbour(state: &State, forward: bool) -> Option<KeyCommand> {
-    let nodes = state.nodes();
+    // The lanes of the lock service come first.
+    let (mut nodes, others): (Vec<_>, Vec<_>) =
+        state.nodes().into_iter().partition(|node| node.2 == NodeKind::Service);
+    nodes.extend(others);
     let now = nodes.iter().position(|n| n.0 == state.program).unwrap_or(0);
     let next = if forward { now + 1 } else { now + nodes.len() - 1 } % nodes.len().max(1);
     nodes.get(next).map(|n| KeyCommand::Do(Action::Select(SelectAction::Node(n.0))))

@@ -61,7 +61,7 @@ fn every_key_of_the_table_does_what_it_says() {
         (".", act(Action::Playback(PlaybackAction::Speed(8)))),
         ("f", act(Action::Edit(EditAction::Defend(0)))),
         ("]", act(Action::Select(SelectAction::Node(ProcId(1))))),
-        ("[", act(Action::Select(SelectAction::Node(ProcId(3))))),
+        ("[", act(Action::Select(SelectAction::Node(ProcId(2))))),
         ("g", act(Action::Page(PageAction::Dialog(Some(DialogKind::GoToStep))))),
         ("i", opens(None)),
         ("p", opens(Some(Act::Pause))),
