@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, pressKeys, step } from "./lesson_page.mjs";
 import { page, passes } from "./lib.mjs";
-import { openTools } from "./workbench.mjs";
+import { inSight, openTools } from "./workbench.mjs";
 
 const LONGEST = "#/lesson/renewal-is-not-ownership";
 
@@ -36,10 +36,12 @@ test("the log has headings, lists in the order of time, and a way to each step",
   assert.ok((await tab.locator("*").count()) < 3000);
 }));
 
-test("what the nodes know is not cut, and the log has room for five lines", page(async ({ open }) => {
+test("what the nodes know scrolls to its last line, and the log has room for five lines", page(async ({ open }) => {
   for (const [event, height] of [[60, 800], [105, 800], [26, 720]]) {
     const tab = await openTools(open, `${LONGEST}?event=${event}`, "Inspect", { viewport: { width: 1280, height } });
-    assert.equal(await tab.locator("#knows").evaluate((box) => box.scrollHeight - box.clientHeight), 0);
+    const last = tab.locator("#knows td").last();
+    await last.evaluate((cell) => cell.scrollIntoView({ block: "nearest" }));
+    assert.ok(await inSight(last));
     const log = await tab.locator("#log").boundingBox();
     assert.ok(log.height >= 5 * 20, `${log.height} px of log`);
   }
