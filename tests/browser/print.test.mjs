@@ -27,10 +27,10 @@ test("each lesson can be read without scripts, picture by picture", page(async (
     assert.equal(await shown(tab, "details[open]").count(), 0);
     assert.equal(await shown(tab, ".leaf").count(), 0);
     const way = await tab.getByRole("link", { name: "Open the simulation" }).getAttribute("href");
-    assert.equal(way, `../#/lesson/${id}`);
+    assert.equal(way, `../#/lesson/${id}?edition=1`);
     // The patterns are there: a hatched bar is more than its outline.
-    const fill = await tab.locator(".h-hold").first().evaluate((bar) => getComputedStyle(bar).fill);
-    assert.match(fill, /#hatch-hold/);
+    const fill = await tab.locator(".h-stale").first().evaluate((bar) => getComputedStyle(bar).fill);
+    assert.match(fill, /#hatch-stale/);
   }
   assert.equal(trouble.requests.filter((url) => /\.(wasm|m?js)$/.test(url)).length, 0);
 }));
@@ -87,8 +87,8 @@ test("a lesson prints as its film strip, and nothing of it is in the page otherw
   // Printing leaves out the screen's controls and uses a white background.
   assert.equal(await shown(tab, ".top, #lesson").count(), 0);
   assert.equal(await tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor), "rgb(255, 255, 255)");
-  const bars = tab.locator(".handout .h-hold");
-  assert.match(await bars.first().evaluate((bar) => getComputedStyle(bar).fill), /#hatch-hold/);
+  const bars = tab.locator(".handout .h-stale");
+  assert.match(await bars.first().evaluate((bar) => getComputedStyle(bar).fill), /#hatch-stale/);
   await shot(tab, "print");
   await tab.emulateMedia({ media: "screen" });
   await tab.locator(".handout").waitFor({ state: "detached" });
