@@ -1,7 +1,7 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
 use super::model::Fit;
-use super::script::{first_harm, variant_index};
+use super::script::{Content, first_harm, variant_index};
 use super::{State, own_edits};
 use crate::lesson::{Defence, unmet};
 use crate::run::{Edit, When};
@@ -75,7 +75,7 @@ impl State {
         let has_goal = self.deed().is_some_and(|deed| deed.goal.is_some());
         if has_goal {
             self.jump(self.show.end());
-            self.done(self.missing_for_goal().unwrap_or_else(|| self.verdict_announcement()));
+            self.done(self.missing_for_goal().or_else(|| self.short_verdict()).unwrap_or_default());
         }
         has_goal
     }
@@ -118,7 +118,8 @@ impl State {
         let on = defences.find(|(_, defence)| self.edits.contains(&defence.edit.text));
         let harm_seen =
             first_harm(&self.show.run).is_some_and(|e| self.show.time(e) <= self.playback.seen);
-        let in_story = self.story.slide > 0 && self.open_question().is_none();
+        let in_story = self.story.slide > 0
+            && !matches!(self.slide().content, Content::Question(_) | Content::Card(_));
         let useful = self.story.fit == Fit::Other || in_story && (on.is_some() || harm_seen);
         on.or(first).filter(|_| useful)
     }

@@ -4,6 +4,8 @@ use super::State;
 use super::model::Pace;
 use super::script::{Content, plain_text};
 use crate::lesson::live;
+use crate::narrate;
+use crate::sim::EventId;
 use crate::ui::strings;
 
 /// The time to find new words on the screen, and to read each of them.
@@ -53,14 +55,22 @@ impl State {
                 text = text.replace(&format!(" {written}"), &format!(" {now}"));
             }
         }
-        match self.verdict().filter(|_| self.slide().stops && self.open_question().is_none()) {
-            Some(verdict) => format!("{text} {}", verdict.word),
+        let tells_outcome = matches!(self.slide().content, Content::Part(_) | Content::Feedback(_));
+        match self.short_verdict().filter(|_| tells_outcome && self.slide().stops) {
+            Some(verdict) => format!("{text} {verdict}."),
             None => text,
         }
     }
 
-    pub(super) fn verdict_announcement(&self) -> String {
-        format!("{} {}", self.show.headline.word, self.show.headline.rest)
+    /// The verdict up to the playhead, in at most six words.
+    pub fn short_verdict(&self) -> Option<String> {
+        let (event, headline) = (self.head.event?, self.verdict()?);
+        Some(narrate::short_verdict(
+            &self.show.run,
+            &headline,
+            EventId(event),
+            event >= self.show.finished,
+        ))
     }
 
     /// The time after which the page dispatches [`Read`](super::action::StoryAction::Read).

@@ -153,10 +153,11 @@ impl State {
         } else if self.holds_for_this_run() {
         } else if retimed {
             self.jump(self.show.end());
-            self.done(self.verdict_announcement());
+            self.done(self.short_verdict().unwrap_or_default());
         } else if let Some(deed) = self.undone_deed() {
             self.set_slide(deed);
-        } else {
+        } else if self.workbench {
+            // In the story view the learner keeps their place, and the main button leads back to it.
             self.find_slide(self.story.script.end);
         }
     }
@@ -178,7 +179,7 @@ impl State {
             return;
         }
         if self.story.fit == Fit::Other {
-            if !self.holds_for_this_run() {
+            if (self.workbench || self.story.slide == 0) && !self.holds_for_this_run() {
                 self.find_slide(self.story.script.end);
             }
             return;

@@ -53,10 +53,11 @@ pub fn use_preferences(props: &StateProps) {
             to.dispatch(Action::Story(StoryAction::Wait(*wanted)));
         }
     });
-    // A link that opens the workbench does not change the learner's choice.
+    // A link or a task that opens the workbench does not change the learner's choice.
+    let for_task = state.tasks.level.is_some();
     let last = use_mut_ref(|| state.workbench);
     use_effect_with(state.workbench, move |open| {
-        if last.replace(*open) != *open {
+        if last.replace(*open) != *open && !for_task {
             browser::change_settings(PageSettings { workbench: *open, ..browser::settings() });
         }
     });

@@ -38,7 +38,7 @@ fn content(state: &State, event: u32) -> Html {
 
 fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) -> Html {
     let (run, is_final) = (&state.show.run, event >= state.show.finished);
-    let words = narrate::short_verdict(run, headline, EventId(event), is_final);
+    let words = state.short_verdict().unwrap_or_default();
     // The figures count the whole run, so they would tell what is still to come.
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
     let figures = counts.filter_map(|count| {

@@ -2,12 +2,14 @@
 
 use yew::Html;
 
-use crate::ui::browser::dispatch::{StateProps, on_click};
+use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::state::Action;
 use crate::ui::state::action::{PlaybackAction, StoryAction};
 use crate::ui::state::script::Content;
-use crate::ui::strings;
+use crate::ui::state::settings::PageSettings;
+use crate::ui::view::widgets::toggle;
+use crate::ui::{browser, strings};
 
 /// The bar and its list.
 pub fn contents(StateProps { state, to }: &StateProps) -> Html {
@@ -31,9 +33,21 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                 aria-label={strings::part_of(reached, listed.len())} onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}>
                 { for bars }
             </button>
-            <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}><ol>{ for entries }</ol></nav>
+            <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
+                <ol>{ for entries }</ol>
+                if !state.presenter.present { { wait_switch(state.story.always_waits, to) } }
+            </nav>
         </div>
     }
+}
+
+/// The setting stands here too, because a reader who was overtaken looks here first.
+fn wait_switch(waits: bool, to: &Dispatcher) -> Html {
+    let onclick = on_click(to, Action::Story(StoryAction::Wait(!waits))).reform(move |event| {
+        browser::change_settings(PageSettings { wait: !waits, ..browser::settings() });
+        event
+    });
+    toggle(strings::WAIT_AFTER_PARTS, waits, onclick)
 }
 
 fn is_listed(content: Content) -> bool {

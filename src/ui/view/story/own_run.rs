@@ -19,7 +19,8 @@ const LISTED: usize = 3;
 pub fn own_run(props: &StateProps) -> Html {
     let state = &props.state;
     let variant = state.exact_variant();
-    let outcome = state.verdict().map(|verdict| verdict.rest.clone());
+    let outcome =
+        state.short_verdict().map(|verdict| strings::titled(&verdict, strings::NOT_IN_THE_STORY));
     let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
     let retimed = !state.changed_numbers(state.slide().variant).is_empty();
     html! {

@@ -92,7 +92,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
             <h1>{ title }</h1>
             <>if opens { { prose(&lesson.intro, props) } }</>
             <>if let Some(variant) = linked {
-                <p class="prose">{ variant.shows.as_ref().unwrap_or(&state.show.headline.rest) }</p>
+                <p class="prose">{ variant.shows.clone().or_else(|| state.short_verdict()).unwrap_or_default() }</p>
             }</>
             <div class="prose">{ for text }{ evidence(&beat.blocks, state) }</div>
             <>if has_goal { { goal(props) } }</>
