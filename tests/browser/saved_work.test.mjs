@@ -224,8 +224,8 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await dialog.waitFor();
     assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with the fix: Resource rejects .* Without it: Resource accepts /);
     const sides = dialog.locator(".edge-side");
-    assert.match(await sides.nth(0).getByRole("heading").textContent(), /With the fix: Rejected\./);
-    assert.match(await sides.nth(1).getByRole("heading").textContent(), /Without the fix: Corrupted\./);
+    assert.match(await sides.nth(0).getByRole("heading").textContent(), /With the fix: Safe: /);
+    assert.match(await sides.nth(1).getByRole("heading").textContent(), /Without the fix: Lost update: /);
     const boxes = await Promise.all([0, 1].map((i) => sides.nth(i).locator("svg.still").evaluate((svg) => svg.getBoundingClientRect().toJSON())));
     assert.equal(Math.round(boxes[0].height), Math.round(boxes[1].height), "one scale");
     if (viewport.width < 500) assert.ok(boxes[1].top > boxes[0].bottom, "stacked");

@@ -15,11 +15,16 @@ const SIZES = { window: {}, phone: { ...PHONE, colorScheme: "dark" }, zoomed: { 
 
 const focused = (tab) => tab.locator(":focus").innerText();
 
+/** Opens the current edition of the first lesson. */
+async function openBreakIt(open, t, options) {
+  const { url, close } = await serveDist({ site: DIST });
+  t.after(close);
+  return openTools(open, "#/lesson/break-it", "Change", { url, ...options });
+}
+
 for (const [size, options] of Object.entries(SIZES)) {
   test(`${size}: one press finds the shortest pause, also from a healthy or a fixed run`, page(async ({ open, t }) => {
-    const { url, close } = await serveDist({ site: DIST });
-    t.after(close);
-    const tab = await openTools(open, "#/lesson/break-it", "Change", { url, ...options });
+    const tab = await openBreakIt(open, t, options);
     assert.ok(await inSight(tool(tab, SHORTEST)));
     await tool(tab, SHORTEST).click();
     assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts. 8.9 s does not.");
@@ -30,6 +35,15 @@ for (const [size, options] of Object.entries(SIZES)) {
     await workbench(tab).getByRole("switch").click();
     await tool(tab, SHORTEST).click();
     assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, no length/s);
+  }));
+
+  test(`${size}: a comparison opens with both outcomes in sight`, page(async ({ open, t }) => {
+    const tab = await openBreakIt(open, t, options);
+    await addEdits(tab, "pause client-a before write#1 for 8.95s");
+    await tool(tab, /^Compare with the fixed run/).click();
+    for (const words of ["Safe: balance is 130", "Lost update: 10 is gone"]) {
+      assert.ok(await inSight(dialog(tab).getByText(words, { exact: true }).locator("visible=true").first()), words);
+    }
   }));
 
   test(`${size}: every tab fits, and leaves the verdict in sight`, page(async ({ open }) => {
@@ -67,6 +81,36 @@ test("the suggested fault is added with Enter and drawn at once", page(async ({ 
   await stage(tab).getByText(/paused/).first().waitFor();
   assert.ok(await inSight(workbench(tab).getByText("Added: Client A pauses for 12 s before its write.")));
   assert.equal(await focused(tab), "Add a fault");
+}));
+
+test("the suggested fault takes the typed length", page(async ({ open, t }) => {
+  const tab = await openBreakIt(open, t);
+  await tool(tab, "Add a fault").click();
+  await dialog(tab).getByLabel("Seconds").fill("8");
+  await button(tab, "Pause Client A just before its write, for 8 s").click();
+  assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 8s"]);
+}));
+
+test("at the end of a run, a fault starts while its client holds the lock, or at a typed time", page(async ({ open, t }) => {
+  const tab = await openBreakIt(open, t);
+  await tool(tab, "Add a fault").click();
+  await dialog(tab).getByRole("combobox", { name: "Who" }).selectOption({ label: "Client B" });
+  await button(tab, "Kill").click();
+  assert.match(await verdict(tab).innerText(), /balance is 110/);
+  await tool(tab, "Undo").click();
+  await tool(tab, "Add a fault").click();
+  const moment = dialog(tab).getByLabel("Choose a fault at");
+  for (const wrong of ["soon", "-1", "601", ""]) {
+    await moment.fill(wrong);
+    await button(tab, "Kill").press("Enter");
+    await dialog(tab).getByText("A moment is a number of seconds from 0 to 600.").waitFor();
+  }
+  await moment.fill("2");
+  await button(tab, "Kill Its program is over.").waitFor();
+  await moment.fill("1");
+  await accessible(tab);
+  await button(tab, "Kill").click();
+  assert.deepEqual(await editsOf(tab), ["at 1s kill client-a"]);
 }));
 
 test("pasted edits are added together, or the wrong line is named", page(async ({ open }) => {

@@ -1,6 +1,6 @@
 //! The one list that explains the marks, for the page's Help and for exported files.
 
-use super::primitives::{Dash, Fill, Ink, Primitive, filled, pen, text};
+use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, pen, text};
 use super::shapes::paths;
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Mark, Picture, Point, Shape, Words};
@@ -8,17 +8,17 @@ use crate::diagram::scene::names::short;
 use crate::diagram::text_width::{SIZE, width};
 use crate::judge::Ballot;
 use crate::run::Run;
-use crate::sim::ProcId;
+use crate::sim::{Halt, ProcId};
 
 /// The height of the legend's rows.
 const ROW: i32 = 22;
 
 /// The explanation of one kind of mark.
 struct LegendEntry {
-    /// The Help has no pictures, so it describes the mark and then gives its meaning.
+    /// The mark's name and meaning in the Help.
     help: Option<(&'static str, &'static str)>,
     /// An exported file draws samples with short captions. A caption with `{client}` appears once
-    /// for each client that has the mark.
+    /// for each client that has the mark. Only the Help draws a sample without a caption.
     samples: &'static [(Swatch, &'static str)],
 }
 
@@ -29,7 +29,13 @@ const LEGEND: &[LegendEntry] = &[
             "The lock service is on the left, the data on the right. Waves stand for time in \
              which nothing new happens.",
         )),
-        samples: &[],
+        samples: &[(
+            Swatch::Sign(
+                |at| Shape::Fold { across: vec![(at.x - 12, at.x + 12)], y: at.y },
+                Role::Muted,
+            ),
+            "",
+        )],
     },
     LegendEntry {
         help: Some((
@@ -37,11 +43,14 @@ const LEGEND: &[LegendEntry] = &[
             "Solid: the client has the lock. Hatched: it only thinks so. Empty: it waits in a \
              queue, or works without a lock.",
         )),
-        samples: &[],
+        samples: &[(Swatch::Truth, ""), (Swatch::Belief(Role::Stale), ""), (Swatch::Section, "")],
     },
     LegendEntry {
         help: Some(("Eye, large dot", "A client watches another one; it is notified.")),
-        samples: &[],
+        samples: &[
+            (Swatch::Watch(false), ""),
+            (Swatch::Sign(|at| Shape::Dot { at, radius: 5 }, Role::Ink), ""),
+        ],
     },
     LegendEntry {
         help: Some((
@@ -73,11 +82,25 @@ const LEGEND: &[LegendEntry] = &[
             "The process is stopped. Two strokes: paused, its clocks run on. A moon: its host \
              sleeps. A star of ice: frozen with all its clocks.",
         )),
-        samples: &[],
+        samples: &[
+            (
+                Swatch::Sign(
+                    |at| Shape::Ladder { x: at.x, top: at.y - 12, bottom: at.y + 12 },
+                    Role::Muted,
+                ),
+                "",
+            ),
+            (Swatch::Sign(|at| Shape::PauseSign { at, how: Halt::Pause }, Role::Muted), ""),
+            (Swatch::Sign(|at| Shape::PauseSign { at, how: Halt::Suspend }, Role::Muted), ""),
+            (Swatch::Sign(|at| Shape::PauseSign { at, how: Halt::Freeze }, Role::Muted), ""),
+        ],
     },
     LegendEntry {
         help: Some(("Number in a plate", "The token that a grant or a message carries.")),
-        samples: &[],
+        samples: &[(
+            Swatch::Sign(|at| Shape::Plate { at, text: "42".into(), width: 26 }, Role::Ink),
+            "",
+        )],
     },
     LegendEntry {
         help: Some(("Band with dotted edges", "Two clients believe at the same time.")),
@@ -130,20 +153,40 @@ const LEGEND: &[LegendEntry] = &[
             "Square, octagon, starburst",
             "A write was accepted; it was rejected; harm was done.",
         )),
-        samples: &[],
+        samples: &[
+            (Swatch::Sign(|at| Shape::Accepted { at }, Role::Hold), ""),
+            (Swatch::Sign(|at| Shape::Rejected { at }, Role::Fenced), ""),
+            (Swatch::Sign(|at| Shape::Corruption { at }, Role::Danger), ""),
+        ],
     },
 ];
 
-/// The legend in words: how each mark looks, and what it means.
-pub fn legend_in_words() -> Vec<(&'static str, &'static str)> {
-    LEGEND.iter().filter_map(|entry| entry.help).collect()
+/// The legend for the Help: each mark's picture, name and meaning.
+pub fn help_legend() -> Vec<(Option<Element>, &'static str, &'static str)> {
+    let row =
+        |entry: &LegendEntry| entry.help.map(|(name, meaning)| (entry.picture(), name, meaning));
+    LEGEND.iter().filter_map(row).collect()
+}
+
+impl LegendEntry {
+    /// The samples side by side. They use the hatch patterns that the page defines.
+    fn picture(&self) -> Option<Element> {
+        let (mut drawn, mut x) = (Vec::new(), 2);
+        for (swatch, _) in self.samples {
+            drawn.extend(swatch.drawn(Point { x, y: 10 }, 0));
+            x += swatch.width() + 8;
+        }
+        let svg = Element::new("svg").with("width", x).with("height", 32).with("aria-hidden", true);
+        (!drawn.is_empty()).then(|| svg.holding(drawn.iter().map(Primitive::element)))
+    }
 }
 
 /// Draws the legend for the marks that the picture uses. Also returns its height.
 pub(super) fn legend(run: &Run, picture: &Picture) -> (Vec<Primitive>, i32) {
     let mut drawn = Vec::new();
     let (mut x, mut y) = (16, picture.height + 8);
-    for (swatch, caption) in LEGEND.iter().flat_map(|entry| entry.samples) {
+    let samples = LEGEND.iter().flat_map(|entry| entry.samples);
+    for (swatch, caption) in samples.filter(|(_, caption)| !caption.is_empty()) {
         let per_client = caption.contains("{client}");
         let nodes = if per_client { run.names().nodes.len() as u16 } else { 1 };
         for whose in 0..nodes {
@@ -187,6 +230,8 @@ enum Swatch {
     Stopwatch,
     Valid(Role),
     Ballot,
+    /// A shape around its centre.
+    Sign(fn(Point) -> Shape, Role),
 }
 
 impl Swatch {
@@ -214,6 +259,7 @@ impl Swatch {
         match self {
             Swatch::Kept | Swatch::Silent | Swatch::Stopwatch | Swatch::Valid(_) => 9,
             Swatch::Decides => 10,
+            Swatch::Sign(..) => 28,
             Swatch::Watch(_) => 18,
             Swatch::Belief(_)
             | Swatch::Truth
@@ -255,6 +301,7 @@ impl Swatch {
                 paths(&Shape::Stopwatch { left, right, top, bottom }, Role::Ink)
             }
             Swatch::Valid(role) => paths(&Shape::Valid { area: slim }, role),
+            Swatch::Sign(shape, role) => paths(&shape(Point { x: at.x + 14, y: at.y + 6 }), role),
             Swatch::Ballot => {
                 let ballot = Ballot::of([Some(true), Some(false), None].into_iter());
                 paths(&Shape::Ballot { at, ballot }, Role::Ink)

@@ -14,7 +14,7 @@ use crate::sim::{EventId, Micros};
 use crate::ui::strings;
 
 /// The space above the divergence, in pixels.
-const ABOVE: i32 = 120;
+const ABOVE: i32 = 90;
 
 impl Comparison {
     /// Compares the run on screen with another one.
@@ -80,8 +80,20 @@ impl Comparison {
         self.runs().map(|runs| runs.map(narrate::headline))
     }
 
-    /// A side's wake-ups, if the other side has a different number.
+    /// A side's verdict in a few words, with its wake-ups where they matter.
+    pub fn outcome(&self, side: usize) -> Option<String> {
+        let run = *self.runs()?.get(side)?;
+        let last = EventId(run.record.events.len().saturating_sub(1) as u32);
+        let verdict = narrate::short_verdict(run, &narrate::headline(run), last, true);
+        Some(match self.wakeups(side) {
+            Some(count) => strings::with_wakeups(&verdict, count),
+            None => verdict,
+        })
+    }
+
+    /// A side's wake-ups, if they tell the runs apart and the verdicts do not.
     pub fn wakeups(&self, side: usize) -> Option<u64> {
+        self.verdicts().filter(|[one, other]| one.tone == other.tone)?;
         let both = self.runs()?.map(|run| run.judgement.metrics.wakeups);
         both.get(side).copied().filter(|_| both[0] != both[1])
     }

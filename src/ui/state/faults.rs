@@ -1,11 +1,13 @@
-//! Faults that the learner injects at the playhead, and their conversion to edits.
+//! Faults that the learner injects, and their conversion to edits.
 
 use super::State;
+use super::playhead::Playhead;
 use super::shown_run::simulated;
-use crate::judge::Testimony;
+use crate::judge::{IntervalKind, Testimony};
 use crate::narrate;
 use crate::run::{
     Edit, EditArgument, EditTarget, FaultSpec, MenuButton, MenuSlot, NodeKind, Ways, When, event,
+    parse_edit,
 };
 use crate::sim::{Micros, ProcId, Ratio, What};
 use crate::ui::strings;
@@ -34,6 +36,8 @@ pub struct Injection {
     pub choice: MenuChoice,
     /// The typed duration.
     pub span: Micros,
+    /// The start time, unless the fault starts at the playhead.
+    pub at: Option<Micros>,
 }
 
 /// The value of the field that belongs to a [`MenuSlot`].
@@ -74,18 +78,31 @@ impl State {
             if !edit.fault.is_fault || repeats || run.unused_edits.contains(&earlier.len()) {
                 continue;
             }
-            let words = match (edit.fault.word, &edit.target, &edit.when) {
-                ("pause", EditTarget::Node(_), When::Before(word, 1)) => {
-                    narrate::edit_text(run.names(), edit, &strings::pause_before(word))
-                }
-                _ => narrate::edit_sentence(run.names(), edit),
-            };
+            let words = self.suggestion_in_words(edit);
             if run.judgement.verdict.harmed() {
                 return Some((text, words));
             }
             harmless = harmless.or(Some((text, words)));
         }
         harmless
+    }
+
+    /// A suggested fault with another length, if it has one.
+    pub fn suggestion_lasting(&self, edit: &str, span: Micros) -> Option<(String, String)> {
+        let nodes: Vec<_> = self.show.run.names().nodes.iter().map(|n| n.id.as_str()).collect();
+        let mut edit = parse_edit(edit, &nodes).ok()?;
+        *edit.lasts.as_mut()? = span;
+        Some((edit.to_string(), self.suggestion_in_words(&edit)))
+    }
+
+    fn suggestion_in_words(&self, edit: &Edit) -> String {
+        let names = self.show.run.names();
+        match (edit.fault.word, &edit.target, &edit.when) {
+            ("pause", EditTarget::Node(_), When::Before(word, 1)) => {
+                narrate::edit_text(names, edit, &strings::pause_before(word))
+            }
+            _ => narrate::edit_sentence(names, edit),
+        }
     }
 
     /// Pauses that outlast the TTL, then the edits of the lesson's runs. Those could solve a task, so
@@ -116,6 +133,30 @@ impl State {
         // Prefer the roundest nearby time.
         let round = [10_000, 1_000, 100, 10].into_iter().map(|grain| least.div_ceil(grain) * grain);
         Micros(round.into_iter().find(|m| *m < next).unwrap_or(least))
+    }
+
+    /// A start time for a fault, if the node has nothing left to do at the playhead. It is just after
+    /// the node first has a lock. For a server, any client's lock counts.
+    pub fn earlier_moment(&self, node: ProcId) -> Option<Micros> {
+        let (run, world) = (&self.show.run, self.show.world(self.head));
+        let is_over = world.has_ended(node) || self.head.event == self.show.last();
+        // A restart takes effect even at the end.
+        if !is_over || world.is_down(node) {
+            return None;
+        }
+        let is_server = run.names().node(node).kind != NodeKind::Client;
+        let mut beliefs = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Belief);
+        let began = beliefs.find(|i| is_server || i.client == node).map(|i| i.began.0);
+        Some(State { head: self.show.head(began), ..self.clone() }.moment())
+    }
+
+    /// The state that a fault meets if it starts at `at`, or else at the playhead.
+    pub fn before_fault(&self, at: Option<Micros>) -> State {
+        let head = at.map_or(self.head, |at| {
+            let earlier = self.show.run.record.events.partition_point(|e| e.at < at) as u32;
+            Playhead { event: earlier.checked_sub(1), at }
+        });
+        State { head, ..self.clone() }
     }
 
     /// How many events have happened.
@@ -157,16 +198,17 @@ impl State {
         later.next().map(|m| m.number)
     }
 
-    /// The edit that injects a fault at the playhead.
+    /// The edit that injects a fault.
     pub(super) fn edit_for(&self, injection: &Injection) -> Edit {
-        let &Injection { fault, button, node, ref choice, span } = injection;
+        let &Injection { fault, button, node, ref choice, span, at } = injection;
+        let then = self.before_fault(at);
         let id = |node: &ProcId| self.show.run.names().node(*node).id.clone();
         let ids = |side: &[ProcId]| side.iter().map(id).collect();
         let me = id(&node);
         let target = match (choice, button.slot) {
             (MenuChoice::Task(task), _) => EditTarget::Task(me, task.replace(' ', "-")),
             (MenuChoice::Peer(to), MenuSlot::Message) => {
-                EditTarget::Message(me, id(to), self.next_message(node, *to).unwrap_or(1))
+                EditTarget::Message(me, id(to), then.next_message(node, *to).unwrap_or(1))
             }
             (MenuChoice::Peer(to), MenuSlot::OneWay) => EditTarget::Links(Ways::OneWay(me, id(to))),
             (MenuChoice::Peer(to), _) => EditTarget::Links(Ways::Between(me, id(to))),
@@ -182,10 +224,10 @@ impl State {
         };
         let when = match choice {
             MenuChoice::Instruction(word) => {
-                When::Before((*word).into(), self.next_time(node, word).unwrap_or(1))
+                When::Before((*word).into(), then.next_time(node, word).unwrap_or(1))
             }
             _ if fault.form.names_message() => When::Untimed,
-            _ => When::At(self.moment()),
+            _ => When::At(at.unwrap_or_else(|| self.moment())),
         };
         Edit { fault, target, argument, when, lasts: fault.form.duration_word().map(|_| span) }
     }

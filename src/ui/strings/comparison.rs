@@ -20,6 +20,6 @@ pub fn numbered_run(number: usize, name: &str) -> String {
     format!("Run {number} ({name})")
 }
 
-pub fn wakeups(count: u64) -> String {
-    format!("{count} wake-up{}.", if count == 1 { "" } else { "s" })
+pub fn with_wakeups(verdict: &str, count: u64) -> String {
+    format!("{verdict}, {count} wake-up{}", if count == 1 { "" } else { "s" })
 }

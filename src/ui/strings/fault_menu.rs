@@ -1,6 +1,8 @@
 //! Texts for the fault menu. The texts of each fault are in `core/run/fault_table.rs`.
 
 pub const ADD_FAULT: &str = "Add a fault";
+pub const OWN_FAULT_AT: &str = "Choose a fault at";
+pub const PAST_STAYS: &str = "What happens before the fault stays. Undo brings the old run back.";
 pub const LENGTH: &str = "Seconds";
 pub const MORE_FAULTS: &str = "More faults";
 pub const FEWER_FAULTS: &str = "Fewer faults";
@@ -34,17 +36,8 @@ pub fn offered(kinds: &str) -> String {
     format!("This lesson offers: {kinds}.")
 }
 
-pub fn own_fault_at(moment: &str) -> String {
-    format!("Choose a fault at {moment}")
-}
-
-/// `just_before` is the playhead's time, if the fault starts slightly later.
-pub fn past_stays(just_before: Option<String>) -> String {
-    let stays = match just_before {
-        Some(at) => format!("What happened at {at} stays, so this begins just after it."),
-        None => "What has happened stays.".into(),
-    };
-    format!("{stays} Undo brings the old run back.")
+pub fn bad_moment(latest: &str) -> String {
+    format!("A moment is a number of seconds from 0 to {latest}.")
 }
 
 /// A template for the suggested pause.

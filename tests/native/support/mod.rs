@@ -448,7 +448,7 @@ pub fn random_edit(draws: &mut Draws) -> String {
 pub fn inject(label: &str, node: ProcId, choice: MenuChoice, span: Micros) -> Action {
     let mut buttons = FAULTS.iter().flat_map(|row| row.buttons.iter().map(move |b| (row, b)));
     let (fault, button) = buttons.find(|b| b.1.label == label).expect("the menu has it");
-    Action::Edit(EditAction::Inject(Injection { fault, button, node, choice, span }))
+    Action::Edit(EditAction::Inject(Injection { fault, button, node, choice, span, at: None }))
 }
 
 /// A random case whose edits all compile (a client may lack a `write` line to pause before).

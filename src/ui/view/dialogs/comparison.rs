@@ -39,6 +39,7 @@ fn ComparisonDialog(props: &Props) -> Html {
     });
     let body = html! {
         <>
+            <div class="outcomes">{ for (0..2).map(|i| html! { <p>{ outcome(comparison, i) }</p> }) }</div>
             <div class="edge versus">{ for sides }</div>
             <p class="turned" id="parting">{ comparison.words() }</p>
             if comparison.divergence.is_some() { <p class="quiet">{ strings::ABOVE_EQUAL }</p> }
@@ -46,6 +47,20 @@ fn ComparisonDialog(props: &Props) -> Html {
         </>
     };
     dialog(comparison.title.clone(), "edge-dialog versus-dialog", on_close, body)
+}
+
+/// A run's name above its short verdict.
+fn outcome(comparison: &Comparison, index: usize) -> Html {
+    let Some(side) = comparison.sides.get(index) else { return html! {} };
+    let verdicts = comparison.verdicts();
+    html! {
+        <span class="run-outcome">
+            { tone(verdicts.and_then(|both| Some(both.get(index)?.tone))) }
+            <span>{ &side.name }
+                if let Some(words) = comparison.outcome(index) { { ": " }<strong>{ words }</strong> }
+            </span>
+        </span>
+    }
 }
 
 /// One of the two runs.
@@ -58,16 +73,13 @@ fn side(props: &Props, index: usize, picture: Option<Html>) -> Html {
         Callback::from(move |_: MouseEvent| to.dispatch(Action::Search(SearchAction::Side(index))));
     html! {
         <section class="edge-side" aria-label={side.name.clone()}>
-            <h3>{ tone(verdict.map(|v| v.tone)) }<span>{ &side.name }
-                if let Some(verdict) = verdict { { ": " }{ &verdict.word } }
-                if let Some(count) = props.comparison.wakeups(index) { { " " }{ strings::wakeups(count) } }
-            </span></h3>
-            <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &side.name)}>{ for picture }</section>
-            if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
-            <div class="acts">
+            <div class="versus-head">
+                <h3>{ outcome(&props.comparison, index) }</h3>
                 <button type="button" class="plain" {onclick}
                     aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}>{ strings::WATCH_THIS_RUN }</button>
             </div>
+            <section class="edge-picture" tabindex="0" aria-label={strings::act_on(strings::PICTURE, &side.name)}>{ for picture }</section>
+            if let Some(verdict) = verdict { <p class="quiet">{ &verdict.rest }</p> }
         </section>
     }
 }

@@ -1,5 +1,5 @@
-//! The fault menu: injects process, clock, network and message faults at the playhead. The fault
-//! table supplies the buttons.
+//! The fault menu: injects process, clock, network and message faults. The fault table
+//! supplies the buttons.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, InputEvent, MouseEvent, SubmitEvent};
@@ -15,6 +15,7 @@ use crate::ui::browser::html::html;
 use crate::ui::state::action::EditAction;
 use crate::ui::state::faults::{Injection, MenuChoice, OCCASIONS};
 use crate::ui::state::model::Act;
+use crate::ui::state::number_field::{in_seconds, seconds};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 use crate::ui::view::widgets::{Choice, ChoiceProps};
@@ -32,12 +33,13 @@ pub struct FaultMenuProps {
     pub on_close: Callback<()>,
 }
 
-/// The dialog that offers the lesson's faults for a process at the playhead.
+/// The dialog that offers the lesson's faults for a process.
 #[component]
 pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let state = &props.state;
     let node = use_state_eq(|| props.node);
-    let length = use_state_eq(|| "12".to_string());
+    let typed_length = use_state_eq(|| None::<String>);
+    let typed_moment = use_state_eq(|| None::<String>);
     let word = use_state_eq(|| OCCASIONS[0].to_string());
     let wrong = use_state_eq(|| false);
     let peer = use_state_eq(|| ProcId(u16::MAX));
@@ -50,35 +52,62 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
         use_memo((), |()| props.act.is_none().then(|| state.suggested_fault()).flatten());
     let nodes = state.nodes();
     let me = *node;
-    let menu = Menu { props, me, length: &length, wrong: wrong.setter(), more: *more };
-    let oninput = typed(length.setter());
-    let moment = state.moment();
-    let later = moment != state.head.at;
-    let at = narrate::moment(moment);
+    let earlier = use_memo(me, |me| state.earlier_moment(*me));
+    let latest = LONGEST.max(state.show.run.end);
+    let at =
+        typed_moment.as_deref().map_or(*earlier, |text| seconds(text).filter(|at| *at <= latest));
+    let bad_moment = typed_moment.is_some() && at.is_none();
+    let moment =
+        (*typed_moment).clone().unwrap_or_else(|| in_seconds(at.unwrap_or(state.moment())));
+    let length = typed_length.as_deref().unwrap_or("12");
+    let then = state.before_fault(at.or(*earlier));
+    let menu = Menu { props, then, me, at, bad_moment, length, wrong: wrong.setter(), more: *more };
+    let suggested = (*suggested).clone().map(|fault| {
+        let span = typed_length.as_deref().and_then(span);
+        span.and_then(|span| state.suggestion_lasting(&fault.0, span)).unwrap_or(fault)
+    });
+    let oninput = typed(typed_length.setter());
     let onsubmit = Callback::from(|event: SubmitEvent| event.prevent_default());
     let body = html! {
         <>
             <>{ for suggested.iter().map(|(edit, words)| suggestion(props, edit, words)) }</>
-            <h3>{ strings::own_fault_at(&at) }</h3>
             <form novalidate=true {onsubmit}>
+            { moment_field(moment, bad_moment.then_some(latest), typed(typed_moment.setter())) }
             <div class="row">
                 { choose(strings::WHICH, props.act.is_none() && suggested.is_none(), &nodes, me, node.setter()) }
                 <label class="stack">
                     { strings::LENGTH }
                     <input type="number" autofocus={matches!(props.act, Some(Act::Pause | Act::Cut | Act::Clock))} {oninput}
-                        onfocus={select_on_focus()} value={(*length).clone()} min="0.001" max="600" step="any" inputmode="decimal" />
+                        onfocus={select_on_focus()} value={length.to_string()} min="0.001" max="600" step="any" inputmode="decimal" />
                 </label>
             </div>
-            <div role="alert">if *wrong { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>
+            <div role="alert">if *wrong && span(length).is_none() { <p class="wrong">{ strings::BAD_LENGTH }</p> }</div>
             { break_process(&menu, &word, &task) }
             { break_clock(&menu, &rate) }
             { break_ways(&menu, &nodes, &peer, &side) }
             </form>
             { offered(state, &more) }
-            <p class="quiet">{ strings::past_stays(later.then(|| narrate::moment(state.head.at))) }</p>
+            <p class="quiet">{ strings::PAST_STAYS }</p>
         </>
     };
     dialog(strings::ADD_FAULT.into(), "break-dialog", props.on_close.clone(), body)
+}
+
+/// The field for the start time. `limit` is the latest time, given only while the text is invalid.
+fn moment_field(value: String, limit: Option<Micros>, oninput: Callback<InputEvent>) -> Html {
+    html! {
+        <div>
+            <label class="fault-moment">
+                { strings::OWN_FAULT_AT }
+                <input type="text" inputmode="decimal" autocomplete="off" {value} {oninput}
+                    onfocus={select_on_focus()} aria-invalid={limit.map(|_| "true")} />
+                { "s" }
+            </label>
+            <div aria-live="polite">
+                if let Some(limit) = limit { <p class="wrong">{ strings::bad_moment(&in_seconds(limit)) }</p> }
+            </div>
+        </div>
+    }
 }
 
 /// A button that adds a whole fault with one press.
@@ -115,7 +144,13 @@ type WhyNot = Option<String>;
 /// What all buttons of the menu share.
 struct Menu<'a> {
     props: &'a FaultMenuProps,
+    /// The state when the fault starts.
+    then: State,
     me: ProcId,
+    /// The start time, unless the fault starts at the playhead.
+    at: Option<Micros>,
+    /// Whether the typed start time is invalid.
+    bad_moment: bool,
     /// The typed duration.
     length: &'a str,
     /// Shows the error for an invalid duration.
@@ -177,7 +212,7 @@ fn act_button(
     let (props, node, wrong) = (menu.props, menu.me, menu.wrong.clone());
     let (to, length, on_close) =
         (props.to.clone(), menu.length.to_string(), props.on_close.clone());
-    let able = why_not.is_none();
+    let (able, at) = (why_not.is_none() && !menu.bad_moment, menu.at);
     let onclick = Callback::from(move |event: MouseEvent| {
         event.prevent_default();
         match span(&length) {
@@ -190,6 +225,7 @@ fn act_button(
                     node,
                     choice,
                     span,
+                    at,
                 })));
                 on_close.emit(());
             }
@@ -246,7 +282,7 @@ fn break_process(
     word: &yew::UseStateHandle<String>,
     task: &yew::UseStateHandle<usize>,
 ) -> Html {
-    let (state, me) = (&menu.props.state, menu.me);
+    let (state, me) = (&menu.then, menu.me);
     let world = state.show.world(state.head);
     let down = world.is_down(me);
     // A crashed or finished process cannot be stopped.
@@ -281,7 +317,7 @@ fn break_process(
 
 /// The controls that pause a client before one of its coming instructions.
 fn before_instruction(menu: &Menu<'_>, word: &yew::UseStateHandle<String>) -> Option<Html> {
-    let comes = |w: &&str| menu.props.state.next_time(menu.me, w).is_some();
+    let comes = |w: &&str| menu.then.next_time(menu.me, w).is_some();
     let coming: Vec<&'static str> = OCCASIONS.iter().copied().filter(comes).collect();
     let chosen = coming.iter().copied().find(|w| *w == **word).or(coming.first().copied())?;
     let setter = word.setter();
@@ -293,7 +329,7 @@ fn before_instruction(menu: &Menu<'_>, word: &yew::UseStateHandle<String>) -> Op
 
 /// The controls that pause one of several tasks.
 fn one_task(menu: &Menu<'_>, task: &yew::UseStateHandle<usize>) -> Option<Html> {
-    let names = menu.props.state.show.run.names();
+    let names = menu.then.show.run.names();
     let tasks = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1)?;
     let chosen = if **task < tasks.len() { **task } else { 0 };
     let options = tasks.iter().enumerate().map(|(i, name)| (i.to_string(), name.clone())).collect();
@@ -340,7 +376,7 @@ fn break_ways(
     peer: &yew::UseStateHandle<ProcId>,
     side: &yew::UseStateHandle<Vec<ProcId>>,
 ) -> Html {
-    let (state, me) = (&menu.props.state, menu.me);
+    let (state, me) = (&menu.then, menu.me);
     let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
     let Some(other) = other(&peers, **peer) else { return html! {} };
     let choice = MenuChoice::Peer(other);
@@ -381,7 +417,7 @@ fn sides(
     others: &[(ProcId, String, NodeKind)],
     side: &yew::UseStateHandle<Vec<ProcId>>,
 ) -> Html {
-    let (state, me) = (&menu.props.state, menu.me);
+    let (state, me) = (&menu.then, menu.me);
     let with = |node: &ProcId| side.contains(node);
     let boxes = others.iter().map(|(node, label, _)| {
         let (setter, node, now) = (side.setter(), *node, side.to_vec());
@@ -422,11 +458,11 @@ fn sides(
 const EVERYBODY: ProcId = ProcId(u16::MAX - 1);
 
 /// Stores the typed text, because a change to another field renders this field again.
-fn typed(setter: yew::UseStateSetter<String>) -> Callback<InputEvent> {
+fn typed(setter: yew::UseStateSetter<Option<String>>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         let field = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
         if let Some(field) = field {
-            setter.set(field.value());
+            setter.set(Some(field.value()));
         }
     })
 }
@@ -460,6 +496,6 @@ fn choose(
 
 /// Parses a typed duration. The default unit is seconds.
 fn span(text: &str) -> Option<Micros> {
-    let span = crate::ui::state::number_field::seconds(text)?;
+    let span = seconds(text)?;
     (Micros::ZERO < span && span <= LONGEST).then_some(span)
 }

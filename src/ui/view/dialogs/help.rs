@@ -6,6 +6,7 @@ use super::frame::dialog;
 use super::settings::{SettingChange, switch};
 use crate::diagram;
 use crate::ui::browser::html::html;
+use crate::ui::browser::svg_nodes::node;
 use crate::ui::strings;
 
 /// The help dialog: keyboard shortcuts and the diagram's legend.
@@ -16,6 +17,9 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
         });
         html! { <dl class="pairs">{ for items }</dl> }
     };
+    let marks = diagram::help_legend().into_iter().map(|(sample, name, meaning)| {
+        html! { <div><dt>{ name }{ sample.as_ref().map(node) }</dt><dd>{ meaning }</dd></div> }
+    });
     let body = html! {
         <>
             { switch(change, strings::LETTERS, "letters", letters) }
@@ -29,7 +33,7 @@ pub fn help(letters: bool, change: &SettingChange, on_close: Callback<()>) -> Ht
             <h3>{ strings::PRESENT_KEYS_TITLE }</h3>
             { list(strings::PRESENT_KEYS) }
             <h3>{ strings::HOW_TO_READ }</h3>
-            { list(&diagram::legend_in_words()) }
+            <dl class="pairs">{ for marks }</dl>
         </>
     };
     dialog(strings::HELP.into(), "help", on_close, body)
