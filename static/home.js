@@ -9,6 +9,7 @@ const WORDS = {
 
 const LESSONS = "#/";
 const LAST_LESSON_KEY = "lockscope.last-lesson";
+const LAST_PART_KEY = "lockscope.last-part";
 const PATH_KEY = "lockscope.path";
 const PLACES_KEY = "lockscope.places";
 
@@ -40,6 +41,15 @@ function cardToGoOnWith() {
   return [...lessonCards.slice(Math.max(last, 0)), ...lessonCards].find((card) => !isDone(card));
 }
 
+/** Keeps the part at which the reader left a lesson, for "Go on with". */
+function rememberPart(address) {
+  const [route, query] = new URL(address).hash.split("?");
+  if (!route.startsWith("#/lesson/")) return;
+  const part = new URLSearchParams(query).get("part");
+  tryStorage(() => (part ? localStorage.setItem(LAST_PART_KEY, `${route}?part=${part}`) : localStorage.removeItem(LAST_PART_KEY)));
+  showProgress();
+}
+
 function showProgress() {
   for (const card of home.querySelectorAll(".card-link[data-lesson]")) {
     card.querySelector(".card-done")?.remove();
@@ -49,7 +59,8 @@ function showProgress() {
   }
   if (!startButton) return;
   const card = cardToGoOnWith();
-  startButton.href = (card ?? startButton).dataset.route;
+  const lastPart = tryStorage(() => localStorage.getItem(LAST_PART_KEY));
+  startButton.href = card && lastPart?.startsWith(`${card.dataset.route}?`) ? lastPart : (card ?? startButton).dataset.route;
   startButton.textContent = card ? WORDS.goOn(card.querySelector(".card-title").textContent) : firstVisitText;
 }
 
@@ -143,5 +154,7 @@ home.addEventListener("route", onRoute);
 home.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });
 addEventListener("pagehide", () => tryStorage(() => sessionStorage.setItem(PLACES_KEY, JSON.stringify(places))));
+addEventListener("hashchange", ({ oldURL }) => rememberPart(oldURL));
+addEventListener("pagehide", () => rememberPart(location.href));
 // The reader may finish a lesson in another tab.
 addEventListener("storage", showProgress);

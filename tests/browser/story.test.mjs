@@ -118,6 +118,26 @@ test("the workbench is remembered, and a link opens it without changing that", p
   assert.equal(await afterVisit(), true);
 }));
 
+test("a typed pause stays through Space and the list of parts, and leads to the search", page(async ({ open }) => {
+  const tab = await openToday(open, at("break"));
+  await tab.keyboard.press("Tab");
+  await tab.keyboard.type("20\n");
+  await tab.keyboard.press("Space");
+  await reaches(tab, "expired");
+  await tab.getByRole("button", { name: /All parts/ }).click();
+  await button(tab, "$20 is gone").click();
+  assert.equal(await tab.locator("#duration-0").inputValue(), "20");
+  await button(tab, "Find the shortest pause that corrupts").click();
+  await tab.getByRole("heading", { name: /8\.901\ss corrupts/ }).waitFor();
+}));
+
+test("the start page goes on at the part where the reader left", page(async ({ open }) => {
+  const tab = await openToday(open, at("mend"));
+  await tab.getByRole("link", { name: "Lockscope" }).click();
+  await tab.getByRole("link", { name: /^Go on with/ }).click();
+  await reaches(tab, "mend");
+}));
+
 test("the next lesson is the next one of the reader's path", page(async ({ open }) => {
   const tab = await openToday(open, "#/path/class");
   await tab.locator('.card-link[data-lesson="break-it"]:visible').click();

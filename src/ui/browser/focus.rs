@@ -108,3 +108,11 @@ pub fn offer_focus(id: &str) {
         focus(id);
     }
 }
+
+/// Focuses and presses the button with this id.
+pub fn press(id: &str) {
+    focus(id);
+    if let Some(button) = document().and_then(|d| d.get_element_by_id(id)) {
+        button.unchecked_into::<HtmlElement>().click();
+    }
+}

@@ -29,8 +29,8 @@ pub use dom::{
 };
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{
-    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, offer_focus, reselect,
-    select, select_soon, takes_key,
+    belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, offer_focus, press,
+    reselect, select, select_soon, takes_key,
 };
 pub use location::{
     address, forget_address, gather_address, hash, replace_hash_soon, set_title, visit,

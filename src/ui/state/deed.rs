@@ -33,8 +33,11 @@ impl State {
         unmet(&self.show.run, goal)
     }
 
-    /// Puts the run of a deed on screen. Changed live numbers stay if the words still hold with them.
+    /// Puts a variant on screen. Changed live numbers stay if the words still hold with them.
     pub(super) fn change_variant(&mut self, variant: usize) {
+        if self.fit(variant) != Fit::Other {
+            return;
+        }
         if self.story.fit == Fit::Retimed {
             let written = own_edits(&self.lesson, self.slide().variant);
             let added =
@@ -109,6 +112,17 @@ impl State {
         self.hold_story();
         self.edit(self.variant, edits, None, String::new());
         self.fit_words_to_run(&before);
+    }
+
+    /// Whether the words offer the search for the shortest pause. They do in a lesson about the
+    /// length of a pause, once the learner has changed that length or has seen its harm.
+    pub fn offers_shortest_pause(&self) -> bool {
+        let harmed = first_harm(&self.show.run).is_some_and(|event| Some(event) <= self.head.event);
+        let has_room =
+            !self.workbench && !self.presenter.present && self.slide().content != Content::End;
+        has_room
+            && self.lesson.live_names().contains(&"pause")
+            && (harmed || self.story.fit != Fit::Exact)
     }
 
     /// The one switch of the story view, with its index. It appears once there is harm to prevent.

@@ -241,18 +241,23 @@ impl State {
             return self.open_slide(now);
         }
         let earlier = (0..now).rev().find(|index| !self.skips(*index)).unwrap_or(0);
-        let earlier = earlier.min(self.story.script.end);
-        if self.fit(self.slide_at(earlier).variant) == Fit::Other {
-            return self.open_slide(earlier);
-        }
-        self.story.plays_on = false;
-        self.arrive_at(earlier);
+        self.turn_to_slide(earlier.min(self.story.script.end));
     }
 
     pub(super) fn open_content(&mut self, content: Content) {
         if let Some(index) = self.story.script.position(content) {
-            self.open_slide(index);
+            self.turn_to_slide(index);
         }
+    }
+
+    /// Shows a slide and waits there. Changed live numbers stay if its words hold with them.
+    fn turn_to_slide(&mut self, index: usize) {
+        if !self.shows_slide() || self.skips(index) || index > self.story.script.end {
+            return self.open_slide(index);
+        }
+        self.change_variant(self.slide_at(index).variant);
+        self.story.plays_on = false;
+        self.arrive_at(index);
     }
 
     /// Shows a slide with the run that it was written for, and waits there.

@@ -4,7 +4,6 @@ pub const A_QUESTION: &str = "A question";
 pub const THE_ANSWER: &str = "The answer";
 pub const LET_THE_RUN_DECIDE: &str = "Let the run decide";
 pub const ROUNDS: [&str; 2] = ["first vote", "after talking"];
-pub const COUNT_HANDS: &str = "Type the number of hands.";
 pub const ASK_AGAIN: &str = "Ask again";
 
 pub fn answer_tag(guessed: bool, happened: bool) -> Option<&'static str> {
@@ -22,6 +21,14 @@ pub fn feedback(expected: Option<bool>, why: &str) -> String {
         Some(true) => format!("As you expected. {why}"),
         Some(false) => format!("Not what you expected. {why}"),
         None => why.into(),
+    }
+}
+
+pub fn hands_counted(totals: [u32; 2]) -> String {
+    match totals {
+        [0, 0] => "Type the number of hands.".into(),
+        [first, 0] => format!("Hands: {first}"),
+        [first, second] => format!("Hands: {first}, then {second}"),
     }
 }
 

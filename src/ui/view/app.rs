@@ -149,8 +149,9 @@ async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
     let (mut lesson, file) = load(id, place).await?;
     tab_memory::follow_path(&mut lesson);
     let title = lesson.title.clone();
-    // A link to a part of the story opens the view that its sender had.
-    let remembered = browser::settings().workbench && place.part.is_none();
+    // A link to a moment of the story opens the view that its sender had.
+    let remembered =
+        browser::settings().workbench && (place.part.is_none() || place.event.is_none());
     let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
     let mut state = State::open(lesson, &place)
         .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;

@@ -73,6 +73,11 @@ impl FieldProps {
     }
 
     fn on_key(&self, event: KeyboardEvent) {
+        // The page names Space as the key of the main button. Here it would erase the selected number.
+        if event.key() == " " && self.typed.is_none() {
+            event.prevent_default();
+            return browser::press("main");
+        }
         let field = self.field.clone();
         let step = if matches!(self.value, LiveValue::Count(_)) { 1 } else { step(&event) };
         self.send(match event.key().as_str() {

@@ -20,8 +20,8 @@ use crate::ui::state::time_scale::{TimeScale, percent};
 use crate::ui::strings;
 use crate::ui::view::widgets::icon;
 
-const EVENT_BACK: &str = "M13.5 5.5 9 10l4.5 4.5M6 5.5v9";
-const EVENT_FORWARD: &str = "M6.5 5.5 11 10l-4.5 4.5M14 5.5v9";
+const EVENT_BACK: &str = "M12.5 4.5 7 10l5.5 5.5";
+const EVENT_FORWARD: &str = "M7.5 4.5 13 10l-5.5 5.5";
 
 /// The time line with its buttons.
 pub fn timeline(props: &StateProps, nodes: &Nodes) -> Html {

@@ -27,7 +27,7 @@ pub fn legend(question: usize, decided: bool, props: &StateProps) -> Html {
             if decided {
                 <button type="button" class="link" onclick={again}>{ strings::ASK_AGAIN }</button>
             } else {
-                <span>{ strings::COUNT_HANDS }</span>
+                <span>{ strings::hands_counted([0, 1].map(|round| total(hands, round))) }</span>
             }
             { for rounds.map(|round| html! { <span data-round={round.to_string()}>{ strings::ROUNDS[round] }</span> }) }
         </p>
@@ -89,6 +89,10 @@ pub fn bars(hands: &[Hands], answer: usize) -> Html {
         }
     };
     (0..2).filter(|round| was_held(hands, *round)).map(bar).collect()
+}
+
+fn total(hands: &[Hands], round: usize) -> u32 {
+    hands.iter().filter_map(|answer| answer[round]).map(u32::from).sum()
 }
 
 fn was_held(hands: &[Hands], round: usize) -> bool {

@@ -20,6 +20,7 @@ use crate::ui::state::action::{PageAction, StoryAction};
 use crate::ui::state::model::DialogKind;
 use crate::ui::state::script::Content;
 use crate::ui::strings;
+use crate::ui::view::dialogs::threshold::shortest_pause_button;
 use crate::ui::view::stage::perspective::perspective_card;
 use crate::ui::view::workbench::tasks::task;
 
@@ -40,7 +41,10 @@ pub fn words(props: &StateProps) -> Html {
         <div class="words">
             { contents(props) }
             // The key gives each slide a new element, which starts scrolled to its top.
-            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>{ body }</section></>
+            <><section key={state.story.slide} {class} id="words" tabindex="0" aria-label={strings::STORY}>
+                { body }
+                if state.offers_shortest_pause() { { shortest_pause_button(props) } }
+            </section></>
             { edition_note(state) }
         </div>
     }
