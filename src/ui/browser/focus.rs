@@ -42,11 +42,13 @@ pub fn focus_soon(id: &'static str) {
     });
 }
 
-/// Focuses this element after the pending render, if that render removed the focused element.
+/// Focuses this element after the pending render, if that removed or hid the focused element.
 pub fn keep_focus(id: &'static str) {
     after_render(move || {
         let active = document().and_then(|d| d.active_element());
-        if active.is_none_or(|e| e.tag_name() == "BODY") {
+        // A hidden element keeps the focus until the next frame.
+        let is_hidden = |element: &Element| element.get_bounding_client_rect().width() == 0.0;
+        if active.is_none_or(|e| e.tag_name() == "BODY" || is_hidden(&e)) {
             offer_focus(id);
         }
     });
