@@ -247,9 +247,6 @@ export async function running(tab) {
   await drawn(tab);
 }
 
-/** Opens a folded section of the story column: `runs` or `pauses`. */
-export const unfold = (tab, id) => tab.locator(`#${id}`).evaluate((details) => { details.open = true; });
-
 /** Waits until the focused element has this id, or matches this pattern. */
 export async function focusIs(tab, id) {
   const [source, exact] = id instanceof RegExp ? [id.source, false] : [id, true];
