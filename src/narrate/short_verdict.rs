@@ -1,13 +1,15 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use super::format::{and, capital, count, one_line};
+use super::format::{and, capital, count, one_line, span};
 use super::headline::{Headline, Tone};
 use super::narrator::Narrator;
 use crate::judge::{Finding, Interval, IntervalKind, Operation, Testimony};
-use crate::run::Run;
+use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, sort};
 
 const MOST_WORDS: usize = 6;
+/// From this many clients on, the wake-ups say more about a calm run than its data does.
+const CROWD: usize = 5;
 
 /// The result of the events up to `last`: `Lost update: 20 is gone`. `headline` is the verdict on
 /// the same events, and `is_final` says that nothing can change it any more.
@@ -25,11 +27,22 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
             (false, false) => ("Stale write rejected", None),
         },
         Tone::Near => (word, narrator.short_risk().map(String::from)),
-        Tone::Calm => (word, narrator.only_value().filter(|_| is_over)),
+        Tone::Calm if is_final && run.judgement.verdict.orphan_us > 0 => {
+            let stuck = span(Micros(run.judgement.verdict.orphan_us));
+            let timed = format!("lock stuck for {stuck}");
+            let fits = is_short(&format!("{word}: {timed}"));
+            (word, Some(if fits { timed } else { "locked for nobody".into() }))
+        }
+        Tone::Calm if is_over => (word, narrator.wake_ups().or_else(|| narrator.only_value())),
+        Tone::Calm => (word, None),
     };
     // A long name can leave no room for the detail.
     let both = detail.map(|detail| format!("{result}: {detail}"));
-    both.filter(|both| both.split(' ').count() <= MOST_WORDS).unwrap_or_else(|| result.into())
+    both.filter(|both| is_short(both)).unwrap_or_else(|| result.into())
+}
+
+fn is_short(words: &str) -> bool {
+    words.split_whitespace().count() <= MOST_WORDS
 }
 
 /// Who holds a lock after the event `last`, and who only thinks so: `A thinks it holds. B does.`
@@ -140,6 +153,14 @@ impl Narrator<'_> {
             }
             _ => None,
         })
+    }
+
+    /// `45 wake-ups`, if the clients are a crowd.
+    fn wake_ups(&self) -> Option<String> {
+        let is_crowd = self.run.names().of_kind(NodeKind::Client).count() >= CROWD;
+        let woken = self.events.iter().filter(|e| matches!(e.note(), Some(Testimony::Wake(..))));
+        let count = woken.count();
+        (is_crowd && count > 1).then(|| format!("{count} wake-ups"))
     }
 
     /// Whether the client whose stale write was rejected last has written since.

@@ -8,7 +8,7 @@ use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
 use super::playhead::{Playhead, StepSize};
 use crate::diagram::{self, Frozen, Layout, Picture, StoryLayout};
-use crate::judge::Finding;
+use crate::judge::{Finding, IntervalKind};
 use crate::lesson::{Lesson, Predict, anchor};
 use crate::narrate;
 use crate::run::event::{self, Weight};
@@ -315,7 +315,17 @@ fn finished(run: &Run) -> u32 {
             || event.note().is_some_and(|note| note.operation().is_some())
     });
     let last = last.unwrap_or(events.len().saturating_sub(1)) as u32;
-    run.judgement.findings.iter().map(|f| f.event().0).fold(last, u32::max)
+    let found = run.judgement.findings.iter().map(Finding::event);
+    found.chain(orphan_ends(run)).map(|event| event.0).fold(last, u32::max)
+}
+
+/// The events that free a lock which was held for nobody. The verdict counts the time up to them.
+fn orphan_ends(run: &Run) -> impl Iterator<Item = EventId> {
+    run.judgement.orphaned.iter().filter_map(|orphan| {
+        let own = (IntervalKind::Truth, orphan.lock, orphan.client);
+        let mut intervals = run.judgement.intervals.iter();
+        intervals.find(|i| (i.kind, i.lock, i.client) == own && orphan.from < i.to)?.ended
+    })
 }
 
 /// A time shortly after this event and after the start of every fault.
