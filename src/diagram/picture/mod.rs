@@ -207,6 +207,15 @@ impl Picture {
         found.ok().and_then(|i| self.shared.get(i)).map_or(event, |shared| shared.1)
     }
 
+    /// The first height from `y` down at which a horizontal edge cuts no line of words.
+    pub fn edge_between_words(&self, y: i32) -> i32 {
+        let cuts = |y| {
+            let mut words = self.marks_between(y, y).filter(|m| matches!(m.shape, Shape::Words(_)));
+            words.any(|mark| mark.bounds.top < y && y < mark.bounds.bottom)
+        };
+        (y..y + 2 * self.style.text()).find(|y| !cuts(*y)).unwrap_or(y)
+    }
+
     /// The marks that intersect a vertical range, in drawing order.
     pub fn marks_between(&self, top: i32, bottom: i32) -> impl Iterator<Item = &Mark> + '_ {
         self.marks.iter().filter(move |m| m.bounds.bottom >= top && m.bounds.top <= bottom)

@@ -11,12 +11,16 @@ use crate::sim::{EventId, What};
 
 /// The least size of the field for a duration.
 const FIELD: (i32, i32) = (52, 24);
+/// How far under the start of a bar its words begin.
+const BAR_INSET: i32 = 4;
 /// Costs, in the unit of the penalties for crossing a line. Two pixels of distance cost one.
 const LINE_BREAK: i32 = 5;
 const OTHER_SIDE: i32 = 14;
 const ACROSS: i32 = 20;
 /// The cost of a shorter wording, in a narrow picture and in a wide one.
 const SHORTER: [i32; 2] = [4, 14];
+/// With this reach, words take any free place rather than be left out.
+pub(super) const LAST_RESORT: i32 = 240;
 
 /// One way to set a label.
 struct Setting {
@@ -33,6 +37,7 @@ impl Canvas<'_> {
     pub(super) fn label(&mut self, note: &Note, y: i32, reach: i32) -> bool {
         let mut best: Option<Setting> = None;
         let server = self.server_name(note);
+        let lowest = self.lowest_top(note).filter(|_| reach < LAST_RESORT).unwrap_or(i32::MAX);
         let shorter = SHORTER[usize::from(self.picture.style.text() > SIZE)];
         for (anchor, x, side_cost) in self.sides(note, y) {
             for (rank, wording) in (0..).zip(&note.wordings) {
@@ -49,12 +54,30 @@ impl Canvas<'_> {
                         );
                         tried = setting.area.right - setting.area.left;
                         setting.cost += cost;
-                        best = self.shifted(note, setting, reach, limit).or(best);
+                        best = self.shifted(note, setting, reach, lowest, limit).or(best);
                     }
                 }
             }
         }
         best.map(|setting| self.write(note, setting)).is_some()
+    }
+
+    /// How far down a note's words may begin. Lower words would tell events in the wrong order.
+    fn lowest_top(&self, note: &Note) -> Option<i32> {
+        match note.subject {
+            Subject::Bar => {
+                let own = (note.node, note.event, note.at);
+                let bar = self.plot.bars.iter().find(|b| (b.client, b.event, b.from) == own)?;
+                Some((self.y(bar.to) - self.line_height()).max(self.y(bar.from) + BAR_INSET))
+            }
+            Subject::Moment if note.duration.is_none() => {
+                let next = self.arrows_with(note).find(|arrow| *arrow > note.event)?;
+                let marks = self.picture.marks.iter().filter(|mark| mark.event == next);
+                let words = marks.filter(|mark| matches!(mark.shape, Shape::Words(_)));
+                words.map(|mark| mark.bounds.top).min()
+            }
+            _ => None,
+        }
     }
 
     /// The setting at the free height that costs least, if that is less than `limit`.
@@ -63,23 +86,28 @@ impl Canvas<'_> {
         note: &Note,
         setting: Setting,
         reach: i32,
+        lowest: i32,
         mut limit: i32,
     ) -> Option<Setting> {
         // Words may follow their bar downwards. Across another lane they would seem to be about it.
-        let (up, down, gap_weight) =
-            if note.subject == Subject::Bar { (4, reach + 16, 3) } else { (reach, reach, 1) };
+        let (up, down, gap_weight) = if note.subject == Subject::Bar {
+            (BAR_INSET, reach + 16, 3)
+        } else {
+            (reach, reach, 1)
+        };
         // A line through words harms them more than a gap harms a lane.
         let line_weight = if note.duration.is_some() { 20 } else { 2 };
         let mut best = None;
+        let rise = setting.area.top.max(lowest) - lowest;
+        let (top, bottom) = (setting.area.top - rise, setting.area.bottom - rise);
         for shift in (0..=down).step_by(3).flat_map(|d| [d, -d]).skip(1).filter(|d| *d >= -up) {
             let least = setting.cost + shift.abs() / 2;
             if least >= limit {
                 break;
             }
-            let Area { top, bottom, .. } = setting.area;
             let area = Area { top: top + shift, bottom: bottom + shift, ..setting.area };
             let claim = padded(area);
-            if self.space.is_free(&claim) {
+            if area.top <= lowest && self.space.is_free(&claim) {
                 let cost = least
                     + line_weight * self.space.crossings(&claim)
                     + gap_weight * self.uprights.crossings(&claim);
@@ -184,7 +212,7 @@ impl Canvas<'_> {
             Anchor::Middle => (x - wide / 2).min(self.picture.width - wide - 2).max(2),
         };
         let top = match note.subject {
-            Subject::Bar => y + 4,
+            Subject::Bar => y + BAR_INSET,
             Subject::Arrow(_) if self.arrows_with(note).any(|other| other < note.event) => y + 10,
             Subject::Arrow(_) | Subject::Watch(_) => y - high - 2,
             _ => y - high / 2,

@@ -19,10 +19,11 @@ use crate::judge::Testimony;
 use crate::run::Run;
 use crate::sim::{EventId, Micros, MsgId, Table, sort_by_key};
 use canvas::Canvas;
+use labels::LAST_RESORT;
 use plot::model::{Note, Subject};
 
 /// How far words may stand from their mark, in each pass. A pass adds room where they did not fit.
-const REACH: [i32; 5] = [24, 24, 30, 42, 240];
+const REACH: [i32; 5] = [24, 24, 30, 42, LAST_RESORT];
 /// The height added for words that did not fit.
 const ROOM: i32 = 16;
 

@@ -8,18 +8,23 @@ use super::plot::model::{Note, Subject};
 use crate::diagram::layout::signs::icon_shape;
 use crate::diagram::picture::{Knot, Picture, Point, Shape, TICK};
 use crate::diagram::scene::model::{End, Flight};
+use crate::diagram::text_width::SIZE;
 use crate::sim::{Micros, Table, sort};
 
 /// A gap of this length is drawn as a break in the lanes.
 pub(super) const IDLE: Micros = Micros::from_millis(4_000);
 /// Shorter gaps get less than the usual room, and longer ones more.
 const USUAL: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(500)];
-/// The visible height holds this many rows: two clients' turns and one fault.
-const VISIBLE_ROWS: i32 = 22;
+/// The visible height holds two clients' turns and one fault. They take this many usual rows, and
+/// a fixed height for signs, a break and the margins.
+const VISIBLE_ROWS: i32 = 16;
+const FIXED_HEIGHT: i32 = 104;
 /// The least and the greatest usual distance between rows.
-const STEP: [i32; 2] = [16, 28];
-/// With more lanes than this, labels need more lines, so rows are at least this far apart.
-const DENSE: (usize, i32) = (4, 23);
+const STEP: [i32; 2] = [16, 32];
+/// The same in a narrow picture, where steeper arrows would leave no room for their words.
+const NARROW_STEP: [i32; 2] = [16, 22];
+/// With more lanes than this, labels need more lines, and runs have more rows.
+const DENSE: (usize, [i32; 2]) = (4, [23, 26]);
 /// Words of more letters than this are likely to take several lines.
 const ONE_LINE: usize = 12;
 /// The radius of the largest sign that a write can get.
@@ -73,8 +78,14 @@ pub(super) fn rows(
     extra: &[i32],
 ) -> Rows {
     let visible = height - frame.header_height;
-    let least = if plot.run.names().nodes.len() > DENSE.0 { DENSE.1 } else { STEP[0] };
-    let step = (visible / VISIBLE_ROWS).clamp(least, STEP[1]);
+    let [least, most] = if plot.run.names().nodes.len() > DENSE.0 {
+        DENSE.1
+    } else if frame.style.text() > SIZE {
+        STEP
+    } else {
+        NARROW_STEP
+    };
+    let step = ((visible - FIXED_HEIGHT) / VISIBLE_ROWS).clamp(least, most);
     // Each turn of a crowd has three rows, and all turns should be in sight together.
     let thin = if plot.crowd {
         (visible / (3 * frame.lanes.len() as i32)).clamp(2, step / 2)
@@ -89,6 +100,10 @@ pub(super) fn rows(
         let notes = &rest[..rest.partition_point(|note| note.at <= at)];
         let usual = if notes.is_empty() { thin } else { step };
         y += extra;
+        // A delay's words stand between a message and its own words.
+        if notes.iter().any(|note| note.subject == Subject::Moment && note.duration.is_some()) {
+            y += STEP[0];
+        }
         y += match rows.knots.last().map(|last| at.since(last.at)) {
             None if notes.iter().any(|note| note.strong) => step,
             None => 0,

@@ -78,7 +78,14 @@ impl Viewport {
         // Playing never scrolls back. In the workbench, marks stay under the pointer if they can.
         let stays =
             state.playback.playing || state.shows_full_picture() && !state.playback.elsewhere;
-        let y = if stays && (least..=most).contains(&now.y) { now.y } else { least.min(most) };
+        let y = if stays && (least..=most).contains(&now.y) {
+            now.y
+        } else if stays {
+            least.min(most)
+        } else {
+            let header = picture.header_height;
+            (picture.edge_between_words(least + header) - header).min(most)
+        };
         Point { x: x.min(picture.width - stage.width).max(0), y: y.max(0) }
     }
 

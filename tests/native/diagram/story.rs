@@ -145,6 +145,20 @@ fn the_accident_fits_and_the_rejection_takes_the_place_of_the_star() {
 }
 
 #[test]
+fn a_client_wakes_up_no_lower_than_it_writes() {
+    let run = deposits().edits(PAUSE).run();
+    let told = ["resume", "write"].map(|kind| nth_event(&run, kind, "client-a", 1));
+    for size in SIZES {
+        let picture = story(&run, size, &told);
+        let [wakes, writes] = told.map(|id| {
+            let words = picture.marks.iter().find(|m| m.event == id && text(m).is_some());
+            words.expect("its words").bounds.top
+        });
+        assert!(wakes <= writes + 2, "{size:?}");
+    }
+}
+
+#[test]
 fn tokens_move_nothing() {
     let run = deposits().edits(PAUSE).run();
     for (width, height) in SIZES {

@@ -67,11 +67,7 @@ impl Plot<'_> {
             || matches!(event.note(), Some(Testimony::Accept(..)))
             || matches!(event.what, What::PauseTask(..));
         // A failed check already says why the belief ends.
-        let before = self.run.record.event(EventId(sign.event.0.saturating_sub(1))).note();
-        let checked = matches!(
-            (before, event.note()),
-            (Some(Testimony::Check(_, false)), Some(Testimony::Doubt(..)))
-        );
+        let checked = self.failed_check_before(sign.event).is_some();
         let minor = checked
             || matches!(
                 event.note(),
@@ -81,6 +77,14 @@ impl Plot<'_> {
             );
         let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
         wanted && !has_own_words && !sign.words.is_empty()
+    }
+
+    /// The failed check that makes a client give up its belief at this event.
+    pub(super) fn failed_check_before(&self, id: EventId) -> Option<EventId> {
+        let before = EventId(id.0.checked_sub(1)?);
+        let notes = [before, id].map(|id| self.run.record.event(id).note());
+        matches!(notes, [Some(Testimony::Check(_, false)), Some(Testimony::Doubt(..))])
+            .then_some(before)
     }
 
     /// Words the end of a grant by its holder's name, because its token may not be shown.

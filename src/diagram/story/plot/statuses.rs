@@ -115,6 +115,7 @@ impl<'r> Plot<'r> {
             if nodes.contains(&interval.client) || served && interval.kind == IntervalKind::Truth {
                 changes.push((interval.from, interval.began, Change::Begins(interval)));
                 let ended = interval.ended.unwrap_or(interval.began);
+                let ended = self.failed_check_before(ended).unwrap_or(ended);
                 changes.extend((!interval.open).then_some((
                     interval.to,
                     ended,
