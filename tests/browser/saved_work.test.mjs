@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pid } from "node:process";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
@@ -135,7 +136,7 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
 }));
 
 async function choose(tab, name, content) {
-  const path = join(tmpdir(), `lockscope-${process.pid}-${name}`);
+  const path = join(tmpdir(), `lockscope-${pid}-${name}`);
   await writeFile(path, content);
   await showTools(tab, "Runs");
   const before = await tab.locator("#work-told").textContent();

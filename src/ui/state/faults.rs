@@ -20,6 +20,8 @@ pub const OCCASIONS: [&str; 8] =
 const SUGGESTED_PAUSE: Micros = Micros::from_secs(12);
 /// By how much the suggested pause outlasts the TTL at least.
 const PAST_TTL: Micros = Micros::from_secs(2);
+/// How long a client has held the lock at a proposed start time, so that its first read is over.
+const INTO_SECTION: Micros = Micros::from_millis(500);
 /// The number of events that the page simulates to find a suggestion, while the learner waits.
 const SUGGESTION_BUDGET: usize = 20_000;
 
@@ -135,7 +137,7 @@ impl State {
         Micros(round.into_iter().find(|m| *m < next).unwrap_or(least))
     }
 
-    /// A start time for a fault, if the node has nothing left to do at the playhead. It is just after
+    /// A start time for a fault, if the node has nothing left to do at the playhead. It is soon after
     /// the node first has a lock. For a server, any client's lock counts.
     pub fn earlier_moment(&self, node: ProcId) -> Option<Micros> {
         let (run, world) = (&self.show.run, self.show.world(self.head));
@@ -146,8 +148,9 @@ impl State {
         }
         let is_server = run.names().node(node).kind != NodeKind::Client;
         let mut beliefs = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Belief);
-        let began = beliefs.find(|i| is_server || i.client == node).map(|i| i.began.0);
-        Some(State { head: self.show.head(began), ..self.clone() }.moment())
+        let held = beliefs.find(|i| is_server || i.client == node);
+        let at = held.map(|i| i.from.plus(INTO_SECTION.min(Micros(i.to.since(i.from).0 / 2))));
+        Some(State { head: self.show.head_at(at.unwrap_or_default()), ..self.clone() }.moment())
     }
 
     /// The state that a fault meets if it starts at `at`, or else at the playhead.
