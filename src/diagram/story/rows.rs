@@ -22,7 +22,7 @@ const FIXED_HEIGHT: i32 = 104;
 /// The least and the greatest usual distance between rows.
 const STEP: [i32; 2] = [16, 32];
 /// The same in a narrow picture, where steeper arrows would leave no room for their words.
-const NARROW_STEP: [i32; 2] = [16, 22];
+const NARROW_STEP: [i32; 2] = [16, 20];
 /// With more lanes than this, labels need more lines, and runs have more rows.
 const DENSE: (usize, [i32; 2]) = (4, [23, 26]);
 /// Words of more letters than this are likely to take several lines.
