@@ -41,7 +41,7 @@ pub(super) struct LearningPath {
     pub title: String,
     pub hook: String,
     pub lead: String,
-    /// Whether the lessons open in presenter mode.
+    /// Whether the lessons open in the class view.
     #[serde(default)]
     pub present: bool,
     pub groups: Vec<Group>,

@@ -81,7 +81,7 @@ struct TeacherSheet<'l> {
 }
 
 impl TeacherSheet<'_> {
-    /// Links to the lesson's presenter mode and to its hand-out.
+    /// Links to the lesson’s class view and to its hand-out.
     fn ways(&self) -> Element {
         let wall = address(self.lesson, Link { present: true, ..run_link(self.lesson, BASE) });
         let leaf = format!("{}.html", self.lesson.stem());

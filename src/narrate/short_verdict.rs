@@ -181,7 +181,7 @@ impl Narrator<'_> {
             Finding::Overlap { .. } => Some((1, "two holders at once")),
             Finding::DoubleGrant { .. } => Some((2, "lock granted twice")),
             Finding::Broken { .. } => Some((3, "lease ended early")),
-            Finding::Outlived { .. } => Some((4, "client overran its lease")),
+            Finding::Outlived { .. } => Some((4, "request outlived its lease")),
             _ => None,
         });
         ranked.min().map(|(_, risk)| risk)

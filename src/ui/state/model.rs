@@ -87,7 +87,7 @@ pub struct Playback {
     pub seen: Micros,
     /// Playback is running.
     pub playing: bool,
-    /// The step size of the transport buttons.
+    /// The step size of the playback buttons.
     pub size: StepSize,
     /// The playback speed, in quarters of normal speed.
     pub speed: u32,
@@ -169,7 +169,7 @@ pub struct Tasks {
 /// The class view.
 #[derive(Clone, Default, Debug)]
 pub struct Presenter {
-    /// Presenter mode is on.
+    /// The class view is on.
     pub present: bool,
     /// The screen is black.
     pub blank: bool,

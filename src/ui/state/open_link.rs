@@ -43,7 +43,7 @@ pub struct Destination {
     pub part: Option<String>,
     /// Whether the workbench is open.
     pub workbench: bool,
-    /// Whether presenter mode is on.
+    /// Whether the class view is on.
     pub present: bool,
     /// The view to show.
     pub view: View,

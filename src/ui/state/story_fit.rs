@@ -97,8 +97,10 @@ impl State {
     pub(super) fn open_story(&mut self, place: &Destination) {
         let mut slides = self.story.script.slides.iter();
         let named = slides.position(|slide| Some(slide.content.id(&self.lesson)) == place.part);
-        let names_a_moment =
-            place.event.is_some() || place.variant.is_some() || place.level.is_some();
+        let names_a_moment = place.event.is_some()
+            || place.time.is_some()
+            || place.variant.is_some()
+            || place.level.is_some();
         if !names_a_moment && self.is_exactly(0) {
             self.open_first_slide(named.unwrap_or(0));
         } else if let Some(index) = named {

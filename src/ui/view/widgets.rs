@@ -9,7 +9,7 @@ use crate::narrate::Tone;
 
 // The icon paths that several views share.
 
-/// An icon of the transport and the header, 20 by 20.
+/// An icon of a button, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true"><path d={path} /></svg>
