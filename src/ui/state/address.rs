@@ -88,7 +88,9 @@ impl Route {
 fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {
     let lesson = &state.lesson;
     let variant = lesson.variants.get(state.variant);
-    let named = variant.filter(|_| state.variant > 0 || state.tasks.level.is_some());
+    // A link that names neither run nor event opens the run and event of its slide.
+    let rewound = event.is_none() && (state.story.slide > 0 || state.slide().event.is_some());
+    let named = variant.filter(|_| rewound || state.variant > 0 || state.tasks.level.is_some());
     let seed = lesson.scenario.seed;
     let link = Link {
         lesson: lesson.id.clone(),

@@ -115,14 +115,15 @@ impl State {
     }
 
     /// Whether the words offer the search for the shortest pause. They do in a lesson about the
-    /// length of a pause, once the learner has changed that length or has seen its harm.
+    /// length of a pause, once the learner has changed that length or has answered a question.
     pub fn offers_shortest_pause(&self) -> bool {
-        let harmed = first_harm(&self.show.run).is_some_and(|event| Some(event) <= self.head.event);
+        let mut so_far = self.story.script.slides[..=self.story.slide].iter();
+        let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
         let has_room =
             !self.workbench && !self.presenter.present && self.slide().content != Content::End;
         has_room
             && self.lesson.live_names().contains(&"pause")
-            && (harmed || self.story.fit != Fit::Exact)
+            && (answered || self.story.fit != Fit::Exact)
     }
 
     /// The one switch of the story view, with its index. It appears once there is harm to prevent.

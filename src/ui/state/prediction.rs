@@ -57,6 +57,12 @@ impl State {
         self.show.questions[self.asked()?].filter(|(asked, _)| Some(*asked) == self.head.event)
     }
 
+    /// The question that would come next, if a changed number has made it false.
+    pub fn skipped_question(&self) -> Option<Content> {
+        let next = self.story.slide + 1;
+        (next < self.story.script.end && self.skips(next)).then(|| self.slide_at(next).content)
+    }
+
     /// The event that has just answered a question.
     pub fn ringed(&self) -> Option<u32> {
         let slide = self.slide();

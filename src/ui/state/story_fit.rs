@@ -105,6 +105,11 @@ impl State {
             self.open_first_slide(named.unwrap_or(0));
         } else if let Some(index) = named {
             self.set_slide(index);
+            // The sender had seen the run up to the slide, even if the playhead is before it.
+            let told = self.head_of_slide(self.slide());
+            if self.story.fit != Fit::Other && told.event > self.head.event {
+                (self.playback.seen, self.stage.furthest_event) = (told.at, told.event);
+            }
         } else {
             self.set_slide(0);
             self.find_slide(self.story.script.slides.len());

@@ -87,6 +87,7 @@ fn a_link_opens_the_slide_and_the_moment_that_it_was_made_on() {
         for _ in 0..=state.story.script.end {
             for sent in [
                 state.clone(),
+                state.after(Action::Playback(PlaybackAction::Start)),
                 state.after(Action::Playback(PlaybackAction::Step(StepSize::Event, true))),
             ] {
                 let address = Route::of(&sent);
@@ -141,6 +142,7 @@ fn the_switch_does_what_the_button_does_and_takes_it_back() {
 fn a_longer_pause_keeps_the_story_but_not_its_question() {
     let longer = with_pause(&next_slide(&newest("break-it")), "20s");
     assert_eq!((slide(&longer).as_str(), longer.story.fit), ("break", Fit::Retimed));
+    assert_eq!(next_slide(&next_slide(&longer)).skipped_question(), Some(Content::Question(0)));
     let harmed = pressed(&longer);
     assert_eq!(slide(&harmed), "lost");
     let mended = pressed(&pressed(&harmed));

@@ -148,8 +148,14 @@ impl<'r> Plot<'r> {
         let content = |cell: CellId| state.cells[usize::from(cell.0)];
         let named = |cell: &CellId| value(self.run, "", *cell, content(*cell).0);
         if let Some((cell, right)) = own.iter().find_map(|cell| Some((cell, content(*cell).1?))) {
-            let starts = [named(cell) + ", ", format!("{}, ", content(*cell).0), String::new()];
-            return (Role::Danger, starts.map(|start| format!("{start}not {right}")).to_vec());
+            let is = content(*cell).0;
+            let wordings = [
+                format!("{}, not {right}", named(cell)),
+                format!("{is}, not {right}"),
+                format!("{is}≠{right}"),
+                is.to_string(),
+            ];
+            return (Role::Danger, wordings.to_vec());
         }
         let all = own.iter().map(named).collect::<Vec<_>>().join(", ");
         let last = state.last_cell.as_ref().or(own.first()).map(named).unwrap_or_default();

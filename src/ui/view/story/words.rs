@@ -99,6 +99,14 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
                 <p class="prose">{ variant.shows.clone().or_else(|| state.short_verdict()).unwrap_or_default() }</p>
             }</>
             <div class="prose">{ for text }{ evidence(&beat.blocks, state) }</div>
+            <>if let Some(question) = state.skipped_question() {
+                <p class="feedback">
+                    { strings::QUESTION_SKIPPED }{ " " }
+                    <button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Open(question)))}>
+                        { strings::ASK_UNCHANGED }
+                    </button>
+                </p>
+            }</>
             <>if has_goal { { goal(props) } }</>
             <>if linked.is_some() {
                 <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
