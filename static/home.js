@@ -154,7 +154,7 @@ home.addEventListener("route", onRoute);
 home.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });
 addEventListener("pagehide", () => tryStorage(() => sessionStorage.setItem(PLACES_KEY, JSON.stringify(places))));
-addEventListener("hashchange", ({ oldURL }) => rememberPart(oldURL));
+addEventListener("hashchange", ({ oldURL }) => oldURL && rememberPart(oldURL));
 addEventListener("pagehide", () => rememberPart(location.href));
 // The reader may finish a lesson in another tab.
 addEventListener("storage", showProgress);

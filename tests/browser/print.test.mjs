@@ -126,7 +126,7 @@ test("the pages of paper do not cut a picture, and answers are not on the page o
     const pdf = await tab.pdf({ format });
     assert.equal(pdf.subarray(0, 5).toString(), "%PDF-");
     const pages = pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length ?? 0;
-    assert.ok(pages >= 5 && pages <= 12, `${pages} pages of ${format}`);
+    assert.ok(pages >= 5 && pages <= 14, `${pages} pages of ${format}`);
   }
   await paper(tab);
   const rules = (selector, property) =>

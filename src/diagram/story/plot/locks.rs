@@ -103,11 +103,7 @@ impl Plot<'_> {
             _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
             TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
                 let ttl = narrate::span(at.since(granted.at));
-                vec![
-                    format!("after {ttl}\nthe lock expires"),
-                    "lock expires".into(),
-                    "expired".into(),
-                ]
+                vec![format!("after {ttl}\nthe lock expires"), "lock expires".into()]
             }
             TruthEnd::Expired(_) => vec![format!("{holder}’s lock expires"), "lock expires".into()],
             _ => vec![format!("{holder}’s lock is\u{a0}gone")],
