@@ -36,6 +36,7 @@ fn scenario(rounds: u32) -> Compiled {
         cells: [("x".to_string(), 0)].into(),
         resources: Default::default(),
         gateway: false,
+        labels: Default::default(),
         invariant: None,
         clients: [("client-a".to_string(), client("0s")), ("client-b".to_string(), client("1ms"))]
             .into(),
@@ -174,6 +175,7 @@ fn crowded() {
         cells: [("x".to_string(), 0)].into(),
         resources: Default::default(),
         gateway: false,
+        labels: Default::default(),
         invariant: None,
         clients: (0..50).map(|n| (format!("client-{:02}", n + 1), client(n))).collect(),
     };

@@ -189,7 +189,8 @@ fn came_true() -> Element {
 
 fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().and_then(misconception).unwrap_or("");
-    said("span", "quiet", belief_note(thought))
+    let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
+    said("span", "quiet", belief_note(thought) + &reply)
 }
 
 fn link(to: &str, text: &str) -> Element {

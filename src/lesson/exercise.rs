@@ -37,6 +37,9 @@ pub struct Answer {
     /// The misconception behind a wrong answer: `M3`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub misconception: Option<String>,
+    /// The explanation for a learner who chose this answer, in place of the prediction's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub why: Option<String>,
 }
 
 /// A closing question, with a model answer.

@@ -196,6 +196,9 @@ pub struct Variant {
     /// Cells that replace all of the scenario's cells, unless this is empty.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub cells: Table<String, i64>,
+    /// Overrides of the scenario's labels.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub labels: Table<String, String>,
     /// An invariant in place of the scenario's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invariant: Option<String>,
@@ -348,6 +351,7 @@ impl Variant {
             settings: Table::new(),
             clients: Table::new(),
             cells: Table::new(),
+            labels: Table::new(),
             invariant: None,
             gateway: false,
             edits: Vec::new(),
@@ -361,6 +365,7 @@ impl Variant {
     pub fn same_scene(&self, other: &Variant) -> bool {
         (&self.settings, &self.clients, &self.cells, &self.invariant, self.gateway)
             == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
+            && self.labels == other.labels
     }
 
     /// Whether the variant overrides the part of the scenario at this path.
@@ -433,6 +438,9 @@ impl Lesson {
         }
         for (id, client) in &variant.clients {
             scenario.clients.insert(id.clone(), client.clone());
+        }
+        for (id, label) in &variant.labels {
+            scenario.labels.insert(id.clone(), label.clone());
         }
         if !variant.cells.is_empty() {
             scenario.cells.clone_from(&variant.cells);

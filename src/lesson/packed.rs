@@ -198,12 +198,12 @@ packed! {
         edition: FIRST_EDITION, newest_edition, next, ask, remember,
     }
     NextLesson { id, title }
-    Variant { name, title, settings, clients, cells, invariant, gateway, edits, expect, shows, at }
+    Variant { name, title, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
     Beat { id, title, at, variant, blocks, deed, deeper }
     Deed { variant, button, goal }
     Predict { id, question, at, variant, answers, shown, look, why }
-    Answer { text, when, misconception }
+    Answer { text, when, misconception, why }
     Recall { question, answer, from }
     LessonTask { level, goal, variant, steps, done, hint, solution }
     TaskStep { text, done, hint }
@@ -216,7 +216,7 @@ packed! {
     RealServer { title, needs, lines }
     Typed { text = "type", prints, note }
     CaseReport { thread, symptom }
-    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, clients }
+    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, clients }
     ResourceSpec { label, cells, lock }
     ClientSpec { label, start, program, tasks, on }
 }

@@ -36,6 +36,9 @@ pub struct Scenario {
     /// An expression over the cells and `done` that must hold whenever every section is settled.
     #[serde(default)]
     pub invariant: Option<String>,
+    /// Labels in place of the usual ones, by node id: `Redis 1` for `redis-a`.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub labels: Table<String, String>,
     /// The clients, by node id.
     pub clients: Table<String, ClientSpec>,
 }

@@ -46,6 +46,12 @@ pub const KEYS: &[Key] = &[
     key("scenario.locks", "list of names", Some("[\"lock\"]"), "The locks."),
     key("scenario.cells", "table of numbers", Some("{}"), "Cells of the node `resource`."),
     key(
+        "scenario.labels",
+        "table of texts",
+        Some("{}"),
+        "The names that learners read, by node id.",
+    ),
+    key(
         "scenario.gateway",
         "true or false",
         Some("false"),
@@ -92,6 +98,12 @@ pub const KEYS: &[Key] = &[
     ),
     key("variants.NAME.cells", "table of numbers", Some("none"), "Cells in place of all above."),
     key(
+        "variants.NAME.labels",
+        "table of texts",
+        Some("{}"),
+        "Labels that replace those of the scenario.",
+    ),
+    key(
         "variants.NAME.invariant",
         "expression",
         Some("none"),
@@ -111,6 +123,12 @@ pub const KEYS: &[Key] = &[
         "M1 to M22",
         Some("none"),
         "Where a wrong answer comes from; every one that does not come true names it.",
+    ),
+    key(
+        "predict[].answers[].why",
+        "text",
+        Some("that of the prediction"),
+        "The explanation for a learner who chose this answer.",
     ),
     key("predict[].shown", "event", None, "The event that shows the answer."),
     key(

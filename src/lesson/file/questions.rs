@@ -37,8 +37,9 @@ impl FrontMatterReader<'_, '_> {
             let text = reader.required(&mut f, "text", Self::words);
             let when = reader.required(&mut f, "when", Self::line);
             let misconception = reader.optional(&mut f, "misconception", Self::misconception);
+            let why = reader.optional(&mut f, "why", Self::words);
             reader.rest(f);
-            Some(Answer { text: text?, when: when?, misconception })
+            Some(Answer { text: text?, when: when?, misconception, why })
         })?;
         if !(2..=4).contains(&answers.len()) {
             let message = format!("found {} answers, expected 2 to 4", answers.len());

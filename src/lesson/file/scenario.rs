@@ -21,6 +21,7 @@ impl FrontMatterReader<'_, '_> {
         let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
         let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
         let invariant = self.optional(&mut f, "invariant", Self::words);
+        let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
         let clients = self.required(&mut f, "clients", Self::clients);
         self.rest(f);
         Some(Scenario {
@@ -33,6 +34,7 @@ impl FrontMatterReader<'_, '_> {
             resources,
             gateway,
             invariant,
+            labels,
             clients: clients?,
         })
     }
@@ -91,6 +93,14 @@ impl FrontMatterReader<'_, '_> {
             cells.insert(name, self.whole(value).unwrap_or_default());
         }
         Some(cells)
+    }
+
+    pub(super) fn labels(&mut self, value: &TomlValue<'_>) -> Option<Table<String, String>> {
+        let mut labels = Table::new();
+        for (id, _, value) in self.entries(value)? {
+            labels.insert(id, self.words(value).unwrap_or_default());
+        }
+        Some(labels)
     }
 
     fn resources(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ResourceSpec>> {

@@ -35,6 +35,7 @@ impl Checker<'_, '_, '_> {
             };
             self.variant(lesson, variant, &names);
             self.linked(lesson, variant);
+            self.labels(lesson, variant, &names);
             for draft in words.beats.iter().filter(|d| d.beat.variant == variant.name) {
                 let at = &draft.beat.at.text;
                 self.attribute(EventRef::parse(at, &names).map(|_| ()), at, draft.at_byte);
@@ -84,6 +85,18 @@ impl Checker<'_, '_, '_> {
                 words,
                 self.base + find(self.tree, &["say"]).0.start,
             );
+        }
+    }
+
+    /// Checks that each label has a node. The scenario's labels name the nodes of the base variant.
+    fn labels(&mut self, lesson: &Lesson, variant: &Variant, names: &Names) {
+        let shared = lesson.scenario.labels.keys().filter(|_| variant.name == BASE);
+        let shared = shared.map(|id| (id, vec!["scenario", "labels", id]));
+        let own =
+            variant.labels.keys().map(|id| (id, vec!["variants", &variant.name, "labels", id]));
+        for (id, path) in shared.chain(own).filter(|(id, _)| names.find(id).is_none()) {
+            let known = instead(id, "nodes", names.nodes.iter().map(|node| node.id.as_str()));
+            self.wrong(&path, 0, format!("no node `{}`{known}", short(id)));
         }
     }
 

@@ -38,6 +38,7 @@ impl FrontMatterReader<'_, '_> {
         let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
         let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
         let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+        let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
         let invariant = self.optional(&mut f, "invariant", Self::words);
         let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
         let edits = self.optional(&mut f, "edits", Self::lines).unwrap_or_default();
@@ -52,6 +53,7 @@ impl FrontMatterReader<'_, '_> {
             settings,
             clients,
             cells,
+            labels,
             invariant,
             gateway,
             edits,

@@ -87,7 +87,9 @@ impl State {
     pub fn feedback(&self, question: usize) -> String {
         let guess = self.guess_for(question).filter(|_| !self.presenter.present);
         let expected = guess.map(|guess| Some(guess) == self.right_answer(question));
-        strings::feedback(expected, &self.lesson.predictions[question].why)
+        let predict = &self.lesson.predictions[question];
+        let own = guess.and_then(|guess| predict.answers.get(guess)?.why.as_ref());
+        strings::feedback(expected, own.unwrap_or(&predict.why))
     }
 
     pub(super) fn question_text(&self, question: usize) -> String {

@@ -29,6 +29,7 @@ fn scenario(settings: &[(&str, &str)], clients: &[(&str, &str, &[&str])]) -> Sce
         cells: Table::from([("balance".into(), 100)]),
         resources: Table::new(),
         gateway: false,
+        labels: Default::default(),
         invariant: Some("balance == 100 - 10 * done".into()),
         clients: clients.iter().map(client).collect(),
     }

@@ -233,3 +233,16 @@ fn a_front_matter_ends_once() {
     let said = altered(&[("[teach]", "+++\n\n[teach]")]);
     assert!(said.iter().any(|e| e.contains("third line `+++`")), "{said:?}");
 }
+
+#[test]
+fn a_label_renames_a_node_and_leaves_the_run_as_it_is() {
+    let system = "system = \"lease\"";
+    let labelled = |id: &str| format!("{system}\nlabels = {{ {id} = \"Chubby\" }}");
+    let [plain, renamed] = [system, &labelled("lock-service")]
+        .map(|line| lesson::parse(&examples()[0].replace(system, line)).expect("it is a lesson"))
+        .map(|lesson| run(&lesson, BASE));
+    assert_eq!(plain.hash(), renamed.hash());
+    assert!(lockscope::narrate::log(&renamed).contains("Chubby grants"));
+    let said = altered(&[(system, &labelled("lock-servce"))]);
+    assert!(matches!(said.as_slice(), [e] if e.contains("lock-service")), "{said:?}");
+}

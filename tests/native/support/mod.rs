@@ -96,6 +96,7 @@ impl Case {
             cells: cells.iter().map(|(n, v)| (n.to_string(), *v)).collect(),
             resources: Default::default(),
             gateway: false,
+            labels: Default::default(),
             invariant: None,
             clients: Default::default(),
         };

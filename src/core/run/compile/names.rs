@@ -65,6 +65,7 @@ impl Builder<'_> {
             names.nodes.push(Node { id: id.clone(), label, kind: NodeKind::Resource });
         }
         self.check_ids(&names);
+        self.relabel(&mut names.nodes);
         tell_apart(&mut names.nodes);
         self.check_locks();
         names.locks.clone_from(&s.locks);
@@ -75,6 +76,15 @@ impl Builder<'_> {
         let vocabulary =
             Vocabulary { locks, gateway, exclusive, stepless, ..Vocabulary::default() };
         (names, vocabulary)
+    }
+
+    /// A variant may have fewer servers than its scenario, so a label without a node is no error here.
+    fn relabel(&self, nodes: &mut [Node]) {
+        for node in nodes {
+            if let Some(label) = self.scenario.labels.get(&node.id) {
+                node.label.clone_from(label);
+            }
+        }
     }
 
     fn check_locks(&mut self) {
