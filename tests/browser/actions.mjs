@@ -212,18 +212,18 @@ const MENU = [
     [{ press: "Delay the next message", way: "Resource", length: "4" }, /^delay client-a>resource#\d+ by 4s$/],
   ]],
   ["clocks-lie?event=20", [
-    [{ press: "Let its host sleep" }, /^at \S+ suspend client-a for 12s$/],
+    [{ press: "Suspend its host" }, /^at \S+ suspend client-a for 12s$/],
     [{ press: "Freeze its machine" }, /^at \S+ freeze client-a for 12s$/],
     [{ press: "Set forward", node: "Lock service", length: "8" }, /^at \S+ clock lock-service \+8s$/],
     [{ press: "Set back", length: "8" }, /^at \S+ clock client-a -8s$/],
-    [{ press: "Let them run so", rate: "×5/4" }, /^at \S+ rate client-a 5\/4$/],
+    [{ press: "Set the clock speed", rate: "×5/4" }, /^at \S+ rate client-a 5\/4$/],
   ]],
   ["renewal-is-not-ownership?event=15", [
     [{ press: "Lose the next message" }, /^drop client-a>lock-service#\d+$/],
     [{ press: "Pause that task", task: "heartbeat" }, /^at \S+ pause client-a\.heartbeat for 12s$/],
   ]],
   ["efficiency-or-correctness?event=15", [
-    [{ press: "Let a copy of the next message arrive too", way: "Resource", length: "2" }, /^duplicate client-a>resource#\d+ by 2s$/],
+    [{ press: "Duplicate the next message", way: "Resource", length: "2" }, /^duplicate client-a>resource#\d+ by 2s$/],
   ]],
 ];
 

@@ -348,7 +348,7 @@ fn a_mistake_is_told_its_cause_and_its_mend() {
         (("\"release\"]", "\"release\"".into()), "12:11: this bracket has no end, expected `]`"),
         (
             ("client-a]", "Client-A]".into()),
-            "11:19: found `Client-A`, expected an id of lower-case letters, digits and `-`; what people read",
+            "11:19: found `Client-A`, expected an id of lower-case letters, digits and `-`; put the display name",
         ),
         (
             ("client-a]", "client-a]\ncopies = 500\nevery = \"20ms\"".into()),
@@ -384,7 +384,7 @@ fn a_mistake_out_of_another_language_is_told_its_mend() {
         (("A hook", "A \"hook\"".into()), "6:11: this quote ends the text, expected `'`"),
         (
             ("client-a]", "Client A]".into()),
-            "11:19: found `Client A`, expected an id of lower-case letters, digits and `-` such as `client-a`; what people read is its `label`",
+            "11:19: found `Client A`, expected an id of lower-case letters, digits and `-` such as `client-a`; put the display name in `label`",
         ),
         (
             (all, all.trim_matches(['[', ']']).into()),
@@ -402,11 +402,11 @@ fn a_mistake_out_of_another_language_is_told_its_mend() {
         ),
         (
             ("100 }", "100, value = 1 }".into()),
-            "10:34: the name `value` is taken by a word of programs or assertions",
+            "10:34: the name `value` is taken by a keyword of programs or assertions",
         ),
         (
             program("acquire, sleep 1s"),
-            "12:47: found `,`, expected the end of the line; each line has quotes of its own",
+            "12:47: found `,`, expected the end of the line; each line needs its own quotes",
         ),
         (program("acquire();"), "12:47: found `(`, expected no parentheses"),
         (program("acquire 5s"), "12:48: found `5s`, expected `within 5s`"),

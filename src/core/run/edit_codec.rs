@@ -299,9 +299,9 @@ fn lengthen_one(short: &str, nodes: &[String]) -> Result<String, String> {
         reader.piece(nodes)?;
     }
     if reader.out.is_empty() {
-        return Err("nothing is left of it".into());
+        return Err("it is empty".into());
     }
-    String::from_utf8(reader.out).map_err(|_| "its letters make no text".into())
+    String::from_utf8(reader.out).map_err(|_| "its characters are not valid text".into())
 }
 
 struct EditDecoder<'s> {
@@ -317,7 +317,7 @@ impl EditDecoder<'_> {
         };
         self.at += 1;
         let value = LETTERS.iter().position(|l| l == letter);
-        value.ok_or_else(|| format!("letter {} of it means nothing", self.at))
+        value.ok_or_else(|| format!("its character {} is invalid", self.at))
     }
 
     fn piece(&mut self, nodes: &[String]) -> Result<(), String> {
@@ -341,7 +341,7 @@ impl EditDecoder<'_> {
             }
             BYTE => {
                 let byte = self.letter()? << 6 | self.letter()?;
-                self.out.push(u8::try_from(byte).map_err(|_| "its letters make no text")?);
+                self.out.push(u8::try_from(byte).map_err(|_| "its characters are not valid text")?);
                 Ok(())
             }
             _ => self.fill(FEW.get(value).copied()),
@@ -349,14 +349,15 @@ impl EditDecoder<'_> {
     }
 
     fn node(&mut self, index: usize, nodes: &[String]) -> Result<(), String> {
-        let missing = || format!("it is about node {}, and there are {}", index + 1, nodes.len());
+        let missing = || format!("it names node {}, but there are only {}", index + 1, nodes.len());
         self.out.extend_from_slice(nodes.get(index).ok_or_else(missing)?.as_bytes());
         Ok(())
     }
 
     fn fill(&mut self, piece: Option<&str>) -> Result<(), String> {
         let at = self.at;
-        let piece = piece.ok_or_else(|| format!("letter {at} of it is from a newer edition"))?;
+        let piece = piece
+            .ok_or_else(|| format!("its character {at} needs a newer version of Lockscope"))?;
         for (index, fixed) in piece.split(SLOT).enumerate() {
             if index > 0 {
                 let number = self.number()?;
@@ -449,7 +450,7 @@ mod tests {
         let spoilt = short.replacen('A', "!", 1);
         assert_eq!(
             lengthen(&spoilt, &nodes()),
-            [Err("letter 1 of it means nothing".into()), Ok(edits[1].clone())]
+            [Err("its character 1 is invalid".into()), Ok(edits[1].clone())]
         );
         assert!(lengthen(".", &nodes()).iter().all(Result::is_err));
         assert!(lengthen("x", &nodes()[..1])[0].is_err_and_says("there are 1"));

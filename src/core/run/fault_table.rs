@@ -13,9 +13,9 @@ use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot, S
 use crate::judge::{EventMark, MarkIcon, MarkTone};
 use crate::sim::{CrashKind, Fault, Halt, MessageFault};
 
-const CUT: (&str, &str) = ("cut", "a cut");
-const CRASH: (&str, &str) = ("crash", "a death");
-const CLOCK: (&str, &str) = ("clock", "a clock that is wrong");
+const CUT: (&str, &str) = ("cut", "a cut link");
+const CRASH: (&str, &str) = ("crash", "a crash");
+const CLOCK: (&str, &str) = ("clock", "a wrong clock");
 
 /// Every kind of edit. The menu and the schema keep this order.
 pub static FAULTS: &[FaultSpec] = &[
@@ -36,22 +36,24 @@ pub static FAULTS: &[FaultSpec] = &[
             (
                 "at TIME pause NODE for DURATION",
                 "at 3s pause client-a for 12s",
-                "The process stops; its clocks run on. Pauses that overlap unite.",
+                "The process is paused while its clocks keep running. Overlapping pauses merge.",
             ),
             (
                 "pause NODE at TIME for DURATION",
                 "pause client-a at 3s for 12s",
-                "The same in another order.",
+                "This is the same pause in a different word order.",
             ),
             (
                 "pause CLIENT before WORD#N for DURATION",
                 "pause client-a before write#1 for 12s",
-                "It stops just before its main program executes that word for the N-th time.",
+                "The client is paused just before its main program executes that word for the \
+                 N-th time.",
             ),
             (
                 "at TIME pause CLIENT.TASK for DURATION",
                 "at 3s pause client-b.main for 9s",
-                "One task stops; the others go on. Also `before WORD#N`.",
+                "One task is paused while the other tasks keep running. This form also takes \
+                 `before WORD#N`.",
             ),
         ]),
     },
@@ -59,22 +61,22 @@ pub static FAULTS: &[FaultSpec] = &[
         word: "suspend",
         form: EditForm::Stop(Halt::Suspend),
         is_fault: true,
-        offered_as: Some(("suspend", "a host that sleeps")),
-        buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Let its host sleep" }],
+        offered_as: Some(("suspend", "a suspended host")),
+        buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Suspend its host" }],
         says: "{node}’s host sleeps",
         noun: "the sleep of {node}",
         event: None,
         docs: native_only(&[(
             "at TIME suspend NODE for DURATION",
             "at 3s suspend client-a for 12s",
-            "Its host sleeps: it stops, and its monotonic clock stands still.",
+            "The host is suspended, so the process and its monotonic clock stop.",
         )]),
     },
     FaultSpec {
         word: "freeze",
         form: EditForm::Stop(Halt::Freeze),
         is_fault: true,
-        offered_as: Some(("freeze", "a machine that freezes")),
+        offered_as: Some(("freeze", "a frozen machine")),
         buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Freeze its machine" }],
         says: "{node}’s machine freezes",
         noun: "the freeze of {node}",
@@ -82,8 +84,8 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME freeze NODE for DURATION",
             "at 3s freeze client-a for 12s",
-            "A virtual machine is stopped: it stops, and all its clocks stand still and stay \
-             behind. `suspend` and `freeze` also take `before WORD#N`.",
+            "The virtual machine is frozen, so the process and all its clocks stop. The clocks \
+             stay behind afterwards. `suspend` and `freeze` also take `before WORD#N`.",
         )]),
     },
     FaultSpec {
@@ -102,18 +104,18 @@ pub static FAULTS: &[FaultSpec] = &[
             (
                 "at TIME cut NODE NODE [for DURATION]",
                 "at 5s cut client-a lock-service for 6s",
-                "Both ways between two nodes are cut, for that long or until healed. Messages \
-                 are held.",
+                "The link between two nodes is cut in both directions, for that long or until \
+                 `heal`. The link holds its messages meanwhile.",
             ),
             (
                 "at TIME cut NODE>NODE [for DURATION]",
                 "at 5s cut client-a>lock-service",
-                "One way only.",
+                "The link is cut in one direction only.",
             ),
             (
                 "at TIME cut {NODE NODE}|{NODE NODE} [for DURATION]",
                 "at 5s cut {client-a client-b}|{lock-service} for 2s",
-                "Every way between the two groups.",
+                "A partition cuts every link between the two groups.",
             ),
         ]),
     },
@@ -129,7 +131,8 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME heal NODE NODE",
             "at 9s heal client-a lock-service",
-            "What was cut is whole again, in the same three forms. Held messages go on.",
+            "The link is reconnected and delivers the messages that it held. `heal` has the same \
+             three forms as `cut`.",
         )]),
     },
     FaultSpec {
@@ -144,7 +147,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME kill NODE",
             "at 2s kill client-a",
-            "The process dies with all it had in memory; `crash` is another word for it.",
+            "The process crashes and loses its memory. `crash` means the same as `kill`.",
         )]),
     },
     FaultSpec {
@@ -159,8 +162,8 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME power-off NODE",
             "at 2s power-off resource",
-            "Its machine loses power: what was not synced to the disk is gone too, and its peers \
-             are told nothing.",
+            "The machine loses power, so the process loses its memory and all unsynced writes. \
+             Its peers are not notified.",
         )]),
     },
     FaultSpec {
@@ -175,7 +178,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME shut-down NODE",
             "at 2s shut-down resource",
-            "An orderly end: all that was written is synced first.",
+            "The process syncs all its writes and shuts down cleanly.",
         )]),
     },
     FaultSpec {
@@ -190,7 +193,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME restart NODE",
             "at 6s restart client-a",
-            "A dead process starts from its first line.",
+            "A process that is down restarts from its first line.",
         )]),
     },
     FaultSpec {
@@ -215,7 +218,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME clock NODE +DURATION",
             "at 4s clock lock-service +8s",
-            "Its wall clock is set forward; with `-`, back. A year at most.",
+            "The node's wall clock jumps forward, or back with `-`. The limit is one year.",
         )]),
     },
     FaultSpec {
@@ -223,21 +226,22 @@ pub static FAULTS: &[FaultSpec] = &[
         form: EditForm::NodeRate(Fault::ClockRate),
         is_fault: true,
         offered_as: Some(CLOCK),
-        buttons: &[MenuButton { slot: MenuSlot::ClockRate, label: "Let them run so" }],
+        buttons: &[MenuButton { slot: MenuSlot::ClockRate, label: "Set the clock speed" }],
         says: "{node}’s clocks change to {rate} of true speed",
         noun: "the change of {node}’s clock",
         event: None,
         docs: native_only(&[(
             "at TIME rate NODE RATIO",
             "at 4s rate client-a 4/5",
-            "All its clocks run at that speed from then on: from `1/1000` to `1000`.",
+            "All the node's clocks run at that speed from then on. The ratio ranges from `1/1000` \
+             to `1000`.",
         )]),
     },
     FaultSpec {
         word: "delay",
         form: EditForm::MessageBy(MessageFault::Delay),
         is_fault: true,
-        offered_as: Some(("delay", "a message delayed")),
+        offered_as: Some(("delay", "a delayed message")),
         buttons: &[MenuButton { slot: MenuSlot::Message, label: "Delay the next message" }],
         says: "Message {number} from {node} to {peer} is delayed",
         noun: "the delay of message {number} from {node} to {peer}",
@@ -245,14 +249,15 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "delay NODE>NODE#N by DURATION",
             "delay client-a>resource#1 by 4s",
-            "The N-th message of that pair is held, and all behind it on its stream.",
+            "The N-th message on that link is delayed. Later messages on its stream wait behind \
+             it.",
         )]),
     },
     FaultSpec {
         word: "drop",
         form: EditForm::Message(MessageFault::Drop),
         is_fault: true,
-        offered_as: Some(("drop", "a message lost")),
+        offered_as: Some(("drop", "a lost message")),
         buttons: &[MenuButton { slot: MenuSlot::Message, label: "Lose the next message" }],
         says: "Message {number} from {node} to {peer} is lost",
         noun: "",
@@ -260,26 +265,23 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "drop NODE>NODE#N",
             "drop client-a>resource#1",
-            "The N-th message of that pair is lost, and all behind it on its stream.",
+            "The N-th message on that link is lost, along with all later messages on its stream.",
         )]),
     },
     FaultSpec {
         word: "duplicate",
         form: EditForm::MessageMaybeBy(MessageFault::Duplicate),
         is_fault: true,
-        offered_as: Some(("duplicate", "a message twice")),
-        buttons: &[MenuButton {
-            slot: MenuSlot::Message,
-            label: "Let a copy of the next message arrive too",
-        }],
+        offered_as: Some(("duplicate", "a duplicated message")),
+        buttons: &[MenuButton { slot: MenuSlot::Message, label: "Duplicate the next message" }],
         says: "Message {number} from {node} to {peer} arrives again, delayed",
         noun: "the copy of message {number} from {node} to {peer}",
         event: None,
         docs: native_only(&[(
             "duplicate NODE>NODE#N [by DURATION]",
             "duplicate client-a>resource#1 by 4s",
-            "A copy of the N-th message arrives too, on a connection of its own, one latency or \
-             that much later.",
+            "A copy of the N-th message arrives on a separate connection. The copy is late by \
+             that duration, or by one latency.",
         )]),
     },
     FaultSpec {
@@ -294,7 +296,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME fail-over SERVER to SERVER",
             "at 4s fail-over redis-a to redis-b",
-            "A replica takes the place of its master, with what it has until then.",
+            "A replica takes over from its master, with only the data that it has received so far.",
         )]),
     },
     FaultSpec {
@@ -309,7 +311,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: native_only(&[(
             "at TIME evict SERVER LOCK",
             "at 4s evict redis-a lock",
-            "The server throws the lock's key out, as it does where memory is short.",
+            "The server evicts the lock's key, as it would under memory pressure.",
         )]),
     },
     FaultSpec {
@@ -322,8 +324,16 @@ pub static FAULTS: &[FaultSpec] = &[
         noun: "the change of {target}",
         event: None,
         docs: native_only(&[
-            ("set SETTING VALUE", "set resource.check token", "A setting, for the whole run."),
-            ("at TIME set SETTING VALUE", "at 6s set lease.ttl 20s", "A setting, from then on."),
+            (
+                "set SETTING VALUE",
+                "set resource.check token",
+                "The setting has this value for the whole run.",
+            ),
+            (
+                "at TIME set SETTING VALUE",
+                "at 6s set lease.ttl 20s",
+                "The setting has this value from that time on.",
+            ),
         ]),
     },
     FaultSpec {
@@ -339,10 +349,14 @@ pub static FAULTS: &[FaultSpec] = &[
             (
                 "send RESOURCE TOKEN",
                 "send resource 42",
-                "Somebody sends a token by hand at the start: the resource compares it and \
-                 writes nothing.",
+                "You send a token by hand at the start of the run. The resource checks the token \
+                 and writes nothing.",
             ),
-            ("at TIME send RESOURCE TOKEN", "at 3s send resource 42", "The same at a moment."),
+            (
+                "at TIME send RESOURCE TOKEN",
+                "at 3s send resource 42",
+                "You send a token by hand at that time.",
+            ),
         ]),
     },
 ];

@@ -193,7 +193,7 @@ impl JumpTargets {
             let first = scanner.peek_text();
             if scanner.peek_second() == ":" {
                 if layout.labels.iter().any(|(l, _)| l == first) {
-                    let message = format!("the label `{first}` stands twice");
+                    let message = format!("the label `{first}` appears twice");
                     return Err((pc, LineError { at: 0, message }));
                 }
                 layout.labels.push((first.to_string(), pc));
@@ -223,7 +223,7 @@ impl JumpTargets {
         self.labels.iter().find(|(l, _)| l == token.text).map(|(_, pc)| *pc).ok_or_else(|| {
             let known = list(self.labels.iter().map(|(l, _)| l.as_str()));
             let message = format!(
-                "no label `{0}`; the labels are {known}; a line `{0}:` makes it",
+                "no label `{0}`; the labels are {known}; a line `{0}:` defines it",
                 token.text
             );
             scanner.wrong(token, message)
@@ -280,9 +280,9 @@ impl JumpTargets {
         found: Option<&(Pc, Pc, usize)>,
     ) -> Result<Instr<Op>, LineError> {
         let times = if s.accept("repeat") {
-            match s.number("how often, a whole number")? {
+            match s.number("the number of repetitions")? {
                 times @ ..=MOST_TIMES => times,
-                _ => return Err(s.expected("at most 1000000 times; `loop` has no end")),
+                _ => return Err(s.expected("at most 1000000 times; use `loop` to repeat forever")),
             }
         } else {
             s.demand("loop")?;
@@ -324,7 +324,7 @@ pub fn local_name<'a>(s: &mut Scanner<'a>) -> Result<&'a str, LineError> {
     let token = s.take("the name of a local")?;
     if outcome(token.text).is_some() {
         let message = format!(
-            "`{}` is the word of an outcome, as in `if {0} goto …`; a local needs another name",
+            "`{}` names an outcome, as in `if {0} goto …`; a local needs another name",
             token.text
         );
         return Err(s.wrong(token, message));

@@ -176,7 +176,7 @@ impl<'a> Scanner<'a> {
         let hint = match self.peek_text() {
             "" => return Ok(()),
             "=" => "; `==` compares",
-            "," | ";" if !self.peek_second().is_empty() => "; each line has quotes of its own",
+            "," | ";" if !self.peek_second().is_empty() => "; each line needs its own quotes",
             _ => "",
         };
         Err(self.expected(&format!("the end of the line{hint}")))

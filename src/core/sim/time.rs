@@ -106,7 +106,7 @@ fn meant(text: &str) -> Option<(String, &'static str)> {
     let span = format!("{}{unit}", number.replace(',', "."));
     Micros::parse(&span)?;
     let why = if number.contains(',') {
-        "decimals stand behind a point"
+        "decimals follow a point"
     } else if text.contains(char::is_whitespace) {
         "the unit follows its number without a space"
     } else {

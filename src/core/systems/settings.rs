@@ -13,9 +13,10 @@ pub enum SettingKind {
     Term,
     /// A duration with this minimum.
     Least(Micros),
-    /// A non-negative integer. `KEY.LOCK` sets it for a single lock.
+    /// A non-negative integer. `KEY.LOCK` takes effect only if the system reads the setting with
+    /// [`Settings::number_for`]. The `about` of such a setting says so.
     Number,
-    /// A non-negative integer with this maximum. It can also be set per lock.
+    /// A `Number` with this maximum.
     UpTo(u64),
     /// One of these words.
     Choice(&'static [&'static str]),
@@ -61,73 +62,76 @@ pub const COMMON: &[Setting] = &[
         kind: SettingKind::Span,
         default: "50ms",
         fixed: true,
-        about: "How long a message travels at least, one way.",
+        about: "The minimum one-way delay of a message.",
     },
     Setting {
         key: "link.jitter",
         kind: SettingKind::Span,
         default: "0s",
         fixed: true,
-        about: "The most that a message takes beyond that, drawn from the seed for each message.",
+        about: "The longest random delay that is added to `link.delay`. The seed decides the \
+                delay of each message.",
     },
     Setting {
         key: "request.timeout",
         kind: SettingKind::Span,
         default: "2s",
         fixed: false,
-        about: "How long a client waits for an answer to anything but a queued acquire.",
+        about: "How long a client waits for a reply before it times out. This timeout does not \
+                apply to a queued acquire.",
     },
     Setting {
         key: "acquire.wait",
         kind: SettingKind::Choice(&["queue", "retry"]),
         default: "queue",
         fixed: false,
-        about: "What a client does while another holds the lock: wait at the service, or ask again.",
+        about: "What a client does while another client holds the lock: it waits in the service's \
+                queue; it retries.",
     },
     Setting {
         key: "acquire.retry",
         kind: SettingKind::Span,
         default: "1s",
         fixed: false,
-        about: "How long a refused client waits before it asks again.",
+        about: "How long a refused client waits before it retries.",
     },
     Setting {
         key: "renew.failure",
         kind: SettingKind::Choice(&["carry-on", "stop", "stop-and-undo"]),
         default: "carry-on",
         fixed: false,
-        about: "What a client does when it learns that a lock is gone, by a refusal, a notice or its \
-                own deadline: its program goes on; its program ends; its program ends and its \
-                handler `on.undo` runs.",
+        about: "What happens when a client learns that it has lost the lock: its program \
+                continues; its program ends; its program ends and its `on.undo` handler runs. The \
+                client learns this from a refusal, a notification or its own deadline.",
     },
     Setting {
         key: "client.clock",
         kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         fixed: true,
-        about: "Which of its clocks a client reads for its own deadline.",
+        about: "Which clock a client uses for its own deadline.",
     },
     Setting {
         key: "client.margin",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: "How much before the end of its lease a client's own deadline is.",
+        about: "The safety margin between a client's own deadline and the expiry of its lease.",
     },
     Setting {
         key: "deadline.rule",
         kind: SettingKind::Choice(&["checked", "timer"]),
         default: "checked",
         fixed: false,
-        about: "Whether a client looks at its own deadline only where its program says `check`, or a \
-                timer ends its belief there.",
+        about: "Whether a client notices its deadline only at a `check` in its program, or \
+                immediately through a timer.",
     },
     Setting {
         key: "resume.order",
         kind: SettingKind::Choice(&["program-first", "timers-first"]),
         default: "program-first",
         fixed: true,
-        about: "What a process does first when a pause ends.",
+        about: "What a process does first when it wakes up.",
     },
     Setting {
         key: "resource.check",
@@ -145,50 +149,50 @@ pub const COMMON: &[Setting] = &[
         ]),
         default: "none",
         fixed: false,
-        about: "What the resource checks: nothing; token >= the highest seen; token > the highest \
-                seen; token >= the highest seen, but it writes `resource.gap` later; the same with a \
-                mark that a restart forgets; that the token was claimed; that it was claimed last; that \
-                the cell is still at the version which the writer read; at the lock service, that \
-                the token is the holder's; nothing, the gateway in front of it compares token >= the \
-                highest seen.",
+        about: "What the resource checks: nothing; token >= the highest token; token > the \
+                highest token; token >= the highest token, but it writes `resource.gap` later; \
+                token >= a highest token that a restart erases; that the token was claimed; that \
+                the token was claimed last; that the cell still has the version that the writer \
+                read; that the lock service confirms the holder's token; nothing, because its \
+                gateway checks token >= the highest token.",
     },
     Setting {
         key: "resource.gap",
         kind: SettingKind::Span,
         default: "100ms",
         fixed: false,
-        about: "How long after its check a write is applied, with `token-racy`, or passed on, with \
-                `gateway`.",
+        about: "The delay after the check, before `token-racy` applies a write or `gateway` \
+                forwards it.",
     },
     Setting {
         key: "gateway.order",
         kind: SettingKind::Choice(&["concurrent", "serial"]),
         default: "concurrent",
         fixed: false,
-        about: "Whether a gateway goes on while an operation is on its way, or waits for its answer \
-                and at most `request.timeout`.",
+        about: "Whether a gateway forwards operations concurrently, or waits up to \
+                `request.timeout` for each reply.",
     },
     Setting {
         key: "gateway.bypass",
         kind: SettingKind::Client,
         default: "none",
         fixed: false,
-        about: "Which client goes around the gateway, to the resource itself.",
+        about: "Which client bypasses the gateway and talks to the resource directly.",
     },
     Setting {
         key: "resource.marks",
         kind: SettingKind::Choice(&["per-lock", "shared"]),
         default: "per-lock",
         fixed: false,
-        about: "Whether a resource keeps the highest token of each lock, or one for all of them, as a \
-                table does that has a single column for it.",
+        about: "Whether a resource keeps one highest token per lock, or one for all locks, like a \
+                table with a single token column.",
     },
     Setting {
         key: "resource.reads",
         kind: SettingKind::Choice(&["plain", "token"]),
         default: "plain",
         fixed: false,
-        about: "Whether reads carry the token too, and raise the resource's mark.",
+        about: "Whether reads also carry the token and raise the resource's highest token.",
     },
 ];
 
@@ -416,7 +420,7 @@ fn read(spec: &Setting, text: &str) -> Result<SettingValue, String> {
             let span = Micros::parse(text).ok_or_else(|| Micros::wanted(text))?;
             match spec.kind {
                 SettingKind::Term if span == Micros::ZERO => {
-                    Err("a duration such as `10s`: in no time nothing can be held".into())
+                    Err("a duration above zero, such as `10s`".into())
                 }
                 SettingKind::Least(least) if span < least => {
                     Err(format!("a duration of at least {least}"))

@@ -55,8 +55,8 @@ pub trait System: Sync {
     /// The reason why the servers can never execute this admin command, or `None` if they can.
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         Some(match order {
-            AdminCommand::Lead { .. } => "there is no replica that could take a server’s place",
-            AdminCommand::Evict(_) => "its servers throw out nothing that they were told",
+            AdminCommand::Lead { .. } => "it has no replica that could take over",
+            AdminCommand::Evict(_) => "its servers never evict data",
         })
     }
     /// Creates the servers. The first server takes lane `first`, after all clients.

@@ -112,10 +112,8 @@ fn settings(specs: &[Setting]) -> Value {
             SettingKind::Span => ("duration", None),
             SettingKind::Term => ("duration above 0", None),
             SettingKind::Least(_) => ("duration with a lower bound", None),
-            SettingKind::UpTo(_) => {
-                ("number with an upper bound; with `.LOCK` behind its key, for that lock", None)
-            }
-            SettingKind::Number => ("number; with `.LOCK` behind its key, for that lock", None),
+            SettingKind::UpTo(_) => ("number with an upper bound", None),
+            SettingKind::Number => ("number", None),
             SettingKind::Client => ("`none` or a client", None),
             SettingKind::Choice(words) => ("choice", Some(words)),
         };

@@ -74,8 +74,8 @@ fn table_name(text: &str, byte: usize) -> Option<(usize, String)> {
                 if is_id(&id) { format!(" such as `{}`", short(&id)) } else { String::new() };
             let title = if above == "variants" { "title" } else { "label" };
             let message = format!(
-                "found `{}`, expected an id of lower-case letters, digits and `-`{such}; what people \
-                 read is its `{title}`",
+                "found `{}`, expected an id of lower-case letters, digits and `-`{such}; put the \
+                 display name in `{title}`",
                 short(name)
             );
             return Some((at, message));

@@ -97,7 +97,7 @@ fn each_lock_counts_its_own_tokens_and_a_resource_keeps_a_mark_for_each() {
     assert_eq!(
         errors,
         [
-            "clients.client-b.program.1, character 7: the lock `right` guards no cell, so nobody hears a claim"
+            "clients.client-b.program.1, character 7: the lock `right` guards no cell, so no resource can receive a claim"
         ]
     );
 }
@@ -143,9 +143,9 @@ fn messages_say_what_was_meant() {
         said.ends_with("found `5 s`, expected `5s`: the unit follows its number without a space")
     );
     let said = wrong_line("let ok = 1");
-    assert!(said.contains("`ok` is the word of an outcome, as in `if ok goto …`"), "{said}");
+    assert!(said.contains("`ok` names an outcome, as in `if ok goto …`"), "{said}");
     let said = wrong_line("read x as timeout");
-    assert!(said.contains("`timeout` is the word of an outcome"), "{said}");
+    assert!(said.contains("`timeout` names an outcome"), "{said}");
     let said = wrong_line("let 5 = 1");
     assert!(said.ends_with("found `5`, expected the name of a local"), "{said}");
     let said = wrong_line("read x under key");
@@ -153,8 +153,8 @@ fn messages_say_what_was_meant() {
 
     let case = Case::new(&[("x", 0)]).client("client-a", "0s", "if quit == 1 goto out; out:");
     let errors = wrong(&case.task("client-a", "heartbeat", "renew; let quit = 1"));
-    let hint = "the task `heartbeat` sets it, and all tasks of a client share their locals: give it \
-                a first value here, such as `let quit = 0`";
+    let hint = "the task `heartbeat` sets it, and all tasks of a client share their locals, so give it \
+                an initial value here, such as `let quit = 0`";
     assert!(errors.len() == 1 && errors[0].ends_with(hint), "{errors:#?}");
 
     let many = vec!["drop client-a>resource#1"; 201].join(";");

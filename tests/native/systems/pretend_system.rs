@@ -228,7 +228,7 @@ fn its_fixed_setting_can_be_set_only_for_a_whole_run() {
     let run = run_with("set yes.patience 7s").expect("the edit is right");
     assert!(narrate::log(&run).contains("shrugs for 7"));
     let errors = run_with("at 1s set yes.patience 7s").map(drop).expect_err("it is fixed");
-    assert!(errors[0].message.contains("holds for a whole run"), "{errors:?}");
+    assert!(errors[0].message.contains("is fixed for the whole run"), "{errors:?}");
 }
 
 #[test]

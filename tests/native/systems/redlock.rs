@@ -323,7 +323,7 @@ fn profiles_differ_where_their_sources_do() {
 fn an_edit_cannot_change_how_many_masters_there_are() {
     let case = redlock().edits("set redlock.masters 7");
     let errors = compile(&case.scenario, &case.edits, &Registry::standard()).expect_err("no");
-    assert!(errors[0].message.contains("how many nodes"), "{errors:?}");
+    assert!(errors[0].message.contains("the number of nodes"), "{errors:?}");
 }
 
 #[test]

@@ -58,12 +58,16 @@ impl Builder<'_> {
         let is_server =
             |id: &str| names.find(id).is_some_and(|p| names.node(p).kind == NodeKind::Service);
         if let Some(other) = nodes.iter().find(|id| !is_server(id)) {
-            let message = format!("`{other}` is no server of the lock service; those are {known}");
+            let message =
+                format!("`{other}` is not a server of the lock service; its servers are {known}");
             return Err((place_of(text, other), message));
         }
         if let Some(why) = cannot(command) {
             let (word, system) = (edit.fault.word, &self.scenario.system);
-            return Err((place_of(text, word), format!("no `{word}` under `{system}`: {why}")));
+            return Err((
+                place_of(text, word),
+                format!("`{system}` does not support `{word}`: {why}"),
+            ));
         }
         match &edit.argument {
             EditArgument::Lock(lock) if !names.locks.contains(lock) => {

@@ -94,8 +94,8 @@ impl Builder<'_> {
             let named = lock.chars().all(good) && lock.starts_with(char::is_alphabetic);
             if !named || RESERVED.contains(&lock.as_str()) {
                 let message = format!(
-                    "found `{lock}`, expected a name of letters, digits, `_` and `-` that is no \
-                     word of the grammar"
+                    "found `{lock}`, expected a name of letters, digits, `_` and `-` that is not \
+                     a keyword"
                 );
                 self.wrong(&path, 0, message);
             }
@@ -107,7 +107,7 @@ impl Builder<'_> {
 
     fn check_ids(&mut self, names: &Names) {
         if names.nodes.len() > MOST_NODES {
-            self.wrong(&["clients"], 0, format!("expected at most {MOST_NODES} nodes in all"));
+            self.wrong(&["clients"], 0, format!("expected at most {MOST_NODES} nodes in total"));
         }
         for (index, node) in names.nodes.iter().enumerate() {
             let section = if node.kind == NodeKind::Client { "clients" } else { "resources" };
@@ -115,8 +115,8 @@ impl Builder<'_> {
             if !node.id.chars().all(good) || !node.id.starts_with(|c: char| c.is_ascii_lowercase())
             {
                 let message = format!(
-                    "found `{}`, expected an id of lower-case letters, digits and `-`; what people read \
-                     is its `label`",
+                    "found `{}`, expected an id of lower-case letters, digits and `-`; put the \
+                     display name in `label`",
                     node.id
                 );
                 self.wrong(&[section, &node.id], 0, message);
@@ -175,12 +175,12 @@ impl Builder<'_> {
 
     fn check_cells(&mut self, names: &Names) {
         if names.cells.len() > MOST_CELLS {
-            self.wrong(&["cells"], 0, format!("expected at most {MOST_CELLS} cells in all"));
+            self.wrong(&["cells"], 0, format!("expected at most {MOST_CELLS} cells in total"));
         }
         for (index, cell) in names.cells.iter().enumerate() {
             let word = RESERVED.contains(&cell.as_str());
             if word || names.cells[..index].contains(cell) {
-                let by = if word { "a word of programs or assertions" } else { "another cell" };
+                let by = if word { "a keyword of programs or assertions" } else { "another cell" };
                 self.wrong(&["cells", cell], 0, format!("the name `{cell}` is taken by {by}"));
             }
             let good = |c: char| c.is_alphanumeric() || c == '_';

@@ -50,8 +50,9 @@ impl Builder<'_> {
                         continue;
                     }
                     let name = vocabulary.locks.get(usize::from(lock.0)).map_or("?", |n| n);
-                    let message =
-                        format!("the lock `{name}` guards no cell, so nobody hears a claim");
+                    let message = format!(
+                        "the lock `{name}` guards no cell, so no resource can receive a claim"
+                    );
                     let number = number.to_string();
                     let path = [&["clients", id.as_str()][..], &tail, &[&number]].concat();
                     self.wrong(&path, place_of(&line.text, name), message);
@@ -78,7 +79,7 @@ impl Builder<'_> {
                 self.wrong(
                     &["clients", id, "on", name],
                     0,
-                    "found no such notice, expected `lost` or `undo`",
+                    "found an unknown handler, expected `lost` or `undo`",
                 );
             }
         }
@@ -162,8 +163,8 @@ fn set_elsewhere(client: &ClientSpec, read: &[Task<Op>], word: &str) -> String {
     let mut others = tasks.filter(|(_, lines)| lines.iter().any(|l| sets(&l)));
     match others.next() {
         Some((name, _)) if !word.is_empty() => format!(
-            "; the task `{name}` sets it, and all tasks of a client share their locals: give it a first \
-             value here, such as `let {word} = 0`"
+            "; the task `{name}` sets it, and all tasks of a client share their locals, so give \
+             it an initial value here, such as `let {word} = 0`"
         ),
         _ => String::new(),
     }

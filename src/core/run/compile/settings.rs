@@ -18,7 +18,8 @@ impl Builder<'_> {
         let first = ProcId(self.scenario.clients.len() as u16);
         let servers = system.servers(settings, self.scenario.locks.len(), first).len();
         if servers != names.of_kind(NodeKind::Service).count() {
-            let message = "an edit changes how many nodes there are; write it into the scenario";
+            let message =
+                "an edit cannot change the number of nodes; put this setting in the scenario";
             self.wrong(&["edits"], 0, message);
         }
     }
@@ -59,7 +60,8 @@ impl Builder<'_> {
             }
             if let Some(at) = at {
                 if settings.is_fixed(key) {
-                    let message = format!("`{key}` holds for a whole run; write it without `at`");
+                    let message =
+                        format!("`{key}` is fixed for the whole run; write it without `at`");
                     self.wrong(&path, place_of(text, key), message);
                 }
                 later.push((at, index, key, value));

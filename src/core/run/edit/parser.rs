@@ -75,7 +75,7 @@ impl EditParser<'_> {
         match fault.form {
             EditForm::Stop(_) | EditForm::Setting | EditForm::Token => Ok(fault),
             form if form.names_message() => Ok(fault),
-            _ => Err(self.s.expected(&format!("a moment before it, such as `at 3s {word} …`"))),
+            _ => Err(self.s.expected(&format!("a time before it, such as `at 3s {word} …`"))),
         }
     }
 
@@ -174,7 +174,7 @@ impl EditParser<'_> {
     fn step(&mut self) -> Result<i64, EditError> {
         let forward = self.s.accept("+");
         if !forward && !self.s.accept("-") {
-            return Err(self.s.expected("how far and which way, such as `+8s` or `-8s`"));
+            return Err(self.s.expected("a signed duration, such as `+8s` or `-8s`"));
         }
         let token = self.s.peek();
         let span = i64::try_from(self.s.duration()?.0).unwrap_or(i64::MAX);
@@ -189,8 +189,8 @@ impl EditParser<'_> {
 
     /// Parses a clock rate: `4/5`, `2`.
     fn rate(&mut self) -> Result<Ratio, EditError> {
-        let wanted = "a fraction from `1/1000` to `1000` such as `4/5`; a clock that stands still is \
-                      `freeze`";
+        let wanted =
+            "a fraction from `1/1000` to `1000` such as `4/5`; use `freeze` to stop a clock";
         let token = self.s.peek().ok_or_else(|| self.s.expected(wanted))?;
         let num = self.s.number(wanted)?;
         let den = if self.s.accept("/") { self.s.number(wanted)? } else { 1 };

@@ -205,7 +205,7 @@ fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
     {
         format!("`read {cell}` or `write {cell} = …`")
     } else if object && !WORDS.contains(&what) && !known(&vocabulary.locks, what) {
-        format!("`job {what}`: work that has an effect gets a name")
+        format!("`job {what}`, which names work that has an effect")
     } else {
         return near;
     };

@@ -13,57 +13,71 @@ pub(super) const RULES: Rules =
 
 const LIST: &[Rule] = &[
     inferred(
-        "A lease lasts for its term, counted from the grant or from the last renewal that was accepted.",
+        "A lease lasts for its TTL, counted from the grant or from the last accepted renewal.",
     )
     .under(&["grant", "extend", "granted", "renewed"]),
     inferred(
-        "While another holds the lock, a request waits in the order of arrival, or is refused and its client asks again.",
+        "While another client holds the lock, the service either queues a request in arrival \
+         order or refuses it. A refused client retries.",
     )
     .under(&["queue", "refuse acquire"]),
     inferred(
-        "A client that gives up waiting says so, and of a process that died the service hears that its connection is closed: both are passed over. A client that fell silent, without power or behind a cut, is granted the lock all the same, and that costs a lease.",
+        "The service skips a waiting client that cancels its request, or whose connection closes \
+         after a crash. A client that has lost power or is cut off still gets the lock, so the \
+         others wait for one TTL.",
     )
     .under(&["queue", "grant"]),
-    inferred("The service ends it by its own clock, and tells nobody.").under(&["expire", "shift"]),
-    inferred("At the holder’s release it ends at once.").under(&["free"]),
+    inferred("The service expires a lease by its own clock and does not notify the holder.")
+        .under(&["expire", "shift"]),
+    inferred("A lease ends as soon as its holder releases it.").under(&["free"]),
     Rule::document(
-        "Each new grant of a lock gets a token that is higher than all before.",
+        "Each new grant of a lock gets a token that is higher than all earlier tokens.",
         "Distributed Locks and Fencing Tokens, “The lease expiration race”",
     )
     .under(&["grant", "mint"]),
-    inferred("Token and grant are made in one step; a renewal keeps the token.").under(&["grant", "mint", "extend"]),
+    inferred("The service creates the grant and its token atomically. A renewal keeps the token.")
+        .under(&["grant", "mint", "extend"]),
     inferred(
-        "A timestamp for a token grows only as long as the service’s wall clock does not go back.",
+        "A timestamp token increases only as long as the service’s wall clock does not jump back.",
     ),
     inferred(
-        "A token that is read after the grant is the newest one at that moment, and perhaps another’s.",
+        "A client that reads its token after the grant gets the newest token, which may belong to \
+         another client.",
     ),
     inferred(
-        "Leases and the last token are durable, unless a setting leaves them in the host’s cache or in memory only. The queue of waiters is memory.",
+        "Leases and the last token are durable, unless a setting leaves them in the host’s cache \
+         or in memory only. The queue of waiters is kept only in memory.",
     )
     .under(&["forget"]),
     inferred(
-        "A renewal or release that comes after the end is refused. A renewal never brings a lease back.",
+        "The service refuses a renewal or release that arrives after the lease has ended. A \
+         renewal never brings a lease back.",
     )
     .under(&["refuse renew", "refuse release", "refuse fetch-token"]),
     Rule::document(
-        "A careless renewal sets a lease again that is gone, so that nobody hears that another \
-               held the lock in between.",
+        "A careless renewal recreates an expired lease, so the client never learns that another \
+         client held the lock in between.",
         "Public reports: swarthy/redis-semaphore #175, samcook/RedLock.net #48",
     )
     .under(&["extend"]),
     Rule::document(
-        "A careless release ends whatever lease there is. A question whether it is one’s own, \
-               asked in a request before, is answered for the moment before.",
+        "A careless release ends the current lease, even another client’s. Checking the holder in \
+         an earlier request is not enough, because the holder can change in between.",
         "Public reports: nexspence/nexspence #223, BerriAI/litellm #21225",
     )
-    .under(&["remove", "refuse ask-holder", "question it is yours", "question it is not yours"]),
+    .under(&[
+        "remove",
+        "refuse ask-holder",
+        "question it is yours",
+        "question it is not yours",
+    ]),
     inferred(
-        "A client that asks again while it holds the lock renews its lease and keeps its token.",
+        "A client that acquires a lock it already holds renews its lease and keeps its token.",
     )
     .under(&["extend"]),
     inferred(
-        "A client counts its own deadline from when it sent its request; where it waited in the queue, from when the grant reached it.",
+        "A client counts its own deadline from the time it sent its request. If it waited in the \
+         queue, it counts from the time the grant arrived.",
     )
     .under(&["believe", "doubt", "check"]),
 ];

@@ -8,7 +8,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "10s",
         fixed: false,
-        about: "How long a grant or an accepted renewal lasts.",
+        about: "The TTL of a grant or an accepted renewal.",
     },
     Setting {
         key: "lease.token",
@@ -21,9 +21,9 @@ pub(super) const SETTINGS: &[Setting] = &[
         ]),
         default: "generation",
         fixed: false,
-        about: "Where a token comes from: minted with the grant; drawn at random; a counter \
-                incremented in a second request after the grant; the service's wall clock at the \
-                grant, in milliseconds; the lock's newest generation, read in a second request \
+        about: "Where a token comes from: a counter incremented with the grant; a random value; a \
+                counter incremented in a second request after the grant; the service's wall clock \
+                at the grant, in milliseconds; the lock's newest token, read in a second request \
                 after the grant.",
     },
     Setting {
@@ -31,53 +31,55 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Number,
         default: "1",
         fixed: true,
-        about: "The first generation, or the counter's first value; `lock.first_token.NAME` is that of \
-                one lock.",
+        about: "The first token, or the counter's first value. `lock.first_token.NAME` sets it \
+                for one lock.",
     },
     Setting {
         key: "lease.clock",
         kind: SettingKind::Choice(&["mono", "wall", "boot"]),
         default: "mono",
         fixed: true,
-        about: "Which of its clocks the service expires leases by.",
+        about: "Which clock the lock service uses to expire leases.",
     },
     Setting {
         key: "lease.deadline",
         kind: SettingKind::Choice(&["send", "receipt", "none"]),
         default: "send",
         fixed: false,
-        about: "From when a client counts its own deadline, or that it keeps none and believes until \
-                it is told. A grant that waited in the queue is counted from its receipt in any case.",
+        about: "When a client starts counting toward its own deadline. Without a deadline, the \
+                client thinks it holds the lock until it is told otherwise. A client that waited \
+                in the queue always counts from the arrival of the grant.",
     },
     Setting {
         key: "renew.rule",
         kind: SettingKind::Choice(&["correct", "careless"]),
         default: "correct",
         fixed: false,
-        about: "What a renewal does that finds no lease: it is refused; it sets the lease again, \
-                exclusive, and says nothing of it.",
+        about: "What the lock service does with a renewal when the lease no longer exists: it \
+                refuses the renewal; it silently recreates the lease as an exclusive one.",
     },
     Setting {
         key: "release.rule",
         kind: SettingKind::Choice(&["correct", "careless", "get-then-del"]),
         default: "correct",
         fixed: false,
-        about: "What a release ends: its own grant; whatever lease there is; the same, after the \
-                client asked in a request of its own whether the lease is its own.",
+        about: "Which lease a release ends: only the client's own; any current lease; any current \
+                lease, after the client has checked the holder in a separate request.",
     },
     Setting {
         key: "lock.delay",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: "How long the service grants a lock to nobody after a lease expired.",
+        about: "How long the lock service waits after a lease expires before it grants the lock \
+                again.",
     },
     Setting {
         key: "lease.store",
         kind: SettingKind::Choice(&["durable", "cached", "memory"]),
         default: "durable",
         fixed: false,
-        about: "Where the service has leases and the last number: on its disk, synced; in its host’s \
-                cache, never synced, so that they are lost with its power; in its memory only.",
+        about: "Where the lock service keeps leases and the last token: synced to disk; in its \
+                host’s cache, which a power loss erases; in memory only.",
     },
 ];

@@ -20,7 +20,7 @@ impl System for Lease {
     }
 
     fn about(&self) -> &'static str {
-        "One lock service that grants leases with a growing generation, as node `lock-service`."
+        "One lock service grants leases with increasing tokens. Its node is `lock-service`."
     }
 
     fn wording(&self, settings: &Settings) -> Wording {

@@ -10,41 +10,42 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["set-nx-px", "setnx-then-expire", "set-then-incr", "script"]),
         default: "set-nx-px",
         fixed: false,
-        about: "How a client takes a lock: SET NX PX; SETNX, and an end in a second request; SET NX \
-                PX, and a counter for the token incremented in a second request; a script that sets \
-                and counts in one step.",
+        about: "How a client acquires a lock: SET NX PX; SETNX, then a second request for the \
+                TTL; SET NX PX, then a second request that increments the token counter; a script \
+                that sets the key and increments the counter atomically.",
     },
     Setting {
         key: "lock.release",
         kind: SettingKind::Choice(&["compare", "del", "get-then-del"]),
         default: "compare",
         fixed: false,
-        about: "How a client gives it back: a script that deletes only its own value; DEL; GET, and \
-                DEL in a second request if the value is its own.",
+        about: "How a client releases a lock: a script that deletes only the client’s own value; \
+                DEL; GET, then DEL in a second request if the value matches.",
     },
     Setting {
         key: "lock.extend",
         kind: SettingKind::Choice(&["compare", "pexpire", "set"]),
         default: "compare",
         fixed: false,
-        about: "How a client extends it: a script that extends only its own value; PEXPIRE, whoever \
-                holds it; SET PX, which sets it again where it is gone or another’s.",
+        about: "How a client renews a lock: a script that renews only the client’s own value; \
+                PEXPIRE, which ignores the holder; SET PX, which recreates an expired key or \
+                overwrites another client’s key.",
     },
     Setting {
         key: "lock.deadline",
         kind: SettingKind::Choice(&["send", "receipt", "none"]),
         default: "send",
         fixed: false,
-        about: "From when a client counts its own deadline, or that it keeps none and believes until \
-                it is told.",
+        about: "When a client starts counting toward its own deadline. Without a deadline, the \
+                client thinks it holds the lock until it is told otherwise.",
     },
     Setting {
         key: "lock.unknown",
         kind: SettingKind::Choice(&["delete", "leave"]),
         default: "delete",
         fixed: false,
-        about: "What a client does about a try that nobody answered: it deletes its value, if it was \
-                set after all; nothing.",
+        about: "What a client does when an attempt gets no reply: it deletes its value in case \
+                the key was set; it does nothing.",
     },
     JITTER,
     Setting {
@@ -52,31 +53,31 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["0", "1", "2"]),
         default: "0",
         fixed: true,
-        about: "How many replicas the server has, as nodes `redis-b` and `redis-c`. What is written \
-                reaches them after its answer.",
+        about: "How many replicas the server has, as nodes `redis-b` and `redis-c`. A write \
+                reaches them after the master has replied.",
     },
     Setting {
         key: "lock.wait",
         kind: SettingKind::Choice(&["0", "1", "2"]),
         default: "0",
         fixed: false,
-        about: "For how many replicas a client waits, by WAIT, before it believes that it holds a lock \
-                which it has set.",
+        about: "How many replicas must confirm the key, through WAIT, before a client thinks it \
+                holds the lock.",
     },
     Setting {
         key: "lock.wait_timeout",
         kind: SettingKind::Term,
         default: "1s",
         fixed: false,
-        about: "How long the server waits for them at most.",
+        about: "The longest time that WAIT waits for the replicas.",
     },
     Setting {
         key: "lock.wait_rule",
         kind: SettingKind::Choice(&["correct", "careless"]),
         default: "correct",
         fixed: false,
-        about: "What a client does where fewer replicas have its lock: it releases it and tries again; \
-                it takes it for held all the same.",
+        about: "What a client does if too few replicas confirm its key: it releases the lock and \
+                retries; it uses the lock anyway.",
     },
     VERSION,
     FILES,
@@ -87,7 +88,7 @@ const TTL: Setting = Setting {
     kind: SettingKind::Term,
     default: "10s",
     fixed: false,
-    about: "How long a lock is asked for, and extended by.",
+    about: "The TTL that a client requests when it acquires or renews a lock.",
 };
 
 const JITTER: Setting = Setting {
@@ -95,7 +96,7 @@ const JITTER: Setting = Setting {
     kind: SettingKind::Span,
     default: "0s",
     fixed: false,
-    about: "The most that a client waits beyond `acquire.retry`, drawn anew before each try.",
+    about: "The longest random delay that a client adds to `acquire.retry` before each retry.",
 };
 
 const VERSION: Setting = Setting {
@@ -103,7 +104,7 @@ const VERSION: Setting = Setting {
     kind: SettingKind::Choice(&["redis-7.0", "redis-8.4", "valkey-9.1"]),
     default: "redis-7.0",
     fixed: true,
-    about: "Which server it is, where they differ.",
+    about: "Which server version to simulate.",
 };
 
 const FILES: Setting = Setting {
@@ -111,8 +112,9 @@ const FILES: Setting = Setting {
     kind: SettingKind::Choice(&["none", "rdb", "aof-everysec", "aof-always"]),
     default: "none",
     fixed: true,
-    about: "What outlives the server: nothing; snapshots by the default save points; an append-only \
-            file that is synced every second; one that is synced before each answer.",
+    about: "How the server persists its data: not at all; in snapshots at the default save \
+            points; in an append-only file synced every second; in an append-only file synced \
+            before each reply.",
 };
 
 pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
@@ -122,8 +124,8 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(WORDS),
         default: "by-the-book",
         fixed: false,
-        about: "Which client library it is. It sets all settings of the client; what a scenario sets \
-                beside it holds.",
+        about: "Which client library to simulate. The profile sets all client settings, but a \
+                scenario can override them.",
     },
     Setting { default: "200ms", ..JITTER },
     Setting {
@@ -131,114 +133,118 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["3", "4", "5", "7"]),
         default: "5",
         fixed: true,
-        about: "How many masters there are, as nodes `redis-a` to `redis-g`.",
+        about: "The number of Redis nodes. Their ids are `redis-a` to `redis-g`.",
     },
     Setting {
         key: "redlock.order",
         kind: SettingKind::Choice(&["parallel", "sequential"]),
         default: "parallel",
         fixed: false,
-        about: "Whether a client asks all masters at once, or each after the answer of the one before.",
+        about: "Whether a client asks all Redis nodes at once or one after another.",
     },
     Setting {
         key: "redlock.patience",
         kind: SettingKind::Term,
         default: "500ms",
         fixed: false,
-        about: "How long a client waits for one master.",
+        about: "How long a client waits for one Redis node before it times out.",
     },
     Setting {
         key: "redlock.holder_patience",
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: "How long it waits for one master when it extends or releases; 0 is as long as when it acquires.",
+        about: "How long a client waits for one Redis node when it extends or releases. With 0, \
+                it uses `redlock.patience`.",
     },
     Setting {
         key: "redlock.decide",
         kind: SettingKind::Choice(&["all", "quorum", "yes"]),
         default: "all",
         fixed: false,
-        about: "When a client counts: when all masters have answered or were given up; as soon as a \
-                majority has said the same; as soon as a majority has said yes.",
+        about: "When a client decides: after all Redis nodes have replied or timed out; as soon \
+                as a majority agrees; as soon as a majority has granted the lock.",
     },
     Setting {
         key: "redlock.count_from",
         kind: SettingKind::Choice(&["try", "acquire", "last-answer"]),
         default: "try",
         fixed: false,
-        about: "From when the time to live runs for a client: from the beginning of the try that brought \
-                the lock; from that of the first try; from the last answer, when all its keys get it \
-                anew. Until then they have twice the time for which it asks, 1.5 s a master at most.",
+        about: "When a client starts counting the TTL: at the start of the successful attempt; at \
+                the start of the first attempt; at the last reply, when it resets the TTL of all \
+                its keys. Until that reset, the keys last twice the client’s time budget. The \
+                budget is at most 1.5 s per node.",
     },
     Setting {
         key: "redlock.elapsed",
         kind: SettingKind::Choice(&["checked", "not-negative", "unchecked"]),
         default: "checked",
         fixed: false,
-        about: "Whether a client that has a majority looks if there is time left; one that looks may \
-                take the lock, too, where none at all is left.",
+        about: "Whether a client with a majority checks that time is left, and whether it accepts \
+                a lock with zero time left.",
     },
     Setting {
         key: "redlock.drift",
         kind: SettingKind::Choice(&["reference", "nearest", "exact", "hundredth", "none"]),
         default: "reference",
         fixed: false,
-        about: "What is allowed for clocks that do not run alike: a hundredth of the time and 2 ms, the \
-                hundredth in whole milliseconds, rounded down; rounded to the nearest; exactly; a \
-                hundredth alone; nothing.",
+        about: "The allowance for clock drift: 2 ms plus 1 % of the TTL, rounded down to \
+                milliseconds; the same, rounded to the nearest millisecond; the same, unrounded; \
+                only 1 % of the TTL; no allowance.",
     },
     Setting {
         key: "redlock.value",
         kind: SettingKind::Choice(&["per-try", "per-acquire"]),
         default: "per-try",
         fixed: false,
-        about: "Whether each try has a value of its own, or all tries of an acquire the same one.",
+        about: "Whether a client uses a fresh value per attempt, or one value for all attempts of \
+                an acquire.",
     },
     Setting {
         key: "redlock.failed",
         kind: SettingKind::Choice(&["delete", "leave"]),
         default: "delete",
         fixed: false,
-        about: "What a client does with the keys of a try that failed: it deletes them on all masters; \
-                it leaves them to its next try, and deletes them when it gives up.",
+        about: "What a client does with the keys of a failed attempt: it deletes them on all \
+                Redis nodes; it keeps them for its next attempt and deletes them when it gives up.",
     },
     Setting {
         key: "redlock.error",
         kind: SettingKind::Choice(&["no", "raise"]),
         default: "no",
         fixed: false,
-        about: "What a master is that does not answer: one that said no; the reason to give up and leave \
-                the keys, also where a majority said yes and time is left.",
+        about: "What a client does when a Redis node does not reply: it counts a refusal; it \
+                gives up and leaves its keys, even if a majority granted the lock in time.",
     },
     Setting {
         key: "redlock.tries",
         kind: SettingKind::Number,
         default: "0",
         fixed: false,
-        about: "How often a client tries before it gives up; 0 is for ever.",
+        about: "How many attempts a client makes before it gives up. With 0, it retries forever.",
     },
     Setting {
         key: "redlock.extend",
         kind: SettingKind::Choice(&["compare", "set", "acquire"]),
         default: "compare",
         fixed: false,
-        about: "How a client extends: a script that extends only its own value; one that sets it again, \
-                too, where it is gone; the same as one more try, which deletes all keys where it fails.",
+        about: "How a client extends a lock: a script that extends only the client’s own value; a \
+                script that also recreates an expired key; the same script as a new attempt, \
+                which deletes all the client’s keys if it fails.",
     },
     Setting {
         key: "redlock.extensions",
         kind: SettingKind::Number,
         default: "3",
         fixed: false,
-        about: "How often a client may extend a lock.",
+        about: "How many times a client may extend a lock.",
     },
     Setting {
         key: "redis.restart_delay",
         kind: SettingKind::Span,
         default: "0s",
         fixed: true,
-        about: "How long a master stays out after a restart.",
+        about: "How long a Redis node stays offline after a restart.",
     },
     VERSION,
     FILES,

@@ -31,8 +31,8 @@ impl System for Redis {
     }
 
     fn about(&self) -> &'static str {
-        "One Redis server with keys that end by its wall clock, as node `redis-a`, and up to two \
-         replicas of it."
+        "One Redis server expires keys by its wall clock. Its node is `redis-a`, and it can have \
+         up to two replicas."
     }
 
     fn wording(&self, settings: &Settings) -> Wording {
@@ -63,7 +63,7 @@ impl System for Redis {
     fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         let alone = settings.word("redis.replicas") == "0";
         let lead = matches!(order, AdminCommand::Lead { .. });
-        (lead && alone).then_some("there is no replica; `redis.replicas` says how many there are")
+        (lead && alone).then_some("there is no replica; add one with `redis.replicas`")
     }
 
     fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec> {
@@ -99,7 +99,8 @@ impl System for Redlock {
     }
 
     fn about(&self) -> &'static str {
-        "Independent Redis masters that know nothing of each other, of which a majority grants a lock."
+        "Several Redis nodes run independently. A client holds the lock when a majority of them \
+         grants it."
     }
 
     fn wording(&self, _settings: &Settings) -> Wording {
@@ -128,7 +129,7 @@ impl System for Redlock {
 
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         let lead = matches!(order, AdminCommand::Lead { .. });
-        lead.then_some("its masters know nothing of each other, and none has a replica")
+        lead.then_some("its Redis nodes are independent and have no replicas")
     }
 
     fn deployment(&self, _settings: &Settings) -> Deployment {
@@ -155,7 +156,7 @@ impl System for Redlock {
 }
 
 /// The reason why Redis has no shared locks.
-const EXCLUSIVE: &str = "a lock on Redis is one key, which one client has";
+const EXCLUSIVE: &str = "a Redis lock is one key with a single holder";
 
 fn start(settings: &Settings) -> Start {
     let version = match settings.word("redis.version") {

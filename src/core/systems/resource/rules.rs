@@ -12,64 +12,78 @@ pub const RESOURCE_RULES: Rules =
     Rules { name: "resource", title: "The protected resource", list: RESOURCE };
 
 const RESOURCE: &[Rule] = &[
+    Rule::inference("A resource without a check accepts every write in arrival order.", MODEL)
+        .under(&["accept resource.check=none", "pass resource.check=none"]),
     Rule::inference(
-        "A resource that checks nothing accepts whatever reaches it, in the order in which it comes.",
-        MODEL,
-    )
-    .under(&["accept resource.check=none", "pass resource.check=none"]),
-    Rule::inference(
-        "It answers a read with what it holds at that moment; what the reader learns is older by the way back.",
+        "The resource answers a read with its current value. That value can be out of date when \
+         the reply arrives.",
         MODEL,
     )
     .under(&["serve"]),
     Rule::document(
-        "A resource that checks tokens stores the highest one that it has accepted and \
-               rejects lower ones.",
+        "A resource that checks tokens stores the highest token it has accepted and rejects lower \
+         tokens.",
         TEXT,
     )
     .under(&[
-        "accept resource.check=token", "accept resource.check=token-once",
-        "accept resource.check=token-racy", "accept resource.check=token-volatile",
-        "accept resource.check=gateway", "reject resource.check=token",
-        "reject resource.check=token-once", "reject resource.check=token-racy",
-        "reject resource.check=token-volatile", "reject resource.check=gateway",
-        "pass resource.check=token", "pass resource.check=token-once",
-        "pass resource.check=token-racy", "pass resource.check=token-volatile",
-        "pass resource.check=gateway", "block resource.check=token",
-        "block resource.check=token-once", "block resource.check=token-racy",
-        "block resource.check=token-volatile", "block resource.check=gateway",
+        "accept resource.check=token",
+        "accept resource.check=token-once",
+        "accept resource.check=token-racy",
+        "accept resource.check=token-volatile",
+        "accept resource.check=gateway",
+        "reject resource.check=token",
+        "reject resource.check=token-once",
+        "reject resource.check=token-racy",
+        "reject resource.check=token-volatile",
+        "reject resource.check=gateway",
+        "pass resource.check=token",
+        "pass resource.check=token-once",
+        "pass resource.check=token-racy",
+        "pass resource.check=token-volatile",
+        "pass resource.check=gateway",
+        "block resource.check=token",
+        "block resource.check=token-once",
+        "block resource.check=token-racy",
+        "block resource.check=token-volatile",
+        "block resource.check=gateway",
     ]),
     Rule::inference(
-        "It accepts the same token again, so that one grant can write more than once.",
+        "The resource accepts the same token again, so a holder can write more than once.",
         MODEL,
     )
     .under(&["accept resource.check=token", "pass resource.check=token"]),
     Rule::inference(
-        "It compares and writes in one step, and keeps the highest token with the data: a \
-               crash loses neither without the other.",
+        "The resource checks and writes atomically. It stores the highest token with the data, so \
+         the two stay consistent after a crash.",
         MODEL,
     )
     .under(&[
-        "accept resource.check=token", "accept resource.check=token-once",
-        "accept resource.check=version", "serve resource.check=token",
-        "serve resource.check=token-once", "serve resource.check=version",
+        "accept resource.check=token",
+        "accept resource.check=token-once",
+        "accept resource.check=version",
+        "serve resource.check=token",
+        "serve resource.check=token-once",
+        "serve resource.check=version",
     ]),
-    Rule::inference("It compares a token only with tokens of the same lock.", MODEL),
+    Rule::inference("The resource compares a token only with tokens of the same lock.", MODEL),
     Rule::document(
-        "A resource that wants claims takes a read or a write only with the token that was \
-               claimed last: a new holder makes its token known before it trusts what it reads.",
+        "A resource that requires claims accepts a read or a write only with the last claimed \
+         token. A new holder therefore claims its token before it reads.",
         "Apache Hadoop HDFS, Quorum Journal Manager: `newEpoch` before any edit; Apache \
                 BookKeeper: a ledger is fenced before its recovery reads it",
     )
     .under(&[
-        "mark resource.check=claim", "reject resource.check=claim", "serve resource.check=claim",
+        "mark resource.check=claim",
+        "reject resource.check=claim",
+        "serve resource.check=claim",
         "accept resource.check=claim",
     ]),
     Rule::document(
-        "A resource that lets in whoever claimed last compares for equality alone, which random values \
-         can do. It knows no order: a late holder that claims anew gets in.",
-        "antirez, “Is Redlock safe?”, 2016: the token is written first, and what is changed has to carry \
-         the one that stands",
+        "A resource that admits the last claimant only tests tokens for equality, so random \
+         values work. But it cannot order tokens, so it also admits a former holder that claims \
+         again.",
+        "antirez, “Is Redlock safe?”, 2016: a client stores its token first, and each write must \
+         match the stored token",
     )
     .under(&[
         "mark resource.check=last-claim",
@@ -78,52 +92,63 @@ const RESOURCE: &[Rule] = &[
         "accept resource.check=last-claim",
     ]),
     Rule::inference(
-        "A check that reads the mark, and writes in a later step, can be overtaken in between.",
+        "If the resource checks the token and writes in a later step, a newer write can land in \
+         between.",
         MODEL,
     )
     .under(&[
-        "admit resource.check=token-racy", "accept resource.check=token-racy",
+        "admit resource.check=token-racy",
+        "accept resource.check=token-racy",
         "void resource.check=token-racy",
     ]),
     Rule::inference(
-        "A mark that is not durable starts anew at nothing, and lets any token pass.",
+        "If the highest token is not durable, the resource forgets it in a restart and then \
+         accepts any token.",
         MODEL,
     ),
     Rule::inference(
-        "A resource that asks the lock service who holds learns what was so when the service \
-               spoke. Only where lock and data are one store is the question part of the write.",
+        "A resource can ask the lock service for the current holder, but the reply may be out of \
+         date when it arrives. The check and the write are atomic only if the lock and the data \
+         are in the same store.",
         MODEL,
     )
     .under(&[
-        "inquire resource.check=session", "accept resource.check=session",
-        "reject resource.check=session", "serve resource.check=session",
+        "inquire resource.check=session",
+        "accept resource.check=session",
+        "reject resource.check=session",
+        "serve resource.check=session",
     ]),
     Rule::inference(
-        "A gateway checks before it passes on: it protects from what goes through it, and \
-               between its check and the write it can be overtaken, unless it lets one operation \
-               through at a time and never gives up waiting.",
+        "A gateway checks only the operations that go through it. A newer write can land between \
+         the check and the write, unless the gateway forwards one operation at a time and never \
+         times out.",
         MODEL,
     )
     .under(&[
-        "forward", "admit resource.check=gateway", "mark resource.check=gateway",
-        "reject resource.check=gateway", "void resource.check=gateway",
+        "forward",
+        "admit resource.check=gateway",
+        "mark resource.check=gateway",
+        "reject resource.check=gateway",
+        "void resource.check=gateway",
     ]),
     Rule::document(
-        "A unique key, or a condition in the write itself, is decided by the resource in the \
-               step that writes, whatever any client believes.",
+        "The resource checks a unique key or a write condition atomically with the write, no \
+         matter which client thinks it holds the lock.",
         "Distributed Locks and Fencing Tokens, “PostgreSQL and application alternatives”",
     )
     .under(&[
-        "accept resource.check=version", "reject resource.check=version",
+        "accept resource.check=version",
+        "reject resource.check=version",
         "reject resource.check=none",
     ]),
     Rule::inference(
-        "It knows of a grant only what reaches it: a token that has not arrived yet is not \
-               in the comparison.",
+        "The resource learns of a new holder only when that holder’s token reaches it.",
         MODEL,
     )
     .under(&[
-        "accept resource.check=token", "accept resource.check=token-once",
-        "pass resource.check=token", "pass resource.check=token-once",
+        "accept resource.check=token",
+        "accept resource.check=token-once",
+        "pass resource.check=token",
+        "pass resource.check=token-once",
     ]),
 ];

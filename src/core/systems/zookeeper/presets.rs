@@ -16,8 +16,8 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "by-the-book",
-        about: "A unique name, the order of the numbers, a watch on the znode before one’s own, and a holder \
-         that stops when it is disconnected.",
+        about: "The client gives its znode a unique name, sorts the queue by sequence number and \
+                watches the znode ahead of it. A holder stops when it is disconnected.",
         place: "ZooKeeper documentation, Recipes, “Locks”, and Programmer’s Guide, “ZooKeeper Sessions”",
         settings: &[
             ("lock.watch", "predecessor"),
@@ -31,11 +31,12 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "curator",
-        about: "InterProcessMutex: a protected create, a delete that is repeated until it is done, and a holder \
-         that is told nothing of a lost session unless its program listens. Whoever waits looks again when \
-         its connection is lost; that it deletes its znode and throws where its retries run out before there \
-         is another one is not modelled. Nor are its second acquire by one thread, which asks nobody, and \
-         its parents, which the server deletes some time after they are empty.",
+        about: "InterProcessMutex uses a protected create and retries a delete until it succeeds. \
+                A holder learns of a lost session only if its program listens for that event. A \
+                waiting client checks the queue again after it loses its connection. Lockscope \
+                leaves out three details. The library deletes its znode and throws if its retries \
+                run out before it reconnects. A thread can acquire its own lock again without a \
+                request. The server eventually deletes empty parents.",
         place: "apache/curator 5.9.0, InterProcessMutex, LockInternals, StandardLockInternalsDriver, ProtectedMode; \
          a znode of another session is deleted since 4.2.0 (CURATOR-498)",
         settings: &[
@@ -50,11 +51,13 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "kazoo",
-        about: "Lock: a unique prefix that is looked for before it creates again, whosesoever session the znode \
-         is of; a flag `is_acquired` that only the release takes back; a release that is repeated. \
-         Numbers are compared as text, so that nobody waits below 0. Whoever waits looks again when its \
-         connection is lost; that it also does when there is another one is not modelled.",
-        place: "python-zk/kazoo 2.11.0, recipe/lock.py; it looks again since 2.3.0",
+        about: "Before it retries a create, kazoo’s Lock looks for its unique prefix, even among \
+                znodes of another session. Only a release clears the `is_acquired` flag, and the \
+                client retries a release. It compares sequence numbers as text, so a client with \
+                a negative number never waits. A waiting client checks the queue again after it \
+                loses its connection. The library also checks when it reconnects, which Lockscope \
+                does not model.",
+        place: "python-zk/kazoo 2.11.0, recipe/lock.py; it has rechecked the queue since 2.3.0",
         settings: &[
             ("lock.watch", "predecessor"),
             ("lock.name", "guid"),
@@ -67,10 +70,11 @@ pub const PROFILES: &[Preset] = &[
     Preset {
         key: KEY,
         word: "write-lock",
-        about: "ZooKeeper’s own WriteLock: its session in the name, by which it finds its znode again where the \
-         answer was lost. It keeps that znode without its directory, takes it for another’s that stands \
-         before its own, and waits for ever. The order of the numbers since ZOOKEEPER-2931, a delete that is \
-         tried once, and an owner that no event makes doubt.",
+        about: "ZooKeeper’s own WriteLock puts the session id in the znode’s name, so that it can \
+                find the znode after a lost reply. But it stores that name without the directory, \
+                mistakes the znode for its predecessor and waits forever. It has sorted by \
+                sequence number since ZOOKEEPER-2931. It tries a delete only once, and a holder \
+                ignores all session events.",
         place: "apache/zookeeper 3.9.5, zookeeper-recipes-lock, WriteLock, ZNodeName",
         settings: &[
             ("lock.watch", "predecessor"),

@@ -16,8 +16,8 @@ const fn recorded(says: &'static str, steps: &'static [crate::systems::Transcrip
 
 const LIST: &[Rule] = &[
     recorded(
-        "The number behind a sequential name counts the children that the parent ever had, and has ten \
-         digits; deletions and failures do not move it, and other children do.",
+        "A sequence number has ten digits and counts all children ever created under the parent, \
+         sequential or not. Deletions and failed creates do not change the counter.",
         &[
             steps("zookeeper-3.8/ephemeral_sequential_names", 6, 18),
             steps("zookeeper-3.8/ephemeral_sequential_names", 22, 26),
@@ -25,29 +25,30 @@ const LIST: &[Rule] = &[
     )
     .under(&["create created", "create2 created"]),
     recorded(
-        "The `cversion` that a client sees counts those that came and those that went: it is not the \
-         counter behind the names.",
+        "The `cversion` that a client sees counts both creations and deletions, so it differs \
+         from the sequence counter.",
         &[steps("zookeeper-3.8/ephemeral_sequential_names", 9, 14)],
     )
     .under(&["getChildren2 children"]),
     recorded(
-        "A parent that was deleted and made anew counts from 0 again.",
+        "The sequence counter restarts at 0 if the parent is deleted and created again.",
         &[steps("zookeeper-3.8/ephemeral_sequential_names", 45, 47)],
     ),
     recorded(
-        "Where the next name is taken, a sequential create fails, and goes on failing until another \
-         child moves the counter.",
+        "A sequential create fails if the next name is taken. It keeps failing until another \
+         child advances the counter.",
         &[steps("zookeeper-3.8/ephemeral_sequential_names", 29, 35)],
     )
     .under(&["create NodeExists", "create2 NodeExists"]),
     Rule::source(
-        "Up to 3.5 the stored counter goes on at −2147483648 after 2147483647, in a name of eleven \
-         characters. From 3.6 on a smaller number does not replace a larger one, so that the counter \
-         stays, and the next create finds its name taken.",
+        "Up to ZooKeeper 3.5, the sequence counter wraps from 2147483647 to −2147483648, which \
+         takes eleven characters. From 3.6 on, the counter stays at its maximum, so the next \
+         create finds its name taken.",
         "ZooKeeper, DataTree.createNode, releases 3.5.9 and 3.6.0",
     ),
     recorded(
-        "A write that fails changes nothing, and takes a number of a transaction; a read takes none.",
+        "A failed write changes no data but uses up a transaction id. A read does not use a \
+         transaction id.",
         &[steps("zookeeper-3.8/errors", 3, 18), steps("zookeeper-3.8/errors", 28, 35)],
     )
     .under(&[
@@ -57,34 +58,35 @@ const LIST: &[Rule] = &[
         "createContainer NoNode",
     ]),
     recorded(
-        "A znode is deleted whichever version it has, or only at the one that is named.",
+        "A delete applies either to any version of a znode, or only to the version that the \
+         client names.",
         &[steps("zookeeper-3.8/errors", 23, 26)],
     )
     .under(&["delete ok"]),
     recorded(
-        "Setting a znode’s data counts its version up.",
+        "Setting a znode’s data increments its version.",
         &[steps("zookeeper-3.8/errors", 17, 22)],
     )
     .under(&["setData stat", "getData data", "getData NoNode"]),
     recorded(
-        "Several changes are one transaction, all or none. In one that fails, what stands before the \
-         error says 0, and what stands after it −2.",
+        "A multi applies several changes atomically. If it fails, the operations before the error \
+         return 0, and the operations after the error return −2.",
         &[steps("zookeeper-3.8/multi_fencing", 6, 13)],
     )
     .under(&["multi results"]),
     recorded(
-        "A check of the lock’s znode and a write in one transaction fence each other: a late holder’s \
-         write fails with its znode.",
+        "A client can fence a write by checking its lock’s znode in the same transaction. A stale \
+         write then fails because the znode no longer exists.",
         &[steps("zookeeper-3.8/multi_fencing", 14, 21)],
     ),
     recorded(
-        "A session’s time-out is what was asked for, from 2 to 20 ticks.",
+        "The server grants the requested session timeout, within a range of 2 to 20 ticks.",
         &[steps("zookeeper-3.8/connection_loss_and_resume", 27, 29)],
     )
     .under(&["connect connected"]),
     recorded(
-        "A connection that breaks is no session lost: its znodes stay, and it goes on with its number \
-         and its password.",
+        "A session and its znodes survive a broken connection. The client resumes the session \
+         with its id and password.",
         &[
             steps("zookeeper-3.8/connection_loss_and_resume", 10, 15),
             steps("zookeeper-3.8/connection_loss_and_resume", 24, 26),
@@ -92,45 +94,47 @@ const LIST: &[Rule] = &[
     )
     .under(&["connect connected"]),
     recorded(
-        "Whoever shows a wrong password is told that the session is over, and the good connection of \
-         that session is closed first. The session itself is unharmed.",
+        "If a client sends a wrong password, the server closes the session’s existing connection \
+         and tells that client that the session has expired. The session itself survives.",
         &[steps("zookeeper-3.8/connection_loss_and_resume", 21, 26)],
     )
     .under(&["connect expired"]),
     recorded(
-        "A session of which nothing was heard for its time-out ends at the next tick, and all its znodes \
-         go in one transaction; its connection is closed, and its client learns that it is over when it \
-         connects again.",
+        "A session expires at the next tick after its client has been silent for the session \
+         timeout. ZooKeeper deletes the session’s znodes in one transaction and closes the \
+         connection. The client learns of the expiry when it reconnects.",
         &[steps("zookeeper-3.8/session_expiry", 10, 18)],
     )
     .under(&["expire", "connect expired", "send close"]),
     Rule::source(
-        "Only the leader lets a session expire, by its monotonic clock. It counts from when it heard of \
-         the session last, which a follower tells it in the answers to its pings; the end is the \
-         first multiple of the tick beyond its time-out.",
+        "Only the leader expires sessions, and it uses its monotonic clock. It counts from the \
+         last time it heard of the session, and rounds the expiry up to the next tick. Followers \
+         report active sessions in their replies to the leader’s pings.",
         "ZooKeeper, SessionTrackerImpl, ExpiryQueue, LearnerHandler",
     )
     .under(&["expire", "lapse", "send ping", "ping ok"]),
     Rule::source(
-        "A new leader gives every session all its time again. The end of a session is a transaction, so \
-         that nothing expires without a majority.",
+        "A new leader restarts the timeout of every session. Expiring a session is a transaction, \
+         so it needs a majority.",
         "ZooKeeper, SessionTrackerImpl, PrepRequestProcessor",
     )
     .under(&["expire"]),
     recorded(
-        "The end of a session by its client takes all its znodes in one transaction.",
+        "When a client closes its session, ZooKeeper deletes the session’s znodes in one \
+         transaction.",
         &[steps("zookeeper-3.8/close_session", 10, 13)],
     )
     .under(&["closeSession ok", "free", "send close"]),
     recorded(
-        "One that wakes after its session’s end finds its connection closed: what it still writes to \
-         ZooKeeper is not taken.",
+        "A client that wakes up after its session has expired finds its connection closed, so its \
+         writes to ZooKeeper fail.",
         &[steps("zookeeper-3.8/session_expiry_paused_writer", 10, 12)],
     )
     .under(&["send close"]),
     recorded(
-        "A watch fires once; two on one znode are one event. A watch that `exists` sets on what is not \
-         there tells of its creation; those of getData and getChildren leave none there.",
+        "A watch fires once, and a client’s two watches on one znode produce one event. On a \
+         missing znode, `exists` sets a watch for the creation, but getData and getChildren set \
+         no watch.",
         &[
             steps("zookeeper-3.8/watch_semantics", 4, 14),
             steps("zookeeper-3.8/watch_semantics", 16, 29),
@@ -141,7 +145,8 @@ const LIST: &[Rule] = &[
         "send NodeDataChanged", "send NodeChildrenChanged", "wake-up", "watched",
     ]),
     recorded(
-        "An event comes before the answer to one’s own change, and before the new state can be read.",
+        "A client receives a watch event before the reply to its own change, and before it can \
+         read the new state.",
         &[
             steps("zookeeper-3.8/watch_semantics", 31, 34),
             steps("zookeeper-3.8/predecessor_watch", 29, 30),
@@ -149,67 +154,73 @@ const LIST: &[Rule] = &[
     )
     .under(&["send NodeDeleted", "send NodeDataChanged", "send NodeChildrenChanged"]),
     recorded(
-        "Watches that stay hear of a znode, or of all below it, until they are taken back.",
+        "A persistent watch reports changes to a znode or its whole subtree until the client \
+         removes the watch.",
         &[steps("zookeeper-3.8/watch_semantics", 36, 49)],
     )
     .under(&["addWatch ok", "removeWatches ok", "removeWatches NoWatcher"]),
     recorded(
-        "The server forgets watches with their connection. Set again, they tell at once what has changed \
-         since the transaction that the client names.",
+        "The server drops a client’s watches when the connection closes. When the client sets \
+         them again, they fire at once for changes since the transaction that the client names.",
         &[steps("zookeeper-3.8/connection_loss_and_resume", 16, 19)],
     )
     .under(&["setWatches ok"]),
     Rule::source(
-        "What was made and deleted while no watch was set, nobody is told.",
+        "A client misses a znode that was created and deleted while its watch was not set.",
         "ZooKeeper, DataTree.setWatches",
     )
     .under(&["setWatches ok"]),
     recorded(
-        "Whoever watches the znode before its own is woken by that one’s end alone, and looks again: it \
-         may have given up.",
+        "A client that watches the znode ahead of it is notified only when that znode is deleted. \
+         The client then checks the queue again, because the znode’s owner may just have given up \
+         waiting.",
         &[steps("zookeeper-3.8/predecessor_watch", 14, 24)],
     )
     .under(&["wake-up", "getChildren children", "getChildren NoNode", "getChildren2 NoNode"]),
     recorded(
-        "Where all watch the parent, every release wakes all who wait: n(n−1)/2 for n clients, and n−1 \
-         where each watches the one before.",
+        "If all clients watch the parent, every release notifies every waiting client. For n \
+         clients, that makes n(n−1)/2 notifications, compared with n−1 if each client watches its \
+         predecessor.",
         &[steps("zookeeper-3.8/herd", 1, 14)],
     )
     .under(&["wake-up"]),
     Rule::document(
-        "The znode that was made first holds the lock, and the others wait in the order of their \
-         creation; of those that share it, all before the first that does not.",
+        "The client with the oldest znode holds the lock, and the other clients wait in creation \
+         order. With a shared lock, all readers ahead of the first writer hold the lock.",
         "ZooKeeper documentation, Recipes, “Locks” and “Shared Locks”",
     )
     .under(&["grant", "queue", "line", "free"]),
     Rule::inference(
-        "Whoever deletes another’s znode ends its hold: the servers know znodes, not locks.",
+        "A client can end another client’s lock by deleting its znode, because the servers treat \
+         it like any other znode.",
         "follows from how a delete is checked",
     )
     .under(&["remove", "forget"]),
     Rule::source(
-        "A read is answered by the server that was asked, from what it has carried out; it may be old.",
+        "A server answers a read from its own copy of the data, so the result may be stale.",
         "ZooKeeper, FollowerRequestProcessor, FinalRequestProcessor",
     )
     .under(&["exists stat", "getChildren children", "getData data"]),
     Rule::source(
-        "A sync is answered when the server has carried out all that the leader had proposed when it was \
-         asked.",
+        "A server answers a sync after it has applied every change that the leader had proposed \
+         when the sync arrived.",
         "ZooKeeper, Leader.processSync",
     )
     .under(&["sync ok", "send ok"]),
     Rule::source(
-        "A server that neither leads nor follows closes its clients’ connections and takes none.",
+        "A server that neither leads nor follows closes its clients’ connections and refuses new \
+         connections.",
         "ZooKeeper, QuorumPeer, ZooKeeperServer.shutdown",
     )
     .under(&["send close"]),
     Rule::source(
-        "A server turns away whoever has seen a transaction that it does not know yet.",
+        "A server refuses a client that has seen a newer transaction than the server has.",
         "ZooKeeper, ZooKeeperServer.processConnectRequest",
     )
     .under(&["send close"]),
     Rule::source(
-        "Changes go to the leader, which proposes them in order; what a majority has logged is decided.",
+        "The leader proposes all changes in order. A change is committed when a majority has \
+         logged it.",
         "ZooKeeper, PrepRequestProcessor, Leader.tryToCommit; Junqueira, Reed, Serafini, Zab (DSN 2011)",
     )
     .under(&[
@@ -218,14 +229,16 @@ const LIST: &[Rule] = &[
         "send request connect", "send request sync",
     ]),
     Rule::source(
-        "A session that goes on at another server is looked up at the leader, which then takes its \
-         writes from nowhere else: on its old connection the first write ends that.",
+        "When a session moves to another server, the leader validates the session and then \
+         accepts its writes only from that server. The first write on the old connection closes \
+         that connection.",
         "ZooKeeper, Learner.validateSession, SessionTrackerImpl.checkSession",
     )
     .under(&["send revalidate", "send ok", "send expired", "send close"]),
     Rule::source(
-        "The server with the largest epoch, then transaction, then number is elected; a new leader agrees \
-         on an epoch, brings its followers into sync, and serves when a majority is.",
+        "The servers elect a leader by highest epoch, then transaction id, then server id. The \
+         new leader agrees on an epoch with its followers and syncs them. It starts serving when \
+         a majority is in sync.",
         "ZooKeeper, FastLeaderElection, Leader.lead, Learner.syncWithLeader",
     )
     .under(&[
@@ -233,14 +246,13 @@ const LIST: &[Rule] = &[
         "send trunc", "send newLeader", "send upToDate",
     ]),
     Rule::source(
-        "A leader asks its followers twice a tick whether they live. Whoever of the two hears nothing for as \
-         many ticks as the limit says gives the other up: until then a follower answers its clients’ \
-         pings by itself.",
+        "A leader pings its followers twice per tick. Either side drops the connection after \
+         `syncLimit` ticks of silence. Until then, a follower keeps answering its clients’ pings.",
         "ZooKeeper, Leader.lead, LearnerHandler, Learner",
     )
     .under(&["send ping", "ping ok"]),
     Rule::source(
-        "A container that has had children and has none is deleted at the next look, once a minute.",
+        "Once per minute, ZooKeeper deletes empty containers that used to have children.",
         "ZooKeeper, ContainerManager",
     )
     .under(&["createContainer created"]),

@@ -26,8 +26,8 @@ impl System for ZooKeeper {
     }
 
     fn about(&self) -> &'static str {
-        "An ensemble of ZooKeeper servers, of which one leads and a majority decides, with sessions \
-         and the lock recipe."
+        "An ensemble of ZooKeeper servers has one leader and commits changes by majority. Its \
+         clients use sessions and the lock recipe."
     }
 
     fn wording(&self, settings: &Settings) -> Wording {
@@ -65,9 +65,9 @@ impl System for ZooKeeper {
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         Some(match order {
             AdminCommand::Lead { .. } => {
-                "its servers elect their leader themselves; crash the one that leads, or cut it off"
+                "its servers elect their own leader; crash the leader or cut it off"
             }
-            AdminCommand::Evict(_) => "its servers throw out nothing that they were told",
+            AdminCommand::Evict(_) => "its servers never evict data",
         })
     }
 
