@@ -302,7 +302,8 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     sort_by(items, |a, b| key(a) <= key(b));
 }
 
-fn sort_by<T>(items: &mut [T], in_order: impl Fn(&T, &T) -> bool) {
+/// Sorts stably. `in_order` says whether its first item may precede its second.
+pub fn sort_by<T>(items: &mut [T], in_order: impl Fn(&T, &T) -> bool) {
     let pairs = swaps(items.len(), &|a, b| match (items.get(a), items.get(b)) {
         (Some(a), Some(b)) => in_order(a, b),
         _ => true,

@@ -30,7 +30,7 @@ mod timers;
 mod world;
 
 pub use actor::{Actor, Cx, Flow};
-pub use collections::{Set, Table, TableEntry, sort, sort_by_key};
+pub use collections::{Set, Table, TableEntry, sort, sort_by, sort_by_key};
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};

@@ -1,0 +1,238 @@
+//! The engine's interface: opens and ends sessions, and runs their statements in transactions.
+
+use std::rc::Rc;
+
+use super::executor::Executor;
+use super::heap::{Heap, Storage, TableDef, Version, VersionState};
+use super::lock_manager::{Edges, LockEntry, LockManager};
+use super::session::{Running, Session, Snapshot, Tick, Transaction, TransactionStatus};
+use super::statement::{
+    Answer, Context, Interrupt, Progress, Query, Row, Scope, SequenceId, SessionId, SqlState,
+    Statement, TableId,
+};
+
+/// One database with its sessions.
+#[derive(Clone, Default)]
+pub struct Database {
+    storage: Storage,
+    locks: LockManager,
+    sessions: Vec<Session>,
+    last_session: u32,
+    now: Tick,
+}
+
+impl Database {
+    /// Creates a table with these rows, outside any transaction.
+    pub fn create_table(&mut self, def: TableDef, rows: Vec<Row>) -> TableId {
+        let mut slots = Vec::new();
+        for row in rows {
+            let state = VersionState::Committed(0);
+            slots.push(vec![Version { row: Some(row), command: 0, state }]);
+        }
+        self.storage.tables.push(Heap { def, slots });
+        TableId(self.storage.tables.len() - 1)
+    }
+
+    /// Creates a sequence, outside any transaction.
+    pub fn create_sequence(&mut self, start: i64) -> SequenceId {
+        self.storage.sequences.push(start);
+        SequenceId(self.storage.sequences.len() - 1)
+    }
+
+    /// Opens a session.
+    pub fn connect(&mut self) -> SessionId {
+        self.last_session += 1;
+        let id = SessionId(self.last_session);
+        self.sessions.push(Session { id, transaction: Transaction::default(), waiting: None });
+        id
+    }
+
+    /// Ends a session: rolls its transaction back and releases all its locks.
+    pub fn disconnect(&mut self, session: SessionId) {
+        self.undo(session, 0);
+        self.locks.release(session, Scope::Session, 0);
+        self.sessions.retain(|other| other.id != session);
+    }
+
+    /// Ends all sessions. Committed rows and sequences remain.
+    pub fn crash(&mut self) {
+        while let Some(session) = self.sessions.last() {
+            self.disconnect(session.id);
+        }
+    }
+
+    /// Executes a statement of a session that is not waiting.
+    pub fn execute(&mut self, session: SessionId, statement: &Statement) -> Progress {
+        use TransactionStatus::{Failed, Idle, InTransaction};
+        let Some(index) = self.index(session) else {
+            return Progress::Failed(SqlState::CONNECTION_DOES_NOT_EXIST);
+        };
+        self.now += 1;
+        let transaction = &mut self.sessions[index].transaction;
+        let mut answer = Answer::default();
+        match (statement, transaction.status) {
+            (Statement::Commit | Statement::Rollback, Idle) => {
+                answer.warnings.push(SqlState::NO_ACTIVE_TRANSACTION);
+            }
+            (Statement::Commit, InTransaction) => self.commit(index),
+            (Statement::Commit | Statement::Rollback, _) => {
+                *transaction = Transaction::default();
+                self.undo(session, 0);
+                answer.rolled_back = true;
+            }
+            (Statement::RollbackTo(name), InTransaction | Failed)
+            | (Statement::ReleaseSavepoint(name), InTransaction) => {
+                let Some(depth) = transaction.savepoints.iter().rposition(|s| s.0 == *name) else {
+                    return self.fail(session, SqlState::INVALID_SAVEPOINT);
+                };
+                let rolls_back = matches!(statement, Statement::RollbackTo(_));
+                let since = transaction.savepoints[depth].1;
+                transaction.savepoints.truncate(depth + usize::from(rolls_back));
+                transaction.status = InTransaction;
+                if rolls_back {
+                    self.undo(session, since);
+                }
+            }
+            (_, Failed) => return Progress::Failed(SqlState::IN_FAILED_TRANSACTION),
+            (Statement::Query(query), _) => return self.start(index, query.clone()),
+            (Statement::Begin(isolation), Idle) => {
+                (transaction.status, transaction.isolation) = (InTransaction, Some(*isolation));
+            }
+            (Statement::Begin(_), _) => answer.warnings.push(SqlState::ACTIVE_TRANSACTION),
+            (Statement::Savepoint(name), InTransaction) => {
+                transaction.savepoints.push((name.clone(), self.now));
+            }
+            (_, Idle) => return Progress::Failed(SqlState::NO_ACTIVE_TRANSACTION),
+        }
+        Progress::Done(answer)
+    }
+
+    /// Continues the first waiting statement whose lock is free. It may have to wait again.
+    pub fn wake(&mut self) -> Option<(SessionId, Progress)> {
+        let session = self.locks.queue.iter().find(|waiter| self.locks.is_free(waiter))?.session;
+        let index = self.index(session)?;
+        let running = self.sessions[index].waiting.take()?;
+        for table in &mut self.storage.tables {
+            table.undo(session, running.command);
+        }
+        Some((session, self.run(index, running)))
+    }
+
+    /// Fails a session's statement, waiting or not. That undoes its transaction at once, back to
+    /// the last savepoint.
+    pub fn fail(&mut self, session: SessionId, error: SqlState) -> Progress {
+        if let Some(index) = self.index(session) {
+            let Session { transaction, waiting, .. } = &mut self.sessions[index];
+            *waiting = None;
+            let in_block = transaction.status != TransactionStatus::Idle;
+            let savepoint = transaction.savepoints.last().map(|savepoint| savepoint.1);
+            if savepoint.is_none() {
+                *transaction = Transaction::default();
+            }
+            if in_block {
+                transaction.status = TransactionStatus::Failed;
+            }
+            self.undo(session, savepoint.unwrap_or(0));
+        }
+        Progress::Failed(error)
+    }
+
+    /// Runs a waiting session's deadlock check. The session that finds a deadlock is its victim.
+    pub fn check_deadlock(&mut self, session: SessionId) -> Progress {
+        match self.locks.detect_deadlock(session) {
+            true => self.fail(session, SqlState::DEADLOCK_DETECTED),
+            false => Progress::Waiting,
+        }
+    }
+
+    /// A session's transaction status, or `None` if the session has ended.
+    pub fn status(&self, session: SessionId) -> Option<TransactionStatus> {
+        Some(self.sessions[self.index(session)?].transaction.status)
+    }
+
+    /// The sessions that a session waits for, holders first: `pg_blocking_pids`.
+    pub fn blockers(&self, session: SessionId) -> Vec<SessionId> {
+        let request = self.locks.request_of(session);
+        request.map_or_else(Vec::new, |it| self.locks.blockers(it, Edges::HoldersAndQueue))
+    }
+
+    /// The granted locks.
+    pub fn held_locks(&self) -> &[LockEntry] {
+        &self.locks.held
+    }
+
+    /// The waiting requests, in order.
+    pub fn awaited_locks(&self) -> &[LockEntry] {
+        &self.locks.queue
+    }
+
+    /// A table's committed rows, in the order of insertion.
+    pub fn committed_rows(&self, table: TableId) -> impl Iterator<Item = &Row> {
+        self.storage.tables[table.0].committed_rows()
+    }
+
+    /// A number that rises with every durable change.
+    pub fn log_position(&self) -> u64 {
+        self.storage.log_position
+    }
+
+    fn index(&self, session: SessionId) -> Option<usize> {
+        self.sessions.iter().position(|other| other.id == session)
+    }
+
+    fn start(&mut self, index: usize, query: Rc<Query>) -> Progress {
+        let open = self.sessions.iter().filter_map(|session| session.transaction.id);
+        let xmin = open.fold(self.storage.last_transaction + 1, i64::min);
+        let transaction = &mut self.sessions[index].transaction;
+        let snapshot = transaction.snapshot.unwrap_or(Snapshot { taken: self.now, xmin });
+        transaction.snapshot = transaction.keeps_snapshot().then_some(snapshot);
+        let (calls, warnings) = (Vec::new(), Vec::new());
+        self.run(index, Running { query, command: self.now, snapshot, calls, warnings })
+    }
+
+    fn run(&mut self, index: usize, mut running: Running) -> Progress {
+        let Session { id, transaction, waiting } = &mut self.sessions[index];
+        let (session, query) = (*id, running.query.clone());
+        let mut executor = Executor {
+            storage: &mut self.storage,
+            locks: &mut self.locks,
+            session,
+            transaction,
+            earlier_calls: running.calls.clone(),
+            running: &mut running,
+        };
+        match executor.query(&query) {
+            Ok(rows) => {
+                self.locks.dequeue(session);
+                if transaction.status == TransactionStatus::Idle {
+                    self.commit(index);
+                }
+                Progress::Done(Answer { rows, warnings: running.warnings, rolled_back: false })
+            }
+            Err(Interrupt::Error(error)) => self.fail(session, error),
+            Err(Interrupt::Wait) => {
+                *waiting = Some(running);
+                Progress::Waiting
+            }
+        }
+    }
+
+    fn commit(&mut self, index: usize) {
+        let session = self.sessions[index].id;
+        self.sessions[index].transaction = Transaction::default();
+        let has_snapshot = |s: &Session| s.waiting.is_some() || s.transaction.snapshot.is_some();
+        let vacuum = !self.sessions.iter().any(has_snapshot);
+        for table in &mut self.storage.tables {
+            self.storage.log_position += u64::from(table.commit(session, self.now, vacuum));
+        }
+        self.locks.release(session, Scope::Transaction, 0);
+    }
+
+    fn undo(&mut self, session: SessionId, since: Tick) {
+        for table in &mut self.storage.tables {
+            table.undo(session, since);
+        }
+        self.locks.dequeue(session);
+        self.locks.release(session, Scope::Transaction, since);
+    }
+}

@@ -1,0 +1,312 @@
+//! Runs one query: scans, row locks, unique keys and built-in functions.
+
+use std::cmp::Ordering;
+
+use super::heap::{Duplicate, Storage, Version, VersionState};
+use super::lock_manager::{LockEntry, LockManager, LockTag};
+use super::session::{Running, Tick, Transaction};
+use super::statement::{
+    Context, Expr, Function, Interrupt, OnConflict, Order, Query, Row, RowAction, Scan, Scope,
+    SessionId, SqlState, TableId, Value, WaitPolicy,
+};
+use crate::judge::Mode;
+use crate::sim::sort_by;
+
+type Step<T> = Result<T, Interrupt>;
+
+pub(super) struct Executor<'a> {
+    pub storage: &'a mut Storage,
+    pub locks: &'a mut LockManager,
+    pub session: SessionId,
+    pub transaction: &'a mut Transaction,
+    pub running: &'a mut Running,
+    /// The calls from before a wait that this run has not repeated yet.
+    pub earlier_calls: Vec<(Function, Value)>,
+}
+
+/// A row as the snapshot shows it.
+struct Seen {
+    slot: usize,
+    written: Tick,
+    row: Row,
+}
+
+impl Context for Executor<'_> {
+    fn call(&mut self, function: Function) -> Step<Value> {
+        if let Some(index) = self.earlier_calls.iter().position(|call| call.0 == function) {
+            return Ok(self.earlier_calls.remove(index).1);
+        }
+        let value = self.evaluate(function)?;
+        self.running.calls.push((function, value.clone()));
+        Ok(value)
+    }
+
+    fn query(&mut self, query: &Query) -> Step<Vec<Row>> {
+        let mut rows = Vec::new();
+        match query {
+            Query::Scan(scan) => return self.scan(scan),
+            Query::Values(lists) => {
+                for list in lists {
+                    rows.push(self.project(list, &[])?);
+                }
+            }
+            Query::Project(source, list) => {
+                for row in self.query(source)? {
+                    rows.push(self.project(list, &row)?);
+                }
+            }
+            Query::Insert(table, source, on_conflict) => {
+                for row in self.query(source)? {
+                    rows.extend(self.insert(*table, row, on_conflict.as_ref())?);
+                }
+            }
+        }
+        Ok(rows)
+    }
+}
+
+impl Executor<'_> {
+    fn evaluate(&mut self, function: Function) -> Step<Value> {
+        Ok(match function {
+            Function::Lock(key, mode, scope) => {
+                Value::Bool(self.lock(LockTag::Advisory(key), mode, scope, WaitPolicy::Wait)?)
+            }
+            Function::TryLock(key, mode, scope) => {
+                Value::Bool(self.locks.try_take(self.entry(LockTag::Advisory(key), mode, scope)))
+            }
+            Function::Unlock(key, mode) => {
+                let held = self.locks.unlock(self.session, LockTag::Advisory(key), mode);
+                if !held {
+                    self.running.warnings.push(SqlState::WARNING);
+                }
+                Value::Bool(held)
+            }
+            Function::UnlockAll => {
+                self.locks.release(self.session, Scope::Session, 0);
+                Value::Null
+            }
+            Function::NextValue(sequence) => {
+                self.storage.log_position += 1;
+                let next = &mut self.storage.sequences[sequence.0];
+                Value::Int(std::mem::replace(next, next.saturating_add(1)))
+            }
+            Function::TransactionId => Value::Int(self.transaction_id()),
+            Function::SnapshotXmin => Value::Int(self.running.snapshot.xmin),
+        })
+    }
+
+    fn transaction_id(&mut self) -> i64 {
+        *self.transaction.id.get_or_insert_with(|| {
+            self.storage.last_transaction += 1;
+            self.storage.last_transaction
+        })
+    }
+
+    fn entry(&self, tag: LockTag, mode: Mode, scope: Scope) -> LockEntry {
+        LockEntry { session: self.session, tag, mode, scope, command: self.running.command }
+    }
+
+    /// Takes a lock. Returns false if the policy skips it.
+    fn lock(&mut self, tag: LockTag, mode: Mode, scope: Scope, policy: WaitPolicy) -> Step<bool> {
+        let request = self.entry(tag, mode, scope);
+        if self.locks.try_take(request) {
+            return Ok(true);
+        }
+        match policy {
+            WaitPolicy::SkipLocked => Ok(false),
+            WaitPolicy::NoWait => Err(Interrupt::Error(SqlState::LOCK_NOT_AVAILABLE)),
+            WaitPolicy::Wait => {
+                self.locks.enqueue(request);
+                Err(Interrupt::Wait)
+            }
+        }
+    }
+
+    fn project(&mut self, list: &[Expr], row: &[Value]) -> Step<Row> {
+        let mut values = Vec::new();
+        for expr in list {
+            values.push(expr(self, row)?);
+        }
+        Ok(values)
+    }
+
+    fn passes(&mut self, filter: Option<&Expr>, row: &[Value]) -> Step<bool> {
+        filter.map_or(Ok(true), |filter| Ok(filter(self, row)? == Value::Bool(true)))
+    }
+
+    fn visible_rows(&self, scan: &Scan) -> Vec<Seen> {
+        let mut seen = Vec::new();
+        for (slot, versions) in self.storage.tables[scan.table.0].slots.iter().enumerate() {
+            let visible = versions.iter().rfind(|v| v.is_visible(self.session, self.running));
+            if let Some(Version { row: Some(row), command, .. }) = visible {
+                seen.push(Seen { slot, written: *command, row: row.clone() });
+            }
+        }
+        sort_by(&mut seen, |a, b| {
+            let by_keys = scan.order.iter().map(|order| match *order {
+                Order::Ascending(column) => a.row[column].cmp(&b.row[column]),
+                Order::Descending(column) => b.row[column].cmp(&a.row[column]),
+            });
+            by_keys.fold(Ordering::Equal, Ordering::then).then(a.written.cmp(&b.written)).is_le()
+        });
+        seen
+    }
+
+    fn scan(&mut self, scan: &Scan) -> Step<Vec<Row>> {
+        let mut rows = Vec::new();
+        for seen in self.visible_rows(scan) {
+            let full = scan.limit == Some(rows.len());
+            // A sort needs all its input, so the filter's side effects reach beyond the limit.
+            if full && scan.order.is_empty() {
+                break;
+            }
+            if self.passes(scan.filter.as_ref(), &seen.row)? && !full {
+                rows.extend(self.act_on(scan, seen)?);
+            }
+        }
+        Ok(rows)
+    }
+
+    fn act_on(&mut self, scan: &Scan, Seen { slot, mut row, .. }: Seen) -> Step<Option<Row>> {
+        let (mode, policy) = match scan.action {
+            RowAction::Read => return Ok(Some(row)),
+            RowAction::Lock(mode, policy) => (mode, policy),
+            RowAction::Update(_) | RowAction::Delete => (Mode::Exclusive, WaitPolicy::Wait),
+        };
+        if !self.lock(LockTag::Row(scan.table, slot), mode, Scope::Transaction, policy)? {
+            return Ok(None);
+        }
+        self.transaction_id();
+        if self.changed_since_snapshot(scan.table, slot)? {
+            match self.newest(scan.table, slot).and_then(|version| version.row.clone()) {
+                Some(newest) if self.passes(scan.filter.as_ref(), &newest)? => row = newest,
+                _ => return Ok(None),
+            }
+        }
+        match &scan.action {
+            RowAction::Update(set) => row = self.update(scan.table, slot, set, &row, row.len())?,
+            RowAction::Delete => self.write(scan.table, slot, None),
+            RowAction::Read | RowAction::Lock(..) => {}
+        }
+        Ok(Some(row))
+    }
+
+    fn newest(&self, table: TableId, slot: usize) -> Option<&Version> {
+        self.storage.tables[table.0].slots[slot].last()
+    }
+
+    /// Whether a commit has changed a row since the snapshot. `REPEATABLE READ` then fails.
+    fn changed_since_snapshot(&self, table: TableId, slot: usize) -> Step<bool> {
+        let unseen = |v: &Version| v.is_committed() && !v.is_visible(self.session, self.running);
+        let changed = self.newest(table, slot).is_some_and(unseen);
+        if changed && self.transaction.keeps_snapshot() {
+            return Err(Interrupt::Error(SqlState::SERIALIZATION_FAILURE));
+        }
+        Ok(changed)
+    }
+
+    /// Updates a locked row. The first `width` values of `input` are the row's present ones.
+    fn update(
+        &mut self,
+        table: TableId,
+        slot: usize,
+        set: &[(usize, Expr)],
+        input: &[Value],
+        width: usize,
+    ) -> Step<Row> {
+        let mut row = input[..width].to_vec();
+        for (column, expr) in set {
+            row[*column] = expr(self, input)?;
+        }
+        self.check(table, &row)?;
+        self.write_unique(table, slot, row)
+    }
+
+    fn insert(
+        &mut self,
+        table: TableId,
+        row: Row,
+        on_conflict: Option<&OnConflict>,
+    ) -> Step<Option<Row>> {
+        self.check(table, &row)?;
+        let new_slot = self.storage.tables[table.0].slots.len();
+        if let Some(clause) = on_conflict
+            && let Some(slot) = self.duplicate(table, clause.key, &row, new_slot)?
+        {
+            return self.resolve_conflict(table, slot, row, clause);
+        }
+        self.write_unique(table, new_slot, row).map(Some)
+    }
+
+    fn resolve_conflict(
+        &mut self,
+        table: TableId,
+        slot: usize,
+        mut excluded: Row,
+        clause: &OnConflict,
+    ) -> Step<Option<Row>> {
+        self.changed_since_snapshot(table, slot)?;
+        if clause.set.is_empty() {
+            return Ok(None);
+        }
+        let tag = LockTag::Row(table, slot);
+        self.lock(tag, Mode::Exclusive, Scope::Transaction, WaitPolicy::Wait)?;
+        // One statement must not write a row twice.
+        let existing = self.newest(table, slot).filter(|v| v.command != self.running.command);
+        let Some(mut input) = existing.and_then(|version| version.row.clone()) else {
+            return Err(Interrupt::Error(SqlState::CARDINALITY_VIOLATION));
+        };
+        let width = input.len();
+        input.append(&mut excluded);
+        if !self.passes(clause.filter.as_ref(), &input)? {
+            return Ok(None);
+        }
+        self.update(table, slot, &clause.set, &input, width).map(Some)
+    }
+
+    fn check(&mut self, table: TableId, row: &[Value]) -> Step<()> {
+        let check = self.storage.tables[table.0].def.check.clone();
+        check.map_or(Ok(()), |check| check(self, row).map(drop))
+    }
+
+    /// The slot of another row with the same value in this unique key, or in any.
+    fn duplicate(
+        &mut self,
+        table: TableId,
+        only_key: Option<usize>,
+        row: &[Value],
+        own_slot: usize,
+    ) -> Step<Option<usize>> {
+        let heap = &self.storage.tables[table.0];
+        let mut keys = only_key.map_or(0..heap.def.unique.len(), |key| key..key + 1);
+        match keys.find_map(|key| heap.duplicate(self.session, key, row, own_slot)) {
+            None => Ok(None),
+            Some(Duplicate::Certain(slot)) => Ok(Some(slot)),
+            Some(Duplicate::Undecided(command)) => {
+                let tag = LockTag::Writes(command);
+                self.locks.enqueue(self.entry(tag, Mode::Shared, Scope::Transaction));
+                Err(Interrupt::Wait)
+            }
+        }
+    }
+
+    fn write_unique(&mut self, table: TableId, slot: usize, row: Row) -> Step<Row> {
+        if self.duplicate(table, None, &row, slot)?.is_some() {
+            return Err(Interrupt::Error(SqlState::UNIQUE_VIOLATION));
+        }
+        self.write(table, slot, Some(row.clone()));
+        Ok(row)
+    }
+
+    fn write(&mut self, table: TableId, slot: usize, row: Option<Row>) {
+        self.transaction_id();
+        let command = self.running.command;
+        let writes = self.entry(LockTag::Writes(command), Mode::Exclusive, Scope::Transaction);
+        self.locks.try_take(writes);
+        let slots = &mut self.storage.tables[table.0].slots;
+        if slot == slots.len() {
+            slots.push(Vec::new());
+        }
+        slots[slot].push(Version { row, command, state: VersionState::Uncommitted(self.session) });
+    }
+}

@@ -1,0 +1,3 @@
+//! PostgreSQL: advisory locks, rows and transactions.
+
+pub mod engine;
