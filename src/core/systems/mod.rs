@@ -13,6 +13,7 @@
 //! | `protocol.rs` | requests and replies |
 //! | `server.rs` | the server process |
 //! | `client.rs` | its [`LockClient`] |
+//! | `words.rs` | its own [program words](OwnWord) |
 //! | `observer.rs` | who truly holds the lock, if no single server knows |
 //! | `events.rs` | its own [events](crate::judge::EventSpec), with their sentences and marks |
 //! | `facts.rs` | the state of servers and clients for inspectors and pictures |
@@ -28,6 +29,8 @@ mod facts;
 mod lease;
 mod message;
 mod observer;
+mod own_word;
+pub mod postgres;
 pub mod redis;
 mod resource;
 mod rules;
@@ -46,6 +49,7 @@ pub use deployment::{Deployment, Group};
 pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece};
 pub use message::{Body, Content, Inquiry, Spell};
+pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};

@@ -4,6 +4,7 @@ use super::LockClient;
 use super::admin::AdminCommand;
 use super::deployment::Deployment;
 use super::domain::Locks;
+use super::own_word::OwnWord;
 use super::rules::Rules;
 use super::settings::{Preset, Setting, Settings};
 use super::wording::Wording;
@@ -37,6 +38,10 @@ pub trait System: Sync {
     }
     /// The system's own kinds of events, which processes report as `Testimony::Own`.
     fn events(&self) -> &'static [EventSpec] {
+        &[]
+    }
+    /// The system's own program words, which its library executes in [`LockClient::call`].
+    fn words(&self) -> &'static [OwnWord] {
         &[]
     }
     /// Typical uses. The schema lists them, and the tests run, narrate and draw each one.

@@ -82,12 +82,17 @@ fn system(system: &dyn System) -> Value {
         let settings: Value = example.settings.iter().copied().collect();
         json!({ "settings": settings, "program": example.program, "edits": example.edits })
     };
+    let words = system.words().iter().filter_map(|word| word.doc).map(|doc| {
+        let outcomes: Value = doc.outcomes.iter().map(|outcome| outcome.word()).collect();
+        json!({ "form": doc.form, "outcomes": outcomes, "about": doc.about })
+    });
     json!({
         "name": system.name(),
         "about": system.about(),
         "token": system.wording(&defaults).token,
         "settings": settings(system.settings()),
         "presets": presets(system.presets()),
+        "program": words.collect::<Value>(),
         "event_kinds": system.events().iter().map(kind).collect::<Value>(),
         "examples": system.examples().iter().map(example).collect::<Value>(),
         "rules": rules(system.rules()),

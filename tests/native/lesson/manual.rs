@@ -44,7 +44,14 @@ fn tables(schema: &Value) -> Vec<(&'static str, String)> {
     let settings = ["key", "takes", "default", "about"];
     let systems = entries(&schema["systems"]).map(|system| {
         let (name, about) = (code(&system["name"]), plain(&system["about"]));
-        format!("#### {name}\n\n{about}\n\n{}", table(&system["settings"], &settings))
+        let lists = [
+            ("settings", &settings[..]),
+            ("program", &["form", "outcomes", "about"]),
+            ("event_kinds", &["kind", "about"]),
+        ];
+        let filled = lists.iter().filter(|list| entries(&system[list.0]).next().is_some());
+        let tables: Vec<String> = filled.map(|list| table(&system[list.0], list.1)).collect();
+        format!("#### {name}\n\n{about}\n\n{}", tables.join("\n"))
     });
     let limits = schema["limits"].as_object().into_iter().flatten();
     let limits = limits.map(|(name, most)| row([name.replace('_', " "), plain(most)]));

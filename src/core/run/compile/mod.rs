@@ -106,7 +106,7 @@ impl Builder<'_> {
         }
         let (mut names, mut vocabulary) = self.names(system, &settings);
         let initial = self.cells(&mut names, &mut vocabulary);
-        let programs = self.programs(&mut names, &mut vocabulary);
+        let programs = self.programs(&mut names, &mut vocabulary, system.words());
         let invariant = self.invariant(&names);
         let texts = edits;
         let edits = self.edits(texts, &names, &|order| system.cannot(&settings, order));

@@ -7,17 +7,22 @@ use super::builder::{Builder, place_of};
 use crate::run::names::Names;
 use crate::run::scenario::ClientSpec;
 use crate::sim::{self, Instr, Scanner, Task, Trigger, local_name};
-use crate::systems::{Op, Vocabulary, link_origins, link_writes, parse_word};
+use crate::systems::{Op, OwnWord, Vocabulary, link_origins, link_writes, parse_word};
 
 /// The tasks and the local names of each node.
 pub(super) type Programs = Vec<(Rc<Vec<Task<Op>>>, sim::LocalNames)>;
 
 impl Builder<'_> {
-    pub(super) fn programs(&mut self, names: &mut Names, vocabulary: &mut Vocabulary) -> Programs {
+    pub(super) fn programs(
+        &mut self,
+        names: &mut Names,
+        vocabulary: &mut Vocabulary,
+        own_words: &[OwnWord],
+    ) -> Programs {
         let scenario = self.scenario;
         let mut programs = Vec::new();
         for (id, client) in &scenario.clients {
-            let (tasks, locals) = self.program(id, client, vocabulary);
+            let (tasks, locals) = self.program(id, client, vocabulary, own_words);
             names.tasks.push(tasks.iter().map(|t| t.name.clone()).collect());
             let lines = |t: &Task<Op>| t.lines.iter().map(|l| l.text.clone()).collect();
             names.programs.push(tasks.iter().map(lines).collect());
@@ -66,6 +71,7 @@ impl Builder<'_> {
         id: &str,
         client: &ClientSpec,
         vocabulary: &mut Vocabulary,
+        own_words: &[OwnWord],
     ) -> (Vec<Task<Op>>, sim::LocalNames) {
         let mut sources =
             vec![("main".to_string(), Trigger::Start, &client.program, vec!["program"])];
@@ -87,8 +93,9 @@ impl Builder<'_> {
         let mut locals = sim::LocalNames { tasks, ..sim::LocalNames::default() };
         let mut tasks = Vec::new();
         for (name, trigger, lines, tail) in sources {
-            let mut word =
-                |s: &mut Scanner<'_>, n: &mut sim::LocalNames| parse_word(s, n, vocabulary);
+            let mut word = |s: &mut Scanner<'_>, n: &mut sim::LocalNames| {
+                parse_word(s, n, vocabulary, own_words)
+            };
             let (written, mut lines) = (lines, lines.clone());
             // Replace a faulty line with a placeholder, so that errors in later lines are reported
             // too.

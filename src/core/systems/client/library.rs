@@ -4,7 +4,7 @@ use super::context::ClientCx;
 use super::operations::LockStep;
 use crate::judge::{LockId, Mode};
 use crate::sim::{ClockKind, Clocks, ConnId, Flow, Local, Micros, Outcome, ProcId};
-use crate::systems::{Body, Fact, Settings};
+use crate::systems::{Body, Fact, OwnOp, Settings};
 
 /// A program's call to the library.
 #[derive(Clone, Copy, Debug)]
@@ -43,6 +43,10 @@ pub trait LockClient {
     fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow;
     /// A task releases its lock.
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow;
+    /// A task executes one of the system's [own words](crate::systems::System::words).
+    fn call(&mut self, _cx: &mut ClientCx, _task: usize, _op: &OwnOp) -> Flow {
+        Flow::Done(Outcome::Refused)
+    }
     /// The process starts or restarts. A library with a persistent connection opens it here.
     fn on_start(&mut self, _cx: &mut ClientCx) {}
     /// The program has ended and the process exits cleanly. The library shuts down here.

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use crate::judge::{CellId, Cells, LockId, Mode};
 use crate::sim::{Expr, Instr, Line, LineError, LocalNames, Micros, Scanner, local_name};
-use crate::systems::Vocabulary;
 use crate::systems::resource::Condition;
+use crate::systems::{OwnOp, OwnWord, Vocabulary};
 
 /// An instruction of a client program, other than control flow.
 #[derive(Clone, Debug)]
@@ -65,6 +65,8 @@ pub enum Op {
         /// A write follows and counts as the job's effect. Otherwise the job has its own effect.
         writes: bool,
     },
+    /// One of the system's own words, after its first keyword.
+    Own(&'static str, OwnOp),
 }
 
 /// The individual steps of acquiring a lock. `acquire` runs all of them.
@@ -115,6 +117,7 @@ impl Op {
             Op::Begin => "begin",
             Op::Abort => "abort",
             Op::Job { .. } => "job",
+            Op::Own(verb, _) => verb,
         }
     }
 }
@@ -134,13 +137,21 @@ pub fn parse_word(
     s: &mut Scanner<'_>,
     names: &mut LocalNames,
     vocabulary: &mut Vocabulary,
+    own_words: &[OwnWord],
 ) -> Result<Op, LineError> {
     let word = s.peek_text();
+    let start = [word, s.peek_second()];
+    if let Some(own) = own_words.iter().find(|own| start.starts_with(own.keywords)) {
+        for keyword in own.keywords {
+            s.demand(keyword)?;
+        }
+        return Ok(Op::Own(own.keywords[0], (own.parse)(s, names, vocabulary)?));
+    }
     if let Some(step) = LockStep::ALL.into_iter().find(|step| step.word() == word) {
         return parse_step(s, vocabulary, step);
     }
     if !WORDS[..12].contains(&word) {
-        return Err(no_word(s, vocabulary));
+        return Err(no_word(s, vocabulary, own_words));
     }
     s.take("a word")?;
     match word {
@@ -193,9 +204,11 @@ pub fn parse_word(
 }
 
 /// The error for an unknown keyword, with a suggestion.
-fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary) -> LineError {
+fn no_word(s: &Scanner<'_>, vocabulary: &Vocabulary, own_words: &[OwnWord]) -> LineError {
     let (word, what) = (s.peek_text(), s.peek_second());
-    let near = s.expected_one("an instruction", &WORDS);
+    let mut words = WORDS.to_vec();
+    words.extend(own_words.iter().map(|own| own.keywords[0]).filter(|own| !WORDS.contains(own)));
+    let near = s.expected_one("an instruction", &words);
     let known = |names: &[String], name: &str| names.iter().any(|known| known == name);
     let object = what.starts_with(char::is_alphabetic);
     // `end` takes no argument, so `send mail` is not a typo for it.
@@ -247,7 +260,7 @@ fn under(
 }
 
 /// Parses an optional `shared`. Fails if the system has no shared locks.
-fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError> {
+pub fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError> {
     let token = s.peek();
     if !s.accept("shared") {
         return Ok(Mode::Exclusive);
@@ -261,7 +274,8 @@ fn mode(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<Mode, LineError>
     }
 }
 
-fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId, LineError> {
+/// Parses an optional lock name. The default is the first lock.
+pub fn optional_lock(s: &mut Scanner<'_>, vocabulary: &Vocabulary) -> Result<LockId, LineError> {
     let name = s.peek_text();
     // Leave a word that cannot be a lock name to the caller.
     let other = ["shared", "within"].contains(&name)
@@ -295,7 +309,8 @@ fn condition(
     Expr::parse(s, &known).map(Condition::Cells)
 }
 
-fn within(s: &mut Scanner<'_>) -> Result<Option<Micros>, LineError> {
+/// Parses an optional `within DURATION`.
+pub fn within(s: &mut Scanner<'_>) -> Result<Option<Micros>, LineError> {
     if s.accept("within") {
         return s.duration().map(Some);
     }
@@ -338,6 +353,7 @@ fn another_write(lines: &[Line<Op>], mut pc: usize, of_job: bool) -> bool {
         pc = match &line.instr {
             Instr::Call(Op::Write { .. }) => return true,
             Instr::Call(Op::Job { .. }) if of_job => return false,
+            Instr::Call(Op::Own(_, own)) if own.ends_section => return false,
             Instr::Call(
                 Op::Acquire { .. } | Op::Step { .. } | Op::Release { .. } | Op::Begin | Op::Abort,
             )

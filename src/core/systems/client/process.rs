@@ -304,6 +304,7 @@ impl Actor<Locks> for Client {
                 state.work.releases(cx, task);
                 self.library.release(&mut ClientCx::new(cx, state), call(lock))
             }
+            Op::Own(_, own) => self.library.call(&mut ClientCx::new(cx, state), task, own),
             Op::Check { lock } => self.check(cx, *lock),
             Op::GiveUp { lock } => {
                 state.give_up(cx, *lock);

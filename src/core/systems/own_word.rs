@@ -1,0 +1,72 @@
+//! Program words that only one system has.
+//!
+//! A system lists its words in [`super::System::words`]. A word parses its line into an [`OwnOp`],
+//! and the system's library executes that in [`super::LockClient::call`].
+
+use std::any::Any;
+use std::rc::Rc;
+
+use super::message::Content;
+use super::vocabulary::Vocabulary;
+use crate::sim::{LineError, LocalNames, Outcome, Scanner};
+
+/// Parses the rest of a line, after the word's keywords.
+pub type ParseWord =
+    fn(&mut Scanner<'_>, &mut LocalNames, &mut Vocabulary) -> Result<OwnOp, LineError>;
+
+/// A system's own program word. It takes precedence over a common word with the same keyword.
+#[derive(Clone, Copy, Debug)]
+pub struct OwnWord {
+    /// The one or two keywords that begin the line: `commit`, `insert into`.
+    pub keywords: &'static [&'static str],
+    /// The parser.
+    pub parse: ParseWord,
+    /// The reference for `lockscope schema` and the manual. Make it with [`WordDoc::native`].
+    pub doc: Option<WordDoc>,
+}
+
+/// The reference entry of a word.
+#[derive(Clone, Copy, Debug)]
+pub struct WordDoc {
+    /// The syntax, with placeholders in capitals and optional parts in brackets.
+    pub form: &'static str,
+    /// The possible outcomes.
+    pub outcomes: &'static [Outcome],
+    /// The meaning.
+    pub about: &'static str,
+}
+
+impl WordDoc {
+    /// An entry that stays out of the browser's download. The page never shows it.
+    pub const fn native(
+        form: &'static str,
+        outcomes: &'static [Outcome],
+        about: &'static str,
+    ) -> Option<WordDoc> {
+        if cfg!(target_arch = "wasm32") { None } else { Some(WordDoc { form, outcomes, about }) }
+    }
+}
+
+/// A parsed line of a system's own word.
+#[derive(Clone, Debug)]
+pub struct OwnOp {
+    /// The system's own typed instruction.
+    pub content: Rc<dyn Content>,
+    /// The locals that the instruction sets.
+    pub sets: Vec<usize>,
+    /// Whether later writes belong to another section.
+    pub ends_section: bool,
+}
+
+impl OwnOp {
+    /// An instruction that sets no local and stays in its section.
+    pub fn new(content: impl Content) -> OwnOp {
+        OwnOp { content: Rc::new(content), sets: Vec::new(), ends_section: false }
+    }
+
+    /// The instruction, if it is of this type.
+    pub fn get<T: Content>(&self) -> Option<&T> {
+        let content: &dyn Any = self.content.as_ref();
+        content.downcast_ref()
+    }
+}
