@@ -7,7 +7,7 @@ use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
 use super::text::{Block, LinkTarget};
 use crate::judge::Verdict;
-use crate::run::{self, ClientSpec, Compiled, Scenario, ScenarioError};
+use crate::run::{self, ClientSpec, Compiled, ResourceSpec, Scenario, ScenarioError};
 use crate::sim::Table;
 use crate::systems::{Basis, Registry};
 
@@ -187,6 +187,16 @@ pub struct Variant {
     pub name: String,
     /// The title on the variant's tab.
     pub title: String,
+    /// A system in place of the scenario's. It makes the variant a design of its own, which
+    /// inherits less: see [`Lesson::scenario_of`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub system: Option<String>,
+    /// Locks that replace all of the scenario's locks, unless this is empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub locks: Vec<String>,
+    /// Resources that replace all of the scenario's resources, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub resources: Table<String, ResourceSpec>,
     /// Overrides of the scenario's settings, for those that no edit can change.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub settings: Table<String, String>,
@@ -348,6 +358,9 @@ impl Variant {
         Variant {
             name: name.into(),
             title,
+            system: None,
+            locks: Vec::new(),
+            resources: Table::new(),
             settings: Table::new(),
             clients: Table::new(),
             cells: Table::new(),
@@ -366,12 +379,18 @@ impl Variant {
         (&self.settings, &self.clients, &self.cells, &self.invariant, self.gateway)
             == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
             && self.labels == other.labels
+            && (&self.system, &self.locks, &self.resources)
+                == (&other.system, &other.locks, &other.resources)
     }
 
     /// Whether the variant overrides the part of the scenario at this path.
     pub fn has_own(&self, path: &[&str]) -> bool {
         match path.first() {
             Some(&"settings") => path.get(1).is_some_and(|key| self.settings.contains_key(*key)),
+            Some(&"system") => self.system.is_some(),
+            Some(&"locks") => !self.locks.is_empty(),
+            Some(&"resources") => !self.resources.is_empty(),
+            Some(&"clients") => path.get(1).is_some_and(|id| self.clients.contains_key(*id)),
             Some(&"cells") => !self.cells.is_empty(),
             Some(&"invariant") => self.invariant.is_some(),
             _ => false,
@@ -431,8 +450,27 @@ impl Lesson {
     }
 
     /// The lesson's scenario with the variant's overrides applied.
+    ///
+    /// A variant with a system inherits no settings and no gateway. It inherits the clients only if
+    /// it has none, and the data only if it has neither cells nor resources.
     pub fn scenario_of(&self, variant: &Variant) -> Scenario {
         let mut scenario = self.scenario.clone();
+        if let Some(system) = &variant.system {
+            scenario.system.clone_from(system);
+            (scenario.settings, scenario.gateway) = (Table::new(), false);
+            if !variant.clients.is_empty() {
+                scenario.clients = Table::new();
+            }
+            if !variant.cells.is_empty() || !variant.resources.is_empty() {
+                (scenario.cells, scenario.resources) = (Table::new(), Table::new());
+            }
+        }
+        if !variant.locks.is_empty() {
+            scenario.locks = variant.locks.clone();
+        }
+        if !variant.resources.is_empty() {
+            scenario.resources = variant.resources.clone();
+        }
         for (key, value) in &variant.settings {
             scenario.settings.insert(key.clone(), value.clone());
         }

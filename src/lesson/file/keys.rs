@@ -89,6 +89,24 @@ pub const KEYS: &[Key] = &[
     key("variants.NAME.expect", "list of assertions", None, "What must come out."),
     key("variants.NAME.shows", "text", Some("none"), "What its run shows, where words link to it."),
     key("variants.NAME.at", "event", Some("none"), "Where a link to it arrives."),
+    key(
+        "variants.NAME.system",
+        "text",
+        Some("none"),
+        "A system that makes the variant a design of its own.",
+    ),
+    key(
+        "variants.NAME.locks",
+        "list of names",
+        Some("none"),
+        "Locks that replace all those of the scenario.",
+    ),
+    key(
+        "variants.NAME.resources",
+        "resources by id",
+        Some("none"),
+        "Resources that replace all those of the scenario.",
+    ),
     key("variants.NAME.gateway", "true or false", Some("false"), "A gateway for this variant."),
     key(
         "variants.NAME.settings",

@@ -48,7 +48,7 @@ impl FrontMatterReader<'_, '_> {
         seed
     }
 
-    fn names(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
+    pub(super) fn names(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of names", Self::words)
     }
 
@@ -103,7 +103,10 @@ impl FrontMatterReader<'_, '_> {
         Some(labels)
     }
 
-    fn resources(&mut self, value: &TomlValue<'_>) -> Option<Table<String, ResourceSpec>> {
+    pub(super) fn resources(
+        &mut self,
+        value: &TomlValue<'_>,
+    ) -> Option<Table<String, ResourceSpec>> {
         let mut resources = Table::new();
         for (id, _, value) in self.entries(value)? {
             let Some(mut f) = self.table(value, format!("the resource `{}`", short(&id))) else {

@@ -187,13 +187,13 @@ impl Checker<'_, '_, '_> {
             Vec::new()
         };
         let clients = &lesson.scenario.clients;
-        // A variant may have more copies of a client than the scenario, but no others.
+        // A variant may have more copies of a client than the scenario, but others only with its own system.
         let known = |id: &String| {
             let of = copied(id);
             let another = |other: &String| of.is_some() && copied(other) == of;
             clients.contains_key(id) || clients.keys().any(another)
         };
-        for id in variant.clients.keys().filter(|id| !known(id)) {
+        for id in variant.clients.keys().filter(|id| variant.system.is_none() && !known(id)) {
             let known = list(clients.keys().map(String::as_str));
             let message = format!("no client `{}` to replace; the clients are {known}", short(id));
             self.wrong(&["variants", &variant.name, "clients", id], 0, message);
@@ -225,13 +225,14 @@ impl Checker<'_, '_, '_> {
                 }
             }
             ["edits"] => self.wrong(&["variants", &variant.name, "edits"], at, message),
-            ["clients", id, ..] if variant.clients.contains_key(*id) => {
+            _ if variant.has_own(&path) => {
                 let whole = [&["variants", &variant.name][..], &path].concat();
                 self.wrong(&whole, at, message);
             }
-            ["settings" | "cells" | "invariant", ..] if variant.has_own(&path) => {
-                let whole = [&["variants", &variant.name][..], &path].concat();
-                self.wrong(&whole, at, message);
+            // The inherited line may be right for every other variant.
+            _ if variant.system.is_some() => {
+                let message = format!("in the variant `{}`: {message}", variant.name);
+                self.wrong(&[&["scenario"][..], &path].concat(), at, message);
             }
             _ => self.wrong(&[&["scenario"][..], &path].concat(), at, message),
         }

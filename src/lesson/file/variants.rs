@@ -35,6 +35,9 @@ impl FrontMatterReader<'_, '_> {
     fn variant(&mut self, name: String, value: &TomlValue<'_>) -> Option<Variant> {
         let mut f = self.table(value, format!("the variant `{name}`"))?;
         let title = self.optional(&mut f, "title", Self::words);
+        let system = self.optional(&mut f, "system", Self::words);
+        let locks = self.optional(&mut f, "locks", Self::names).unwrap_or_default();
+        let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
         let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
         let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
         let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
@@ -50,6 +53,9 @@ impl FrontMatterReader<'_, '_> {
         Some(Variant {
             name,
             title,
+            system,
+            locks,
+            resources,
             settings,
             clients,
             cells,

@@ -85,7 +85,7 @@ impl State {
 
     fn movable_pause(&self) -> Option<(usize, &Edit)> {
         let mut edits = self.show.run.compiled.edits.iter().enumerate();
-        edits.find(|(_, edit)| matches!(edit.when, When::Before(..)))
+        edits.find(|(_, edit)| edit.is_stop() && matches!(edit.when, When::Before(..)))
     }
 
     /// The places for the run's pause, in program order. Empty if no instruction triggers a pause.
@@ -128,7 +128,7 @@ impl State {
 
     /// The one switch of the story view, with its index. It appears once there is harm to prevent.
     pub fn offered_defence(&self) -> Option<(usize, &Defence)> {
-        let mut defences = self.lesson.defences.iter().enumerate();
+        let mut defences = self.defences().into_iter();
         let first = defences.clone().next();
         let on = defences.find(|(_, defence)| self.edits.contains(&defence.edit.text));
         let harm_seen =

@@ -2,9 +2,10 @@
 
 use super::State;
 use super::action::EditAction;
+use crate::lesson::Defence;
 use crate::lesson::live::{self, LiveValue};
 use crate::narrate::edit_sentence;
-use crate::run::MOST_EDITS;
+use crate::run::{MOST_EDITS, parse_edit};
 use crate::sim::Micros;
 use crate::ui::strings;
 
@@ -56,6 +57,19 @@ impl State {
             EditAction::Undo => self.undo(),
             EditAction::Redo => self.redo(),
         }
+    }
+
+    /// The lesson's switches that fit the run on screen, with their indices. Another design may
+    /// lack the node or the setting that a switch names.
+    pub fn defences(&self) -> Vec<(usize, &Defence)> {
+        let compiled = &self.show.run.compiled;
+        let nodes: Vec<&str> = compiled.names.nodes.iter().map(|node| node.id.as_str()).collect();
+        let has = |key: &str| compiled.settings.specs().iter().any(|spec| spec.key == key);
+        let fits = |defence: &Defence| {
+            parse_edit(&defence.edit.text, &nodes)
+                .is_ok_and(|edit| edit.setting().is_none_or(|(key, ..)| has(key)))
+        };
+        self.lesson.defences.iter().enumerate().filter(|(_, defence)| fits(defence)).collect()
     }
 
     /// The sentence for the edit with this index.

@@ -62,7 +62,7 @@ impl State {
         // A new run invalidates the selection and the time seen so far.
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
         if !same {
-            next.reset_selection();
+            next.reset_selection(self);
         }
         if next.playback.jumps != self.playback.jumps {
             next.playback.elsewhere = !same && next.head.at != self.head.at;

@@ -116,12 +116,14 @@ impl State {
         }
     }
 
-    /// Clears the selection after the run changes. The perspective stays with the same node.
-    pub(crate) fn reset_selection(&mut self) {
+    /// Clears the selection after the run changes. The selected node and the perspective follow
+    /// the node's id, because another variant may have other lanes.
+    pub(crate) fn reset_selection(&mut self, before: &State) {
         (self.selection.chosen, self.selection.asked) = (None, None);
-        let nodes = self.show.run.names().nodes.len();
-        let node = self.selection.perspective.as_ref().map(|e| e.node);
-        let node = node.filter(|n| usize::from(n.0) < nodes);
+        let (old, new) = (before.show.run.names(), self.show.run.names());
+        let follow = |node: ProcId| new.find(&old.nodes.get(usize::from(node.0))?.id);
+        self.program = follow(self.program).unwrap_or(ProcId(0));
+        let node = self.selection.perspective.as_ref().and_then(|seen| follow(seen.node));
         self.selection.perspective =
             node.map(|node| Rc::new(Perspective::of(&self.show.run, node)));
     }

@@ -15,10 +15,11 @@ use crate::ui::view::widgets::toggle;
 
 pub fn fixes(props: &StateProps) -> Html {
     let StateProps { state, to } = props;
-    if state.lesson.defences.is_empty() && state.ttl().is_none() {
+    let defences = state.defences();
+    if defences.is_empty() && state.ttl().is_none() {
         return html! {};
     }
-    let switches = state.lesson.defences.iter().enumerate().map(|(i, defence)| {
+    let switches = defences.into_iter().map(|(i, defence)| {
         let on = state.edits.contains(&defence.edit.text);
         let onclick = on_click(to, Action::Edit(EditAction::Defend(i)));
         let compare =

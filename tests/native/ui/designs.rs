@@ -1,0 +1,143 @@
+//! One lesson whose variants run on different systems, with different nodes.
+
+use lockscope::documents::{self, Shell};
+use lockscope::lesson::{self, Lesson};
+use lockscope::sim::ProcId;
+use lockscope::ui::state::action::{
+    Against, EditAction, PageAction, PlaybackAction, SearchAction, SelectAction, WorkAction,
+};
+use lockscope::ui::state::address::Route;
+use lockscope::ui::state::saved_store::SavedStore;
+use lockscope::ui::state::{Action, State};
+
+use super::support::{after, next_slide, opened};
+use crate::support::storage::Browser;
+
+const TEXT: &str = r#"+++
+id = "designs"
+title = "Designs"
+minutes = 2
+class = "correctness"
+hook = "Two clients deposit."
+say = "Each design keeps both deposits."
+[scenario]
+system = "lease"
+settings = { "lease.ttl" = "10s" }
+resources.storage.cells = { balance = 100 }
+invariant = "balance >= 100"
+clients.client-a.program = ["acquire", "read balance", "write balance = balance + 10", "release"]
+clients.client-b.program = ["acquire", "read balance", "write balance = balance + 20", "release"]
+[variants.base]
+expect = ["balance == 130"]
+[variants.majority]
+system = "redlock"
+expect = ["balance == 130"]
+[variants.alone]
+system = "redis"
+locks = ["account"]
+resources.bank.cells = { balance = 100 }
+clients.teller.program = ["acquire account", "read balance", "write balance = balance + 30"]
+expect = ["balance == 130", "1 of 6 crashes do harm"]
+invariant = "balance <= 130"
+[[defence]]
+title = "A longer TTL"
+edit = "set lease.ttl 20s"
+[[defence]]
+title = "Compare versions"
+edit = "set resource.check version"
+[teach]
+script = [{ minute = 0, say = "Look.", show = "alone" }]
+board = "100 -> 130"
+discuss = [{ question = "Which is simplest?", answer = "One teller." }]
++++
+
+## A lease {#lease at="accept client-b"}
+
+B deposits.
+
+## A majority {#majority at="accept client-b" variant="majority"}
+
+B deposits.
+
+## One teller {#alone at="accept teller" variant="alone"}
+
+The teller deposits.
+"#;
+
+fn designs() -> Lesson {
+    lesson::parse(TEXT).expect("it parses")
+}
+
+fn show(variant: usize) -> Action {
+    Action::Edit(EditAction::Variant(variant))
+}
+
+fn in_workbench(variant: usize) -> State {
+    let end = Action::Playback(PlaybackAction::End);
+    after(opened(designs()), [Action::Page(PageAction::Workbench(true)), show(variant), end])
+}
+
+#[test]
+fn every_design_is_checked_packed_told_and_printed() {
+    let lesson = designs();
+    assert_eq!(lesson::check(&lesson).failed, []);
+    let packed = lesson::pack(&lesson);
+    assert_eq!(lesson::pack(&lesson::unpack(&packed).expect("it unpacks")), packed);
+    let page = documents::lesson_page(&lesson, &Shell { style: "", icon: "", home: "" });
+    assert!(["Storage", "Redis", "Teller", "Bank"].iter().all(|label| page.contains(label)));
+    let end = (0..3).fold(opened(lesson), |state, _| next_slide(&state));
+    let ids: Vec<&str> = end.show.run.names().nodes.iter().map(|node| &*node.id).collect();
+    assert_eq!(ids, ["teller", "redis-a", "bank"]);
+}
+
+#[test]
+fn an_error_points_at_its_line_and_names_the_design_that_inherits_it() {
+    for (from, to, said) in [
+        ("\"redlock\"", "\"redlok\"", "`redlok`"),
+        ("[\"account\"]", "[\"account\", \"and\"]", "`and`"),
+        ("[\"acquire\",", "[\"acquire shared\",", "in the variant `majority`"),
+    ] {
+        let text = TEXT.replacen(from, to, 1);
+        let error = lesson::parse(&text).expect_err(to).remove(0);
+        assert!(error.message.contains(said), "{error:?}");
+        let line = text.lines().nth(error.place.line as usize - 1);
+        assert!(line.is_some_and(|line| line.contains(to)), "{error:?}");
+    }
+}
+
+#[test]
+fn a_link_and_saved_work_keep_the_nodes_and_settings_of_their_design() {
+    let edits = "at 10ms cut teller bank for 1s; set lock.ttl 3s";
+    let state = in_workbench(2).after(Action::Edit(EditAction::Add(edits.into())));
+    assert_eq!(state.edits.len(), 2, "{:?}", state.editing.wrong);
+    let Route::Lesson { place, .. } = Route::parse(&Route::of(&state)) else { panic!("a lesson") };
+    let linked = State::open(designs(), &place).expect("it runs");
+    assert!(linked.notices.notes.is_empty());
+    assert_eq!(linked.run_key(), state.run_key());
+
+    let (browser, branch) = (Browser::default(), state.run_key().id());
+    SavedStore::default().keep(&browser, "designs", &state.to_keep(1));
+    let later = opened(designs()).recall(SavedStore::default().recall(&browser, "designs"), &[]);
+    let compared =
+        later.after(Action::Search(SearchAction::Compare(Some(Against::Branch(branch)))));
+    assert!(compared.comparison.is_some_and(|both| both.pictures(400).is_some()));
+    let restored = later.after(Action::Work(WorkAction::Branch(branch)));
+    assert_eq!(restored.show.run.hash(), state.show.run.hash());
+}
+
+#[test]
+fn the_selected_node_follows_its_id_into_another_design() {
+    let state = in_workbench(1);
+    let storage = state.show.run.names().find("storage");
+    let state = state.after(Action::Select(SelectAction::Perspective(storage)));
+    let selected = |state: State| (state.program, state.selection.perspective.map(|p| p.node));
+    assert_eq!(selected(state.after(show(0))), (ProcId(3), Some(ProcId(3))));
+    assert_eq!(selected(state.after(show(2))), (ProcId(0), None));
+}
+
+#[test]
+fn a_design_offers_only_the_fixes_that_fit_it() {
+    let offered =
+        |variant| in_workbench(variant).defences().iter().map(|d| d.0).collect::<Vec<_>>();
+    assert_eq!([offered(0), offered(2)], [vec![0, 1], vec![1]]);
+}
