@@ -1,19 +1,20 @@
 //! `lockscope search`: runs an exhaustive search over pauses, and prints its results and bounds.
 
+mod crash_points;
+mod options;
+
 use std::io::{IsTerminal, Write};
 use std::time::{Duration, Instant};
 
-use super::args::Args;
-use super::lesson_args::LessonArgs;
 use super::output::{Report, clean};
 use crate::json::Json;
 use crate::judge::Verdict;
-use crate::lesson::{BASE, Lesson};
+use crate::lesson::Lesson;
 use crate::narrate;
 use crate::run::{self, ScenarioError};
-use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
-use crate::sim::list;
+use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK};
 use crate::systems::Registry;
+use options::{SearchOptions, parse, replay};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -30,7 +31,8 @@ it.
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
   --seed N          Another seed of randomness.
   --goal GOAL       What to look for: harm, corruption, overlap or stall. [harm]
-  --faults LIST     What may go wrong. Only `pause` is built. [pause]
+  --faults LIST     pause or crash. `crash` kills a client before each instruction and with each
+                    request in flight, and restarts it. [pause]
   --max-faults K    How often. Only `1` is built. [1]
   --format FORMAT   text or json. [text]
 
@@ -38,22 +40,8 @@ Exit code: 0 no schedule reaches the goal under the variant's own check; 1 one d
 that replays it is printed; 2 bad usage or input.
 ";
 
-const OPTIONS: [&str; 7] =
-    ["--variant", "--edit", "--seed", "--goal", "--faults", "--max-faults", "--format"];
-const FORMATS: [&str; 2] = ["text", "json"];
-/// Faults that the search does not support yet.
-const UNBUILT: [&str; 7] = ["cut", "crash", "kill", "delay", "drop", "duplicate", "clock"];
-
 /// The search budget. It exceeds [`MOST_WORK`] because no page has to wait for the result.
 const MOST_HERE: u32 = 5 * MOST_WORK;
-
-/// The parsed arguments.
-struct SearchOptions<'a> {
-    lesson_args: LessonArgs<'a>,
-    goal_word: &'a str,
-    goal: SearchGoal,
-    json: bool,
-}
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
@@ -63,42 +51,15 @@ pub fn command(arguments: &[&str]) -> Report {
     }
 }
 
-fn parse<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
-    let args = Args::parse(arguments, &OPTIONS)?;
-    let lesson_args = LessonArgs::of(&args, "search")?;
-    let format = args.one("--format")?.unwrap_or("text");
-    if !FORMATS.contains(&format) {
-        return Err(format!("There is no format `{format}`; the formats are {}.", list(FORMATS)));
-    }
-    for fault in args.one("--faults")?.unwrap_or("pause").split(',') {
-        match fault.trim() {
-            "pause" => {}
-            known if UNBUILT.contains(&known) => {
-                return Err(format!("`--faults {known}` is not built yet; `pause` is."));
-            }
-            other => return Err(format!("There is no fault `{other}` to search; there is pause.")),
-        }
-    }
-    match args.one("--max-faults")?.unwrap_or("1") {
-        "1" => {}
-        text if text.parse::<u64>().is_ok_and(|k| k > 1) => {
-            return Err("More than one fault at a time is not built yet.".into());
-        }
-        text => return Err(format!("Found `{text}` for --max-faults, expected 1.")),
-    }
-    let goal_word = args.one("--goal")?.unwrap_or("harm");
-    let known = || list(SearchGoal::ALL.iter().map(|(word, _)| *word));
-    let found = SearchGoal::ALL.into_iter().find(|(word, _)| *word == goal_word);
-    let (goal_word, goal) = found
-        .ok_or_else(|| format!("There is no goal `{goal_word}`; the goals are {}.", known()))?;
-    Ok(SearchOptions { lesson_args, goal_word, goal, json: format == "json" })
-}
-
 fn carry_out(options: &SearchOptions<'_>) -> Report {
     let lesson = match options.lesson_args.lesson() {
         Ok(lesson) => lesson,
         Err(report) => return report,
     };
+    if options.crashes {
+        let report = crash_points::search(&lesson, options);
+        return report.unwrap_or_else(|errors| options.lesson_args.refused(&lesson, &errors));
+    }
     match searched(&lesson, options) {
         // The search tried nothing, so there is no result.
         Ok(search) if search.exhausted && search.places.is_empty() => {
@@ -178,31 +139,6 @@ impl Meter {
             let _ = std::io::stderr().write_all(b"\r\x1b[K");
         }
     }
-}
-
-/// The command that shows a schedule's run.
-fn replay(options: &SearchOptions<'_>, edits: &[String]) -> String {
-    let mut command =
-        format!("lockscope run {} --own-edits drop", quoted(options.lesson_args.file));
-    if options.lesson_args.variant != BASE {
-        command += &format!(" --variant {}", quoted(options.lesson_args.variant));
-    }
-    if let Some(seed) = options.lesson_args.seed {
-        command += &format!(" --seed {seed}");
-    }
-    for edit in edits {
-        command += &format!(" --edit {}", quoted(edit));
-    }
-    command
-}
-
-/// Quotes a text for the shell.
-fn quoted(text: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
-    if !text.is_empty() && text.chars().all(plain) {
-        return text.into();
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {

@@ -11,6 +11,8 @@
 //! without pause freeze on client-a               faults that must not happen
 //! paused less than 9s                            a limit on the length of all pauses
 //! 0 of 81 pauses do harm                         the result of the exhaustive search
+//! 2 of 9 crashes do harm                         the result of trying every crash point
+//! after every crash balance == 110               an expression at the end of each of those runs
 //! ```
 
 use std::fmt;
@@ -19,7 +21,7 @@ use super::figures::{FIGURES, figures};
 use super::restriction::{Without, fault_count, pause_length, scan_node};
 use crate::judge::Testimony;
 use crate::run::{self, Names, Run, event};
-use crate::search::{ExhaustiveSearch, SearchGoal};
+use crate::search::{CrashSearch, ExhaustiveSearch, SearchGoal};
 use crate::sim::{Event, EventId, Expr, LineError, Micros, ProcId, Scanner, instead, list};
 use crate::systems::Registry;
 
@@ -67,6 +69,10 @@ pub(super) enum AssertionForm {
     PausedLess(Micros),
     /// The exhaustive search tries so many pauses, and so many of them do harm.
     Pauses { harmful: usize, tried: usize },
+    /// The clients have so many crash points, and so many of them do harm.
+    Crashes { harmful: usize, tried: usize },
+    /// The expression holds in the run of every crash point.
+    AfterEveryCrash(Expr),
 }
 
 impl EventRef {
@@ -183,6 +189,8 @@ impl Assertion {
             AssertionForm::Happen(events) => happen(events, run),
             AssertionForm::Setting(key, value) => set(key, value, run),
             AssertionForm::Pauses { harmful, tried } => pauses_do_harm(*harmful, *tried, run),
+            AssertionForm::Crashes { harmful, tried } => crashes_do_harm(*harmful, *tried, run),
+            AssertionForm::AfterEveryCrash(expr) => try_crashes(run, &mut |run| holds(expr, run)),
             AssertionForm::Without(without) => {
                 without.broken_by(run).map_or(Ok(()), |edit| Err(format!("`{edit}` happened")))
             }
@@ -207,7 +215,12 @@ impl Assertion {
 
     /// Whether testing the assertion takes an exhaustive search, which simulates many runs.
     pub fn is_search(&self) -> bool {
-        matches!(self.0, AssertionForm::Pauses { .. })
+        matches!(
+            self.0,
+            AssertionForm::Pauses { .. }
+                | AssertionForm::Crashes { .. }
+                | AssertionForm::AfterEveryCrash(_)
+        )
     }
 
     /// Whether the assertion tests the run's final figures.
@@ -245,7 +258,12 @@ impl AssertionForm {
             return Ok(AssertionForm::AtMost(most));
         }
         if second == "of" && s.peek_text().starts_with(|c: char| c.is_ascii_digit()) {
-            return AssertionForm::scan_pauses(s);
+            return AssertionForm::scan_count(s);
+        }
+        if second == "every" && s.accept("after") {
+            s.demand("every")?;
+            s.demand("crash")?;
+            return scan_expr(s, names).map(AssertionForm::AfterEveryCrash);
         }
         let joins = ["", "and", "or"].contains(&second);
         if second.starts_with(char::is_alphabetic) && !joins && s.peek_text() != "not" {
@@ -271,8 +289,7 @@ impl AssertionForm {
                 return Ok(AssertionForm::Null(index, wanted));
             }
         }
-        let known: Vec<String> = variables(names).map(String::from).collect();
-        Expr::parse(s, &known).map(AssertionForm::Holds).map_err(|error| {
+        scan_expr(s, names).map(AssertionForm::Holds).map_err(|error| {
             let event = s.peek_text();
             if event == "no" || event::kinds(names.events).any(|kind| kind == event) {
                 let rest: String = s.line().chars().skip(error.at).collect();
@@ -282,14 +299,20 @@ impl AssertionForm {
         })
     }
 
-    fn scan_pauses(s: &mut Scanner<'_>) -> Result<AssertionForm, LineError> {
+    fn scan_count(s: &mut Scanner<'_>) -> Result<AssertionForm, LineError> {
         let harmful = s.number("how many pauses do harm, a whole number")? as usize;
         s.demand("of")?;
         let tried = s.number("how many pauses the search tries, a whole number")? as usize;
-        for word in ["pauses", "do", "harm"] {
-            s.demand(word)?;
-        }
-        Ok(AssertionForm::Pauses { harmful, tried })
+        let form = if s.accept("pauses") {
+            AssertionForm::Pauses { harmful, tried }
+        } else if s.accept("crashes") {
+            AssertionForm::Crashes { harmful, tried }
+        } else {
+            return Err(s.expected("`pauses` or `crashes`"));
+        };
+        s.demand("do")?;
+        s.demand("harm")?;
+        Ok(form)
     }
 
     fn scan_event(s: &mut Scanner<'_>, names: &Names) -> Result<AssertionForm, LineError> {
@@ -318,6 +341,11 @@ impl AssertionForm {
         }
         Ok(facts)
     }
+}
+
+fn scan_expr(s: &mut Scanner<'_>, names: &Names) -> Result<Expr, LineError> {
+    let known: Vec<String> = variables(names).map(String::from).collect();
+    Expr::parse(s, &known)
 }
 
 /// The variables of assertion expressions: figures, then cells.
@@ -451,10 +479,7 @@ fn pauses_do_harm(harmful: usize, tried: usize, run: &Run) -> Result<(), String>
         |edits: &[String]| run::compile(&run.compiled.scenario, edits, &Registry::standard());
     let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
     let mut search =
-        ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).map_err(|errors| {
-            let why = errors.first().map_or("", |error| &error.message);
-            format!("the search cannot start: {why}")
-        })?;
+        ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).map_err(|e| cannot_start(&e))?;
     search.finish();
     if search.exhausted || search.untried_places + search.untried_schedules > 0 {
         return Err(format!("the search reached its limit after {} pauses", search.tried));
@@ -464,6 +489,40 @@ fn pauses_do_harm(harmful: usize, tried: usize, run: &Run) -> Result<(), String>
         return Ok(());
     }
     Err(format!("{found} of {} pauses do harm", search.tried))
+}
+
+fn crashes_do_harm(harmful: usize, tried: usize, run: &Run) -> Result<(), String> {
+    let (mut found, mut all) = (0, 0);
+    try_crashes(run, &mut |run| {
+        found += usize::from(run.judgement.verdict.harmed());
+        all += 1;
+        Ok(())
+    })?;
+    if (found, all) == (harmful, tried) {
+        return Ok(());
+    }
+    Err(format!("{found} of {all} crashes do harm"))
+}
+
+/// Tests the run of every crash point. An error names the edits of the first run that fails.
+fn try_crashes(run: &Run, test: &mut dyn FnMut(&Run) -> Result<(), String>) -> Result<(), String> {
+    let mut search =
+        CrashSearch::new(&run.compiled, Registry::standard()).map_err(|e| cannot_start(&e))?;
+    for (_, run) in &mut search {
+        test(&run).map_err(|found| {
+            let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
+            format!("{found} with `{}`", edits.join("; "))
+        })?;
+    }
+    match search.untried() {
+        0 => Ok(()),
+        left => Err(format!("the search reached its limit with {left} crashes left to try")),
+    }
+}
+
+fn cannot_start(errors: &[run::ScenarioError]) -> String {
+    let why = errors.first().map_or("", |error| &error.message);
+    format!("the search cannot start: {why}")
 }
 
 /// A moment as assertions write it: `10.05s`.

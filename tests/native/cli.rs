@@ -643,6 +643,29 @@ fn a_search_counts_what_each_check_lets_pass_and_prints_what_replays_it() {
 }
 
 #[test]
+fn a_search_of_crashes_prints_a_command_that_replays_the_harm() {
+    let scenario = br#"[scenario]
+system = "lease"
+cells = { balance = 100 }
+clients.client-a.program = ["read balance", "job deposit", "write balance = balance + 10"]
+"#;
+    let search = |more: &[&str]| {
+        lockscope(&[&["search", "-", "--faults", "crash"], more].concat(), scenario)
+    };
+    let found = search(&[]);
+    assert_eq!(found.code, Some(1), "{}", found.out);
+    assert!(found.out.contains("harm: 1 of 5 crashes"), "{}", found.out);
+    let command = crate::support::words(found.out.lines().last().expect("a command"));
+    let command: Vec<&str> = command.iter().skip(1).map(String::as_str).collect();
+    assert!(lockscope(&command, scenario).out.contains("120"));
+
+    let none = search(&["--goal", "overlap", "--format", "json"]);
+    let json: serde_json::Value = serde_json::from_str(&none.out).expect("JSON");
+    assert_eq!(none.code, Some(0));
+    assert_eq!(json["crashes"][4]["harm"][0], "duplicate_work");
+}
+
+#[test]
 fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_what_is_not_built_is_refused() {
     let none = lockscope(&["search", RACE, "--edit", "set resource.check version"], b"");
     assert_eq!(none.code, Some(0), "{}", none.out);

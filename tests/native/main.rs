@@ -37,6 +37,7 @@ mod run {
     mod random_scripts;
 }
 mod search {
+    mod crash_points;
     mod exhaustive;
     mod threshold;
 }
@@ -70,6 +71,7 @@ mod ui {
     mod branches;
     mod cards;
     mod debate;
+    mod designs;
     mod drag;
     mod editions;
     mod number_field;

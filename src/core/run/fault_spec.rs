@@ -13,7 +13,7 @@
 use std::fmt;
 
 use crate::judge::EventMark;
-use crate::sim::{Fault, Halt, MessageFault, Micros, ProcId, Ratio};
+use crate::sim::{CrashKind, Fault, Halt, MessageFault, Micros, ProcId, Ratio};
 use crate::systems::Locks;
 
 /// One kind of edit: a row of the fault table.
@@ -68,6 +68,8 @@ pub enum EditForm {
     MessageMaybeBy(fn(Option<Micros>) -> MessageFault),
     /// Like `NodeFor`, but an instruction can also trigger the stop. It gets drag handles.
     Stop(Halt),
+    /// Like `Node`, but an instruction can also trigger the crash.
+    Crash(CrashKind),
     /// `at TIME WORD SERVER to SERVER`
     FailOver,
     /// `at TIME WORD SERVER LOCK`

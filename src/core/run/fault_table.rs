@@ -137,22 +137,30 @@ pub static FAULTS: &[FaultSpec] = &[
     },
     FaultSpec {
         word: "kill",
-        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Kill)),
+        form: EditForm::Crash(CrashKind::Kill),
         is_fault: true,
         offered_as: Some(CRASH),
         buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Kill" }],
         says: "{node} crashes",
         noun: "the crash of {node}",
         event: None,
-        docs: native_only(&[(
-            "at TIME kill NODE",
-            "at 2s kill client-a",
-            "The process crashes and loses its memory. `crash` means the same as `kill`.",
-        )]),
+        docs: native_only(&[
+            (
+                "at TIME kill NODE",
+                "at 2s kill client-a",
+                "The process crashes and loses its memory. `crash` means the same as `kill`.",
+            ),
+            (
+                "kill CLIENT before WORD#N",
+                "kill client-a before write#1",
+                "The client crashes just before its main program executes that word for the N-th \
+                 time. `power-off` and `shut-down` also take this form.",
+            ),
+        ]),
     },
     FaultSpec {
         word: "power-off",
-        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Power)),
+        form: EditForm::Crash(CrashKind::Power),
         is_fault: true,
         offered_as: Some(CRASH),
         buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Cut its power" }],
@@ -168,7 +176,7 @@ pub static FAULTS: &[FaultSpec] = &[
     },
     FaultSpec {
         word: "shut-down",
-        form: EditForm::Node(|node| Fault::Crash(node, CrashKind::Clean)),
+        form: EditForm::Crash(CrashKind::Clean),
         is_fault: true,
         offered_as: Some(CRASH),
         buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Shut down" }],

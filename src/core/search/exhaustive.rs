@@ -52,13 +52,21 @@ impl SearchGoal {
         ("stall", SearchGoal::Stall),
     ];
 
+    /// Whether a run with this verdict meets the goal.
+    pub fn is_met_by(self, verdict: &Verdict) -> bool {
+        match self {
+            SearchGoal::Harm => verdict.harmed(),
+            SearchGoal::Corruption => verdict.corruption > 0,
+            SearchGoal::Overlap => verdict.overlap_us > 0,
+            SearchGoal::Stall => verdict.stalled > 0,
+        }
+    }
+
     fn is_met(self, harm: [bool; 5], sink: Fingerprint, end: Micros) -> bool {
-        let told = |figure: fn(&Verdict) -> u64| figure(&sink.close(end).verdict) > 0;
         match self {
             SearchGoal::Harm => harm.contains(&true),
             SearchGoal::Corruption => harm[0],
-            SearchGoal::Overlap => told(|v| v.overlap_us),
-            SearchGoal::Stall => told(|v| v.stalled),
+            SearchGoal::Overlap | SearchGoal::Stall => self.is_met_by(&sink.close(end).verdict),
         }
     }
 }
@@ -437,7 +445,7 @@ fn kept(compiled: &Compiled) -> Vec<String> {
 }
 
 /// The instructions that main programs execute in the run without a pause, in order.
-fn executed(compiled: &Compiled) -> Vec<Execution> {
+pub(super) fn executed(compiled: &Compiled) -> Vec<Execution> {
     let mut world = compiled.world();
     world.log_executions();
     world.run(&mut Discard);

@@ -1,12 +1,14 @@
-//! Searches over many runs: the threshold search and the exhaustive search. They find which
-//! schedule change alters the outcome, if any does.
+//! Searches over many runs: the threshold search, the exhaustive search and the crash points. They
+//! find which schedule change alters the outcome, if any does.
 
+mod crash_points;
 mod exhaustive;
 mod fingerprint;
 mod periodicity;
 mod reorderings;
 mod threshold;
 
+pub use crash_points::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
 pub use exhaustive::{
     Baseline, CHECKS, CheckResult, ExhaustiveSearch, MOST_WORK, Schedule, SearchGoal,
 };

@@ -17,7 +17,7 @@ use super::fingerprint::Fingerprint;
 use super::periodicity::{Repeat, Tape, repeat};
 use crate::judge::Setup;
 use crate::run::Compiled;
-use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Stop, World, sort_by_key};
+use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Stop, StopEffect, World, sort_by_key};
 use crate::systems::{Fact, Locks};
 
 use std::rc::Rc;
@@ -52,8 +52,7 @@ impl PausedWorld {
             task: 0,
             word: word.into(),
             number,
-            halt: Some(Halt::Pause),
-            span: FOREVER,
+            effect: StopEffect::Halt(Halt::Pause, FOREVER),
             edit: plan.edits.len(),
         });
         plan.edits.push(Halt::Pause.word());

@@ -37,9 +37,7 @@ impl<D: Domain> World<D> {
                 self.end_task(p, task, causes, sink);
                 return;
             };
-            if self.kernel.stop_before(p, task, &line.instr, causes, sink) {
-                let stopped = EventId(self.kernel.next_event - 1);
-                self.sync_clocks(p, Causes::one(stopped), sink);
+            if self.stop_before(p, task, &line.instr, causes, sink) {
                 return;
             }
             causes = self.execute(p, task, &line.instr, causes, sink);

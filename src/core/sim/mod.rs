@@ -37,7 +37,7 @@ pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerI
 pub use expr::{Binary, Expr};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
-pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop};
+pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
 pub use program::{
     Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,

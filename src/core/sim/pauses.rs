@@ -2,6 +2,7 @@
 
 use super::domain::{Domain, EventId, Halt, ProcId};
 use super::kernel::{Due, Kernel};
+use super::plan::StopEffect;
 use super::process::TaskState;
 use super::program::Instr;
 use super::record::{Causes, Sink, What};
@@ -9,30 +10,27 @@ use super::time::Micros;
 use super::world::World;
 
 impl<D: Domain> Kernel<D> {
-    /// Stops `p`, or this task of it, if the task is about to execute an instruction that an edit
-    /// names.
-    pub(super) fn stop_before(
+    /// Counts the instruction that a task is about to execute, if an edit or a search may name it.
+    /// Returns its verb and its occurrence number. An instruction that a stop delayed counts once.
+    fn count_execution(
         &mut self,
         p: ProcId,
         task: usize,
         instr: &Instr<D::Op>,
-        causes: Causes,
-        sink: &mut dyn Sink<D>,
-    ) -> bool {
+    ) -> Option<(&'static str, u32)> {
         let told = task == 0 && self.executions.is_some();
         if !told && !self.plan.stops.iter().any(|s| s.proc == p && s.task == task) {
-            return false;
+            return None;
         }
         let verb = match instr {
             Instr::Call(op) => D::verb(op),
             Instr::Work(_) => "work",
             Instr::Sleep(_) => "sleep",
-            _ => return false,
+            _ => return None,
         };
         let proc = &mut self.procs[usize::from(p.0)];
-        if std::mem::replace(&mut proc.tasks[task].counted, true) {
-            proc.tasks[task].counted = false;
-            return false;
+        if std::mem::take(&mut proc.tasks[task].counted) {
+            return None;
         }
         let count = match proc.executed.iter_mut().find(|e| e.0 == task && e.1 == verb) {
             Some(entry) => {
@@ -47,22 +45,7 @@ impl<D: Domain> Kernel<D> {
         if let (0, Some(executions)) = (task, &mut self.executions) {
             executions.push((p, verb, count));
         }
-        let plan = self.plan.clone();
-        let mut stopped = false;
-        for stop in &plan.stops {
-            if (stop.proc, stop.task, stop.number) != (p, task, count) || stop.word != verb {
-                continue;
-            }
-            self.used[stop.edit].get_or_insert(EventId(self.next_event));
-            stopped |= match stop.halt {
-                Some(how) => self.halt(p, how, stop.span, causes, sink),
-                None => self.pause_task(p, task, stop.span, causes, sink),
-            };
-        }
-        if !stopped {
-            self.procs[usize::from(p.0)].tasks[task].counted = false;
-        }
-        stopped
+        Some((verb, count))
     }
 
     /// Stops a process. Overlapping stops of one kind merge. The caller must update the clocks.
@@ -146,6 +129,37 @@ impl<D: Domain> Kernel<D> {
 }
 
 impl<D: Domain> World<D> {
+    /// Stops or kills `p`, or pauses this task of it, if the task is about to execute an instruction
+    /// that an edit names.
+    pub(super) fn stop_before(
+        &mut self,
+        p: ProcId,
+        task: usize,
+        instr: &Instr<D::Op>,
+        causes: Causes,
+        sink: &mut dyn Sink<D>,
+    ) -> bool {
+        let Some((verb, count)) = self.kernel.count_execution(p, task, instr) else { return false };
+        let plan = self.kernel.plan.clone();
+        let mut stopped = false;
+        for stop in &plan.stops {
+            if (stop.proc, stop.task, stop.number) != (p, task, count) || stop.word != verb {
+                continue;
+            }
+            self.kernel.used[stop.edit].get_or_insert(EventId(self.kernel.next_event));
+            stopped |= match stop.effect {
+                StopEffect::Halt(how, span) => self.kernel.halt(p, how, span, causes, sink),
+                StopEffect::PauseTask(span) => self.kernel.pause_task(p, task, span, causes, sink),
+                StopEffect::Crash(how) => return self.crash(p, how, sink),
+            };
+        }
+        if stopped {
+            self.kernel.procs[usize::from(p.0)].tasks[task].counted = true;
+            self.sync_clocks(p, Causes::one(EventId(self.kernel.next_event - 1)), sink);
+        }
+        stopped
+    }
+
     /// Clears a process's expired stops, and resumes the process if none remains. Otherwise some of
     /// its clocks may still restart.
     pub(super) fn halts_over(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {

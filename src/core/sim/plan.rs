@@ -78,12 +78,21 @@ pub struct Stop {
     pub word: String,
     /// The occurrence number, from 1.
     pub number: u32,
-    /// How the whole process stops. `None` pauses only the task.
-    pub halt: Option<Halt>,
-    /// The duration of the stop.
-    pub span: Micros,
+    /// What happens instead of the instruction.
+    pub effect: StopEffect,
     /// The index of the edit that defines the stop.
     pub edit: usize,
+}
+
+/// How a [`Stop`] keeps a task from its instruction.
+#[derive(Clone, Copy, Debug)]
+pub enum StopEffect {
+    /// The whole process stops for that long.
+    Halt(Halt, Micros),
+    /// Only the task is paused, for that long.
+    PauseTask(Micros),
+    /// The process dies.
+    Crash(CrashKind),
 }
 
 /// Everything that determines a run, apart from the actors.

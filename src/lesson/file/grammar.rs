@@ -208,6 +208,16 @@ pub const ASSERTIONS: &[Form] = &[
         "A process or task is paused, suspended or frozen, and these stops add up to less than that.",
     ),
     form(
+        "after every crash EXPRESSION",
+        "after every crash balance == 110",
+        "The expression holds at the end of the run of every crash point. Only `expect` takes this form.",
+    ),
+    form(
+        "NUMBER of NUMBER crashes do harm",
+        "2 of 9 crashes do harm",
+        "`lockscope search --faults crash` gives this count. Only `expect` takes this form.",
+    ),
+    form(
         "NUMBER of NUMBER pauses do harm",
         "0 of 81 pauses do harm",
         "What `lockscope search` counts under the variant's own resource check; only in `expect`.",

@@ -42,7 +42,8 @@ pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {
                 format!("the pauses last {}; they must stay below {}", span(length), span(*limit))
             }
         },
-        AssertionForm::Pauses { harmful, tried } => {
+        AssertionForm::AfterEveryCrash(_) => result,
+        AssertionForm::Pauses { harmful, tried } | AssertionForm::Crashes { harmful, tried } => {
             format!("{result}; it must be {harmful} of {tried}")
         }
     };

@@ -12,6 +12,7 @@ use lockscope::lesson::{self, Lesson};
 use lockscope::run::{
     ClientSpec, EditForm, FAULTS, FaultSpec, ResourceSpec, Run, Scenario, compile, event,
 };
+use lockscope::search::{CrashPoint, CrashSearch};
 use lockscope::sim::{EventId, Halt, Micros, ProcId, Purpose, Table, World, keyed, up_to};
 use lockscope::systems::{COMMON, Locks, Registry, SettingKind};
 use lockscope::ui::state::Action;
@@ -158,6 +159,27 @@ impl Case {
             eprintln!("{}", lockscope::narrate::log(&run));
         }
         run
+    }
+
+    /// The run of every crash point.
+    pub fn crashes(&self) -> Vec<(CrashPoint, Run)> {
+        let search = CrashSearch::new(&self.run().compiled, Registry::standard());
+        let mut search = search.expect("the case compiles");
+        let runs = search.by_ref().collect();
+        assert_eq!(search.untried(), 0);
+        runs
+    }
+
+    /// Tests lesson assertions, separated by `;`.
+    #[track_caller]
+    pub fn expect(&self, assertions: &str) {
+        let run = self.run();
+        let failure = |text: String| {
+            let assertion = lesson::Assertion::parse(&text, run.names()).expect(&text);
+            assertion.test(&run).err().map(|found| format!("`{text}`: {found}"))
+        };
+        let failed: Vec<String> = lines(assertions).into_iter().filter_map(failure).collect();
+        assert!(failed.is_empty(), "{failed:#?} with {:?}", self.edits);
     }
 
     pub fn verdict(&self) -> Verdict {
@@ -412,11 +434,13 @@ pub fn random_edit(draws: &mut Draws) -> String {
             format!("{timed} client-a.{}", draws.pick(&["main", "heartbeat"]))
         }
         (EditForm::Stop(Halt::Pause), 1) => format!("{word} client-a.heartbeat before renew#{n}"),
-        (EditForm::Stop(_), 0..=2) => {
+        (EditForm::Stop(_), 0..=2) | (EditForm::Crash(_), 0) => {
             let instruction = draws.pick(&["acquire", "read", "write"]);
             format!("{word} {} before {instruction}#{n}", draws.pick(&NODES[..3]))
         }
-        (EditForm::Stop(_) | EditForm::Node(_) | EditForm::NodeFor(_), _) => format!("{timed} {a}"),
+        (EditForm::Stop(_) | EditForm::Crash(_) | EditForm::Node(_) | EditForm::NodeFor(_), _) => {
+            format!("{timed} {a}")
+        }
         (EditForm::NodeStep(_), _) => format!("{timed} {a} {}{span}ms", draws.pick(&["+", "-"])),
         (EditForm::NodeRate(_), _) => {
             format!("{timed} {a} {}", draws.pick(&["4/5", "3/2", "1/7", "3"]))

@@ -7,7 +7,7 @@ use crate::judge::{LockId, Token};
 use crate::run::edit::{Edit, EditArgument, EditTarget, MOST_EDITS, Ways, When, parse_edit};
 use crate::run::fault_spec::EditForm;
 use crate::run::names::{Names, NodeKind};
-use crate::sim::{Fault, Micros, Plan, ProcId, Stop, list};
+use crate::sim::{Fault, Micros, Plan, ProcId, Stop, StopEffect, list};
 use crate::systems::{AdminCommand, Locks, Settings, by_hand};
 
 impl Builder<'_> {
@@ -29,7 +29,7 @@ impl Builder<'_> {
             match parse_edit(text, &ids) {
                 Ok(edit) => {
                     let checked = match edit.fault.form {
-                        EditForm::Stop(_) => check_stop(&edit, text, names),
+                        EditForm::Stop(_) | EditForm::Crash(_) => check_stop(&edit, text, names),
                         EditForm::Token => check_token(&edit, text, names),
                         _ => self.check_admin_command(&edit, text, names, cannot),
                     };
@@ -85,7 +85,7 @@ type Cannot<'a> = dyn Fn(AdminCommand) -> Option<&'static str> + 'a;
 /// The result of checking an edit. An error has an offset in the edit's text, and a message.
 type EditResult = Result<(), (usize, String)>;
 
-/// Checks that the task and the instruction of a stop exist.
+/// Checks that the task and the instruction of a stop or crash exist.
 fn check_stop(edit: &Edit, text: &str, names: &Names) -> EditResult {
     let (node, task) = (edit.target.node(), edit.target.task());
     let (lane, found) = (usize::from(lane(names, node).0), task_index(edit, names));
@@ -127,11 +127,15 @@ pub(super) fn place_edits(
 ) {
     for (index, edit) in edits.iter().enumerate() {
         let (proc, span) = (lane(names, edit.target.node()), edit.lasts.unwrap_or_default());
-        if let (EditForm::Stop(how), When::Before(word, number)) = (edit.fault.form, &edit.when) {
-            let halt = matches!(edit.target, EditTarget::Node(_)).then_some(how);
+        if let When::Before(word, number) = &edit.when {
+            let effect = match (edit.fault.form, &edit.target) {
+                (EditForm::Crash(how), _) => StopEffect::Crash(how),
+                (EditForm::Stop(how), EditTarget::Node(_)) => StopEffect::Halt(how, span),
+                _ => StopEffect::PauseTask(span),
+            };
             let (task, word, number) =
                 (task_index(edit, names).unwrap_or(0), word.clone(), *number);
-            plan.stops.push(Stop { proc, task, word, number, halt, span, edit: index });
+            plan.stops.push(Stop { proc, task, word, number, effect, edit: index });
         } else if let EditTarget::Message(_, to, number) = &edit.target {
             let fault = match edit.fault.form {
                 EditForm::Message(fault) => fault,
@@ -157,6 +161,7 @@ fn scheduled_fault(edits: &[Edit], index: usize, names: &Names) -> Option<Fault<
         |ways: &Ways| ways.pairs().iter().map(|(a, b)| (lane(names, a), lane(names, b))).collect();
     Some(match (edit.fault.form, &edit.target, &edit.argument) {
         (EditForm::Node(make), ..) => make(node),
+        (EditForm::Crash(how), ..) => Fault::Crash(node, how),
         (EditForm::NodeFor(make), ..) => make(node, edit.lasts?),
         (EditForm::NodeStep(make), _, EditArgument::Step(by)) => make(node, *by),
         (EditForm::NodeRate(make), _, EditArgument::Rate(rate)) => make(node, *rate),

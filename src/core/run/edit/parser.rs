@@ -26,7 +26,9 @@ pub fn parse_edit(text: &str, nodes: &[&str]) -> Result<Edit, EditError> {
     Ok(edit)
 }
 
+/// The row of a keyword. `crash` is an alias of `kill`.
 fn row(word: &str) -> Option<&'static FaultSpec> {
+    let word = if word == "crash" { "kill" } else { word };
     FAULTS.iter().find(|fault| fault.word == word)
 }
 
@@ -49,17 +51,16 @@ impl EditParser<'_> {
         let argument = self.argument(fault.form, &target)?;
         let when = match (at, fault.form) {
             (Some(at), _) => When::At(at),
-            (None, EditForm::Stop(_)) => self.trigger()?,
+            (None, EditForm::Stop(_) | EditForm::Crash(_)) => self.trigger()?,
             (None, _) => When::Untimed,
         };
         let lasts = self.duration(fault.form)?;
         Ok(Edit { fault, target, argument, when, lasts })
     }
 
-    /// Looks up the keyword after `at TIME`. `crash` is an alias of `kill`.
+    /// Looks up the keyword after `at TIME`.
     fn timed_fault(&self) -> Result<&'static FaultSpec, EditError> {
-        let word = self.s.peek_text();
-        row(if word == "crash" { "kill" } else { word })
+        row(self.s.peek_text())
             .filter(|fault| !fault.form.names_message())
             .ok_or_else(|| self.s.expected_one("what happens then", &timed_words()))
     }
@@ -73,7 +74,9 @@ impl EditParser<'_> {
             return Err(error);
         };
         match fault.form {
-            EditForm::Stop(_) | EditForm::Setting | EditForm::Token => Ok(fault),
+            EditForm::Stop(_) | EditForm::Crash(_) | EditForm::Setting | EditForm::Token => {
+                Ok(fault)
+            }
             form if form.names_message() => Ok(fault),
             _ => Err(self.s.expected(&format!("a time before it, such as `at 3s {word} …`"))),
         }
@@ -103,7 +106,7 @@ impl EditParser<'_> {
         })
     }
 
-    /// Parses the trigger after a stop's target: `at 3s`, `before write#1`.
+    /// Parses the trigger after the target of a stop or crash: `at 3s`, `before write#1`.
     fn trigger(&mut self) -> Result<When, EditError> {
         if self.s.accept("at") {
             return Ok(When::At(self.s.duration()?));

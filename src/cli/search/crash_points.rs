@@ -1,0 +1,107 @@
+//! `lockscope search --faults crash`: tries every crash point, and prints the outcome of each.
+
+use super::options::{SearchOptions, replay};
+use crate::cli::output::Report;
+use crate::json::Json;
+use crate::judge::Verdict;
+use crate::lesson::{Lesson, cells_at_end};
+use crate::run::{Run, ScenarioError};
+use crate::search::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
+use crate::systems::Registry;
+
+/// The outcome of one run.
+struct Row {
+    point: String,
+    meets_goal: bool,
+    harm: Vec<&'static str>,
+    /// A program was still running at the end, so harm may be yet to come.
+    unfinished: bool,
+    cells: Vec<(String, i64)>,
+    edits: Vec<String>,
+}
+
+impl Row {
+    fn of(point: String, run: &Run, options: &SearchOptions<'_>) -> Row {
+        let verdict = &run.judgement.verdict;
+        let harm = Verdict::HARMS.into_iter().zip(verdict.harm());
+        Row {
+            point,
+            meets_goal: options.goal.is_met_by(verdict),
+            harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),
+            unfinished: !run.cut_off.is_empty(),
+            cells: run.names().cells.iter().cloned().zip(cells_at_end(run)).collect(),
+            edits: run.compiled.edits.iter().map(ToString::to_string).collect(),
+        }
+    }
+
+    fn line(&self) -> String {
+        let cells = self.cells.iter().map(|(name, value)| format!("{name} = {value}"));
+        let notes = self.harm.iter().copied().chain(self.unfinished.then_some("unfinished"));
+        let outcome: Vec<String> = cells.chain(notes.map(String::from)).collect();
+        let mark = if self.meets_goal { '*' } else { ' ' };
+        format!("{mark} {:<48} {}\n", self.point, outcome.join(", "))
+    }
+
+    fn json(&self, options: &SearchOptions<'_>) -> Json {
+        Json::object([
+            ("point", Some(self.point.as_str().into())),
+            ("found", Some(Json::Bool(self.meets_goal))),
+            ("harm", Some(self.harm.iter().map(|key| Json::from(*key)).collect())),
+            ("unfinished", Some(Json::Bool(self.unfinished))),
+            ("edits", Some(self.edits.iter().cloned().map(Json::Text).collect())),
+            ("replay", Some(Json::Text(replay(options, &self.edits)))),
+        ])
+    }
+}
+
+pub(super) fn search(
+    lesson: &Lesson,
+    options: &SearchOptions<'_>,
+) -> Result<Report, Vec<ScenarioError>> {
+    let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
+    let mut search = CrashSearch::new(&given, Registry::standard())?;
+    let baseline = Row::of("no crash".into(), &search.baseline, options);
+    let rows: Vec<Row> =
+        search.by_ref().map(|(point, run)| Row::of(name(point, &run), &run, options)).collect();
+    let found = rows.iter().filter(|row| row.meets_goal).count();
+    let all = || [&baseline].into_iter().chain(&rows);
+    let first = all().find(|row| row.meets_goal);
+    let out = if options.json {
+        let json = Json::object([
+            ("schema", Some(1_u64.into())),
+            ("goal", Some(options.goal_word.into())),
+            ("variant", Some(options.lesson_args.variant.into())),
+            ("seed", Some(given.scenario.seed.into())),
+            ("found", Some((found as u64).into())),
+            ("untried_crashes", Some((search.untried() as u64).into())),
+            ("without_crash", Some(baseline.json(options))),
+            ("crashes", Some(rows.iter().map(|row| row.json(options)).collect())),
+        ]);
+        format!("{json:#}\n")
+    } else {
+        let mut out = format!("In each run, one client crashes and restarts {DOWNTIME} later.\n\n");
+        out.extend(all().map(Row::line));
+        out += &format!("\n* {}: {found} of {} crashes\n", options.goal_word, rows.len());
+        if search.untried() > 0 {
+            out += &format!(
+                "The search reached its limit with {} crashes left to try.\n",
+                search.untried()
+            );
+        }
+        out.extend(
+            first.map(|row| format!("\n{}:\n  {}\n", row.point, replay(options, &row.edits))),
+        );
+        out
+    };
+    Ok(Report { out, errors: Vec::new(), code: u8::from(first.is_some()) })
+}
+
+fn name(point: CrashPoint, run: &Run) -> String {
+    let client = &run.names().node(point.client).id;
+    match point.moment {
+        CrashMoment::Before(word, number) => format!("{client} before {word}#{number}"),
+        CrashMoment::InFlight(request, sent) => {
+            format!("{client} with {request} in flight at {sent}")
+        }
+    }
+}
