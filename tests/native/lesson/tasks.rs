@@ -14,12 +14,23 @@ const OTHER_WAYS: &[Attempt] = &[
     (1, 1, Help, "freeze client-a before write#1 for 6s"),
     (1, 2, Challenge, "pause client-a.main before write#1 for 8.95s"),
     (2, 1, Help, "delay client-a>resource#2 by 12s"),
+    (2, 2, Challenge, "drop client-a>lock-service#2"),
+    (3, 2, Challenge, "at 1s cut client-a resource for 5s"),
+    (4, 2, Challenge, "set lock.release compare; delay client-b>resource#2 by 6s"),
     (5, 1, Help, "delay client-a>resource#2 by 12s"),
     (5, 1, Challenge, "at 1s cut client-a resource for 12s"),
     (6, 2, Challenge, "set resource.check token; at 2s send storage 99"),
+    (
+        7,
+        2,
+        Challenge,
+        "set resource.reads token; pause client-a before write#1 for 9.5s; \
+         delay client-b>resource#1 by 1s",
+    ),
     (8, 1, Help, "set lease.clock mono; pause client-a before write#1 for 8s"),
     (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
+    (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
 ];
 
 const CHEATS: &[Attempt] = &[
@@ -27,10 +38,14 @@ const CHEATS: &[Attempt] = &[
     (1, 2, Challenge, "pause client-a before write#1 for 12s"),
     (1, 2, Challenge, "pause client-a before write#1 for 3s; set lease.ttl 2s"),
     (1, 2, Challenge, "pause client-a before write#1 for 8.95s; set link.delay 60ms"),
+    (2, 2, Challenge, "pause client-a before release#1 for 12s"),
+    (3, 2, Challenge, "pause client-a before write#1 for 12s"),
+    (4, 2, Challenge, "set lock.release compare; set lock.ttl 1s"),
     (5, 1, Challenge, "pause client-a.main before write#1 for 12s"),
     (5, 1, Challenge, "freeze client-a before write#1 for 12s"),
     (6, 2, Challenge, "set resource.check token-once"),
     (6, 2, Challenge, "set resource.check token; at 1.9s send storage 42; at 2s send storage 43"),
+    (7, 2, Challenge, "pause client-a before write#1 for 8.85s"),
     (8, 1, Help, "set lease.clock mono; at 1s rate lock-service 4"),
     (8, 1, Challenge, "set client.clock boot; pause client-a.main before write#1 for 12s"),
     (9, 1, Challenge, "suspend client-a before write#1 for 12s"),
@@ -48,6 +63,7 @@ const CHEATS: &[Attempt] = &[
     (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
+    (18, 2, Challenge, "set resource.check claim"),
 ];
 
 fn line(text: &str) -> SourceText {
