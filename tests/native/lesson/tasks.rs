@@ -28,9 +28,19 @@ const OTHER_WAYS: &[Attempt] = &[
          delay client-b>resource#1 by 1s",
     ),
     (8, 1, Help, "set lease.clock mono; pause client-a before write#1 for 8s"),
+    (
+        8,
+        2,
+        Challenge,
+        "set client.clock boot; at 0s rate client-a 1/2; at 1s pause client-a for 12s",
+    ),
+    (9, 2, Challenge, "at 13s cut client-a resource for 5s"),
+    (10, 1, Challenge, "at 4.9s pause client-a for 12s; at 24s crash client-a; set lease.ttl 17s"),
+    (11, 1, Challenge, "set acquire.retry 500ms; set acquire.jitter 3s"),
     (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
     (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
+    (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
 ];
 
 const CHEATS: &[Attempt] = &[
@@ -48,7 +58,11 @@ const CHEATS: &[Attempt] = &[
     (7, 2, Challenge, "pause client-a before write#1 for 8.85s"),
     (8, 1, Help, "set lease.clock mono; at 1s rate lock-service 4"),
     (8, 1, Challenge, "set client.clock boot; pause client-a.main before write#1 for 12s"),
+    (8, 2, Challenge, "set client.clock boot; at 600ms clock lock-service +10s"),
     (9, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (9, 2, Challenge, "at 2s cut client-a lock-service"),
+    (10, 1, Challenge, "at 24s crash client-a"),
+    (11, 1, Challenge, "set acquire.retry 1s; set acquire.jitter 2s; set link.delay 1ms"),
     (12, 1, Challenge, "at 800ms pause zk-b for 5m; at 800ms pause zk-c for 5m"),
     (13, 1, Help, "at 0s kill zk-a; at 0s kill zk-b"),
     (13, 1, Challenge, "set lock.watch predecessor; at 0s kill zk-a; at 0s kill zk-b"),
@@ -64,6 +78,7 @@ const CHEATS: &[Attempt] = &[
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
     (18, 2, Challenge, "set resource.check claim"),
+    (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
 ];
 
 fn line(text: &str) -> SourceText {
