@@ -37,6 +37,7 @@ fn scenario(rounds: u32) -> Compiled {
         resources: Default::default(),
         gateway: false,
         labels: Default::default(),
+        currency: None,
         invariant: None,
         clients: [("client-a".to_string(), client("0s")), ("client-b".to_string(), client("1ms"))]
             .into(),
@@ -176,6 +177,7 @@ fn crowded() {
         resources: Default::default(),
         gateway: false,
         labels: Default::default(),
+        currency: None,
         invariant: None,
         clients: (0..50).map(|n| (format!("client-{:02}", n + 1), client(n))).collect(),
     };

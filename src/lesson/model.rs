@@ -260,6 +260,9 @@ pub struct Deed {
     /// An assertion. Any run that fulfils it completes the deed, as the button does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub goal: Option<SourceText>,
+    /// Advice after an attempt that misses the goal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hint: Option<String>,
 }
 
 /// A case to sort by the consequence of doing its work twice. Its run determines the answer.

@@ -201,7 +201,7 @@ packed! {
     Variant { name, title, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
     Beat { id, title, at, variant, blocks, deed, deeper }
-    Deed { variant, button, goal }
+    Deed { variant, button, goal, hint }
     Predict { id, question, at, variant, answers, shown, look, why }
     Answer { text, when, misconception, why }
     Recall { question, answer, from }
@@ -216,7 +216,7 @@ packed! {
     RealServer { title, needs, lines }
     Typed { text = "type", prints, note }
     CaseReport { thread, symptom }
-    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, clients }
+    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, currency, clients }
     ResourceSpec { label, cells, lock }
     ClientSpec { label, start, program, tasks, on }
 }

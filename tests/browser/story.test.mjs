@@ -25,7 +25,7 @@ test("three presses corrupt the data and one more stops it", { concurrency: true
     assert.match(await tab.locator(".answer.happened").innerText(), /drops to 110/);
     assert.match(await tab.locator(".feedback").innerText(), /storage knows nothing about locks/);
     await shot(tab, `harm-${size}`);
-    await press(tab.getByRole("switch", { name: "The storage compares tokens" }));
+    await press(tab.getByRole("switch", { name: "Reject stale writes" }));
     await reaches(tab, "rejected");
     assert.match(await verdict(tab).innerText(), /rejected/);
     assert.deepEqual(await main(tab).boundingBox(), place, "the main button stays where it is");

@@ -39,6 +39,9 @@ pub struct Scenario {
     /// Labels in place of the usual ones, by node id: `Redis 1` for `redis-a`.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub labels: Table<String, String>,
+    /// The sign before a lost amount, such as `$`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
     /// The clients, by node id.
     pub clients: Table<String, ClientSpec>,
 }

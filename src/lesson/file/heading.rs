@@ -7,7 +7,7 @@ use super::toml_reader::{is_id, one_of, short};
 use crate::lesson::model::{BASE, Beat, Deed};
 use crate::lesson::position::SourceText;
 
-const KEYS: [&str; 5] = ["at", "variant", "do", "button", "goal"];
+const KEYS: [&str; 6] = ["at", "variant", "do", "button", "goal", "hint"];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -27,7 +27,7 @@ type Attribute<'t> = Option<(&'t str, usize)>;
 /// Reads the heading in this range of the file as a beat without title and text.
 pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
     let heading_byte = heading.start;
-    let (id, [at, variant, leads_to, button, goal]) = attributes(source, heading)?;
+    let (id, [at, variant, leads_to, button, goal, hint]) = attributes(source, heading)?;
     let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
         source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
         return None;
@@ -42,7 +42,7 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         at: SourceText { text: at.into(), place: source.place(at_byte) },
         variant: variant.map_or(BASE, |(name, _)| name).into(),
         blocks: Vec::new(),
-        deed: deed(source, leads_to, button, goal),
+        deed: deed(source, [leads_to, button, goal, hint]),
         deeper: false,
     };
     let [variant_byte, do_byte, goal_byte] =
@@ -52,10 +52,11 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
 
 fn deed(
     source: &mut Source<'_>,
-    leads_to: Attribute<'_>,
-    button: Attribute<'_>,
-    goal: Attribute<'_>,
+    [leads_to, button, goal, hint]: [Attribute<'_>; 4],
 ) -> Option<Deed> {
+    if let (None, Some((_, byte))) = (goal, hint) {
+        source.wrong(byte, "found a hint without a goal, expected `goal=\"ASSERTION\"`");
+    }
     let Some((variant, byte)) = leads_to else {
         let (_, byte) = button.or(goal)?;
         source.wrong(byte, "found a deed that leads to no run, expected `do=\"VARIANT\"`");
@@ -66,7 +67,8 @@ fn deed(
         return None;
     };
     let goal = goal.map(|(text, byte)| SourceText { text: text.into(), place: source.place(byte) });
-    Some(Deed { variant: variant.into(), button: button.into(), goal })
+    let hint = hint.map(|(words, _)| words.into());
+    Some(Deed { variant: variant.into(), button: button.into(), goal, hint })
 }
 
 /// The id, and the values in the order of [`KEYS`].

@@ -22,6 +22,7 @@ impl FrontMatterReader<'_, '_> {
         let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
         let invariant = self.optional(&mut f, "invariant", Self::words);
         let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
+        let currency = self.optional(&mut f, "currency", Self::words);
         let clients = self.required(&mut f, "clients", Self::clients);
         self.rest(f);
         Some(Scenario {
@@ -35,6 +36,7 @@ impl FrontMatterReader<'_, '_> {
             gateway,
             invariant,
             labels,
+            currency,
             clients: clients?,
         })
     }

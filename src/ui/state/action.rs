@@ -54,6 +54,8 @@ pub enum StoryAction {
     Play,
     /// Plays to the next slide and waits there.
     Next,
+    /// Like `Next`, but hurried presses do not pass a question.
+    GoOn,
     Back,
     /// The time to read the slide with this index is over.
     Read(usize),

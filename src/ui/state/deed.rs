@@ -1,10 +1,10 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
-use super::model::Fit;
+use super::model::{Fit, Stride};
 use super::script::{Content, first_harm, variant_index};
 use super::{State, own_edits};
 use crate::lesson::{Defence, unmet};
-use crate::run::{Edit, When};
+use crate::run::{Edit, Run, When};
 
 /// A line of the paused client's program, before which the learner can put the pause.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,8 +29,9 @@ impl State {
 
     /// What the learner's attempt at the slide's goal lacks.
     pub fn missing_for_goal(&self) -> Option<String> {
-        let goal = self.deed()?.goal.as_ref().filter(|_| self.story.fit != Fit::Exact)?;
-        unmet(&self.show.run, goal)
+        let deed = self.deed().filter(|_| self.story.fit != Fit::Exact)?;
+        let missing = unmet(&self.show.run, deed.goal.as_ref()?)?;
+        Some(deed.hint.iter().fold(missing, |missing, hint| format!("{missing} {hint}")))
     }
 
     /// Puts a variant on screen. Changed live numbers stay if the words still hold with them.
@@ -71,7 +72,8 @@ impl State {
         if let Some(deed) = done {
             // The words stay while the run plays, as after a press on the main button.
             self.story.fit = before.story.fit;
-            self.story.plays_on = self.plays_through() && !self.workbench;
+            self.story.stride =
+                if self.workbench { Stride::Slide } else { self.stride_to_outcome() };
             self.play_deed(deed, &before.show.run);
             return true;
         }
@@ -135,7 +137,25 @@ impl State {
             first_harm(&self.show.run).is_some_and(|e| self.show.time(e) <= self.playback.seen);
         let in_story = self.story.slide > 0
             && !matches!(self.slide().content, Content::Question(_) | Content::Card(_));
-        let useful = self.story.fit == Fit::Other || in_story && (on.is_some() || harm_seen);
-        on.or(first).filter(|_| useful)
+        match self.story.fit {
+            Fit::Other => on.or(first),
+            Fit::Exact | Fit::Retimed if in_story => {
+                on.or_else(|| harm_seen.then(|| self.working_defence()).flatten())
+            }
+            Fit::Exact | Fit::Retimed => None,
+        }
+    }
+
+    /// The first fix that prevents the harm of the slide's run.
+    fn working_defence(&self) -> Option<(usize, &Defence)> {
+        let (lesson, variant) = (&self.lesson, self.slide().variant);
+        let works = |defence: &Defence| {
+            let edit = std::slice::from_ref(&defence.edit.text);
+            let fixed = lesson.compile(&lesson.variants[variant].name, edit);
+            fixed.is_ok_and(|fixed| first_harm(&Run::of(fixed)).is_none())
+        };
+        let known = &self.story.script.working_defences[variant];
+        let index = (*known.get_or_init(|| lesson.defences.iter().position(works)))?;
+        Some((index, &lesson.defences[index]))
     }
 }

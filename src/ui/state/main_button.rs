@@ -1,7 +1,7 @@
 //! The main button: what it says and what it does next.
 
 use super::action::{PlaybackAction, StoryAction};
-use super::model::Pace;
+use super::model::{Pace, Stride};
 use super::script::Content;
 use super::{Action, State};
 use crate::ui::strings;
@@ -25,9 +25,20 @@ pub enum MainEffect {
 }
 
 impl State {
-    /// Whether the main button plays through the parts. A teacher turns each part by hand.
-    pub fn plays_through(&self) -> bool {
-        !self.presenter.present && !self.story.always_waits
+    /// A deed or an answer plays on to its outcome, unless the parts are turned by hand.
+    pub(super) fn stride_to_outcome(&self) -> Stride {
+        let by_hand = self.presenter.present || self.story.always_waits;
+        if by_hand { Stride::Slide } else { Stride::ToNextStop }
+    }
+
+    /// Only *Play* and a deed turn parts by themselves. After *Go on*, the learner sets the pace.
+    fn story_action(&self) -> StoryAction {
+        let starts_a_run = self.slide().content == Content::Opening || self.deed().is_some();
+        match self.stride_to_outcome() {
+            Stride::ToNextStop if starts_a_run && !self.is_moving() => StoryAction::Play,
+            Stride::ToNextStop | Stride::GuardedSlide => StoryAction::GoOn,
+            Stride::Slide => StoryAction::Next,
+        }
     }
 
     /// The main button as it is now.
@@ -42,8 +53,7 @@ impl State {
         } else if self.slide().content == Content::End {
             return self.button_to_next_lesson();
         } else {
-            let action = if self.plays_through() { StoryAction::Play } else { StoryAction::Next };
-            (self.story_label(), Action::Story(action))
+            (self.story_label(), Action::Story(self.story_action()))
         };
         MainButton { label, effect: MainEffect::Do(action) }
     }

@@ -199,8 +199,8 @@ pub struct Story {
     pub run_id: u64,
     /// Whether and how the story moves.
     pub pace: Pace,
-    /// The story goes on by itself up to its next stop.
-    pub plays_on: bool,
+    /// How far the last press takes the story.
+    pub stride: Stride,
     /// The learner wants to turn every slide by hand.
     pub always_waits: bool,
 }
@@ -214,6 +214,17 @@ pub enum Fit {
     Retimed,
     /// They may be false.
     Other,
+}
+
+/// How far one press takes the story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Stride {
+    /// One slide, as in a presentation.
+    Slide,
+    /// One slide, and a question then ignores hurried presses.
+    GuardedSlide,
+    /// All slides up to the next stop, with time to read each.
+    ToNextStop,
 }
 
 /// Whether and how the story moves.

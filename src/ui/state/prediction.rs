@@ -43,7 +43,7 @@ impl State {
             self.answers.guesses[question] = Some(CommittedAnswer::of(answer));
         }
         self.story.pace = Pace::Still;
-        self.go_on(self.plays_through());
+        self.go_on(self.stride_to_outcome());
     }
 
     /// The question that waits for an answer.

@@ -1,5 +1,6 @@
 //! Puts a lesson's parts, questions and exercises into one row of slides.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use crate::lesson::{Block, Deed, Lesson, anchor};
@@ -8,6 +9,9 @@ use crate::run::{Run, event};
 
 /// A longer introduction gets a slide of its own, so that a lesson opens with few words.
 const OPENING_WORDS: usize = 50;
+
+/// The variant that shows a lesson's fix.
+const FIXED: &str = "fixed";
 
 /// What a slide shows. The numbers are indices into the lesson's lists.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,6 +56,8 @@ pub struct Script {
     pub end: usize,
     /// The first slide that speaks of tokens.
     pub tokens_from: usize,
+    /// For each variant, the fix that prevents its harm. Finding it takes runs, so that waits until it is needed.
+    pub working_defences: Vec<OnceCell<Option<usize>>>,
 }
 
 impl Script {
@@ -67,10 +73,11 @@ impl Script {
         slides.splice(0..0, writer.opening(slides.first()));
         slides.extend(writer.exercises());
         let end = slides.len();
-        slides.push(Slide::stop(Content::End, last));
+        slides.push(Slide::stop(Content::End, writer.summary_variant().unwrap_or(last)));
         slides.extend(writer.parts(true));
         let tokens_from = slides.iter().position(|s| writer.speaks_of_tokens(s)).unwrap_or(end + 1);
-        Script { slides, end, tokens_from }
+        let working_defences = vec![OnceCell::new(); lesson.variants.len()];
+        Script { slides, end, tokens_from, working_defences }
     }
 
     /// The index of the slide with this content.
@@ -161,6 +168,13 @@ impl Writer<'_> {
         let long = lesson.report.is_some() || text.split_whitespace().count() > OPENING_WORDS;
         let intro = Slide { stops: false, ..Slide::stop(Content::Intro, 0) };
         [Slide::stop(Content::Opening, 0)].into_iter().chain(long.then_some(intro)).collect()
+    }
+
+    /// A story may end on an exception, but its summary shows what the learner has achieved.
+    fn summary_variant(&self) -> Option<usize> {
+        let deed = self.lesson.beats.iter().rev().find_map(|beat| beat.deed.as_ref())?;
+        let name = self.lesson.variant(FIXED).map_or(&deed.variant, |fixed| &fixed.name);
+        Some(variant_index(self.lesson, name))
     }
 
     fn exercises(&self) -> Vec<Slide> {

@@ -8,9 +8,9 @@ use crate::narrate;
 use crate::sim::EventId;
 use crate::ui::strings;
 
-/// The time to find new words on the screen, and to read each of them.
+/// The time to find new words on the screen, and to read each of them at 180 a minute.
 const GLANCE_MS: u32 = 500;
-const WORD_MS: u32 = 235;
+const WORD_MS: u32 = 60_000 / 180;
 /// How long a question ignores the main button after it appears.
 const GUARD_MS: u32 = 1200;
 
@@ -29,7 +29,8 @@ impl State {
         }
     }
 
-    fn slide_text(&self) -> String {
+    /// The title and the words of the slide on screen.
+    pub fn slide_text(&self) -> String {
         let (lesson, content) = (&self.lesson, self.slide().content);
         let body = match content {
             Content::Opening => lesson.hook.clone(),

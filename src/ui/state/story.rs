@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::action::StoryAction;
-use super::model::{Fit, Pace, Story};
+use super::model::{Fit, Pace, Story, Stride};
 use super::playhead::Playhead;
 use super::script::{Content, Script, Slide, variant_index};
 use super::{State, own_edits};
@@ -21,7 +21,7 @@ impl Story {
             fit: Fit::Exact,
             run_id: 0,
             pace: Pace::Still,
-            plays_on: false,
+            stride: Stride::Slide,
             always_waits: false,
         }
     }
@@ -30,8 +30,9 @@ impl Story {
 impl State {
     pub(super) fn reduce_story(&mut self, action: StoryAction) {
         match action {
-            StoryAction::Play => self.go_on(true),
-            StoryAction::Next => self.go_on(false),
+            StoryAction::Play => self.go_on(Stride::ToNextStop),
+            StoryAction::Next => self.go_on(Stride::Slide),
+            StoryAction::GoOn => self.go_on(Stride::GuardedSlide),
             StoryAction::Back => self.go_back(),
             StoryAction::Read(slide) => self.finish_reading(slide),
             StoryAction::Open(content) => self.open_content(content),
@@ -140,8 +141,8 @@ impl State {
         slide.content.question().is_some() && self.fit(slide.variant) == Fit::Retimed
     }
 
-    pub(super) fn go_on(&mut self, plays_on: bool) {
-        self.story.plays_on = plays_on;
+    pub(super) fn go_on(&mut self, stride: Stride) {
+        self.story.stride = stride;
         match self.story.pace {
             Pace::Travel(target) => self.arrive_at(target),
             // The press was meant for the slide before.
@@ -196,8 +197,8 @@ impl State {
         let stops = slide.stops || index > 0 && self.skips(index - 1);
         self.jump(self.head_of_slide(slide));
         self.story.pace = match slide.content {
-            Content::Question(_) if self.story.plays_on => Pace::Guard,
-            _ if stops || !self.story.plays_on => Pace::Still,
+            Content::Question(_) if self.story.stride != Stride::Slide => Pace::Guard,
+            _ if stops || self.story.stride != Stride::ToNextStop => Pace::Still,
             _ => Pace::Read,
         };
         self.set_slide(index);
@@ -256,7 +257,7 @@ impl State {
             return self.open_slide(index);
         }
         self.change_variant(self.slide_at(index).variant);
-        self.story.plays_on = false;
+        self.story.stride = Stride::Slide;
         self.arrive_at(index);
     }
 
@@ -265,7 +266,7 @@ impl State {
         self.load_variant(self.slide_at(index).variant);
         self.set_level(None);
         self.selection.perspective = None;
-        self.story.plays_on = false;
+        self.story.stride = Stride::Slide;
         self.arrive_at(index);
     }
 

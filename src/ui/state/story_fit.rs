@@ -1,6 +1,6 @@
 //! Keeps the words true: decides which slide, if any, describes the run that the learner has made.
 
-use super::model::Fit;
+use super::model::{Fit, Stride};
 use super::script::{Content, variant_index};
 use super::{Destination, State, own_edits};
 use crate::lesson::live::{self, LiveValue};
@@ -201,7 +201,7 @@ impl State {
                 return;
             }
             if slide.content.question().is_some() && !self.workbench {
-                self.story.plays_on = false;
+                self.story.stride = Stride::Slide;
                 return self.arrive_at(index);
             }
             self.story.slide = index;

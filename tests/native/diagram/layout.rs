@@ -30,6 +30,7 @@ fn scenario(settings: &[(&str, &str)], clients: &[(&str, &str, &[&str])]) -> Sce
         resources: Table::new(),
         gateway: false,
         labels: Default::default(),
+        currency: None,
         invariant: Some("balance == 100 - 10 * done".into()),
         clients: clients.iter().map(client).collect(),
     }

@@ -97,6 +97,7 @@ impl Case {
             resources: Default::default(),
             gateway: false,
             labels: Default::default(),
+            currency: None,
             invariant: None,
             clients: Default::default(),
         };

@@ -37,8 +37,12 @@ fn played(mut state: State) -> State {
 }
 
 fn pressed(state: &State) -> State {
+    played(press(state))
+}
+
+fn press(state: &State) -> State {
     let MainEffect::Do(action) = state.main_button().effect else { panic!("the story is over") };
-    played(state.after(action))
+    state.after(action)
 }
 
 fn with_pause(state: &State, length: &str) -> State {
@@ -47,19 +51,21 @@ fn with_pause(state: &State, length: &str) -> State {
 }
 
 #[test]
-fn playing_stops_only_for_a_question_its_answer_a_deed_and_its_outcome() {
+fn a_deed_plays_on_to_its_outcome_and_any_other_press_turns_one_part() {
     let mut state = newest("break-it");
     for (button, stop) in [
         ("Pause A for 12 s", "question.1"),
         ("Let the run decide", "answer.1"),
-        ("Next: $20 is gone", "mend"),
+        ("Next: $20 is gone", "lost"),
+        ("Next: Who can stop it?", "mend"),
         ("Compare the numbers", "rejected"),
-        ("Go on", "story.end"),
+        ("Go on", "again"),
+        ("Next: Summary", "story.end"),
     ] {
         assert_eq!(state.main_button().label, button);
         state = pressed(&state);
         assert_eq!(slide(&state), stop);
-        assert_eq!(state.shows_tokens(), !stop.ends_with(".1"), "{stop}");
+        assert_eq!(state.shows_tokens(), !stop.ends_with(".1") && stop != "lost", "{stop}");
     }
     assert_eq!(state.made(), 0, "the story's runs are not the learner's work");
 }
@@ -109,7 +115,7 @@ fn a_link_opens_the_slide_and_the_moment_that_it_was_made_on() {
 
 #[test]
 fn hurried_presses_skip_neither_the_question_nor_the_accident() {
-    let hurry = |state: State, _| state.after(Action::Story(StoryAction::Play));
+    let hurry = |state: State, _| press(&state);
     let asked = (0..20).fold(newest("break-it"), hurry);
     assert_eq!(slide(&asked), "question.1");
     let answered = hurry(asked.after(Action::Answer(AnswerAction::Guess(1))), 0);
@@ -139,11 +145,28 @@ fn the_switch_does_what_the_button_does_and_takes_it_back() {
 }
 
 #[test]
+fn the_story_offers_no_switch_that_leaves_the_harm() {
+    let mut lesson = (*newest("break-it").lesson).clone();
+    lesson.defences[0].edit.text = "set lease.ttl 11s".into();
+    assert!(pressed(&pressed(&opened(lesson))).offered_defence().is_none());
+}
+
+#[test]
+fn a_wrong_answer_gets_its_own_explanation() {
+    let asked = pressed(&newest("break-it"));
+    let question = &asked.lesson.predictions[0];
+    for (index, answer) in question.answers.iter().enumerate() {
+        let feedback = asked.after(Action::Answer(AnswerAction::Guess(index))).feedback(0);
+        assert_eq!(feedback.ends_with(&question.why), answer.misconception.is_none());
+    }
+}
+
+#[test]
 fn a_longer_pause_keeps_the_story_but_not_its_question() {
     let longer = with_pause(&next_slide(&newest("break-it")), "20s");
     assert_eq!((slide(&longer).as_str(), longer.story.fit), ("break", Fit::Retimed));
     assert_eq!(next_slide(&next_slide(&longer)).skipped_question(), Some(Content::Question(0)));
-    let harmed = pressed(&longer);
+    let harmed = played(longer.after(Action::Story(StoryAction::Play)));
     assert_eq!(slide(&harmed), "lost");
     let mended = pressed(&pressed(&harmed));
     assert_eq!((slide(&mended).as_str(), &mended.edits[0]), ("rejected", &longer.edits[0]));
@@ -216,6 +239,7 @@ fn random_action(state: &State, draws: &mut Draws) -> Action {
         7 => Action::Playback(PlaybackAction::Pause),
         8 => Action::Page(PageAction::Workbench(!state.workbench)),
         9 => Action::Story(StoryAction::Read(state.story.slide)),
+        10 | 11 => Action::Story(StoryAction::GoOn),
         _ => Action::Story(StoryAction::Play),
     }
 }

@@ -34,7 +34,9 @@ pub fn story_end(props: &StateProps) -> Html {
                 <h1>{ strings::SUMMARY }</h1>
                 { say }
             }
-            if !lesson.remember.is_empty() { { folded(strings::REMEMBER, remember) } }
+            if !lesson.remember.is_empty() {
+                <details open=""><summary>{ strings::REMEMBER }</summary>{ remember }</details>
+            }
             if !deeper.is_empty() {
                 { folded(strings::GO_DEEPER, deeper.iter().map(|s| link(s, &state.slide_title(s.content))).collect()) }
             }
