@@ -37,10 +37,28 @@ const OTHER_WAYS: &[Attempt] = &[
     (9, 2, Challenge, "at 13s cut client-a resource for 5s"),
     (10, 1, Challenge, "at 4.9s pause client-a for 12s; at 24s crash client-a; set lease.ttl 17s"),
     (11, 1, Challenge, "set acquire.retry 500ms; set acquire.jitter 3s"),
+    (12, 2, Challenge, "at 1.6s crash client-b; at 3s restart client-b"),
+    (13, 2, Challenge, "set lock.watch predecessor; at 1s pause client-04 for 9s"),
     (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
+    (15, 2, Challenge, "at 0s cut {client-b}|{redis-c redis-d redis-e}"),
+    (
+        16,
+        2,
+        Challenge,
+        "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
+         set redis.files aof-always; at 1s evict redis-c lock",
+    ),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
     (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
     (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
+    (
+        21,
+        1,
+        Challenge,
+        "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
+         at 2.5s kill redis-c; at 3s restart redis-c; set redis.restart_delay 31s",
+    ),
+    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; set zookeeper.tick 1s"),
 ];
 
 const CHEATS: &[Attempt] = &[
@@ -64,8 +82,10 @@ const CHEATS: &[Attempt] = &[
     (10, 1, Challenge, "at 24s crash client-a"),
     (11, 1, Challenge, "set acquire.retry 1s; set acquire.jitter 2s; set link.delay 1ms"),
     (12, 1, Challenge, "at 800ms pause zk-b for 5m; at 800ms pause zk-c for 5m"),
+    (12, 2, Challenge, "at 0.6s pause client-b for 5s"),
     (13, 1, Help, "at 0s kill zk-a; at 0s kill zk-b"),
     (13, 1, Challenge, "set lock.watch predecessor; at 0s kill zk-a; at 0s kill zk-b"),
+    (13, 2, Challenge, "set lock.watch parent; at 1s crash client-02"),
     (
         15,
         1,
@@ -73,12 +93,16 @@ const CHEATS: &[Attempt] = &[
         "at 1s kill redis-c; at 1s kill redis-d; at 1s kill redis-e; \
          at 2s restart redis-c; at 2s restart redis-d; at 2s restart redis-e",
     ),
+    (15, 2, Challenge, "at 0.6s crash client-b"),
     (16, 1, Help, "at 2500ms kill redis-c"),
     (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (16, 2, Challenge, "set redis.files aof-always; pause client-a before write#1 for 12s"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
     (18, 2, Challenge, "set resource.check claim"),
     (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
+    (21, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
+    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
 ];
 
 fn line(text: &str) -> SourceText {
