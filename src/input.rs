@@ -34,7 +34,7 @@ pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
         Ok(_) => Ok(bytes),
         Err(error) => Err(match error.kind() {
             io::ErrorKind::NotFound => "there is no such file".into(),
-            io::ErrorKind::PermissionDenied => "this file may not be read".into(),
+            io::ErrorKind::PermissionDenied => "you have no permission to read this file".into(),
             io::ErrorKind::IsADirectory => "this is a folder, expected a file".into(),
             _ => format!("the system says: {error}"),
         }),
@@ -73,7 +73,10 @@ fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16, name: &str) -> Result<String, 
     let (pairs, odd) = bytes.as_chunks();
     match char::decode_utf16(pairs.iter().copied().map(unit)).collect() {
         Ok(text) if odd.is_empty() => Ok(text),
-        _ => Err(refused("", &format!("found a file that is marked as {name} and is none"))),
+        _ => Err(refused(
+            "",
+            &format!("found a file that is marked as {name} but has another encoding"),
+        )),
     }
 }
 

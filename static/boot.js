@@ -6,26 +6,26 @@ const STALL_MS = 15_000;
 
 const WORDS = {
   loading: (percent) => `Loading the simulator: ${percent} %`,
-  stalled: "Nothing has arrived for a while. The connection may be slow or gone. You can wait, or try again.",
+  stalled: "The download has stalled. The connection may be slow or down. You can wait, or try again.",
   noWebAssembly:
     "This browser has no WebAssembly, or it is switched off (some “lockdown” modes do that). "
-    + "The simulation needs it. Use a current Firefox, Chrome, Edge or Safari, or allow it for this page.",
+    + "The simulation needs WebAssembly. Use a current Firefox, Chrome, Edge or Safari, or allow it for this page.",
   notFetched: (what) =>
     `A part of the page could not be loaded (${what}). `
-    + "Check the connection and try again. If it stays like this, the copy of the page on this server is incomplete.",
+    + "Check the connection and try again. If the problem persists, files are missing on the server.",
   notStarted: (what) =>
     "The program was loaded, but this browser could not start it. "
-    + `A newer version of the browser usually can. What it said: ${what}`,
+    + `Updating the browser usually helps. The error was: ${what}`,
   panicTitle: "Lockscope has stopped",
   panic:
-    "This is a mistake in Lockscope, not yours. The page behind this message does not react any more. "
-    + "The report holds the link to the run that you were looking at: reloading opens it again, "
-    + "and if it stops there again, starting over leaves it.",
+    "You have hit a bug in Lockscope, and the page no longer responds. "
+    + "The report contains the link to your run. Reload to open that run again. "
+    + "If Lockscope stops again, start over.",
   reload: "Reload at this link",
   startOver: "Start over",
   copy: "Copy report",
   copied: "Copied.",
-  notCopied: "The browser did not allow copying. The report is selected: copy it with the keyboard.",
+  notCopied: "The browser did not allow copying. The report is selected, so you can copy it with the keyboard.",
   report: "Report",
 };
 

@@ -50,7 +50,7 @@ impl<'a> Args<'a> {
         let first = values.next();
         match values.next() {
             None => Ok(first),
-            Some(_) => Err(format!("`{name}` stands twice.")),
+            Some(_) => Err(format!("`{name}` appears twice.")),
         }
     }
 

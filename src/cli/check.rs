@@ -13,9 +13,9 @@ use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
 pub const HELP: &str = "\
 lockscope check PATH...
 
-Reads lesson files, and those in folders, README.md excepted; runs every variant and every
-assertion. Errors are printed as file:line:column, and so is what a published lesson needs: `run` and
-`search` take a scenario alone. The last line is
+Checks lesson files, and all lessons in a folder except README.md. Runs every variant and assertion.
+Prints each error as file:line:column, including anything that a published lesson still needs.
+`run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed
 ";
 
@@ -69,7 +69,9 @@ impl CheckTotals {
         if let [first, more @ ..] = found.others.as_slice() {
             let more =
                 if more.is_empty() { String::new() } else { format!(" and {} more", more.len()) };
-            self.say(&format!("{first}{more}: skipped, for lessons end with .md (no failure)"));
+            self.say(&format!(
+                "{first}{more}: skipped because lesson files end in .md (no failure)"
+            ));
         }
     }
 
@@ -96,8 +98,8 @@ impl CheckTotals {
                 self.failed += 1;
                 self.refuse(located(file, &errors));
                 if only_lacks {
-                    let runs =
-                        "the scenario runs as it is, by `lockscope run`; a lesson needs the rest";
+                    let runs = "`lockscope run` can already run this scenario; only a lesson needs the \
+                         rest";
                     self.refuse(vec![format!("{file}: {runs}")]);
                 }
             }

@@ -16,7 +16,7 @@ pub fn published(file: &str) -> Result<Lesson, Vec<String>> {
         let mut errors = located(file, &errors);
         if only_lacks {
             errors.push(format!(
-                "{file}: the page takes whole lessons only; `lockscope run` needs none of this"
+                "{file}: the page needs a complete lesson; `lockscope run` needs none of this"
             ));
         }
         errors

@@ -13,16 +13,16 @@ use crate::systems::Registry;
 pub const HELP: &str = "\
 lockscope link FILE [OPTION]...
 
-Prints the part of the page's address, from `#` on, that shows a run of a lesson. The page there has to
-have the lesson: `lockscope pack FILE > lessons/ID.json` in its folder puts it there.
+Prints the URL fragment, from `#` on, that opens a run of a lesson. The site must have the lesson.
+To add it, run `lockscope pack FILE > lessons/ID.json` in the site's folder.
 
   --variant NAME    The variant to run. [base]
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
-  --seed N          Another seed of randomness.
+  --seed N          The random seed.
   --level LEVEL     A task of the lesson: help or challenge.
-  --at EVENT        The event to stand at, as beats name it: --at \"grant client-b#1\",
+  --at EVENT        The event to open at, by name: --at \"grant client-b#1\",
                     or by its number in `lockscope run --format json`.
-  --base URL        The address of the page, printed in front.
+  --base URL        The address of the page, printed before the fragment.
 ";
 
 const OPTIONS: [&str; 6] = ["--variant", "--edit", "--seed", "--level", "--at", "--base"];

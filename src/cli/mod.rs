@@ -47,7 +47,7 @@ Lockscope shows why a distributed lock is not a mutex.
 lockscope run FILE      Run a lesson and print what happens.
 lockscope search FILE   Try every pause at every instruction, and say which do harm.
 lockscope check PATH... Check lessons and run every assertion in them.
-lockscope replay FILE.. Play transcripts of real servers with the simulated ones, and compare.
+lockscope replay FILE.. Compare the simulated servers with transcripts of real servers.
 lockscope link FILE     Print the address that shows a run.
 lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
@@ -56,8 +56,8 @@ lockscope help          Print this text.
 `lockscope run --help` says more about one command.
 FILE may be `-` for standard input. Files and edits are described in lessons/README.md.
 
-Exit code: 0 done; 1 the thing asked about is false, such as a lesson that fails;
-           2 bad usage, unreadable input, a bad edit.
+Exit code: 0 success; 1 a check or replay failed, or a search reached its goal;
+           2 bad usage, unreadable input or a bad edit.
 ";
 
 /// Planned commands. They get their own error, so that users do not look for a typo.
@@ -72,7 +72,7 @@ pub fn main() -> ExitCode {
 fn dispatch(arguments: &[OsString]) -> Report {
     let texts: Option<Vec<&str>> = arguments.iter().map(|a| a.to_str()).collect();
     let Some(texts) = texts else {
-        return Report::usage("An argument is not text in UTF-8.");
+        return Report::usage("An argument is not valid UTF-8.");
     };
     let Some((first, rest)) = texts.split_first() else {
         return Report::refused(vec![HELP.trim_end().into()]);
@@ -102,7 +102,7 @@ fn find(name: &str) -> Option<&'static Subcommand> {
 
 fn unknown(name: &str) -> Report {
     if PLANNED.contains(&name) {
-        return Report::usage(format!("`lockscope {name}` is not built yet."));
+        return Report::usage(format!("`lockscope {name}` is not implemented."));
     }
     let names = COMMANDS.iter().map(|command| command.name).chain(["help"]);
     let known = crate::sim::instead(name, "commands", names);

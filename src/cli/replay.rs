@@ -10,17 +10,17 @@ use crate::input;
 pub const HELP: &str = "\
 lockscope replay FILE...
 
-Plays transcripts of real servers (JSON Lines) with the simulated servers, and compares every answer,
-every message that came unasked, and every relation between values. What differs is printed as
-file:line, with what was recorded and what was done. What is not modelled is printed by name, and
-counts as failed. The last line is
+Replays transcripts of real servers (JSON Lines) against the simulated servers. Compares every reply,
+every notification and every relation between values. Prints each difference as file:line, with the
+recorded and the simulated result. Names each unmodelled feature and counts it as a failure.
+The last line is
 
 N passed, N failed, N not modelled
 
-over all files; what is counted is steps, and relations of a transcript's last line. A step passes if
-its answer and all that came unasked after it are as recorded. Errors are compared by their first word.
+It counts the steps of all files, and the relations in each transcript's last line. A step passes if
+its reply and the notifications after it match the recording. Errors are compared by their first word.
 
-Exit code: 0 all passed; 1 not all did; 2 bad usage, or a file that is no transcript.
+Exit code: 0 all passed; 1 some did not pass; 2 bad usage, or a file that is not a transcript.
 ";
 
 /// Runs the command.

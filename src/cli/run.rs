@@ -18,11 +18,11 @@ Runs a variant of a lesson, judges it and prints it.
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
                     Example: --edit \"at 3s pause client-a for 12s\"
   --own-edits WORD  keep the variant's own edits, or drop them. [keep]
-  --seed N          Another seed of randomness.
-  --until T         Another latest end of the run, such as 20s.
-  --format FORMAT   log, json, mermaid, svg or markdown. [the log; where it is long, one line stands for
-                    many that repeat others, such as a heartbeat]
-  --why EVENT       Print how that event came about, and no more of the run.
+  --seed N          The random seed.
+  --until T         The time limit of the run, such as 20s.
+  --format FORMAT   log, json, mermaid, svg or markdown. [the log; a long log collapses repeated
+                    lines, such as heartbeats]
+  --why EVENT       Print only the causes of that event.
                     Example: --why \"reject resource#1\"
 ";
 

@@ -8,7 +8,7 @@ pub const HELP: &str = "\
 lockscope schema
 
 Prints the grammar of lesson files, programs, edits and assertions as JSON, with every system,
-setting, kind of event and figure that there is.
+setting, kind of event and figure.
 ";
 
 /// Runs the command.

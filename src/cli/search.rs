@@ -19,22 +19,21 @@ use crate::systems::Registry;
 pub const HELP: &str = "\
 lockscope search FILE [OPTION]...
 
-Tries every placement of one pause in a variant of a lesson: before every instruction that a client
-executes, with one length for every order that a length can bring about. All of them run under each
-check of the resource, and the harm is counted. Edits of the variant that stop a process are left out.
-A search has bounds, and prints them: at most 400 instructions, and 100,000,000 events in its runs to
-find the schedules, and as many to try them. How far it has come is said on standard error; Ctrl+C ends
-it.
+Tries every placement of one pause in a variant of a lesson. The search pauses each client before each
+instruction, with one pause length per possible order of events. It counts the harm under each resource
+check. It leaves out the variant's own edits that stop a process.
+The search prints its bounds: at most 400 instructions, 100,000,000 events to find the pauses, and as
+many events to try them. It reports progress on standard error. Ctrl+C stops it.
 
   --variant NAME    The variant. [base]
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
-  --seed N          Another seed of randomness.
+  --seed N          The random seed.
   --goal GOAL       What to look for: harm, corruption, overlap or stall. [harm]
-  --faults LIST     What may go wrong. Only `pause` is built. [pause]
-  --max-faults K    How often. Only `1` is built. [1]
+  --faults LIST     The faults to try. Only `pause` is implemented. [pause]
+  --max-faults K    Faults per run. Only `1` is implemented. [1]
   --format FORMAT   text or json. [text]
 
-Exit code: 0 no schedule reaches the goal under the variant's own check; 1 one does, and the command
+Exit code: 0 no pause reaches the goal under the variant's own check; 1 one does, and the command
 that replays it is printed; 2 bad usage or input.
 ";
 
@@ -74,15 +73,15 @@ fn parse<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
         match fault.trim() {
             "pause" => {}
             known if UNBUILT.contains(&known) => {
-                return Err(format!("`--faults {known}` is not built yet; `pause` is."));
+                return Err(format!("`--faults {known}` is not implemented; use `pause`."));
             }
-            other => return Err(format!("There is no fault `{other}` to search; there is pause.")),
+            other => return Err(format!("There is no fault `{other}` to search; use `pause`.")),
         }
     }
     match args.one("--max-faults")?.unwrap_or("1") {
         "1" => {}
         text if text.parse::<u64>().is_ok_and(|k| k > 1) => {
-            return Err("More than one fault at a time is not built yet.".into());
+            return Err("Searching more than one fault at a time is not implemented.".into());
         }
         text => return Err(format!("Found `{text}` for --max-faults, expected 1.")),
     }
@@ -104,7 +103,7 @@ fn carry_out(options: &SearchOptions<'_>) -> Report {
         Ok(search) if search.exhausted && search.places.is_empty() => {
             let mut said = narrate::bounds(&search);
             said.truncate(1);
-            let shorter = "Let its programs repeat less, its clocks run alike, or the run end earlier with `until`.";
+            let shorter = "Use fewer repetitions, equal clock rates, or an earlier `until`.";
             Report::refused(vec![format!(
                 "{}: {} {shorter}",
                 options.lesson_args.file,
@@ -163,9 +162,9 @@ impl Meter {
             return;
         }
         let words = if search.counted() {
-            format!("{} of {} schedules tried", search.tried, search.schedules.len())
+            format!("{} of {} pauses tried", search.tried, search.schedules.len())
         } else {
-            format!("{} of {} instructions looked at", search.counted_places(), search.places.len())
+            format!("{} of {} instructions examined", search.counted_places(), search.places.len())
         };
         let line = if self.terminal { format!("\r\x1b[K{words}") } else { format!("{words}\n") };
         // A failed progress write must not stop the search.
@@ -221,7 +220,7 @@ fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
         out += &row.kinds.map(|kind| format!("{kind:<18}")).concat();
     }
     out.truncate(out.trim_end().len());
-    out += "\n* as the variant has it\n";
+    out += "\n* the variant's own check\n";
     for (index, row) in search.rows.iter().enumerate() {
         let (which, edits) = match row.first_met {
             _ if row.plain.is_some_and(|plain| plain.met) => {

@@ -153,10 +153,10 @@ pub fn thousandths(value: &Value) -> Option<i64> {
 /// The bounds have an unknown form.
 pub fn is_within(bounds: &Value, thousand_fold: i64) -> Result<bool, Difference> {
     let Some(bounds) = bounds.as_object() else {
-        return Err(Difference::NotModelled("bounds that are no object".into()));
+        return Err(Difference::NotModelled("bounds that are not an object".into()));
     };
     if bounds.is_empty() {
-        return Err(Difference::NotModelled("bounds without any".into()));
+        return Err(Difference::NotModelled("empty bounds".into()));
     }
     let mut within = true;
     for (name, bound) in bounds {

@@ -35,7 +35,7 @@ pub fn reply_text(system: &str, reply: &Value) -> String {
         "done" => "done".into(),
         "connection_refused" => "connection refused".into(),
         "connection_closed" => "connection closed".into(),
-        "client_timeout" => format!("no answer: the client gives up ({})", rest(reply)),
+        "client_timeout" => format!("no answer: the client times out ({})", rest(reply)),
         _ => rest(reply),
     }
 }

@@ -66,7 +66,7 @@ pub fn read<P: Protocol>(
         "partition" => WorldChange::Cut(reader.turned(true)?),
         "heal" => WorldChange::Heal(reader.turned(false)?),
         "drop_connection" => reader.hang_up()?,
-        other => return Err(format!("the change of the world `{other}`")),
+        other => return Err(format!("the environment step `{other}`")),
     };
     args.done()?;
     Ok(change)
@@ -127,7 +127,7 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
         let name = runner.testbed.name(who);
         // A raw connection belongs to the recorder itself. Stopping it would stop the recording.
         if !runner.is_server(who) && !runner.protocol.runs_library(who) {
-            return Err(format!("a {what} of {name}, which is a connection and no process"));
+            return Err(format!("a {what} of {name}, which is a connection and not a process"));
         }
         match (runner.testbed.is_stopped(who), now) {
             (true, false) => Err(format!("a {what} of {name}, which is stopped")),
@@ -141,7 +141,7 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
         let ways = self.ways()?;
         let wrong = ways.iter().all(|way| self.runner.testbed.is_cut(*way) == cut);
         let how = if cut { "which is cut" } else { "which is not cut" };
-        if wrong { Err(format!("a {} of a way {how}", self.args.of())) } else { Ok(ways) }
+        if wrong { Err(format!("a {} of a link {how}", self.args.of())) } else { Ok(ways) }
     }
 
     /// Both directions between all pairs that are named, or between one server and all others.
@@ -197,7 +197,7 @@ pub fn apply<P: Protocol>(
             return if runner.is_silent(*client, *span) {
                 StepOutcome::Done
             } else {
-                StepOutcome::Failed("something came meanwhile".into())
+                StepOutcome::Failed("a message arrived meanwhile".into())
             };
         }
         WorldChange::Crash(node, how) => {
@@ -208,7 +208,7 @@ pub fn apply<P: Protocol>(
         }
         WorldChange::Exited(node) => {
             if !runner.wait_until(|runner| runner.testbed.is_down(*node)) {
-                return StepOutcome::Failed("the server still runs".into());
+                return StepOutcome::Failed("the server is still running".into());
             }
         }
         WorldChange::Stop(who) => runner.testbed.stop(*who),

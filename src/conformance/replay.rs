@@ -20,7 +20,7 @@ pub struct Replayed {
 impl Replayed {
     /// The result for a transcript that cannot be played at all.
     pub(super) fn none(transcript: &Transcript, what: &str) -> Replayed {
-        let said = format!("not modelled: {what}; no step of it was played");
+        let said = format!("not modelled: {what}; no step was replayed");
         let not_modelled = transcript.steps.len();
         Replayed { not_modelled, differences: vec![(1, said)], ..Replayed::default() }
     }

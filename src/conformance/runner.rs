@@ -315,7 +315,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
             let place = if any_order { received.iter().position(fits).or(first) } else { first };
             match place {
                 None => {
-                    wrong.push(format!("line {}: nothing came to {}", event.line, event.client))
+                    wrong.push(format!("line {}: {} received nothing", event.line, event.client))
                 }
                 Some(place) => {
                     let late = received.remove(place).1;
@@ -330,7 +330,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
                 continue;
             }
             let what = describe_late(&late);
-            wrong.push(format!("{what} came to {name}, of which nothing is recorded here"));
+            wrong.push(format!("{name} received {what}, which is not in the recording"));
         }
         Ok(wrong)
     }
@@ -387,8 +387,8 @@ impl<'t, P: Protocol> Runner<'t, P> {
     /// The name is unknown, or is missing although there are several servers.
     pub fn node(&self, name: Option<&str>) -> Result<ProcId, NotModelled> {
         self.protocol.server(&self.testbed, name).ok_or_else(|| match name {
-            Some(name) => format!("a server `{name}`, which nobody has started"),
-            None => "a command to one of several servers, which is not named".into(),
+            Some(name) => format!("a server `{name}`, which was never started"),
+            None => "a command that does not say which server it is for".into(),
         })
     }
 

@@ -17,7 +17,9 @@ pub fn commands(line: &str) -> Result<Vec<Argv>, NotModelled> {
     let Some(looped) = line.trim().strip_prefix("for ") else {
         return Ok(vec![words(line, None)?]);
     };
-    let form = || format!("this loop: {line}; known is `for NAME in WORDS; do COMMAND; done`");
+    let form = || {
+        format!("this loop: {line}; the supported form is `for NAME in WORDS; do COMMAND; done`")
+    };
     let (name, rest) = looped.split_once(" in ").ok_or_else(form)?;
     let (values, rest) = rest.split_once("; do ").ok_or_else(form)?;
     let body = rest.trim_end().strip_suffix("; done").ok_or_else(form)?;

@@ -299,6 +299,6 @@ pub fn clients(transcript: &Transcript, servers: &[String]) -> Vec<String> {
 pub fn span(ms: i64) -> Result<Micros, NotModelled> {
     match u64::try_from(ms) {
         Ok(count @ 0..=LONGEST_MS) => Ok(Micros::from_millis(count)),
-        _ => Err(format!("a span of {ms} ms; known is 0 to {LONGEST_MS}")),
+        _ => Err(format!("a span of {ms} ms; the supported range is 0 to {LONGEST_MS}")),
     }
 }

@@ -106,7 +106,10 @@ pub fn read(text: &str) -> Result<Transcript, Malformed> {
             Err(error) => return malformed(number, no_json(line, &error)),
         };
         if transcript.last_line > 0 {
-            return malformed(number, "found another line after `order`, which is the last one");
+            return malformed(
+                number,
+                "found another line after `order`, which must be the last line",
+            );
         }
         let first = transcript.system.is_empty();
         match (value.get("meta"), first) {
@@ -134,7 +137,7 @@ fn no_json(line: &str, error: &serde_json::Error) -> String {
     let begins: String = line.chars().take(20).collect();
     let at = error.column();
     format!(
-        "this is no JSON at character {at}: {why}; expected `{{…}}` in each line, found `{begins}`"
+        "invalid JSON at character {at}: {why}; expected `{{…}}` in each line, found `{begins}`"
     )
 }
 

@@ -8,12 +8,12 @@ use crate::lesson::misconception;
 use crate::lesson::{Card, Class, Lesson};
 
 const CARDS: &str = "Cards to sort";
-const CARDS_NOTE: &str = "Two do it at once. Is that only wasteful, or is something wrong \
-    afterwards? Decide for each card before you look.";
+const CARDS_NOTE: &str = "Suppose two clients do this work at once. Is that only wasteful, or is \
+    the data wrong afterwards? Decide for each card before you look at its run.";
 pub(super) const CARDS_SORTED: &str = "The cards, sorted by their runs";
 const CARDS_HEAD: [&str; 3] = ["Card", "Done twice", "Why"];
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) const SHOW_ANSWER: &str = "What the run says";
+pub(super) const SHOW_ANSWER: &str = "What the run shows";
 
 /// The trays in the order in which they are offered.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
@@ -102,5 +102,5 @@ const fn tray_name(tray: Class) -> &'static str {
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn belief_note(thought: &str) -> String {
-    format!("Behind it: “{thought}”")
+    format!("The assumption behind it: “{thought}”")
 }

@@ -6,17 +6,17 @@ use crate::diagram::Element;
 use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
 const DEBATE: &str = "The debate, claim by claim";
-const DEBATE_NOTE: &str = "Claims in our words. Under each stand runs that show what is to it, with their \
-    figures: promises that the servers broke and promises that their holder outlived, grants while another’s promise \
-    stood (granted twice), and what is wrong afterwards.";
-const NO_ANSWER: &str = "No answer of his own.";
-const NO_CLAIM: &str = "Answers no single claim.";
-const GAVE_UP: &str = "What he gave up:";
-const RULINGS: &str = "What comes of it";
+const DEBATE_NOTE: &str = "The claims are paraphrased, and the runs below each claim test it. \
+    Each run counts the leases that ended early and the leases that a client overran. “Granted \
+    twice” counts the grants made while another client’s lease should still have been valid.";
+const NO_ANSWER: &str = "This claim got no direct answer.";
+const NO_CLAIM: &str = "This point answers no particular claim.";
+const GAVE_UP: &str = "What he conceded:";
+const RULINGS: &str = "Conclusions";
 const RULINGS_HEAD: [&str; 4] =
-    ["What may fail", "Two at once would be wrong", "Two at once would be wasteful", "So"];
+    ["What may fail", "With a correctness lock", "With an efficiency lock", "So"];
 const PINNED: &str = "Designs under attack";
-const DESIGN: &str = "What is switched on";
+const DESIGN: &str = "Fixes switched on";
 const NO_DEFENCE: &str = "Nothing";
 const ALL_DEFENCES: &str = "All of these";
 
@@ -215,8 +215,8 @@ fn label_named(label: &str) -> String {
 
 fn pinned_note(attacks: usize) -> String {
     format!(
-        "Each design is run against {attacks} attacks. What it withstood here is what was tried, and no proof \
-         against all else."
+        "Each design faces {attacks} attacks. A design that withstands them might still fail \
+         under other attacks."
     )
 }
 
@@ -228,11 +228,13 @@ const fn label_fate(stays: bool) -> &'static str {
 /// A run's outcome in a few words.
 fn outcome_sentence(outcome: &RunOutcome) -> &'static str {
     match outcome {
-        RunOutcome { wrong: true, .. } => "Something is wrong.",
-        RunOutcome { twice: true, .. } => "Done twice, and nothing is wrong.",
-        RunOutcome { refused: 1.., .. } => "The late write is refused; nothing is wrong.",
-        RunOutcome { rightful: 1.., .. } => "A rightful holder is refused; nothing is wrong.",
-        _ => "Nothing is wrong.",
+        RunOutcome { wrong: true, .. } => "The data is wrong.",
+        RunOutcome { twice: true, .. } => "The work is done twice, but the data is correct.",
+        RunOutcome { refused: 1.., .. } => "The stale write is rejected, and the data is correct.",
+        RunOutcome { rightful: 1.., .. } => {
+            "The current holder is rejected, but the data is correct."
+        }
+        _ => "The data is correct.",
     }
 }
 
@@ -240,8 +242,8 @@ fn outcome_sentence(outcome: &RunOutcome) -> &'static str {
 pub fn withstood(outcome: &RunOutcome) -> &'static str {
     match outcome {
         RunOutcome { wrong: true, .. } => "wrong",
-        RunOutcome { twice: true, .. } => "done twice",
-        RunOutcome { refused: 1.., .. } => "late write refused",
+        RunOutcome { twice: true, .. } => "duplicate work",
+        RunOutcome { refused: 1.., .. } => "stale write rejected",
         _ => "no harm",
     }
 }
@@ -250,5 +252,5 @@ pub fn withstood(outcome: &RunOutcome) -> &'static str {
 pub fn figures(outcome: &RunOutcome) -> String {
     let RunOutcome { broken, outlived, double, .. } = outcome;
     let came = outcome_sentence(outcome);
-    format!("Promises broken {broken} · outlived {outlived} · granted twice {double}. {came}")
+    format!("Leases ended early {broken} · overrun {outlived} · granted twice {double}. {came}")
 }

@@ -12,10 +12,11 @@ use crate::run::RuleRef;
 use crate::systems::{RESOURCE_RULES, Registry, Rules};
 
 const EVIDENCE_TITLE: &str = "What real servers answered";
-const EVIDENCE_HOOK: &str = "Every rule of the simulation says what it rests on. Nothing here was made up without saying so.";
-const RECORDINGS: &str = "Which servers were asked";
-const DEVIATIONS: &str = "Known to be otherwise";
-const RULES: &str = "The rules, and what each rests on";
+const EVIDENCE_HOOK: &str =
+    "Every rule of the simulation names its evidence. Rules that were inferred are marked as such.";
+const RECORDINGS: &str = "Recorded servers";
+const DEVIATIONS: &str = "Known differences from real servers";
+const RULES: &str = "The rules and their evidence";
 const ALL_EVIDENCE: &str = "All recordings and rules";
 const STEP_HEAD: [&str; 5] = ["Step", "Who", "Asked", "Answered", "Simulated"];
 const SAME: &str = "the same";
@@ -192,27 +193,28 @@ fn capital(text: &str) -> String {
 }
 
 fn evidence_kicker(version: &str) -> String {
-    format!("Asked: {version}")
+    format!("Recorded from {version}")
 }
 
 fn setup_note(server: &str) -> String {
-    format!("How it was set up: {server}.")
+    format!("Server setup: {server}.")
 }
 
 fn replay_summary(played: &Replayed) -> String {
     let Replayed { passed, failed, not_modelled, .. } = played;
     match failed + not_modelled {
-        0 => format!("The simulated servers do the same in all {passed} steps and relations."),
+        0 => format!("The simulated servers match all {passed} recorded steps and relations."),
         _ => format!(
-            "The simulated servers do the same in {passed} steps and relations; {failed} differ, \
-             {not_modelled} are not modelled."
+            "The simulated servers match {passed} recorded steps and relations. Another {failed} \
+             differ, and {not_modelled} are not modelled."
         ),
     }
 }
 
 fn total_summary(transcripts: usize, all: &Replayed) -> String {
     format!(
-        "{transcripts} transcripts were played with the simulated servers when this page was made. {}",
+        "The build of this page replayed {transcripts} transcripts against the simulated servers. \
+         {}",
         replay_summary(all)
     )
 }
@@ -232,7 +234,7 @@ fn folder_heading(name: &str, system: &str, version: &str) -> String {
         BY_HAND => {
             "Written by hand from the documentation, because it could not be recorded".into()
         }
-        name if name.starts_with(MORE) => format!("{version}: what the others leave open"),
+        name if name.starts_with(MORE) => format!("{version}: further edge cases"),
         _ => conformance::heading(system, version),
     }
 }

@@ -8,7 +8,7 @@ use crate::run::event::{self, Weight};
 use crate::run::{Link, Run};
 use crate::sim::{EventId, Micros, What, sort};
 
-const NOTHING_DONE: &str = "nothing, everybody is punctual.";
+const NOTHING_DONE: &str = "none.";
 pub(super) const LOG: &str = "What happened";
 const TIME: &str = "Time";
 /// The word between the two ends of a time range.

@@ -12,18 +12,18 @@ use crate::diagram::{Element, Picture, blank, defs};
 use crate::lesson::{CaseReport, Lesson};
 use crate::run::Run;
 
-const DONE_TO: &str = "What is done to this run: ";
+const DONE_TO: &str = "Faults and fixes in this run: ";
 const EVIDENCE: &str = "Where this comes from";
 const DRAW: &str = "Draw it yourself";
-const DRAW_NOTE: &str = "Time runs down. Draw each message as a slanted arrow with the number \
-    that it carries. Beside each client’s line, draw a bar while it has the lock. Hatch the bar \
-    where the client only thinks so.";
-const BLANK_LABEL: &str = "Empty lifelines, to draw on";
+const DRAW_NOTE: &str = "Time runs downward. Draw each message as a slanted arrow, labelled with \
+    its token. Beside each client’s line, draw a bar while it holds the lock. Hatch the bar where \
+    the client only thinks it holds the lock.";
+const BLANK_LABEL: &str = "Empty lifelines to draw on";
 const REMEMBER: &str = "Remember";
 const DEEPER: &str = "Go deeper";
 const REPORTED: &str = "Reported: ";
-const THREAD: &str = "Told after the public thread ";
-const OWN_WORDS: &str = ". The run here is ours, and so is every word.";
+const THREAD: &str = "This case is based on the public thread ";
+const OWN_WORDS: &str = ". The run and the text are our own.";
 
 /// The height of empty lifelines: they fill a page below its heading.
 const BLANK: i32 = 680;
@@ -176,5 +176,5 @@ fn kicker(minutes: u32) -> String {
 }
 
 fn more_in_log(count: usize) -> String {
-    format!("{count} more decisions of this run stand in the list of what happened.")
+    format!("The list “What happened” has {count} more decisions from this run.")
 }

@@ -11,7 +11,7 @@ use crate::run::Run;
 const QUESTIONS: &str = "Questions";
 const ANSWERS: &str = "Answers";
 const QUESTIONS_NOTE: &str =
-    "Decide before you look at the run: tick one answer, say how sure you are, and why.";
+    "Tick one answer before you look at the run. Then say how sure you are and why.";
 const HOW_SURE: &str = "How sure?";
 const WHY: &str = "Why?";
 const MEMORY: &str = "From memory";

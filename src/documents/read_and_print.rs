@@ -15,7 +15,8 @@ use crate::lesson::{BASE, Lesson};
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
-const PRINT_NOTE: &str = "printed, this page is a hand-out with room to draw, questions, and answers on a page of their own.";
+const PRINT_NOTE: &str = "this page prints as a hand-out with room to draw. The answers to its \
+    questions are on a separate page.";
 const DECIDE_FIRST: &str = "Decide first";
 
 /// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for

@@ -12,8 +12,8 @@ use crate::lesson::Lesson;
 
 const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
-const CASES_LEAD: &str = "Public reports about real software, each retold as a run that you can \
-    change. Some tell of an incident. Others ask a question or name a fault in the code.";
+const CASES_LEAD: &str = "Each case retells a public report about real software as a run that you \
+    can change. Some reports describe an incident. Others ask a question or point out a bug.";
 const TEACHERS_LEAD: &str = "Each lesson runs on a projector, has a sheet with a script, and \
     prints as a hand-out.";
 const PRESENT: &str = "Present";

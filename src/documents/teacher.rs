@@ -17,20 +17,21 @@ const ON_THE_WALL: &str = "Present the lesson";
 const FOR_THE_CLASS: &str = "Hand-out to print";
 const SCRIPT: &str = "What to say, in three minutes";
 const MINUTE: &str = "Minute";
-const SAY_THIS: &str = "Say, and show";
-const SHOW: &str = "On the wall: ";
+const SAY_THIS: &str = "What to say and show";
+const SHOW: &str = "On the projector: ";
 const BOARD: &str = "On the board";
 const VOTES: &str = "Let them vote";
 const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. The main button or PageDown plays \
     to the next part, and waits there.";
-const VOTES_NOTE: &str = "Count hands, and type them into the first column. After half a minute with a \
-    neighbour, count again for the second column. Do not say who is right: “Let the run decide” shows \
-    both votes as bars. Behind each other answer stands what makes it tempting.";
+const VOTES_NOTE: &str = "Count hands and type the counts into the first column. Let neighbours \
+    talk for half a minute, then count again for the second column. Do not reveal the answer. \
+    Press “Let the run decide”, which also shows both votes as bars. This sheet explains why each \
+    wrong answer is tempting.";
 const ASK_AT: &str = "The page asks here: ";
 const PRESS: &str = "The main button then says: ";
 const CAME_TRUE: &str = "(this is what the run does)";
 const DISCUSS: &str = "Talk about it";
-const TAKE_ALONG: &str = "To take along";
+const TAKE_ALONG: &str = "Takeaway";
 const MOMENTS: &str = "All moments of the story";
 
 /// Builds the sheet. `runs` is indexed by variant. `picture` is the diagram of the first run.

@@ -23,65 +23,93 @@ const fn metric(key: &'static str, about: &'static str) -> Figure {
 
 /// All figures, in the order of the documentation. Spans are in microseconds.
 pub const FIGURES: &[Figure] = &[
-    verdict("grants", "Grants made; a renewal or a re-entry is none."),
-    verdict("overlap_us", "Time with two or more believers in conflicting modes, for each lock."),
-    verdict("double_grant", "Grants made while another client's conflicting promise was open."),
-    verdict("broken_promises", "Promises that the service ended before their time."),
-    verdict("outlived", "Promises after whose end an operation of their holder arrived."),
+    verdict("grants", "Grants of a lock, not counting renewals and re-entries."),
+    verdict(
+        "overlap_us",
+        "Time with two holders at once: two or more clients think they hold the \
+        same lock in conflicting modes.",
+    ),
+    verdict(
+        "double_grant",
+        "Grants made while another client's conflicting lease should still have been valid.",
+    ),
+    verdict("broken_promises", "Leases that the lock service ended early."),
+    verdict(
+        "outlived",
+        "Leases that a client overran: its operation arrived after the guaranteed time.",
+    ),
     verdict(
         "stale_attempts",
-        "Writes that arrived when another client's newer, conflicting grant existed; copies counted.",
+        "Stale writes, including duplicates. A write is stale if it arrives after another \
+         client's newer, conflicting grant.",
     ),
-    verdict("stale_accepted", "Stale attempts that the resource accepted."),
-    verdict("stale_rejected", "Stale attempts that the resource rejected."),
-    verdict("stale_pending", "Stale attempts that were not decided when the run ended."),
+    verdict("stale_accepted", "Stale writes that the resource accepted."),
+    verdict("stale_rejected", "Stale writes that the resource rejected."),
+    verdict("stale_pending", "Stale writes that were still undecided when the run ended."),
     verdict(
         "legit_rejected",
-        "Operations rejected although their holder's truth was open and no newer grant existed.",
+        "Operations that were rejected although their client held the lock and no newer grant \
+         existed.",
     ),
-    verdict("token_regress", "Grants whose token was not above that of an earlier grant."),
+    verdict("token_regress", "Grants whose token was not higher than an earlier grant's token."),
     verdict(
         "corruption",
-        "Accepted operations after which no order of whole sections explains what happened.",
+        "Accepted operations with a result that the critical sections could not produce one after \
+         another.",
     ),
-    verdict("lost_updates", "Writes that replaced what their section had not read."),
-    verdict("torn_sections", "Sections with one write applied and another never."),
-    verdict("invariant_broken", "How often the invariant turned false."),
+    verdict(
+        "lost_updates",
+        "Lost updates: writes that overwrote a value that their critical section had not read.",
+    ),
+    verdict(
+        "torn_sections",
+        "Half-finished updates: critical sections in which only some writes were applied.",
+    ),
+    verdict("invariant_broken", "How many times the invariant became false."),
     verdict(
         "invariant_judged",
-        "How often the invariant was judged: whenever every opened section was settled.",
+        "How many times the judge checked the invariant. It checks whenever all critical sections \
+         have settled.",
     ),
-    verdict("duplicate_work", "Named jobs whose effect was accepted more than once."),
+    verdict("duplicate_work", "Duplicate work: named jobs that took effect more than once."),
     verdict(
         "false_expiry",
-        "Truths ended by time while the holder lived and had not sent its release.",
+        "Locks that expired while the holder was alive and had not sent its release.",
     ),
-    verdict("foreign_release", "Requests that ended another client's truth."),
-    verdict("silent_reacquire", "Truths that began without an acquire instruction."),
+    verdict("foreign_release", "Requests that ended another client's lock."),
+    verdict("silent_reacquire", "Locks that a client got without an acquire instruction."),
     verdict(
         "loss_unreported",
-        "Truths that ended while their client believed, and of which it learned only after it had acted, or never.",
+        "Locks that a client lost while it thought it held them. The client found out only after \
+         it had acted, or never.",
     ),
     verdict(
         "orphan_us",
-        "Time in which a truth was open and its client neither believed nor had a request to the service open. It may still write.",
+        "Time in which a client held a lock, but did not think so and had no pending request to \
+         the lock service. Such a client may still write.",
     ),
     verdict(
         "stalled",
-        "Clients whose acquire was open when the run ended, or whose attempts kept failing.",
+        "Clients whose acquire was pending when the run ended, or whose attempts kept failing.",
     ),
-    verdict("renewal_failures", "Renewals whose OK was not consumed within the time-out."),
-    metric("attempts", "Acquire requests sent, repeated ones included."),
+    verdict(
+        "renewal_failures",
+        "Renewals that the client did not see confirmed before the timeout.",
+    ),
+    metric("attempts", "Acquire requests sent, including retries."),
     metric(
         "failed_attempts",
         "Acquire requests that were refused, not answered, or not granted by enough servers.",
     ),
-    metric("wait_us_p50", "The median wait from the first send of an acquire to its grant."),
-    metric("wait_us_p95", "The wait that 95 of 100 did not exceed, by nearest rank."),
+    metric("wait_us_p50", "The median wait from a client's first request to its grant."),
+    metric("wait_us_p95", "The 95th percentile of the waits, by nearest rank."),
     metric("wait_us_max", "The longest wait."),
-    metric("messages", "Messages sent, heartbeats included, copies not."),
-    metric("round_trips_to_acquire", "Requests that the first consumed grant took."),
-    metric("wakeups", "Waiting clients woken."),
+    metric("messages", "Messages sent, including heartbeats but not network duplicates."),
+    metric(
+        "round_trips_to_acquire",
+        "Requests needed for the first grant that reached its client.",
+    ),
+    metric("wakeups", "Notifications to waiting clients."),
     metric("releases", "Releases sent."),
     metric(
         "recovery_us",
@@ -89,10 +117,10 @@ pub const FIGURES: &[Figure] = &[
     ),
     metric(
         "idle_us",
-        "Time in which nobody held the lock while somebody asked for it; the way of a request to the \
-         service counts.",
+        "Time in which the lock was free although a client had asked for it. This includes the \
+         request's trip to the lock service.",
     ),
-    metric("paused_us", "Time for which processes stood still in pauses, added up."),
+    metric("paused_us", "The total time for which processes were paused."),
 ];
 
 /// The value of every figure, in the order of [`FIGURES`]. `None` if a figure does not apply.

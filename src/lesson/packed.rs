@@ -269,7 +269,7 @@ impl Packed for Inline {
             "code" => Packed::read(value).map(Inline::Code),
             "link" => <(LinkTarget, Vec<Inline>)>::read(value).map(|(to, of)| Inline::Link(to, of)),
             "evidence" => Packed::read(value).map(Inline::Evidence),
-            _ => expected("a kind of words"),
+            _ => expected("a kind of inline text"),
         };
         inline.map_err(|wrong| inside(kind, wrong))
     }

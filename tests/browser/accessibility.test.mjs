@@ -86,7 +86,7 @@ async function checkOverlay(tab, opener, prepare) {
   assert.ok(await opener.evaluate((element) => element === document.activeElement), `${opener} has the focus again`);
 }
 
-const searched = (tab) => tab.getByText(/^All \d+ schedules are tried/).waitFor({ timeout: 120_000 });
+const searched = (tab) => tab.getByText(/^The search tried all \d+ pauses/).waitFor({ timeout: 120_000 });
 
 /** Each check gets a function that opens an address at one screen size. */
 const CHECKS = {
@@ -113,7 +113,7 @@ const CHECKS = {
   async "a guess, a sorted card, a missed goal, a task and a run of one's own"(visit) {
     for (const [address, act, result] of [
       [at("question.1"), (tab) => tab.getByRole("button", { name: /is rejected/ }).click(), ".decided .guessed"],
-      ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Wrong").click(), ".feedback"],
+      ["#/lesson/efficiency-or-correctness?part=card.1", (tab) => button(tab, "Correctness: wrong").click(), ".feedback"],
       [at("beat-it", "lease-expiration"), (tab) => button(tab, "read").click(), ".feedback"],
       [at("story.end"), (tab) => tab.locator(".task-links button").first().click(), "#task-title"],
       [at("expired"), (tab) => tab.locator("#live-pause").fill("2").then(() => tab.keyboard.press("Enter")), ".own-numbers"],

@@ -233,7 +233,7 @@ async function addFault(device, { press, node, way, next, task, rate, length }) 
   await device.press(tool(tab, "Add a fault"));
   const sheet = dialog(tab);
   await sheet.waitFor();
-  const choices = [["Who", node], ["Its link to", way], ["Its next", next], ["Only its task", task], ["Their speed", rate]];
+  const choices = [["Who", node], ["Its link to", way], ["Its next", next], ["Only its task", task], ["Clock speed", rate]];
   for (const [name, label] of choices.filter((c) => c[1])) {
     await device.pick(sheet.getByRole("combobox", { name }), label);
   }
@@ -386,7 +386,7 @@ const WITH_TOOLS = [
     await device.press(button(program, "Client B"));
     await device.press(button(tab, "Why not?"));
     await answer.getByText(/its lease must end/).waitFor();
-    await device.press(button(answer, "What decides it in this run"));
+    await device.press(button(answer, "The deciding factors in this run"));
     await chosen.getByText("asks for the lock again").waitFor();
     await device.press(button(chosen, "Clear"));
     await chosen.waitFor({ state: "detached" });
@@ -423,7 +423,7 @@ const WITH_TOOLS = [
     await device.press(button(tab.getByRole("group", { name: "Program" }), "Client A"));
     await device.press(button(tab.getByRole("region", { name: "Client A’s program" }), /^acquire/));
     await chosen.getByText(/Client A asks/).waitFor();
-    await device.press(button(tab.getByRole("table", { name: "What each one knows" }), "Resource"));
+    await device.press(button(tab.getByRole("table", { name: "What each node knows" }), "Resource"));
   }],
 
   ["the shortest pause is found, and its run opened", "lease-expiration?event=200", async (device) => {
@@ -438,7 +438,7 @@ const WITH_TOOLS = [
     const { tab } = device;
     const before = await edits(tab);
     await device.press(button(tab, "Try every pause"));
-    await tab.getByText(/^All \d+ schedules are tried/).waitFor({ timeout: 60_000 });
+    await tab.getByText(/^The search tried all \d+ pauses/).waitFor({ timeout: 60_000 });
     await device.press(tab.getByRole("row", { name: /^token/ }).getByRole("button").first());
     await verdict(tab).locator(".word-harm").waitFor();
     assert.equal((await edits(tab))[0], "set resource.check token");
@@ -467,7 +467,7 @@ const WITH_TOOLS = [
     await device.toggle(defence);
     await changes(tab, was);
     assert.ok((await edits(tab)).includes("set resource.check token"));
-    await device.press(button(tab, "Compare with the run without it: The resource checks the token"));
+    await device.press(button(tab, "Compare with the unfixed run: The resource checks the token"));
     await device.press(button(dialog(tab), "Watch this run: Without the fix"));
     await dialog(tab).waitFor({ state: "detached" });
     assert.equal(await hash(tab), was);
@@ -477,12 +477,12 @@ const WITH_TOOLS = [
     const { tab } = device;
     const pinning = tab.locator("#pinning");
     await device.press(button(tab, "Pin the label “correctness-safe”"));
-    await pinning.getByText(/fell off: 6 of 6/).waitFor();
+    await pinning.getByText(/fell off because 6 of 6/).waitFor();
     await device.press(button(tab, "See the run: A write on its way for long"));
     await verdict(tab).locator(".word-harm").waitFor();
     await device.press(tab.getByRole("switch", { name: "The resource compares versions" }));
     await device.press(button(tab, "Pin the label “correctness-safe”"));
-    await pinning.getByText(/stays: none of the 6/).waitFor();
+    await pinning.getByText(/stays because none of the 6/).waitFor();
   }],
 
   ["the TTL and the seed are changed", "lease-expiration?event=200", async (device) => {
@@ -491,7 +491,7 @@ const WITH_TOOLS = [
     await device.confirm();
     await done(tab).getByText("set lease.ttl 20s").waitFor();
     const was = await hash(tab);
-    await device.press(tool(tab, "Draw another seed"));
+    await device.press(tool(tab, "Try another seed"));
     await device.press(tool(tab, "Back to the lesson’s seed"));
     assert.equal(await hash(tab), was);
   }],
@@ -589,7 +589,7 @@ const IN_THE_STORY = [
 
   ["a card is sorted", "efficiency-or-correctness?part=card.1", async (device) => {
     const { tab } = device;
-    await device.press(button(words(tab), "Wrong"));
+    await device.press(button(words(tab), "Correctness: wrong"));
     await words(tab).getByText(/^You said “wrong”/).waitFor();
     await device.press(main(tab));
     await words(tab).getByText("Card 2 of 12").waitFor();
@@ -598,7 +598,7 @@ const IN_THE_STORY = [
   ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire?part=point.1", async (device) => {
     const { tab } = device;
     const title = (name) => words(tab).getByRole("heading", { name });
-    await device.press(button(tab, "All claims side by side, and what comes of it"));
+    await device.press(button(tab, "All claims side by side, with the conclusions"));
     await device.press(button(dialog(tab), "It wrote before it answered"));
     await title("K5").waitFor();
     const other = await words(tab).locator(".shown [aria-pressed=false]").first().innerText();

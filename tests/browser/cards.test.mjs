@@ -16,8 +16,8 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
     await words(tab).getByText(`Card ${number} of 12`).waitFor();
     assert.equal(await step(tab), 0, "the run does not give the answer away");
     // Answer "wasteful" every time. Half of the runs contradict that.
-    await button(tab, "Only wasteful").press("Enter");
-    await words(tab).getByText(/^You said “only wasteful”.* [Rr]un twice/).waitFor();
+    await button(tab, "Efficiency: only wasteful").press("Enter");
+    await words(tab).getByText(/^You said “only wasteful”, (and|but) the (run|data)/).waitFor();
     runs.add(await verdict(tab).textContent());
     if (number === 12) break;
     for (let presses = 0; !(await tab.locator("#main:focus").count()); presses += 1) {
@@ -28,8 +28,8 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
   }
   assert.ok(runs.size >= 10, `the verdicts of ${runs.size} runs differ`);
   const result = await words(tab).innerText();
-  assert.match(result, /Of 12 runs, 6 say what you said\./);
-  assert.match(result, /If the work is done twice, that does no harm\./);
+  assert.match(result, /Your answer matched 6 of 12 runs\./);
+  assert.match(result, /Doing the work twice does no harm\./);
   assert.doesNotMatch(result, /incorrect/i);
   await shot(tab, "cards-sorted");
   await accessible(tab);
@@ -37,18 +37,18 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
   // An earlier card has kept its answer and its run.
   const last = await hash(tab);
   await button(tab, "Back").click();
-  await tab.getByRole("button", { name: "Only wasteful", pressed: true }).waitFor();
+  await tab.getByRole("button", { name: "Efficiency: only wasteful", pressed: true }).waitFor();
   assert.notEqual(await hash(tab), last);
 }));
 
 test("cards are sorted by touch, and the page keeps within the screen", page(async ({ open }) => {
   const tab = await open(SORT, { ...PHONE, colorScheme: "dark" });
-  await button(tab, "Wrong").tap();
-  await words(tab).getByText(/^You said “wrong”.* [Rr]un twice/).waitFor();
+  await button(tab, "Correctness: wrong").tap();
+  await words(tab).getByText(/^You said “wrong”, (and|but) the (run|data)/).waitFor();
   await main(tab).tap();
   await words(tab).getByText("Card 2 of 12").waitFor();
-  await button(tab, "Wrong").tap();
-  await words(tab).getByText("what has to hold no longer does", { exact: false }).waitFor();
+  await button(tab, "Correctness: wrong").tap();
+  await words(tab).getByText("leaves wrong data", { exact: false }).waitFor();
   assert.ok(await sideways(tab) <= 0);
   await shot(tab, "cards-phone");
   await accessible(tab);
@@ -59,7 +59,7 @@ test("in class the cards follow the story, one after the other", page(async ({ o
   await tab.keyboard.press("PageUp");
   assert.doesNotMatch(await slide(tab), /^card/);
   assert.equal(await nextSlide(tab), "card.1");
-  await button(tab, "Wrong").click();
+  await button(tab, "Correctness: wrong").click();
   await words(tab).getByText(/^You said “wrong”/).waitFor();
   await accessible(tab);
   await shot(tab, "cards-class");

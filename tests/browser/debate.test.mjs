@@ -29,7 +29,7 @@ test("all thirteen points are heard with the keyboard alone, each with its runs"
     for (const run of await words(tab).locator(".shown .link").all()) {
       await press(tab, run);
       await words(tab).locator(".shown [aria-pressed=true]").filter({ hasText: await run.innerText() }).waitFor();
-      assert.match(await words(tab).locator(".figures-of").innerText(), /^Promises broken \d · outlived \d · granted twice \d\. .+\.$/);
+      assert.match(await words(tab).locator(".figures-of").innerText(), /^Leases ended early \d · overrun \d · granted twice \d\. .+\.$/);
       runs.add(await hash(tab));
     }
     if (number === 13) break;
@@ -46,26 +46,26 @@ test("all thirteen points are heard with the keyboard alone, each with its runs"
   // The point's figures follow the learner's edits.
   await showTools(tab);
   await press(tab, tab.getByRole("switch", { name: "Masters write before they answer" }));
-  await words(tab).getByText("With your changes: Promises broken 0 · outlived 0 · granted twice 0. Nothing is wrong.").waitFor();
+  await words(tab).getByText("With your changes: Leases ended early 0 · overrun 0 · granted twice 0. The data is correct.").waitFor();
   await press(tab, main(tab));
   assert.equal(await slide(tab), "point.6");
 }));
 
 test("all claims stand side by side, and each of their runs is one press away", page(async ({ open }) => {
   const tab = await open(`${FIRE}?part=point.1`);
-  await press(tab, button(tab, "All claims side by side, and what comes of it"));
+  await press(tab, button(tab, "All claims side by side, with the conclusions"));
   const table = tab.getByRole("dialog");
   await table.getByRole("columnheader", { name: "Martin Kleppmann" }).waitFor();
   await accessible(tab);
   await shot(tab, "debate-table");
   assert.equal(await table.locator(".point").count(), 13);
-  assert.match(await table.locator(".rulings").innerText(), /A clock is set[\s\S]*Something is wrong\.[\s\S]*Done twice, and nothing is wrong\./);
+  assert.match(await table.locator(".rulings").innerText(), /A clock is set[\s\S]*The data is wrong\.[\s\S]*The work is done twice, but the data is correct\./);
   await press(tab, table.locator("[data-run=asleep]").first());
   await table.waitFor({ state: "detached" });
   await title(tab).filter({ hasText: "K6" }).waitFor();
   assert.match(await verdict(tab).innerText(), /^Lost update/);
   // A run of the verdict belongs to no point.
-  await press(tab, button(tab, "All claims side by side, and what comes of it"));
+  await press(tab, button(tab, "All claims side by side, with the conclusions"));
   await press(tab, table.locator(".rulings [data-run=mail]"));
   await table.waitFor({ state: "detached" });
   assert.doesNotMatch(await title(tab).innerText(), /^[KR]\d/);
@@ -80,8 +80,8 @@ test("the label falls off a design without a check at the resource, and the atta
     await tab.keyboard.press("Space");
   }
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
-  await pinning(tab).getByText(/fell off: 3 of 6 attacks did harm/).waitFor();
-  assert.match(await heard(tab), /fell off: 3 of 6/);
+  await pinning(tab).getByText(/fell off because 3 of 6 attacks did harm/).waitFor();
+  assert.match(await heard(tab), /fell off because 3 of 6/);
   await accessible(tab);
   await shot(tab, "label-fallen");
   await press(tab, pinning(tab).getByRole("button", { name: "See the run: Paused after the look" }));
@@ -91,9 +91,9 @@ test("the label falls off a design without a check at the resource, and the atta
   await tab.keyboard.press("Space");
   await pinning(tab).getByText("not pinned").waitFor();
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
-  await pinning(tab).getByText(/stays: none of the 6 attacks did harm.*no proof/).waitFor();
+  await pinning(tab).getByText(/stays because none of the 6 attacks did harm.*might still break/).waitFor();
   await shot(tab, "label-stays");
-  assert.match(await heard(tab), /stays: none of the 6/);
+  assert.match(await heard(tab), /stays because none of the 6/);
 }));
 
 test("a debate and a label are there for a finger on a phone, and the page keeps within the screen", page(async ({ open }) => {
@@ -103,7 +103,7 @@ test("a debate and a label are there for a finger on a phone, and the page keeps
   await title(tab).filter({ hasText: "K4" }).waitFor();
   await within();
   await accessible(tab);
-  await button(tab, "All claims side by side, and what comes of it").tap();
+  await button(tab, "All claims side by side, with the conclusions").tap();
   await tab.getByRole("dialog").waitFor();
   await within();
   await accessible(tab);

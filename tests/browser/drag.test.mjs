@@ -291,13 +291,13 @@ test("the menu offers what the lesson needs, also for a single message", page(as
   await tab.keyboard.press("i");
   await dialog.getByRole("combobox", { name: "Its link to" }).selectOption({ label: "two sides…" });
   for (const box of await dialog.getByRole("checkbox").all()) await box.check();
-  const nobody = dialog.getByRole("button", { name: "Cut Nobody is left on the other side." });
+  const nobody = dialog.getByRole("button", { name: "Cut The other side needs at least one node." });
   assert.equal(await nobody.getAttribute("aria-disabled"), "true");
   await tab.keyboard.press("Escape");
   const paused = await lesson(open, `${LESSON}&event=40`);
   await paused.locator("#stage").focus();
   await paused.keyboard.press("i");
-  await paused.getByRole("button", { name: /^Pause now It is stopped already, until 13\.20 s\./ }).waitFor();
+  await paused.getByRole("button", { name: /^Pause now This node is already paused until 13\.20 s\./ }).waitFor();
 }));
 
 test("nothing moves by itself once the hand is gone", page(async ({ open }) => {

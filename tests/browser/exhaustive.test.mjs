@@ -32,7 +32,7 @@ test("nothing is tried by itself, and then all of it, with the counts of the com
   await done(tab);
   const took = Date.now() - began;
   const told = await tab.locator(".so-far").innerText();
-  const [, schedules, runs] = told.match(/All (\d+) schedules are tried, in (\d+) runs/);
+  const [, schedules, runs] = told.match(/The search tried all (\d+) pauses in (\d+) runs/);
   console.log(`${runs} runs in ${took} ms: ${Math.round(runs / took)} k runs/s, drawing included`);
 
   const found = await native();
@@ -41,8 +41,8 @@ test("nothing is tried by itself, and then all of it, with the counts of the com
   for (const { check, harmful, kinds } of found.checks) {
     const text = await row(tab, check).innerText();
     assert.ok(text.includes(`${harmful} of ${found.schedules}`), text);
-    for (const word of ["corruption", "lost update", "torn section"]) {
-      const key = { "lost update": "lost_updates", "torn section": "torn_sections" }[word] ?? word;
+    for (const word of ["corruption", "lost update", "half-finished update"]) {
+      const key = { "lost update": "lost_updates", "half-finished update": "torn_sections" }[word] ?? word;
       assert.equal(text.includes(`${word}: ${kinds[key]}`), kinds[key] > 0, text);
     }
   }
@@ -95,7 +95,7 @@ test("it stops at once, says how far it came, and counts nothing of another run"
   await tool(tab, "Go on").press("Enter");
   await focusIs(tab, "prove");
   await done(tab);
-  assert.match(await tab.locator(".so-far").innerText(), /^All \d+ schedules are tried/);
+  assert.match(await tab.locator(".so-far").innerText(), /^The search tried all \d+ pauses/);
   assert.equal(await tool(tab, "Go on").count(), 0);
   // A new edit makes a different run, so the counts disappear.
   await addEdits(tab, "at 2s cut client-b resource for 1s");
@@ -118,7 +118,7 @@ test("by touch on a phone", page(async ({ open }) => {
   await row(tab, "none").getByRole("button").first().tap();
   await tab.locator("#verdict .tone-harm").waitFor();
   assert.ok(await inSight(tab.locator("#verdict")));
-  await tab.locator(".notice", { hasText: "does harm is on screen" }).waitFor();
+  await tab.locator(".notice", { hasText: "shows a harmful pause" }).waitFor();
 }));
 
 test("a link in the story starts the search on its run at once", page(async ({ open, t }) => {

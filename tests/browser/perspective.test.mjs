@@ -24,7 +24,7 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
   await tab.keyboard.press("w");
   const steps = tab.locator("#why ol button");
   await steps.first().waitFor();
-  await hears(tab, "How it came about");
+  await hears(tab, "explains the causes");
   const told = await steps.allInnerTexts();
   assert.ok(told.length >= 5 && told.length <= 12, told.join("\n"));
   for (const part of ["asks for the lock", "paused", "expires", "generation 42", "token 41"]) {
@@ -69,7 +69,7 @@ test("what a waiting client waits for is one sentence, with the way to what deci
   await tab.locator(".segments.small").getByRole("button", { name: "Client B" }).click();
   await button(tab, "Why not?").click();
   await tab.locator("#why").getByText(/its lease must end, by the clock of Lock service at/).waitFor();
-  await button(tab, "What decides it in this run").click();
+  await button(tab, "The deciding factors in this run").click();
   await tab.locator(".chosen").getByText("asks for the lock again").waitFor();
 }));
 
@@ -172,7 +172,7 @@ test("what a real server answered is one click away from the answer", page(async
   await evidence.getByRole("link", { name: "All recordings and rules" }).click();
   await evidence.getByRole("heading", { level: 1, name: "What real servers answered" }).waitFor();
   await accessible(evidence);
-  await evidence.locator("summary", { hasText: "Five masters" }).click();
+  await evidence.locator("summary", { hasText: "Five nodes" }).click();
   await evidence.getByRole("link", { name: "Clock jump", exact: true }).click();
   await evidence.getByRole("heading", { level: 1, name: "Clock jump" }).waitFor();
 }));

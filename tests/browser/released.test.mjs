@@ -33,14 +33,14 @@ test("a released link shows all that it says, and the page says whether its run 
     await follow(tab, address);
     assert.deepEqual(await editsOf(tab), edits, address);
     const same = (await stage(tab).getAttribute("data-run-hash")) === run;
-    const said = same ? /^Rules of the simulation have changed.* comes out the same\.$/ : /does not come out as the one that was shared/;
+    const said = same ? /^The simulation’s rules have changed.* comes out the same\.$/ : /differs from the shared run/;
     const [first, ...others] = await notes();
     assert.match(first, said, address);
     assert.deepEqual(others, [], address);
   }
   // The same link with the hash of a different run.
   await follow(tab, LINKS[0].address.replace(/\.[\w-]{4}&/, ".AAAA&"));
-  assert.match((await notes()).join(), /does not come out as the one that was shared/);
+  assert.match((await notes()).join(), /differs from the shared run/);
 }));
 
 test("work that a browser or a file has kept since then is there again", page(async ({ open }) => {

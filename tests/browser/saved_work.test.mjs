@@ -74,11 +74,11 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   await tab.getByRole("button", { name: "Show a solution" }).click();
   await tab.locator("#lesson").focus();
   await tab.keyboard.press("End");
-  await tab.locator(".words").getByText("Reached: this run does it.").waitFor();
+  await tab.locator(".words").getByText("This run reaches the goal.").waitFor();
   await keeps(tab, "\"level\":\"help\",\"yes\":true");
   await reload(tab);
   await tab.keyboard.press("Home");
-  await tab.locator(".words").getByText("Reached: this run does it.").waitFor();
+  await tab.locator(".words").getByText("This run reaches the goal.").waitFor();
 }));
 
 test("branches are opened, named, deleted and brought back with keys alone", page(async ({ open }) => {
@@ -159,7 +159,7 @@ test("all branches go into a file and come back in another browser; a bad file c
   assert.match(bad, /Nothing was loaded: `lessons\.lease-expiration\.branches\.\d\.run`: expected a text\./);
   assert.deepEqual(await rows(other), []);
   const text = await choose(other, "text.json", "{ \"lockscope\": 1,");
-  assert.match(text, /Nothing was loaded: it is no JSON, character \d+: expected .* A JSON file must come from “Save to a file”/);
+  assert.match(text, /Nothing was loaded: it is not valid JSON, character \d+: expected .* A JSON file must come from “Save to a file”/);
   const good = await choose(other, "good.json", file);
   assert.match(good, /^Loaded: 2 runs in this lesson\.$/);
   await other.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
@@ -169,8 +169,8 @@ test("all branches go into a file and come back in another browser; a bad file c
 }));
 
 for (const [what, prepare, words] of [
-  ["forbidden", () => Object.defineProperty(globalThis, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }), /keeps nothing here/],
-  ["full", () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; }, /no more room/],
+  ["forbidden", () => Object.defineProperty(globalThis, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }), /does not allow saving/],
+  ["full", () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; }, /storage is full/],
   ["foreign", () => globalThis.origin !== "null" && (localStorage["lockscope.kept"] ??= "{\"lockscope\":9,\"lessons\":{}}"), /cannot be read .*version 9/],
   ["garbage", () => globalThis.origin !== "null" && localStorage.setItem("lockscope.kept", "\u0000[["), /cannot be read .*character 1/],
 ]) {
@@ -204,11 +204,11 @@ for (const [what, prepare, words] of [
     assert.equal((await rows(tab)).length, 2);
     if (what === "full") {
       const file = await readFile(new URL("../released/kept/lockscope-branches.json", import.meta.url), "utf8");
-      assert.match(await choose(tab, "kept.json", file), /^Loaded: .*they last until you close the page\.$/);
+      assert.match(await choose(tab, "kept.json", file), /^Loaded: .*it lasts only until you close the page\.$/);
     }
     if (what === "foreign") {
       assert.match(await tab.evaluate(() => localStorage["lockscope.kept"]), /"lockscope":9/, "it is left as it is");
-      await tab.getByRole("button", { name: "Discard it and begin anew" }).click();
+      await tab.getByRole("button", { name: "Discard it and start over" }).click();
       await keeps(tab, "\"lockscope\":2", "crash client-b");
       assert.equal(await tab.locator("#keeping").count(), 0);
     }
@@ -223,7 +223,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await press(tab.getByRole("button", { name: "Compare with the fixed run: The resource checks the token" }));
     const dialog = tab.getByRole("dialog", { name: "The resource checks the token" });
     await dialog.waitFor();
-    assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with the fix: Resource rejects .* Without it: Resource accepts /);
+    assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with the fix: Resource rejects .* Without the fix: Resource accepts /);
     const sides = dialog.locator(".edge-side");
     assert.match(await sides.nth(0).getByRole("heading").textContent(), /With the fix: Safe: /);
     assert.match(await sides.nth(1).getByRole("heading").textContent(), /Without the fix: Lost update: /);
@@ -259,8 +259,8 @@ test("two branches are compared with keys alone", page(async ({ open }) => {
 const MADE = "?v=1.1.AAAA.BBBB&event=20&e=KwLMJBDM.AFQwgyDG";
 
 for (const [what, fragment, words] of [
-  ["of an older version", `${LESSON}?v=0.3&state=abc`, /version 0, and this page reads version 1.*state=abc/s],
-  ["of a newer version", `${LESSON}${MADE.replace("v=1.", "v=7.")}`, /newer edition of Lockscope/],
+  ["of an older version", `${LESSON}?v=0.3&state=abc`, /version 0, but this page reads version 1.*state=abc/s],
+  ["of a newer version", `${LESSON}${MADE.replace("v=1.", "v=7.")}`, /newer Lockscope/],
   ["that was cut off", `${LESSON}${MADE.slice(0, -3)}`, /changed or cut off.*Left out: /s],
   ["with an edit that means nothing", `${LESSON}?edits=at+3s+crush+client-b`, /Left out: “at 3s crush client-b”, character 7/],
   ["to a lesson that does not exist", "#/lesson/no-such-lesson?v=1.1.AAAA.BBBB", /There is no lesson “no-such-lesson” here/],

@@ -59,8 +59,8 @@ for (const [what, spoil] of [
     await stage(tab).waitFor();
     await changeSettings(tab, async (sheet) => {
       await sheet.getByRole("combobox", { name: "Colours" }).selectOption({ label: "Dark" });
-      await sheet.getByText("This browser keeps nothing: settings last until you close the page.").waitFor();
-      assert.equal(await sheet.getByText("This browser keeps nothing").count(), 1);
+      await sheet.getByText("This browser does not allow saving, so settings last only until you close the page.").waitFor();
+      assert.equal(await sheet.getByText("This browser does not allow saving").count(), 1);
       await sheet.getByRole("switch", { name: "Single-letter keys" }).click();
     });
     assert.equal(await tab.evaluate(() => document.documentElement.dataset.theme), "dark");

@@ -65,7 +65,7 @@ test("a lane is selected by keys, is seen and said, and P, X and C act on it", p
   assert.match((await editsOf(tab)).join(), /kill client-a/);
 
   await pressKeys(tab, "[", "3");
-  assert.match(await tab.locator(".doing").innerText(), /It runs no program/);
+  assert.match(await tab.locator(".doing").innerText(), /This node has no program/);
 }));
 
 test("W explains the last event, also with the focus on the time line", page(async ({ open }) => {

@@ -25,13 +25,13 @@ test("a challenge is one click away, is decided by the run, and survives a reloa
   await button(tab, "Add").click();
   await tab.locator("#stage").focus();
   await tab.keyboard.press("End");
-  await card(tab).getByText("Reached: this run does it.").waitFor();
-  await tab.locator("#said").getByText(/Goal reached/).waitFor({ state: "attached" });
+  await card(tab).getByText("This run reaches the goal.").waitFor();
+  await tab.locator("#said").getByText(/You have reached the goal/).waitFor({ state: "attached" });
 
   await passes(tab, 200);
   await tab.reload();
   await card(tab).locator(".goal", { hasText: "Corrupt the balance and pause nobody." }).waitFor();
-  await card(tab).getByText("Reached: this run does it.").waitFor();
+  await card(tab).getByText("This run reaches the goal.").waitFor();
   await tab.waitForURL(/level=challenge/);
 
   await button(card(tab), "Back to the story").click();
@@ -52,13 +52,13 @@ test("help ticks each step as the run does it, and a solution is one undo from t
   assert.deepEqual(await signs(), ["Done for you:", "To do:", "To do:", "To do:"], "nothing has been seen yet");
   await tab.locator("#stage").focus();
   await tab.keyboard.press("End");
-  await card(tab).getByText("Reached: this run does it.").waitFor();
+  await card(tab).getByText("This run reaches the goal.").waitFor();
   assert.deepEqual(await signs(), ["Done for you:", "Done:", "Done:", "Done:"]);
   await shot(tab, "lesson-help");
   await accessible(tab);
 
   await tool(tab, "Undo").click();
-  await card(tab).getByText("Reached before, but not in this run.").waitFor();
+  await card(tab).getByText("You reached the goal earlier, but not in this run.").waitFor();
   assert.equal(await tab.locator(".edits li").count(), 0);
 }));
 
@@ -74,12 +74,12 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
   await showTools(tab, "Inspect");
   const log = tab.locator(".entries");
   await log.getByText("Resource rejects token 42, sent by hand: it is lower than 43.").waitFor();
-  await card(tab).getByText("Reached: this run does it.").waitFor();
+  await card(tab).getByText("This run reaches the goal.").waitFor();
   await showTools(tab);
   await shot(tab, "lesson-by-hand");
   await accessible(tab);
   await tool(tab, "Undo").click();
-  await card(tab).getByText("Reached before, but not in this run.").waitFor();
+  await card(tab).getByText("You reached the goal earlier, but not in this run.").waitFor();
 }));
 
 test("on a phone the goal and its status stand at the top of the workbench", page(async ({ open }) => {

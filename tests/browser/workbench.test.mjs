@@ -27,14 +27,14 @@ for (const [size, options] of Object.entries(SIZES)) {
     const tab = await openBreakIt(open, t, options);
     assert.ok(await inSight(tool(tab, SHORTEST)));
     await tool(tab, SHORTEST).click();
-    assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts. 8.9 s does not.");
+    assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts the data, but 8.9 s does not.");
     assert.ok(await inSight(button(tab, "Watch this run: 8.901 s")));
     await accessible(tab);
     await button(tab, "Watch this run: 8.901 s").click();
     assert.match((await editsOf(tab)).join(), /for (8901ms|8\.901s)$/);
     await workbench(tab).getByRole("switch").click();
     await tool(tab, SHORTEST).click();
-    assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, no length/s);
+    assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, .* found no harm/s);
   }));
 
   test(`${size}: a comparison opens with both outcomes in sight`, page(async ({ open, t }) => {
@@ -103,10 +103,10 @@ test("at the end of a run, a fault starts while its client holds the lock, or at
   for (const wrong of ["soon", "-1", "601", ""]) {
     await moment.fill(wrong);
     await button(tab, "Kill").press("Enter");
-    await dialog(tab).getByText("A moment is a number of seconds from 0 to 600.").waitFor();
+    await dialog(tab).getByText("Type a time from 0 to 600 seconds.").waitFor();
   }
   await moment.fill("2");
-  await button(tab, "Kill Its program is over.").waitFor();
+  await button(tab, "Kill Its program has finished.").waitFor();
   await moment.fill("1");
   await accessible(tab);
   await button(tab, "Kill").click();
@@ -137,7 +137,7 @@ test("the TTL and the seed change the run, and both can be taken back", page(asy
   }
   await tool(tab, "Undo").click();
   assert.equal(await ttl.inputValue(), "10");
-  await tool(tab, "Draw another seed").click();
+  await tool(tab, "Try another seed").click();
   await tab.waitForURL(/seed=\d+/);
   await tool(tab, "Back to the lesson’s seed").click();
   await focusIs(tab, "draw-seed");

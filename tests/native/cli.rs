@@ -111,7 +111,7 @@ fn every_mistake_is_located_and_says_what_was_expected() {
     let cases = [
         ("minutes = 5", "minutes = 5\nminuts = 6", "5:1: found the key `minuts`"),
         ("minutes = 5", "minutes = 0", "4:11: found 0 minutes, expected 1 to 60"),
-        ("minutes = 5", "minutes = = 5", "4:11: found no valid TOML"),
+        ("minutes = 5", "minutes = = 5", "4:11: found invalid TOML"),
         ("title = \"Small\"", "", "2:1: the front matter has no `title`"),
         ("title", "id", "3:1: found this key a second time"),
         ("\"efficiency\"", "\"fun\"", "5:9: found the text \"fun\", expected one of"),
@@ -144,7 +144,7 @@ fn every_mistake_is_located_and_says_what_was_expected() {
         (
             "show = \"beat\"",
             "show = \"b\u{e9}at\"",
-            "17:48: no beat `b\u{e9}at` to show; the beats are",
+            "17:48: no part `b\u{e9}at` to show; the parts are",
         ),
         ("say = \"Look.\", ", "", "17:11: this line of the script has no `say`"),
         (
@@ -154,7 +154,7 @@ fn every_mistake_is_located_and_says_what_was_expected() {
         ),
         ("\"Why?\"", "7", "19:25: found 7, expected a text in quotes"),
         ("[{ question", "[] # [{ question", "19:11: found no question"),
-        ("Words.", "[x](#nowhere)", "24:1: no beat `#nowhere`; the beats are `beat`"),
+        ("Words.", "[x](#nowhere)", "24:1: no part `#nowhere`; the parts are `beat`"),
     ];
     for (from, to, said) in cases {
         assert!(SMALL.contains(from), "{from}");
@@ -288,7 +288,7 @@ fn a_scenario_alone_runs_and_only_a_published_lesson_needs_more() {
         let linked = lockscope(&["link", "-"], text.as_bytes());
         assert_eq!((linked.code, linked.out.as_str()), (Some(2), ""));
         assert!(linked.err.contains("has no `id`"), "{}", linked.err);
-        assert!(linked.err.contains("the page takes whole lessons only"), "{}", linked.err);
+        assert!(linked.err.contains("the page needs a complete lesson"), "{}", linked.err);
     }
     assert!(
         lockscope(&["run", "-"], edited.as_bytes()).out.contains("Client A crashes"),
@@ -345,7 +345,7 @@ fn a_mistake_is_told_its_cause_and_its_mend() {
             edit("at 1s stop client-a"),
             "14:17: found `stop`, expected what happens then; did you mean `pause`?",
         ),
-        (("\"release\"]", "\"release\"".into()), "12:11: this bracket has no end, expected `]`"),
+        (("\"release\"]", "\"release\"".into()), "12:11: this bracket is not closed, expected `]`"),
         (
             ("client-a]", "Client-A]".into()),
             "11:19: found `Client-A`, expected an id of lower-case letters, digits and `-`; put the display name",
@@ -355,7 +355,7 @@ fn a_mistake_is_told_its_cause_and_its_mend() {
             "12:10: found 500 copies, expected 1 to 60",
         ),
         (("## A beat", "##A beat".into()), "22:1: found a heading without a space"),
-        (("## A beat", "    ## A beat".into()), "22:5: found a heading that is indented"),
+        (("## A beat", "    ## A beat".into()), "22:5: found an indented heading"),
         (("+++\n\n", "---\n\n".into()), "25:1: the file ends here, expected a line `+++`"),
     ];
     told(cases);
@@ -379,8 +379,14 @@ fn a_mistake_out_of_another_language_is_told_its_mend() {
     let edit = |line: &str| ("\"pause client-a before write#1 for 1s\"", format!("\"{line}\""));
     let all = "[\"acquire\", \"read balance\", \"write balance = balance - 10\", \"release\"]";
     told(vec![
-        (("balance\"", "balance".into()), "12:23: this text has no end, expected a quote"),
-        (("release\"", "release".into()), "12:71: this text has no end, expected a quote"),
+        (
+            ("balance\"", "balance".into()),
+            "12:23: this text is not closed, expected a closing quote",
+        ),
+        (
+            ("release\"", "release".into()),
+            "12:71: this text is not closed, expected a closing quote",
+        ),
         (("A hook", "A \"hook\"".into()), "6:11: this quote ends the text, expected `'`"),
         (
             ("client-a]", "Client A]".into()),
@@ -398,7 +404,7 @@ fn a_mistake_out_of_another_language_is_told_its_mend() {
         ),
         (
             ("[variants.base]", "lease.ttl = \"5s\"\n[variants.base]".into()),
-            "13:1: found the key `lease` in the client `client-a`; settings such as `link.delay` stand in `[scenario.settings]`",
+            "13:1: found the key `lease` in the client `client-a`; settings such as `link.delay` belong in `[scenario.settings]`",
         ),
         (
             ("100 }", "100, value = 1 }".into()),
@@ -477,8 +483,8 @@ fn a_lesson_is_the_same_in_every_form_in_which_it_is_saved() {
     let said =
         lockscope(&["check", "-"], SMALL.replace("Words.", "|a|\n|--|\nhttps://x.org").as_bytes());
     assert_eq!(said.code, Some(0));
-    assert!(said.out.contains("-:25:1: there are no tables"), "{}", said.out);
-    assert!(said.out.contains("-:26:1: an address is no link"), "{}", said.out);
+    assert!(said.out.contains("-:25:1: tables are not supported"), "{}", said.out);
+    assert!(said.out.contains("-:26:1: an address does not become a link"), "{}", said.out);
 }
 
 #[test]
@@ -576,7 +582,7 @@ fn bad_usage_is_answered_in_words_with_exit_2() {
     let cases: &[(&[&str], &str)] = &[
         (&[], "lockscope run FILE"),
         (&["fly"], "There is no command `fly`; the commands are `run`"),
-        (&["sweep"], "not built yet"),
+        (&["sweep"], "not implemented"),
         (&["replay"], "takes the FILE of a transcript"),
         (&["link"], "takes one FILE"),
         (&["link", RACE, "--level", "hard"], "the levels are `help` and `challenge`"),
@@ -595,7 +601,7 @@ fn bad_usage_is_answered_in_words_with_exit_2() {
         (&["run", RACE, "--edits", "x"], "There is no option `--edits`"),
         (&["run", RACE, "--edit"], "`--edit` needs a value"),
         (&["run", RACE, "--seed", "-1"], "expected a whole number"),
-        (&["run", RACE, "--seed", "1", "--seed", "2"], "stands twice"),
+        (&["run", RACE, "--seed", "1", "--seed", "2"], "appears twice"),
         (&["run", RACE, "--until", "-3s"], "expected a duration"),
         (&["run", RACE, "--until", "0s"], "--until: "),
         (&["run", RACE, "--why", "reject resource#9"], "--why \"reject resource#9\""),
@@ -648,9 +654,9 @@ fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_what_is_not_built_is
     assert_eq!(none.code, Some(0), "{}", none.out);
     assert!(none.out.contains("version *"), "{}", none.out);
     for (arguments, said) in [
-        (&["--faults", "cut"][..], "not built yet"),
+        (&["--faults", "cut"][..], "not implemented"),
         (&["--faults", "meteor"], "no fault `meteor`"),
-        (&["--max-faults", "2"], "not built yet"),
+        (&["--max-faults", "2"], "not implemented"),
         (&["--max-faults", "few"], "expected 1"),
         (&["--goal", "glory"], "the goals are `harm`"),
         (&["--format", "svg"], "the formats are"),

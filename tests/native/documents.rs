@@ -219,7 +219,7 @@ fn the_page_of_questions_tells_no_answer() {
 #[test]
 fn a_handout_asks_before_it_tells_and_orders_answers_as_the_page_does() {
     for lesson in lessons() {
-        let mut expected = vec!["Decide before you look"];
+        let mut expected = vec!["Tick one answer before you look"];
         for (index, question) in lesson.predictions.iter().enumerate() {
             expected.push(&question.question);
             expected.extend(lesson.answer_order(index).iter().map(|i| &*question.answers[*i].text));

@@ -291,7 +291,7 @@ impl CommandParser<'_> {
                 "LOAD" => match self.args {
                     [_, text] => Script::of_text(text)
                         .map(Command::ScriptLoad)
-                        .ok_or_else(|| "SCRIPT LOAD of another script than the three".into()),
+                        .ok_or_else(|| "SCRIPT LOAD of an unknown script".into()),
                     _ => Ok(Command::Rejected(Refusal::Arguments)),
                 },
                 "EXISTS" if self.args.len() > 1 => {
@@ -330,7 +330,7 @@ impl CommandParser<'_> {
         }
         match Script::of_text(script) {
             Some(script) => Ok(Command::Eval(script, call)),
-            None => Err("EVAL of another script than the three".into()),
+            None => Err("EVAL of an unknown script".into()),
         }
     }
 

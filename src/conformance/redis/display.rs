@@ -7,7 +7,7 @@ use crate::conformance::value_text::{bounded, plain, rest};
 /// The heading for a folder of recordings.
 pub fn heading(system: &str, version: &str) -> String {
     match system {
-        "redlock" => format!("Five masters of {version}"),
+        "redlock" => format!("Five nodes of {version}"),
         _ => format!("{version}: commands, expiry, scripts, transactions, replication, restarts"),
     }
 }

@@ -29,12 +29,12 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
 };
 
 const DEVIATIONS: &[&str] = &[
-    "Ten times a second a server looks for keys whose time is over, and where in that tenth it begins \
-     is chance. A DBSIZE so soon after an end can count one key more or less than a real server.",
-    "A replica never gives its master up: the time-out of a silent replication link (repl-timeout) is \
-     not modelled.",
-    "How much memory a key takes is not modelled: maxmemory is either off or always passed.",
-    "SHUTDOWN does not wait for replicas that lag.",
-    "A FAILOVER of Redis 7.0 takes one to two seconds, as it waits for periodic jobs; here it takes at \
-     most one.",
+    "A real Redis server scans for expired keys every 100 ms, starting at an arbitrary time. \
+     Within 100 ms of an expiry, the simulated DBSIZE can therefore differ by one key.",
+    "A simulated replica never drops a silent link to its master, because repl-timeout is not \
+     modelled.",
+    "The memory size of keys is not modelled, so maxmemory is either off or always exceeded.",
+    "The simulated SHUTDOWN does not wait for lagging replicas.",
+    "FAILOVER takes one to two seconds in Redis 7.0, because it waits for periodic jobs. The \
+     simulated command takes at most one second.",
 ];

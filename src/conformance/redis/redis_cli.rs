@@ -52,7 +52,7 @@ impl Terminal {
             let Some(("redis-server", options)) = head(argv) else { continue };
             let (port, how) = started(options)?;
             if files.get_or_insert_with(|| how.clone()) != &how {
-                return Err("servers that keep different files".into());
+                return Err("servers with different persistence settings".into());
             }
             if !ports.contains(&port) {
                 ports.push(port);
@@ -133,7 +133,7 @@ impl Terminal {
                 }
             }
             if !more {
-                return Err(format!("`{}`, which nobody answers", words.join(" ")));
+                return Err(format!("`{}`, which gets no reply", words.join(" ")));
             }
         }
     }

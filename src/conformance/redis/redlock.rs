@@ -109,7 +109,8 @@ impl Tries {
             return Ok(StepOutcome::Failed(format!("the value that was set is {:?}", of.value)));
         }
         if let Some(nodes) = nodes.filter(|nodes| *nodes != of.votes) {
-            let why = format!("the votes are of {:?}, recorded were {nodes:?}", of.votes);
+            let why =
+                format!("the votes came from {:?}, but the recording has {nodes:?}", of.votes);
             return Ok(StepOutcome::Failed(why));
         }
         let elapsed = of.began.map_or(Micros::ZERO, |began| now.since(began));

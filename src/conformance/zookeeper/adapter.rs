@@ -67,7 +67,7 @@ impl Adapter for ZooKeeperProtocol {
             return kazoo_steps::call(runner, client, step);
         }
         if runner.protocol.runs_library(client) {
-            return Err(format!("{} past the library of {}", step.name, step.client));
+            return Err(format!("{} that bypasses the library of {}", step.name, step.client));
         }
         if step.name == "connect" {
             return connect(runner, client, step);
@@ -98,7 +98,8 @@ impl Adapter for ZooKeeperProtocol {
                 let client = connection(runner, args)?;
                 args.done()?;
                 let link = runner.protocol.links.get(&client).filter(|link| link.last.is_some());
-                let closed = link.ok_or("the state of a socket that never was")?.closed_by_server;
+                let closed =
+                    link.ok_or("the state of a socket that was never opened")?.closed_by_server;
                 StepOutcome::Answered(ServerAnswer(
                     json!({ "type": "closed_by_server", "value": closed }),
                 ))
@@ -182,8 +183,8 @@ fn new_leader(
     });
     let leader = runner.protocol.roles.leader();
     match (elected, leader.is_some_and(|leader| before.contains(&leader)) || !followed) {
-        (false, _) => StepOutcome::Failed("nobody leads".into()),
-        (true, false) => StepOutcome::Failed("whoever leads was no follower".into()),
+        (false, _) => StepOutcome::Failed("there is no leader".into()),
+        (true, false) => StepOutcome::Failed("the leader was not a follower before".into()),
         (true, true) => StepOutcome::Done,
     }
 }
@@ -208,13 +209,13 @@ fn wait_for_event(
         }
     }
     if !runner.wait_until(|runner| runner.pending_pushes(client) > 0) {
-        return Ok(StepOutcome::Failed("nothing came".into()));
+        return Ok(StepOutcome::Failed("nothing arrived".into()));
     }
     for (bounds, asked) in limits {
         let elapsed = runner.testbed.now().since(asked);
         let thousandths = i64::try_from(elapsed.0).unwrap_or(i64::MAX);
         if is_within(bounds, thousandths) != Ok(true) {
-            return Ok(StepOutcome::Failed(format!("it came after {elapsed}")));
+            return Ok(StepOutcome::Failed(format!("it arrived after {elapsed}")));
         }
     }
     runner.testbed.settle();

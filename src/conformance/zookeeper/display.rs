@@ -72,7 +72,7 @@ fn connect(args: &Map<String, Value>) -> String {
     let password = args.get("password").map_or("", |_| ", with a wrong password");
     let seen = args.get("last_zxid_seen").map(plain);
     let seen = seen.map_or_else(String::new, |seen| format!(", has seen {seen}"));
-    format!("connect{server}, time-out {timeout} ms{session}{password}{seen}")
+    format!("connect{server}, timeout {timeout} ms{session}{password}{seen}")
 }
 
 /// A command with a path, as it is typed.
@@ -122,7 +122,7 @@ pub fn reply_text(reply: &Value) -> Option<String> {
         "connected" => {
             let session = field("session").map(plain).unwrap_or_default();
             let timeout = field("negotiated_timeout_ms").map(plain).unwrap_or_default();
-            lines.push(format!("connected: {session}, time-out {timeout} ms"));
+            lines.push(format!("connected: {session}, timeout {timeout} ms"));
         }
         "session_expired" => lines.push("expired, and the connection is closed".into()),
         "error" => {
@@ -157,7 +157,7 @@ pub fn reply_text(reply: &Value) -> Option<String> {
     lines.extend(field("stat").and_then(Value::as_object).map(stat));
     lines.extend(field("header_zxid").map(|zxid| format!("zxid {}", plain(zxid))));
     if let Some(count) = field("events_before_reply") {
-        lines.push(format!("before it, events: {}", plain(count)));
+        lines.push(format!("preceding events: {}", plain(count)));
     }
     Some(lines.join("\n"))
 }

@@ -126,7 +126,8 @@ fn gather(
     let mut waiters = Vec::new();
     for number in 1..=count {
         let client = runner.testbed.find(&name(number));
-        let client = client.ok_or_else(|| StepOutcome::Failed("nobody to join the herd".into()))?;
+        let client =
+            client.ok_or_else(|| StepOutcome::Failed("no client to join the herd".into()))?;
         let mut waiter = HerdClient { client, server, node: parent.clone() };
         let connect = Request::Connect { session: None, timeout: TIMEOUT, seen: Zxid(0) };
         call(runner, &waiter, connect)?;

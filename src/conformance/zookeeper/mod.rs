@@ -33,14 +33,15 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
 };
 
 const DEVIATIONS: &[&str] = &[
-    "ZooKeeper’s access control, quotas, znodes with a time to live, observers and reconfiguration are \
-     not modelled: every znode is open to everybody, and an ensemble stays as it is.",
-    "A ZooKeeper server writes its log in no time, and one that lags gets what it lacks as log entries, \
-     never as a snapshot.",
-    "The watch events of one transaction come in the order of its changes. A real ZooKeeper server that \
-     ends a session walks a hash set, so that the events of its znodes have no order.",
-    "ZooKeeper’s time between the steps of a recording is taken as none, so a session is never closer to \
-     its end than the waits that were written down make it.",
-    "A client that goes on after a pause learns first that its connection is closed, and works then. In a \
-     real one that is a race between two threads, and it may do a piece of work before.",
+    "Lockscope does not model ZooKeeper’s access control, quotas, TTL znodes, observers or \
+     reconfiguration. Every client can access every znode, and an ensemble’s members never change.",
+    "A simulated ZooKeeper server writes its log instantly. A lagging server always catches up \
+     from log entries, never from a snapshot.",
+    "The simulation sends a transaction’s watch events in the order of its changes. When a real \
+     ZooKeeper server ends a session, it iterates over a hash set, so the events have no fixed \
+     order.",
+    "A replay assumes that no time passes between the steps of a ZooKeeper recording. Only the \
+     recorded waits bring a session closer to its expiry.",
+    "After a pause, a simulated client learns that its connection is closed before it does any \
+     work. In a real client two threads race, so the client may do some work first.",
 ];

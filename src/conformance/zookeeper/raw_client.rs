@@ -95,7 +95,7 @@ fn session(
         _ => None,
     };
     let id = id.and_then(|id| u64::try_from(id).ok()).map(SessionId);
-    let id = id.ok_or("connect with a session that nobody has")?;
+    let id = id.ok_or("connect with an unknown session")?;
     let password = runner.protocol.passwords.get(&id).copied().unwrap_or(Password(0));
     match args.text("password")? {
         None => Ok(Some((id, password))),

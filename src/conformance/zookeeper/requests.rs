@@ -95,7 +95,7 @@ fn change(args: &StepFields<'_>) -> Result<Request, NotModelled> {
 fn multi(args: &StepFields<'_>) -> Result<Rc<[Request]>, NotModelled> {
     let ops = args.need("ops")?.as_array().ok_or_else(|| args.wrong("ops"))?;
     let one = |op: &Value| {
-        let fields = op.as_object().ok_or("a part of a multi that is no object")?;
+        let fields = op.as_object().ok_or("a part of a multi that is not an object")?;
         let args = StepFields::new("a part of a multi", fields);
         let name = args.word("op")?;
         let args = args.called(name);

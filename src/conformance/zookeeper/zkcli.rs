@@ -91,7 +91,8 @@ impl LocalSetup {
     /// Switches to the named terminal, such as `terminal 2`.
     fn turn_to(&mut self, words: &str) -> Result<String, NotModelled> {
         let place = (0..MOST_TERMINALS).find(|place| called(*place) == words);
-        self.front = place.ok_or_else(|| format!("`# {words}`; known is `# terminal 1`"))?;
+        self.front =
+            place.ok_or_else(|| format!("`# {words}`; the supported form is `# terminal 1`"))?;
         self.listen(self.front, u64::MAX);
         Ok(std::mem::take(&mut self.terminals[self.front].news).join("\n"))
     }
@@ -138,7 +139,7 @@ impl LocalSetup {
                 return Ok(reply);
             }
             if !more {
-                return Err("a request that nobody answers".into());
+                return Err("a request that gets no reply".into());
             }
         }
     }

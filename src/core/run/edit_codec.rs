@@ -453,8 +453,8 @@ mod tests {
             [Err("its character 1 is invalid".into()), Ok(edits[1].clone())]
         );
         assert!(lengthen(".", &nodes()).iter().all(Result::is_err));
-        assert!(lengthen("x", &nodes()[..1])[0].is_err_and_says("there are 1"));
-        assert!(lengthen("8_", &nodes())[0].is_err_and_says("newer edition"));
+        assert!(lengthen("x", &nodes()[..1])[0].is_err_and_says("there are only 1"));
+        assert!(lengthen("8_", &nodes())[0].is_err_and_says("newer version"));
         assert!(lengthen(&"i".repeat(3_000), &nodes())[0].is_err_and_says("too large"));
         assert!(lengthen(&"A.".repeat(3_000), &nodes()).len() < 300);
     }

@@ -89,7 +89,7 @@ impl Checked {
             self.count(line, result.map_err(words));
         }
         if let Some(at) = &variant.at {
-            let expected = |why: String| format!("{why}; expected the event where links arrive");
+            let expected = |why: String| format!("{why}; expected the event at which links open");
             self.count(at, anchor(run, &at.text).map(|_| ()).map_err(expected));
         }
         let beats: Vec<&Beat> = lesson.beats.iter().filter(|b| b.variant == variant.name).collect();
@@ -110,7 +110,7 @@ impl Checked {
         }
         for index in &run.unused_edits {
             if let Some(edit) = variant.edits.get(*index) {
-                let message = format!("the edit `{}` found no occasion in this run", edit.text);
+                let message = format!("the edit `{}` never takes effect in this run", edit.text);
                 self.notes.push(Located { place: edit.place, message });
             }
         }
@@ -126,7 +126,7 @@ impl Checked {
         self.count(&beat.at, if differ { Ok(()) } else { Err(same) });
         let Some(goal) = &deed.goal else { return };
         let done =
-            format!("the run of `{from}` fulfils the goal already; expected something to do");
+            format!("the run of `{from}` already reaches the goal; expected something to do");
         self.count(goal, if holds(goal, before).is_err() { Ok(()) } else { Err(done) });
         let missed = |given| format!("in the run of `{to}`: {given}; expected `{}`", goal.text);
         self.count(goal, holds(goal, &after).map_err(missed));
@@ -161,7 +161,7 @@ impl Checked {
         let Some(first) = task.done.first() else { return };
         let open = task.done.iter().any(|line| holds(line, &start).is_err());
         let message = format!(
-            "the run that `{word}` begins with fulfils it already; expected something to do"
+            "the starting run of `{word}` already reaches the goal; expected something to do"
         );
         self.count(first, if open { Ok(()) } else { Err(message) });
         if task.level == Level::Help {
@@ -176,7 +176,7 @@ impl Checked {
         }
         for index in &solved.unused_edits {
             if let Some(edit) = task.solution.get(*index) {
-                let message = format!("the edit `{}` found no occasion in this run", edit.text);
+                let message = format!("the edit `{}` never takes effect in this run", edit.text);
                 self.notes.push(Located { place: edit.place, message });
             }
         }
@@ -193,13 +193,15 @@ impl Checked {
                 let verdict = Run::of(compiled).judgement.verdict;
                 let message = match class {
                     Class::Correctness if verdict.invariant_broken.is_none() => {
-                        "this run has no invariant; expected one of work that two at once would spoil"
+                        "this run has no invariant; expected an invariant that two holders at \
+                         once would break"
                     }
                     Class::Efficiency if verdict.duplicate_work.is_none() => {
-                        "this run has no `job`; expected one of work that two at once would only waste"
+                        "this run has no `job`; expected a job that two holders at once would \
+                         duplicate"
                     }
                     Class::Efficiency if RunOutcome::of(&verdict).wrong => {
-                        "this run does harm; expected work that two at once would only waste"
+                        "this run does harm; expected only duplicate work"
                     }
                     _ => "",
                 };
@@ -215,7 +217,7 @@ impl Checked {
         let bare = vec![false; defences.len()];
         for attack in &pin.attacks {
             let harmed = lesson.outcome_of_attack(&attack.text, &bare).is_some_and(|o| o.harmed());
-            let message = "this attack does no harm to a design without any defence; expected some";
+            let message = "this attack does no harm to a design without fixes; expected some harm";
             self.count(attack, if harmed { Ok(()) } else { Err(message.into()) });
         }
         for number in 0..1_u32 << defences.len().min(MOST_PINNED) {
@@ -257,7 +259,7 @@ impl Checked {
         };
         if prediction.look && !run.judgement.findings.iter().any(|f| late(&f)) {
             let message =
-                "no late write comes to the resource in this run; expected one to look at";
+                "no stale write reaches the resource in this run; expected one to look at";
             self.count(&prediction.at, Err(message.into()));
         }
         let mut right = 0;
@@ -311,7 +313,7 @@ fn early_end(run: &Run) -> Option<String> {
         return Some(said.trim_end_matches('.').into());
     }
     let until = &run.compiled.scenario.until;
-    let ends = || format!("The run ends at {until}, before its programs do: see `until`");
+    let ends = || format!("The run ends at {until}, before its programs finish; see `until`");
     (!run.cut_off.is_empty()).then(ends)
 }
 
@@ -324,12 +326,12 @@ fn card_stands(card: &Card, run: &Run) -> Result<(), String> {
     }
     let words = match given {
         Some(Class::Correctness) => "in this run the invariant turns false",
-        Some(Class::Efficiency) => "in this run a job is done twice and nothing is harmed",
+        Some(Class::Efficiency) => "in this run a job is done twice without other harm",
         None => "in this run nothing is done twice, and the invariant holds",
     };
     let expected = match card.tray {
-        Class::Correctness => "expected `invariant_broken >= 1` of a card for `correctness`",
-        Class::Efficiency => "expected `duplicate_work >= 1` without harm of one for `efficiency`",
+        Class::Correctness => "expected `invariant_broken >= 1` for a `correctness` card",
+        Class::Efficiency => "expected `duplicate_work >= 1` without harm for an `efficiency` card",
     };
     Err(format!("{words}; {expected}"))
 }
@@ -339,10 +341,10 @@ fn beat_stands(beat: &Beat, before: Option<&Beat>, run: &Run) -> Result<(), Stri
     let found = EventRef::parse(&beat.at.text, run.names())
         .map_err(|e| e.to_string())
         .and_then(|_| anchor(run, &beat.at.text))
-        .map_err(|why| format!("{why}; expected the event of the beat `#{}`", beat.id))?;
+        .map_err(|why| format!("{why}; expected the event of the part `#{}`", beat.id))?;
     match before.map(|b| anchor(run, &b.at.text)) {
         Some(Ok(earlier)) if earlier > found => Err(format!(
-            "the beat `#{}` happens before the one above it; expected the order of the run",
+            "the part `#{}` happens before the one above it; expected the order of the run",
             beat.id
         )),
         _ => Ok(()),

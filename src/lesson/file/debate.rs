@@ -25,7 +25,7 @@ impl FrontMatterReader<'_, '_> {
         speakers.sort_unstable();
         speakers.dedup();
         if speakers.len() != 2 {
-            let message = format!("found {} who speak, expected two", speakers.len());
+            let message = format!("found {} speakers, expected two", speakers.len());
             self.wrong(value.span().start, message);
         }
         Some(points)
@@ -107,7 +107,10 @@ impl FrontMatterReader<'_, '_> {
         let needs = self.required(&mut f, "needs", Self::line);
         self.rest(f);
         if attacks.as_ref().is_some_and(Vec::is_empty) {
-            self.wrong(value.span().start, "found no attack, expected what is tried on the design");
+            self.wrong(
+                value.span().start,
+                "found no attack, expected at least one variant to run against the design",
+            );
         }
         Some(Pin { label: label?, attacks: attacks?, needs: needs? })
     }
@@ -126,11 +129,11 @@ fn names(points: &[DebatePoint], wrong: &mut dyn FnMut(&[&str], String)) {
             match points.iter().find(|other| other.id == *answered) {
                 None => {
                     let known = list(points.iter().map(|p| p.id.as_str()));
-                    wrong(&path, format!("no point `{}`; there is {known}", short(answered)));
+                    wrong(&path, format!("no point `{}`; the points are {known}", short(answered)));
                 }
                 Some(other) if other.by == point.by => {
-                    let message = format!("found an answer to `{answered}` of the same speaker");
-                    wrong(&path, format!("{message}, expected one of the other’s points"));
+                    let message = format!("found an answer to `{answered}` by the same speaker");
+                    wrong(&path, format!("{message}, expected one of the other speaker’s points"));
                 }
                 Some(_) => {}
             }
@@ -152,7 +155,8 @@ impl Checker<'_, '_, '_> {
             }
             if !lesson.evidence.iter().any(|e| e.id == point.evidence) {
                 let known = list(lesson.evidence.iter().map(|e| e.id.as_str()));
-                let message = format!("no evidence `{}`; there is {known}", short(&point.evidence));
+                let message =
+                    format!("no evidence `{}`; the entries are {known}", short(&point.evidence));
                 self.wrong(&["debate", &index, "evidence"], 0, message);
             }
         }
@@ -173,12 +177,13 @@ impl Checker<'_, '_, '_> {
         let count = lesson.defences.len();
         if count > MOST_PINNED {
             let most = MOST_PINNED;
-            let message = format!("found {count} defences beside a label, expected at most {most}");
+            let message =
+                format!("found {count} fixes in a lesson with a label, expected at most {most}");
             self.wrong(&["pin", "needs"], 0, message);
         }
         if !lesson.defences.iter().any(|d| d.edit.text == pin.needs.text) {
             let known = list(lesson.defences.iter().map(|d| d.edit.text.as_str()));
-            let message = format!("no defence `{}`; there is {known}", short(&pin.needs.text));
+            let message = format!("no fix `{}`; the fixes are {known}", short(&pin.needs.text));
             self.wrong(&["pin", "needs"], 0, message);
         }
     }

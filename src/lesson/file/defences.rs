@@ -6,7 +6,7 @@ use crate::lesson::model::Defence;
 impl FrontMatterReader<'_, '_> {
     pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {
         self.list(value, "tables `[[defence]]`", |reader, value| {
-            let mut f = reader.table(value, "this defence")?;
+            let mut f = reader.table(value, "this `[[defence]]`")?;
             let title = reader.required(&mut f, "title", Self::words);
             let edit = reader.required(&mut f, "edit", Self::line);
             reader.rest(f);

@@ -107,12 +107,12 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn covers(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
-        self.list(value, "a list of atoms such as \"A4\"", |reader, value| {
+        self.list(value, "a list of topic keys such as \"A4\"", |reader, value| {
             let text = reader.words(value)?;
             if is_atom(&text) {
                 return Some(text);
             }
-            reader.unexpected(value, "an atom such as \"A4\" or \"B15.1\"");
+            reader.unexpected(value, "a topic key such as \"A4\" or \"B15.1\"");
             None
         })
     }

@@ -34,61 +34,65 @@ pub const WORDS: &[Form] = &[
         "acquire [LOCK] [shared] [within DURATION]",
         "acquire within 5s",
         &["ok", "timeout", "closed"],
-        "Asks for a lock, the first one where none is named, and waits until it is granted, or for \
-         at most that long. A grant begins a belief and, where none is open, a section.",
+        "Asks for a lock and waits for the grant, at most for the given duration. The default is \
+         the first lock. After the grant, the client thinks it holds the lock, and a critical \
+         section begins unless one is open.",
     ),
     call(
         "enter [LOCK] [shared]",
         "enter",
         &["ok", "refused", "closed"],
-        "In a system with a queue that clients keep: takes a place at its end, which is the first of the \
-         four steps of `acquire`.",
+        "Joins the end of the queue, in a system whose clients maintain the queue. This is the \
+         first of the four steps of `acquire`.",
     ),
     call(
         "list [LOCK]",
         "list",
         &["ok", "refused", "lost", "closed"],
-        "Reads the queue. Ok: nobody is before it, and a belief begins. Refused: somebody is. Lost: its \
-         own place is gone.",
+        "Reads the queue. Ok: the client is first and now thinks it holds the lock. Refused: \
+         another client is ahead. Lost: the client's entry no longer exists.",
     ),
     call(
         "watch [LOCK]",
         "watch",
         &["ok", "refused", "closed"],
-        "Asks to be told when what stood before it in the list is gone. Refused: it is gone already.",
+        "Sets a watch on the entry that was ahead of the client in the list. Refused: that entry \
+         no longer exists.",
     ),
     call(
         "await [LOCK]",
         "await",
         &["ok", "refused", "lost"],
-        "Waits until it is told. Ok: something is gone, so it has to list again. Refused: it watches \
-         nothing. Lost: its session is over.",
+        "Waits for a notification. Ok: an entry was deleted, so the client must list the queue \
+         again. Refused: the client has no watch. Lost: its session has expired.",
     ),
     call(
         "renew [LOCK]",
         "renew",
         &["ok", "refused", "timeout", "closed"],
-        "Asks the service for more time. A refusal ends the belief; no answer changes nothing.",
+        "Asks the lock service to renew the lease. After a refusal, the client stops thinking it \
+         holds the lock. A timeout changes nothing.",
     ),
     call(
         "release [LOCK]",
         "release",
         &["ok", "refused", "timeout", "closed"],
-        "Ends the belief and the section, and tells the service. Refused: the grant was over.",
+        "Ends the critical section and sends a release. The client stops thinking it holds the \
+         lock. Refused: the client no longer held the lock.",
     ),
     call(
         "check [LOCK]",
         "check",
         &["ok", "lost"],
-        "Compares the client's own deadline with its own clock; no message is sent. Lost ends the \
-         belief.",
+        "Compares the client's deadline with its own clock, without sending a message. Lost: the \
+         client stops thinking it holds the lock.",
     ),
     call(
         "give-up [LOCK]",
         "give-up",
         &["ok"],
-        "Declares the lock lost by its own decision: ends belief and section, tells nobody, and runs \
-         no handler.",
+        "Treats the lock as lost and ends the critical section. The client sends no message and \
+         runs no handler.",
     ),
     call(
         "read CELL [as LOCAL] [under LOCK] [within DURATION]",
@@ -100,53 +104,69 @@ pub const WORDS: &[Form] = &[
         "write CELL = EXPRESSION [under LOCK] [where CONDITION] [within DURATION]",
         "write balance = balance - 10 where version",
         &["ok", "rejected", "timeout", "closed"],
-        "Writes a cell; the expression is over locals. It carries the token of the latest grant of the \
-         lock that guards the cell, or of the one that `under` names. The \
-         condition is `version` (still the one that this section read) or an expression over the \
-         cells of that resource and the locals; the resource looks at it as it writes.",
+        "Writes an expression over locals to a cell. The write carries the client's latest token \
+         for the cell's lock, or for the lock after `under`. The resource checks the condition \
+         atomically with the write. The condition `version` requires the version that this \
+         critical section read. Any other condition is an expression over that resource's cells \
+         and the locals.",
     ),
     call(
         "insert CELL = EXPRESSION [under LOCK] [within DURATION]",
         "insert balance = 1",
         &["ok", "rejected", "timeout", "closed"],
-        "Writes a cell that nobody has written yet, as a unique key does.",
+        "Writes a cell only if it has never been written, like an insert with a unique key.",
     ),
     call(
         "claim [LOCK] [within DURATION]",
         "claim",
         &["ok", "rejected", "timeout", "closed"],
-        "Makes the token known to every resource that the lock guards, or that a program names it for \
-         with `under`, and touches no cell.",
+        "Sends the token to every resource that the lock guards or that a program accesses \
+         `under` the lock. No cell changes.",
     ),
-    call("begin", "begin", &["ok"], "Begins a section, as a grant does; an open one starts over."),
-    call("abort", "abort", &["ok"], "Gives the section up by intention; that tears nothing."),
+    call(
+        "begin",
+        "begin",
+        &["ok"],
+        "Begins a critical section, as a grant does. An open critical section starts over.",
+    ),
+    call(
+        "abort",
+        "abort",
+        &["ok"],
+        "Abandons the critical section on purpose. This does not count as a half-finished update.",
+    ),
     call(
         "job NAME",
         "job invoice-7",
         &["ok"],
-        "Names the section's work: done twice under one name, it is duplicate work.",
+        "Names the work of the critical section. Doing the same job twice counts as duplicate \
+         work.",
     ),
-    form("work DURATION", "work 1s", "Uses the processor for that long; a pause stretches it."),
+    form(
+        "work DURATION",
+        "work 1s",
+        "Uses the processor for that long. Time spent paused does not count.",
+    ),
     form("sleep DURATION", "sleep 250ms", "Waits for a timer on the monotonic clock."),
     form("let LOCAL = EXPRESSION", "let left = 3", "Sets a local, shared by all tasks."),
-    form("LABEL:", "again:", "A place to go to; nothing happens here."),
-    form("goto LABEL", "goto again", "Goes on at the label."),
+    form("LABEL:", "again:", "Marks a target for `goto`."),
+    form("goto LABEL", "goto again", "Jumps to the label."),
     form(
         "if [not] OUTCOME goto LABEL",
         "if not ok goto again",
-        "Goes to the label if the last call of this task ended so.",
+        "Jumps to the label if this task's last call had that outcome.",
     ),
     form(
         "if EXPRESSION goto LABEL",
         "if left > 0 goto again",
-        "Goes to the label if the expression is not 0.",
+        "Jumps to the label if the expression is not 0.",
     ),
-    form("loop", "loop", "Repeats the lines down to `end` for ever."),
-    form("repeat NUMBER", "repeat 3", "Repeats the lines down to `end` that often."),
+    form("loop", "loop", "Repeats the lines down to `end` forever."),
+    form("repeat NUMBER", "repeat 3", "Repeats the lines down to `end` that many times."),
     form("end", "end", "Ends the lines of a `loop` or `repeat`."),
     form("break", "break", "Leaves the innermost loop."),
     form("stop [TASK]", "stop", "Ends this task, or the one with that name."),
-    form("# WORDS", "# a remark", "A remark; so is an empty line."),
+    form("# WORDS", "# a comment", "Comments and empty lines do nothing."),
 ];
 
 /// Edits.
@@ -165,25 +185,25 @@ pub const ASSERTIONS: &[Form] = &[
     form(
         "EXPRESSION",
         "stale_accepted == 1 and balance == 90",
-        "Not 0 over the figures of the verdict, the metrics, and the cells at the end. A figure \
-         that is null fails.",
+        "The expression is true (not 0) at the end of the run. It can use figures, metrics and \
+         cells. It fails if one of its figures is null.",
     ),
     form(
         "FIGURE == null",
         "duplicate_work == null",
-        "The figure does not arise in this run; `!= null`: it does.",
+        "The figure does not apply to this run. `!= null` asserts the opposite.",
     ),
     form(
         "EVENT before EVENT [before EVENT]...",
         "expire client-a#1 before write client-a#1 token 41",
-        "These events happen in this order; each may have its facts, as below.",
+        "These events happen in this order. Each event can have a time, a token and a value.",
     ),
     form(
         "EVENT [at TIME] [token NUMBER] [value NUMBER]",
         "accept client-a#1 token 41 value 90",
-        "The event happens: then, with that token, with that value (what is read or written; of a \
-         `check`, 1 for yes and 0 for no; of a `count`, for how many \
-         microseconds the client may act, 0 where it may not).",
+        "The event happens at that time, with that token and that value. For a read or write, the \
+         value is the data. For a `check`, it is 1 for valid and 0 for expired. For a `count`, it \
+         is the microseconds for which the client may use the lock, or 0.",
     ),
     form("no EVENT", "no reject client-a", "The event does not happen."),
     form(
@@ -194,13 +214,14 @@ pub const ASSERTIONS: &[Form] = &[
     form(
         "at most NUMBER faults",
         "at most 2 faults",
-        "No more edits than that break something: settings, restarts, repairs and tokens by hand do not.",
+        "The run has at most that many faults. Settings, restarts, reconnections and tokens sent \
+         by hand do not count.",
     ),
     form(
         "without KIND... [on NODE...]",
         "without pause suspend freeze",
-        "No edit of these kinds takes effect, anywhere or on these nodes. The kind `faults` stands for \
-         all; with `on` it leaves out those of the network.",
+        "No edit of these kinds takes effect, anywhere or on these nodes. The kind `faults` \
+         covers all faults, but with `on` it excludes network faults.",
     ),
     form(
         "paused less than DURATION",
@@ -210,6 +231,7 @@ pub const ASSERTIONS: &[Form] = &[
     form(
         "NUMBER of NUMBER pauses do harm",
         "0 of 81 pauses do harm",
-        "What `lockscope search` counts under the variant's own resource check; only in `expect`.",
+        "`lockscope search` finds these counts under the variant's own resource check. This form \
+         works only in `expect`.",
     ),
 ];

@@ -146,7 +146,7 @@ impl MarkdownReader<'_, '_> {
             Tag::Heading { .. } => return self.heading_start(range),
             Tag::HtmlBlock => return,
             Tag::FootnoteDefinition(id) => {
-                let message = format!("found a footnote `[^{}]:` among the words", short(&id));
+                let message = format!("found a footnote `[^{}]:` in the text", short(&id));
                 self.wrong(range.start, format!("{message}, expected it as `[[evidence]]` above"));
                 OpenBlock::Quote
             }
@@ -161,7 +161,7 @@ impl MarkdownReader<'_, '_> {
         };
         if self.stack.len() >= DEEPEST {
             if self.too_deep == 0 {
-                let message = format!("found words nested more than {DEEPEST} deep");
+                let message = format!("found text nested more than {DEEPEST} deep");
                 self.wrong(range.start, format!("{message}, expected fewer levels"));
             }
             self.too_deep += 1;
@@ -237,7 +237,7 @@ impl MarkdownReader<'_, '_> {
             (None, _) if self.section == Section::Remember => self.body.remember.push(block),
             (None, Some(draft)) if self.section == Section::Deeper && !draft.beat.deeper => {
                 if let Some(byte) = self.body.deeper_byte.filter(|_| !self.body.misread) {
-                    let message = "found text right below `# Go deeper`, expected a beat's heading";
+                    let message = "found text right below `# Go deeper`, expected a part's heading";
                     self.source.wrong(byte, message);
                 }
             }
@@ -280,22 +280,24 @@ impl MarkdownReader<'_, '_> {
         let anchor = text.contains("{#") && text.contains("at=");
         if anchor || begins && text.starts_with("##") {
             let found = match (code, text.starts_with('#')) {
-                (true, _) => "a heading that is indented, which makes code of it",
-                (false, true) => "a heading without a space behind its `#`",
-                (false, false) => "the end of a heading in a line that is none",
+                (true, _) => "an indented heading, which Markdown reads as code",
+                (false, true) => "a heading without a space after its `#`",
+                (false, false) => "a heading's anchor in a line that is not a heading",
             };
             self.body.headings += 1;
             self.body.misread = true;
-            let expected = "expected `## Title {#id at=\"EVENT\"}` where the line begins";
+            let expected = "expected `## Title {#id at=\"EVENT\"}` at the start of the line";
             return self.wrong(byte, format!("found {found}, {expected}"));
         }
         let is_rule = text.contains("--") && text.chars().all(|c| "|:- ".contains(c));
         let note = match text {
             _ if code => return,
             _ if begins && text.starts_with('#') => "a heading begins with `## `",
-            _ if begins && text.starts_with('|') && is_rule => "there are no tables",
-            _ if text.contains("://") => "an address is no link; sources stand in `[[evidence]]`",
-            _ if text.contains("~~") => "there are no struck words",
+            _ if begins && text.starts_with('|') && is_rule => "tables are not supported",
+            _ if text.contains("://") => {
+                "an address does not become a link; sources belong in `[[evidence]]`"
+            }
+            _ if text.contains("~~") => "strikethrough is not supported",
             _ => return,
         };
         self.source.note(self.base + byte, format!("{note}: readers see this as it is typed"));
@@ -304,7 +306,7 @@ impl MarkdownReader<'_, '_> {
     fn evidence(&mut self, id: &str, byte: usize) {
         if self.heading.is_some() {
             let message = format!("found the mark `[^{}]` in a heading", short(id));
-            self.wrong(byte, format!("{message}, expected it behind a claim in the words"));
+            self.wrong(byte, format!("{message}, expected it after a claim in the text"));
             return;
         }
         self.body.evidence.push((id.to_string(), self.base + byte));
@@ -330,7 +332,7 @@ impl MarkdownReader<'_, '_> {
         }
         if let Some(name) = to.strip_prefix("live:") {
             if self.section == Section::Remember {
-                self.wrong(byte, "found a live number in `# Remember`, expected it in a beat");
+                self.wrong(byte, "found a live number in `# Remember`, expected it in a part");
             }
             return Some(LinkTarget::Live(name.to_string()));
         }
@@ -345,12 +347,11 @@ impl MarkdownReader<'_, '_> {
             Some(stem) => Some(LinkTarget::Lesson(id_of_stem(stem).to_string())),
             None => {
                 let message = match stem {
-                    Some(_) => format!("found a link to `{}`, which is not there", short(to)),
+                    Some(_) => format!("found a link to `{}`, which does not exist", short(to)),
                     None => format!("found a link to `{}`", short(to)),
                 };
-                let wanted = "expected `#ID` of a beat, `run:NAME` of a variant, \
-                              `search:NAME`, `live:NAME`, `level:help`, or the file of a \
-                              lesson beside this one";
+                let wanted = "expected `#ID` of a part, `run:NAME` of a variant, `search:NAME`, \
+                    `live:NAME`, `level:help`, or the file of a lesson beside this one";
                 self.wrong(byte, format!("{message}; {wanted}"));
                 None
             }
@@ -362,7 +363,7 @@ impl MarkdownReader<'_, '_> {
             if !self.body.misread && !self.body.beats.iter().any(|d| d.beat.id == id) {
                 let known = self.body.beats.iter().map(|d| d.beat.id.as_str());
                 let known = crate::sim::list(known);
-                let message = format!("no beat `#{}`; the beats are {known}", short(&id));
+                let message = format!("no part `#{}`; the parts are {known}", short(&id));
                 self.wrong(byte, message);
             }
         }
@@ -387,7 +388,7 @@ impl MarkdownReader<'_, '_> {
         }
         if level != HeadingLevel::H2 {
             let message = format!("found a heading of level {}", level as usize);
-            let expected = "expected `## ` for a beat, `# Remember` or `# Go deeper`";
+            let expected = "expected `## ` for a part, `# Remember` or `# Go deeper`";
             self.wrong(range.start, format!("{message}, {expected}"));
             if !self.source.text[self.base..][range.clone()].contains('{') {
                 self.body.headings += 1;
@@ -396,7 +397,7 @@ impl MarkdownReader<'_, '_> {
         } else if self.section == Section::Remember {
             self.wrong(
                 range.start,
-                "found a beat in `# Remember`, expected `# Go deeper` above it",
+                "found a part in `# Remember`, expected `# Go deeper` above it",
             );
             self.section = Section::Deeper;
         }
@@ -412,14 +413,14 @@ impl MarkdownReader<'_, '_> {
         let (before, behind) = braces.map_or((&*title, ""), |(a, b)| (&title[..a], &title[b..]));
         draft.beat.title = format!("{} {}", before.trim(), behind.trim()).trim().to_string();
         if draft.beat.title.is_empty() {
-            self.wrong(range.start, "found a beat without a title, expected words");
+            self.wrong(range.start, "found a part without a title, expected a title");
         }
         if self.body.beats.iter().any(|d| d.beat.id == draft.beat.id) {
-            let message = format!("found the beat `#{}` twice", draft.beat.id);
+            let message = format!("found the part `#{}` twice", draft.beat.id);
             self.wrong(range.start, format!("{message}, expected another id"));
         }
         if self.body.beats.len() == MOST_BEATS {
-            self.wrong(range.start, format!("found more than {MOST_BEATS} beats"));
+            self.wrong(range.start, format!("found more than {MOST_BEATS} parts"));
         }
         if self.body.beats.len() < MOST_BEATS {
             self.body.beats.push(draft);
@@ -434,7 +435,7 @@ impl MarkdownReader<'_, '_> {
         *start = Some(self.base + byte);
         if section <= self.section || self.body.headings == 0 {
             let expected =
-                "expected the story's beats, then one `# Remember`, then one `# Go deeper`";
+                "expected the story's parts, then one `# Remember`, then one `# Go deeper`";
             self.wrong(byte, format!("found `# {title}` out of order, {expected}"));
         }
         self.section = section;

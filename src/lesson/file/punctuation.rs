@@ -152,7 +152,7 @@ impl Normaliser {
                 self.bracket(c, last);
             }
             if c.is_control() && c != '\n' && !is_space(c) {
-                let found = "found a sign for a terminal, such as one for colours; leave it out";
+                let found = "found a terminal control character, such as a colour code; remove it";
                 self.stumble((self.out.len(), found));
             }
             self.out.push(if is_space(c) { ' ' } else { c });
@@ -232,15 +232,15 @@ impl Normaliser {
 }
 
 /// The message for an unterminated string.
-const ENDLESS: &str = "this text has no end, expected a quote behind it";
+const ENDLESS: &str = "this text is not closed, expected a closing quote";
 /// The message for an inner quote that ends its string early.
-const INNER: &str = "this quote ends the text, expected `'` for one within it";
+const INNER: &str = "this quote ends the text, expected `'` for a quote inside the text";
 
 /// The error for an unclosed bracket.
 fn no_end((bracket, at): (char, usize)) -> Trouble {
     match bracket {
-        '{' => (at, "this bracket has no end, expected `}` behind it"),
-        _ => (at, "this bracket has no end, expected `]` behind it"),
+        '{' => (at, "this bracket is not closed, expected `}`"),
+        _ => (at, "this bracket is not closed, expected `]`"),
     }
 }
 

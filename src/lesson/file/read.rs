@@ -85,7 +85,7 @@ pub fn draft(file: &str) -> Result<Draft, String> {
 /// # Errors
 /// The reason why the file is unreadable, or all errors in it.
 pub fn read(path: &Path) -> Result<Lesson, ReadError> {
-    let file = path.to_str().ok_or_else(|| "its name is no text in UTF-8".to_string());
+    let file = path.to_str().ok_or_else(|| "its name is not valid UTF-8".to_string());
     let draft = file.and_then(draft).map_err(ReadError::Unreadable)?;
     draft.published().map_err(ReadError::Wrong)
 }
@@ -159,7 +159,7 @@ fn lesson(
     if words.headings == 0 {
         source.lack(
             rest,
-            "found no beat, expected at least one heading `## Title {#id at=\"EVENT\"}`",
+            "found no part, expected at least one heading `## Title {#id at=\"EVENT\"}`",
         );
     }
     let matter = source.text.get(front_at)?;
@@ -210,7 +210,7 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
         Parts::Bare => {
             source.lack(
                 0,
-                "found no line `+++`, expected one before the front matter and one behind it",
+                "found no line `+++`, expected one before the front matter and one after it",
             );
             return Some((0..text.len(), text.len()));
         }
@@ -221,7 +221,7 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
             };
             // The text may have been pasted with its code fence from a manual or a chat.
             let or = match found.starts_with("````") {
-                true => "; leave out the marks around the text",
+                true => "; remove the code fence around the text",
                 false => ", or a scenario that begins with `[scenario]`",
             };
             let message =

@@ -137,7 +137,7 @@ impl FrontMatterReader<'_, '_> {
             let one = ClientSpec { label, start, program, tasks, on };
             match copies {
                 None if every.is_some() => {
-                    self.unexpected(value, "`copies` beside `every`");
+                    self.unexpected(value, "`copies` together with `every`");
                 }
                 None => drop(clients.insert(id, one)),
                 Some(copies) => {

@@ -49,22 +49,22 @@ pub fn schema_of(registry: &Registry) -> String {
         "assertions": forms(ASSERTIONS),
         "event": {
             "form": "KIND NODE[#N]",
-            "about": "The N-th event of that kind which happens in that node or is about that \
-                      client, or about a message to or from it that is lost or held up; without a \
-                      number, the first.",
+            "about": "The N-th event of that kind that happens in that node or concerns that \
+                      client. A lost or held message counts for both its sender and its receiver. \
+                      N defaults to 1.",
         },
         "event_kinds": kinds.collect::<Value>(),
         "verdict": figures(true),
         "metrics": figures(false),
         "expression": {
             "operators": ["or", "and", "==", "!=", "<=", ">=", "<", ">", "+", "-", "*", "not"],
-            "about": "Whole numbers of 64 bits that stop at their ends; a comparison is 1 or 0; \
-                      operators bind in this order, the last the most.",
+            "about": "Values are saturating 64-bit integers. A comparison yields 1 or 0. The \
+                      operators are listed from lowest to highest precedence.",
         },
         "duration": "A number and us, ms, s or m: 250ms, 1.5s, 2m; never negative.",
-        "beat": "## TITLE {#ID at=\"EVENT\" variant=\"NAME\"}; without a variant, base.",
-        "deed": "do=\"VARIANT\" button=\"TEXT\" in a beat's braces; with goal=\"ASSERTION\", any run \
-                 that fulfils it will do.",
+        "beat": "## TITLE {#ID at=\"EVENT\" variant=\"NAME\"}; the default variant is base.",
+        "deed": "do=\"VARIANT\" button=\"TEXT\" in a part's braces; with goal=\"ASSERTION\", any \
+                 run that fulfils it will do.",
         "sections": ["# Remember", "# Go deeper"],
         "markdown": ["paragraph", "list", "numbered list", "quote", "code block", "*emphasis*",
                      "**strong**", "`code`", "[link](#BEAT)", "[link](run:VARIANT)",
@@ -165,12 +165,12 @@ fn keys() -> Value {
 
 fn outcomes() -> Value {
     let about = |o: &Outcome| match o {
-        Outcome::Ok => "Done as asked.",
-        Outcome::Refused => "The lock service said no.",
-        Outcome::Rejected => "The resource said no.",
-        Outcome::Timeout => "No answer in time: unknown, never a failure.",
-        Outcome::Lost => "The client found its own deadline passed.",
-        Outcome::Closed => "The connection was reset: unknown, as a time-out is.",
+        Outcome::Ok => "The call succeeded.",
+        Outcome::Refused => "The lock service refused the request.",
+        Outcome::Rejected => "The resource rejected the operation.",
+        Outcome::Timeout => "The call timed out. It may or may not have taken effect.",
+        Outcome::Lost => "The client found that its own deadline had passed.",
+        Outcome::Closed => "The connection was reset. The call may or may not have taken effect.",
     };
     Outcome::ALL.iter().map(|o| json!({ "outcome": o.word(), "about": about(o) })).collect()
 }

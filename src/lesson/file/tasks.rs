@@ -42,7 +42,7 @@ impl FrontMatterReader<'_, '_> {
             _ => {}
         }
         if done.as_ref().is_some_and(Vec::is_empty) {
-            let message = "found nothing in `done`, expected what has to hold of the run";
+            let message = "found nothing in `done`, expected at least one assertion";
             self.wrong(value.span().start, message);
         }
         Some(LessonTask {

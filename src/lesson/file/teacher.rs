@@ -39,7 +39,10 @@ impl FrontMatterReader<'_, '_> {
         let turn = script.windows(2).position(|pair| pair[0].minute > pair[1].minute);
         if let (Some(turn), DeValue::Array(lines)) = (turn, value.get_ref()) {
             let at = lines.get(turn + 1).map_or(value.span().start, |line| line.span().start);
-            self.wrong(at, "this minute comes before the one above it, expected the order of time");
+            self.wrong(
+                at,
+                "this minute comes before the one above it, expected chronological order",
+            );
         }
         Some(script)
     }
@@ -86,7 +89,7 @@ pub(super) fn check(source: &mut Source<'_>, teach: &Teach, words: &LessonBody) 
     let unknown = |show: &&SourceText| !words.beats.iter().any(|draft| draft.beat.id == show.text);
     for show in teach.script.iter().filter_map(|cue| cue.show.as_ref()).filter(unknown) {
         let known = list(words.beats.iter().map(|draft| draft.beat.id.as_str()));
-        let message = format!("no beat `{}` to show; the beats are {known}", short(&show.text));
+        let message = format!("no part `{}` to show; the parts are {known}", short(&show.text));
         source.wrong_at(show.place, message);
     }
 }

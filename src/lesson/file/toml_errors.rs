@@ -26,8 +26,8 @@ pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml
         let (byte, message) = cause.unwrap_or_else(|| {
             let message = match said.as_str() {
                 "duplicate key" => "found this key a second time, expected each key once".into(),
-                _ if said.contains("expected") => format!("found no valid TOML: {said}"),
-                _ => format!("found no valid TOML: {said}; expected `key = value`"),
+                _ if said.contains("expected") => format!("found invalid TOML: {said}"),
+                _ => format!("found invalid TOML: {said}; expected `key = value`"),
             };
             (byte, message)
         });

@@ -144,7 +144,7 @@ impl FrontMatterReader<'_, '_> {
                         ", expected it right below the line `[scenario]`".into()
                     }
                     _ if setting => {
-                        "; settings such as `link.delay` stand in `[scenario.settings]`".into()
+                        "; settings such as `link.delay` belong in `[scenario.settings]`".into()
                     }
                     _ => instead(&word, "keys", keys()),
                 };
@@ -281,7 +281,7 @@ impl FrontMatterReader<'_, '_> {
         {
             return Some(n);
         }
-        self.unexpected(value, "a whole number of 64 bits");
+        self.unexpected(value, "a 64-bit whole number");
         None
     }
 

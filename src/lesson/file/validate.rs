@@ -117,7 +117,7 @@ impl Checker<'_, '_, '_> {
         } else if let Some(message) = unknown_variant(lesson, &deed.variant) {
             self.source.wrong(draft.do_byte, message);
         } else if deed.variant == draft.beat.variant {
-            let message = "found the beat's own variant, expected the one that the deed leads to";
+            let message = "found the part's own variant, expected the one that the deed leads to";
             self.source.wrong(draft.do_byte, message);
         }
     }
@@ -129,7 +129,7 @@ impl Checker<'_, '_, '_> {
                 let known = list(lesson.evidence.iter().map(|e| e.id.as_str()));
                 let message = match known.as_str() {
                     "none" => format!("no evidence `{}`, expected it as `[[evidence]]`", short(id)),
-                    _ => format!("no evidence `{}`; there is {known}", short(id)),
+                    _ => format!("no evidence `{}`; the entries are {known}", short(id)),
                 };
                 self.source.wrong(*byte, message);
             }
@@ -143,7 +143,8 @@ impl Checker<'_, '_, '_> {
             } else if !words.evidence.iter().any(|mark| mark.0 == *id)
                 && !lesson.debate.iter().any(|point| point.evidence == *id)
             {
-                let message = format!("nothing refers to this, expected `[^{id}]` in the words");
+                let message =
+                    format!("nothing cites this evidence, expected `[^{id}]` in the text");
                 self.wrong(&path, 0, message);
             }
         }
@@ -245,8 +246,8 @@ impl Checker<'_, '_, '_> {
             (None, None) => return,
         };
         if lesson.links_to(&variant.name).is_none() {
-            let link = format!("expected a link `[words](run:{})` in a beat", variant.name);
-            let message = format!("no words lead to this run, so that nobody sees this; {link}");
+            let link = format!("expected a link `[words](run:{})` in a part", variant.name);
+            let message = format!("no link leads to this run, so learners never see this; {link}");
             self.wrong(&["variants", &variant.name, key], 0, message);
         }
     }

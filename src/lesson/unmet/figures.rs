@@ -24,17 +24,17 @@ const COUNTS: &[(&str, &str, &str)] = &[
     ("invariant_broken", "wrong result", "stored"),
     ("invariant_judged", "result", "checked"),
     ("duplicate_work", "job", "done twice"),
-    ("false_expiry", "lock", "taken from a living client"),
+    ("false_expiry", "lock", "taken from a client that was still alive"),
     ("foreign_release", "lock", "deleted by another client"),
-    ("silent_reacquire", "lock", "taken again unasked"),
+    ("silent_reacquire", "lock", "silently reacquired"),
     ("loss_unreported", "lock", "lost unnoticed"),
     ("stalled", "client", "left waiting"),
     ("renewal_failures", "renewal", "left unconfirmed"),
     ("attempts", "lock request", "sent"),
-    ("failed_attempts", "lock request", "sent in vain"),
+    ("failed_attempts", "lock request", "unsuccessful"),
     ("messages", "message", "sent"),
     ("round_trips_to_acquire", "round trip", "needed for the first lock"),
-    ("wakeups", "waiting client", "woken"),
+    ("wakeups", "waiting client", "notified"),
     ("releases", "release", "sent"),
 ];
 
@@ -117,19 +117,21 @@ fn compare(run: &Run, left: &Expr, op: Binary, right: &Expr) -> String {
     };
     if let Expr::Var(index) = *left {
         match (count(index), given) {
-            (Some((thing, done)), 0) => return format!("no {thing} was {done} yet"),
+            (Some((thing, done)), 0) => return format!("no {thing} has been {done} yet"),
             (Some((thing, done)), _) if (op, right) == (Binary::Equal, &Expr::Const(0)) => {
                 let were = if given == 1 { " was" } else { "s were" };
-                return format!("{given} {thing}{were} {done}; that must not happen");
+                return format!("{given} {thing}{were} {done}, but the goal does not allow that");
             }
-            (None, 0) if key(index) == "paused_us" => return "no process was paused yet".into(),
+            (None, 0) if key(index) == "paused_us" => {
+                return "no process has been paused yet".into();
+            }
             (None, _) if key(index) == "paused_us" => {
-                return format!("the pauses last {}; they {must}", show(given));
+                return format!("the pauses last {}, but they {must}", show(given));
             }
             _ => {}
         }
     }
-    format!("{} is {}; it {must}", name(run, left), show(given))
+    format!("{} is {}, but it {must}", name(run, left), show(given))
 }
 
 /// An expression as a noun phrase.

@@ -26,24 +26,28 @@ pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {
         AssertionForm::Setting(key, value) => setting(key, value),
         AssertionForm::AtMost(0) => "the run must have no faults".into(),
         AssertionForm::AtMost(most) => {
-            format!("the run has {} faults; it may have only {most}", fault_count(run))
+            format!("the run has {} faults, but the goal allows only {most}", fault_count(run))
         }
         AssertionForm::Without(without) => {
             let edit = without.broken_by(run)?;
             let fault = narrate::edit_text(run.names(), edit, edit.fault.says);
             match edit.setting() {
                 Some(_) => "the settings must stay as they are".into(),
-                None => format!("{fault}; the goal does not allow that"),
+                None => format!("{fault}, but the goal does not allow that"),
             }
         }
         AssertionForm::PausedLess(limit) => match pause_length(run) {
-            Micros::ZERO => "nobody was paused yet".into(),
+            Micros::ZERO => "no process has been paused yet".into(),
             length => {
-                format!("the pauses last {}; they must stay below {}", span(length), span(*limit))
+                format!(
+                    "the pauses last {}, but they must stay below {}",
+                    span(length),
+                    span(*limit)
+                )
             }
         },
         AssertionForm::Pauses { harmful, tried } => {
-            format!("{result}; it must be {harmful} of {tried}")
+            format!("{result}, but the goal is {harmful} of {tried}")
         }
     };
     let mut sentence = words + ".";

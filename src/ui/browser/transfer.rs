@@ -15,11 +15,11 @@ pub async fn fetch_text(path: &str) -> Result<String, String> {
     let window = window().ok_or("there is no window")?;
     let given = JsFuture::from(window.fetch_with_str(path)).await;
     let response: Response =
-        given.and_then(JsCast::dyn_into).map_err(|_| "no answer from the server".to_string())?;
+        given.and_then(JsCast::dyn_into).map_err(|_| "the server did not reply".to_string())?;
     if !response.ok() {
-        return Err(format!("the server answers {}", response.status()));
+        return Err(format!("the server returned {}", response.status()));
     }
-    let broken = || "the answer broke off".to_string();
+    let broken = || "the download was interrupted".to_string();
     let text = JsFuture::from(response.text().map_err(|_| broken())?).await;
     text.ok().and_then(|t| t.as_string()).ok_or_else(broken)
 }

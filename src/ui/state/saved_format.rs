@@ -166,12 +166,12 @@ fn solved(solved: &Solved) -> Json {
 /// # Errors
 /// Names the location where the text matches no supported version, and the value expected there.
 pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
-    let json = Json::parse(text).map_err(|why| format!("it is no JSON, {why}"))?;
+    let json = Json::parse(text).map_err(|why| format!("it is not valid JSON, {why}"))?;
     let version = match json.get("lockscope") {
         Some(Json::Number(version @ 1..=VERSION)) => *version,
         Some(Json::Number(other)) => {
             return Err(format!(
-                "`lockscope`: it is of version {other}, and this page reads {VERSION}"
+                "`lockscope`: it has version {other}, but this page reads {VERSION}"
             ));
         }
         _ => return Err("`lockscope`: expected a version, such as 1".into()),
@@ -183,7 +183,7 @@ pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
     for (id, json) in lessons {
         if SavedKey::parse(id).is_none() {
             let id: String = id.chars().filter(|c| !c.is_control()).take(60).collect();
-            return Err(format!("`lessons`: “{id}” is no id of a lesson"));
+            return Err(format!("`lessons`: “{id}” is not a lesson id"));
         }
         let mut kept = At::new(json, format!("lessons.{id}")).kept()?;
         if version == 1 {
@@ -265,7 +265,7 @@ impl<'j> At<'j> {
 
     fn kept(&self) -> Result<SavedWork, String> {
         if !matches!(self.json, Json::Object(_)) {
-            return self.wrong("what was kept of a lesson");
+            return self.wrong("a lesson’s saved work");
         }
         let mut kept = SavedWork::default();
         for branch in self.all("branches")? {
@@ -311,7 +311,7 @@ impl<'j> At<'j> {
             let text = usize::try_from(*edit).ok().and_then(|edit| texts.get(edit));
             match text {
                 Some(Json::Text(text)) if *before < list => edits.push(text.clone()),
-                _ => return self.wrong("a list of edits that can be followed"),
+                _ => return self.wrong("a valid list of edits"),
             }
             list = *before;
         }

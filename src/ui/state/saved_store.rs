@@ -61,14 +61,14 @@ pub fn import_summary(came: &[Imported], here: &str, lasts: bool) -> String {
         format!("{runs} in {}", place(&came.lesson, here))
     };
     if came.is_empty() {
-        return "Loaded. Nothing in it was new.".into();
+        return "Loaded. The file contains nothing new.".into();
     }
     let gone: usize = came.iter().map(|c| c.gone).sum();
     let room = if gone == 0 { String::new() } else { format!(" {}", strings::oldest_go(gone)) };
     let end = if lasts {
         ""
     } else {
-        " This browser does not keep them: they last until you close the page."
+        " This browser cannot save your work, so it lasts only until you close the page."
     };
     format!("Loaded: {}.{room}{end}", came.iter().map(there).collect::<Vec<_>>().join("; "))
 }

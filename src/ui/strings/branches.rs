@@ -4,15 +4,15 @@ use crate::run::MOST_UNNAMED;
 
 pub const BRANCHES: &str = "Your runs";
 pub const ON_SCREEN: &str = "on screen";
-pub const NOT_SEEN: &str = "not seen to its end";
+pub const NOT_SEEN: &str = "not played to the end";
 pub const NAME_IT: &str = "Name";
 pub const RENAME: &str = "Rename";
 pub const OPEN_BRANCH: &str = "Open";
 pub const DELETE: &str = "Delete";
 pub const COMPARE: &str = "Compare";
 pub const FORGET: &str = "Forget my answers";
-pub const FORGOTTEN: &str = "Your predictions and tasks of this lesson are forgotten.";
-pub const NO_SUCH_RUN: &str = "this lesson has no such run any more";
+pub const FORGOTTEN: &str = "Your answers and task results for this lesson were deleted.";
+pub const NO_SUCH_RUN: &str = "this lesson no longer has that run";
 pub const LATEST: &str = "Show the latest";
 
 pub fn branch_name(
@@ -36,7 +36,7 @@ pub fn branch_name(
     match without.as_slice() {
         [] if missing.is_empty() => {}
         [] => name.push_str(", changed"),
-        _ if empty => name.push_str(", with nothing done to it"),
+        _ if empty => name.push_str(", with no edits"),
         [one] => name.push_str(&format!(", without: {one}")),
         [..] => name.push_str(&format!(", without {} of its edits", without.len())),
     }
@@ -48,7 +48,7 @@ pub fn branch_name(
 
 /// States the retention rule. The list shows it once it is long, well before any branch is evicted.
 pub fn branches_kept() -> String {
-    format!("The list keeps the latest {MOST_UNNAMED} runs, and all that you name.")
+    format!("The list keeps the latest {MOST_UNNAMED} runs and every run that you name.")
 }
 
 pub fn older_branches(count: usize) -> String {
@@ -58,8 +58,8 @@ pub fn older_branches(count: usize) -> String {
 /// The message for an import that exceeds the limit on unnamed branches.
 pub(crate) fn oldest_go(gone: usize) -> String {
     format!(
-        "Of the runs without a name, the latest {MOST_UNNAMED} are kept, so {gone} older ones are not here. A \
-         name keeps a run."
+        "The list keeps only the latest {MOST_UNNAMED} unnamed runs, so it dropped {gone} older \
+         ones. Name a run to keep it."
     )
 }
 
@@ -73,11 +73,11 @@ pub fn made(count: usize) -> String {
 }
 
 pub fn not_opened(name: &str, why: &str) -> String {
-    format!("“{name}” cannot be put on screen: {why}.")
+    format!("“{name}” cannot be opened: {why}.")
 }
 
 pub fn renamed(name: &str) -> String {
-    format!("Called “{name}”.")
+    format!("Renamed to “{name}”.")
 }
 
 pub fn deleted(name: &str) -> String {
@@ -85,7 +85,7 @@ pub fn deleted(name: &str) -> String {
 }
 
 pub fn revived(name: &str) -> String {
-    format!("Back again: {name}.")
+    format!("Restored: {name}.")
 }
 
 pub fn act_on(act: &str, name: &str) -> String {

@@ -3,13 +3,13 @@
 use crate::lesson::Class;
 
 /// Cards and trays.
-pub const ASK_TRAY: &str = "Two do it at once. What is it?";
+pub const ASK_TRAY: &str = "What if two clients do this at once?";
 
 /// The button that puts a card into a tray, and the tray's name.
 pub const fn tray(tray: Class) -> &'static str {
     match tray {
-        Class::Efficiency => "Only wasteful",
-        Class::Correctness => "Wrong",
+        Class::Efficiency => "Efficiency: only wasteful",
+        Class::Correctness => "Correctness: wrong",
     }
 }
 
@@ -21,26 +21,27 @@ pub fn card_of(number: usize, all: usize) -> String {
 pub fn sorted(said: Class, shown: Class) -> String {
     match (said, shown) {
         (Class::Efficiency, Class::Efficiency) => {
-            "You said “only wasteful”, and so it is: run twice, the work is done twice, and nothing is wrong."
+            "You said “only wasteful”, and the run agrees. The work is done twice, but the data \
+             stays correct."
         }
         (Class::Efficiency, Class::Correctness) => {
-            "You said “only wasteful”. Run twice, something is wrong: see the picture."
+            "You said “only wasteful”, but the run ends with wrong data."
         }
         (Class::Correctness, Class::Correctness) => {
-            "You said “wrong”, and so it is: run twice, what has to hold no longer does."
+            "You said “wrong”, and the run agrees. Doing this work twice leaves wrong data."
         }
         (Class::Correctness, Class::Efficiency) => {
-            "You said “wrong”. Run twice, the work is done twice, and all else is right: see the picture."
+            "You said “wrong”, but the data stays correct. The only cost is duplicate work."
         }
     }
     .to_string()
 }
 
 pub fn agreed(count: usize, all: usize) -> String {
-    format!("Of {all} runs, {count} say what you said.")
+    format!("Your answer matched {count} of {all} runs.")
 }
 
 /// Names wrongly sorted cards and the misconception behind them.
 pub fn stumbled(titles: &str, belief: &str) -> String {
-    format!("{titles}: who says that often thinks: “{belief}”")
+    format!("{titles}: your answer may come from a common assumption. “{belief}”")
 }

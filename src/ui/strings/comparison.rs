@@ -1,19 +1,19 @@
 //! Texts for the comparison of two runs.
 
 pub const FIRST_AND_SECOND: [&str; 2] = ["in run 1", "In run 2"];
-pub const WITH_AND_WITHOUT: [&str; 2] = ["with the fix", "Without it"];
+pub const WITH_AND_WITHOUT: [&str; 2] = ["with the fix", "Without the fix"];
 pub const COMPARED: &str = "Two runs compared";
 pub const WITH_FIX: &str = "With the fix";
 pub const WITHOUT_FIX: &str = "Without the fix";
 pub const FIGURES_DIFFER: &str = "Figures that differ";
-pub const NO_FIGURE_DIFFERS: &str = "No figure of the verdict differs.";
+pub const NO_FIGURE_DIFFERS: &str = "Both runs have the same figures.";
 pub const FIGURE: &str = "Figure";
-pub const ABOVE_EQUAL: &str = "Both pictures have one scale and begin shortly before the first difference, which is marked. \
-     Verdicts and figures are those of the whole runs.";
+pub const ABOVE_EQUAL: &str = "Both pictures use the same scale and begin just before the first \
+    difference, which is marked. The verdicts and figures cover the whole runs.";
 pub const PICTURE: &str = "Picture";
 
 pub fn cannot_compare(why: &str) -> String {
-    format!("That run cannot be computed any more: {why}.")
+    format!("That run can no longer be simulated: {why}.")
 }
 
 pub fn numbered_run(number: usize, name: &str) -> String {
@@ -21,5 +21,5 @@ pub fn numbered_run(number: usize, name: &str) -> String {
 }
 
 pub fn with_wakeups(verdict: &str, count: u64) -> String {
-    format!("{verdict}, {count} wake-up{}", if count == 1 { "" } else { "s" })
+    format!("{verdict}, {count} notification{}", if count == 1 { "" } else { "s" })
 }

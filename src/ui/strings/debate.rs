@@ -2,12 +2,12 @@
 
 // The debate.
 
-pub const ALL_CLAIMS: &str = "All claims side by side, and what comes of it";
+pub const ALL_CLAIMS: &str = "All claims side by side, with the conclusions";
 pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
 pub const SHOWN_BY: &str = "What the runs show";
 /// The prefix for the metrics of a run that the learner has edited.
 pub const WITH_CHANGES: &str = "With your changes: ";
-pub const GAVE_UP: &str = "What he gave up: ";
+pub const GAVE_UP: &str = "What he conceded: ";
 pub const ANSWERS: &str = "Answers ";
 pub const ANSWERED_BY: &str = "Answered by ";
 

@@ -1,6 +1,6 @@
 //! Texts for the label exercise.
 
-pub const ON_NOTHING: &str = "Nothing is switched on.";
+pub const ON_NOTHING: &str = "No fix is switched on.";
 pub const NOT_TRIED: &str = "not tried";
 pub const SHOW_ATTACK: &str = "See";
 pub const LOOSE: &str = "not pinned";
@@ -10,13 +10,13 @@ pub const FALLEN: &str = "fell off";
 pub const PIN_AGAIN: &str = "Try again";
 
 pub fn pin_title(label: &str) -> String {
-    format!("Pin “{label}” on it")
+    format!("Pin “{label}” on your design")
 }
 
 pub fn pin_about(attacks: usize) -> String {
     format!(
-        "The design is what is switched on above. Pin the label, and {attacks} attacks are run against it: it stays \
-         if none does harm."
+        "Your design consists of the fixes that are switched on above. Pin the label to run \
+         {attacks} attacks against the design. The label stays if no attack does harm."
     )
 }
 
@@ -36,18 +36,18 @@ pub fn attack_of(number: usize, all: usize) -> String {
 }
 
 pub fn label_pinned(label: &str, attacks: usize) -> String {
-    format!("“{label}” is pinned. {attacks} attacks are tried.")
+    format!("“{label}” is pinned. The page now runs {attacks} attacks.")
 }
 
 /// Describes whether a label survived the attacks.
 pub fn label_came_of(label: &str, harmful: usize, all: usize) -> String {
     match harmful {
         0 => format!(
-            "The label “{label}” stays: none of the {all} attacks did harm. That is what was tried, and no proof \
-             against all else."
+            "The label “{label}” stays because none of the {all} attacks did harm. Other attacks \
+             might still break the design."
         ),
-        1 => format!("The label “{label}” fell off: one of {all} attacks did harm."),
-        n => format!("The label “{label}” fell off: {n} of {all} attacks did harm."),
+        1 => format!("The label “{label}” fell off because one of {all} attacks did harm."),
+        n => format!("The label “{label}” fell off because {n} of {all} attacks did harm."),
     }
 }
 

@@ -1,15 +1,16 @@
 //! Texts for the stage, the time line and the verdict.
 
 pub const NO_DIAGRAM_NAME: &str = "Space-time diagram";
-pub const AT_START: &str = "At the start. Nothing has happened yet.";
+pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
 pub const ONE_EVENT_FORWARD: &str = "One event forward";
 pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const TOPOLOGY: &str = "Topology";
-pub const SHOWS_DIAGRAM: &str = "The picture is the diagram: time runs down.";
-pub const SHOWS_TOPOLOGY: &str = "The picture is the topology: this moment on a plane.";
+pub const SHOWS_DIAGRAM: &str = "The picture now shows the diagram. Time runs downward.";
+pub const SHOWS_TOPOLOGY: &str =
+    "The picture now shows the topology: all nodes and links at this moment.";
 
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 9] = [
@@ -20,7 +21,7 @@ pub const VERDICT_FIGURES: [(&str, &str); 9] = [
     ("stale_rejected", "Stale writes rejected"),
     ("lost_updates", "Lost updates"),
     ("torn_sections", "Half-finished updates"),
-    ("duplicate_work", "Jobs done again"),
+    ("duplicate_work", "Duplicate work"),
     ("foreign_release", "Releases of another client’s lock"),
 ];
 
@@ -30,7 +31,8 @@ pub fn break_node(label: &str) -> String {
 
 pub fn diagram_name(step: usize, all: usize) -> String {
     format!(
-        "Space-time diagram, step {step} of {all}. The list “What happened” says the same in words."
+        "Space-time diagram, step {step} of {all}. The list “What happened” describes the same \
+         events."
     )
 }
 

@@ -5,8 +5,8 @@ use crate::run::EditNumber;
 use crate::sim::Micros;
 
 pub const EDITS: &str = "Faults";
-pub const NO_EDITS: &str = "This run has no fault.";
-pub const NO_OCCASION: &str = "It never happens in this run.";
+pub const NO_EDITS: &str = "This run has no faults.";
+pub const NO_OCCASION: &str = "This edit never takes effect.";
 pub const ADD_EDIT: &str = "Add edits, separated by “;” or lines";
 pub const ADD: &str = "Add";
 pub const EDIT_EXAMPLE: &str = "at 3s pause client-a for 12s";
@@ -14,13 +14,13 @@ pub const EMPTY_EDIT: &str =
     "character 1: found nothing, expected an edit such as `at 3s pause client-a for 12s`";
 pub const EDITS_AS_TEXT: &str = "This run as text";
 pub const LESSON_RUNS: &str = "Runs of this lesson";
-pub const DRAW_SEED: &str = "Draw another seed";
+pub const DRAW_SEED: &str = "Try another seed";
 pub const LESSON_SEED: &str = "Back to the lesson’s seed";
 pub const UNDO: &str = "Undo";
 pub const REDO: &str = "Redo";
-pub const UNDONE: &str = "Undone. The run before is back.";
-pub const REDONE: &str = "Done again.";
-pub const EDITS_FULL: &str = "A run has at most 200 edits: take one away first.";
+pub const UNDONE: &str = "Undone. The previous run is back.";
+pub const REDONE: &str = "Redone.";
+pub const EDITS_FULL: &str = "A run can have at most 200 edits, so remove one first.";
 pub const DRAG: &str = "drag to change";
 
 /// The one-word name of an edit's time value.
@@ -96,7 +96,7 @@ pub fn edits_added(first: &str, count: usize, unused: bool) -> String {
         (1, false) => format!("Added: {first}"),
         (1, true) => format!("Added: {first} {NO_OCCASION}"),
         (_, false) => format!("Added: {count} edits."),
-        (_, true) => format!("Added: {count} edits. Not all of them happen in this run."),
+        (_, true) => format!("Added: {count} edits. Not all of them take effect in this run."),
     }
 }
 

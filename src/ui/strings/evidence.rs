@@ -2,17 +2,17 @@
 
 use crate::systems::Basis;
 
-pub const EVIDENCE_TITLE: &str = "What this rests on";
+pub const EVIDENCE_TITLE: &str = "The evidence for this";
 pub const EVIDENCE_OPENS: &str = ": see the evidence, in a new window";
 
 /// Explains a kind of evidence.
 pub fn basis(basis: Basis) -> &'static str {
     match basis {
-        Basis::Recorded => "a real server was asked, and this is what it did.",
-        Basis::Source => "the source code was read.",
-        Basis::Document => "somebody says so in writing.",
-        Basis::Inference => "it follows from what others say; nobody says it in these words.",
-        Basis::Disputed => "people who know disagree.",
+        Basis::Recorded => "a real server behaved this way in a recording.",
+        Basis::Source => "the source code shows this behaviour.",
+        Basis::Document => "a published text states this.",
+        Basis::Inference => "this follows from the sources, but no source states it directly.",
+        Basis::Disputed => "experts disagree about this.",
     }
 }
 

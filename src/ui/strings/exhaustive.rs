@@ -6,16 +6,17 @@ pub const PROVE_STOP: &str = "Stop";
 pub const PROVE_AGAIN: &str = "Try every pause again";
 pub const PROVE_ON: &str = "Go on";
 /// The notice after opening a harmful schedule.
-pub const HARM_OPENED: &str =
-    "A schedule that does harm is on screen, at its harm. Undo brings back what was there.";
+pub const HARM_OPENED: &str = "The picture shows a harmful pause at the moment of the harm. Undo brings the previous run \
+     back.";
 pub const PROVE_BOUNDS: &str = "What was tried";
-pub const PROVE_CAPTION: &str = "Schedules that do harm, by what the resource checks";
+pub const PROVE_CAPTION: &str = "Pauses that do harm under each check";
 pub const CHECKED: &str = "Check";
 pub const DO_HARM: &str = "Pauses that do harm";
 pub const KINDS_OF_HARM: [&str; 5] =
-    ["corruption", "lost update", "torn section", "invariant broken", "duplicate work"];
-pub const TOKEN_IS_NOT_ALL: &str = "A token is checked, and some still do harm. The check compares the writes of two \
-     holders: it sees no reads, and it does not keep the writes of one section together.";
+    ["corruption", "lost update", "half-finished update", "invariant broken", "duplicate work"];
+pub const TOKEN_IS_NOT_ALL: &str = "Some pauses do harm despite the token check. The check only \
+    orders the writes of two holders. It ignores reads, and it does not make a critical section \
+    atomic.";
 
 /// A check's name in the table.
 pub fn check_word(check: &str) -> String {
@@ -34,37 +35,37 @@ pub fn open_harm(kind: &str, count: usize, edits: &[String]) -> String {
 
 /// The button for harm that also occurs without a pause. The button opens that run.
 pub fn open_without_pause(kind: &str, count: usize) -> String {
-    format!("{kind} {count}, and without a pause too: open the run without one")
+    format!("{kind} {count}, even without a pause: open the run without a pause")
 }
 
 /// The progress text while the search collects durations.
 pub fn counting(done: usize, all: usize) -> String {
-    format!("Looking for the lengths that change an order: {done} of {all} instructions.")
+    format!("Finding pause lengths that change the order of events: {done} of {all} instructions.")
 }
 
 /// The progress text while the search tries schedules.
 pub fn trying(done: usize, all: usize) -> String {
-    format!("Trying: {done} of {all} schedules.")
+    format!("Trying: {done} of {all} pauses.")
 }
 
 /// The text for a search stopped before it had counted the schedules.
 pub fn stopped_counting(done: usize, all: usize) -> String {
-    format!("Stopped after {done} of {all} instructions. Nothing has been tried yet.")
+    format!("Stopped after {done} of {all} instructions. The search has not tried any pause yet.")
 }
 
 /// The text for a search stopped while trying schedules.
 pub fn stopped_trying(done: usize, all: usize) -> String {
-    format!("Stopped after {done} of {all} schedules. The figures are about those.")
+    format!("Stopped after {done} of {all} pauses. The figures cover only those pauses.")
 }
 
 /// The text for a finished search. Zero schedules means that the runs were too long.
 pub fn all_tried(schedules: usize, runs: u64) -> String {
     if schedules == 0 {
-        return "Nothing was tried: runs of this scenario have more steps than this search takes. Pauses \
-                of your own can still be tried, one by one."
+        return "The search tried no pauses because this scenario has too many steps. You can \
+            still add pauses yourself."
             .into();
     }
-    format!("All {schedules} schedules are tried, in {runs} runs.")
+    format!("The search tried all {schedules} pauses in {runs} runs.")
 }
 
 pub fn every_pause_in(run: &str) -> String {

@@ -2,33 +2,33 @@
 
 pub const ADD_FAULT: &str = "Add a fault";
 pub const OWN_FAULT_AT: &str = "Choose a fault at";
-pub const PAST_STAYS: &str = "What happens before the fault stays. Undo brings the old run back.";
+pub const PAST_STAYS: &str =
+    "The run stays the same up to the fault. Undo brings the old run back.";
 pub const LENGTH: &str = "Seconds";
 pub const MORE_FAULTS: &str = "More faults";
 pub const FEWER_FAULTS: &str = "Fewer faults";
 pub const TWO_SIDES: &str = "two sides…";
-pub const NOBODY_LEFT: &str = "Nobody is left on the other side.";
-pub const NO_MESSAGE: &str = "No message goes that way any more.";
-pub const BAD_LENGTH: &str =
-    "A length is a number of seconds from 0.001 to 600, such as 12 or 0.5.";
+pub const NOBODY_LEFT: &str = "The other side needs at least one node.";
+pub const NO_MESSAGE: &str = "No more messages travel in that direction.";
+pub const BAD_LENGTH: &str = "Type a length from 0.001 to 600 seconds, such as 12 or 0.5.";
 pub const WHICH: &str = "Who";
 pub const ITS_NEXT: &str = "Its next";
-pub const STOP_IT: &str = "Stop it";
+pub const STOP_IT: &str = "Pause it";
 pub const LET_IT_DIE: &str = "Crash it";
 pub const OTHER_FAULTS: &str = "Other faults";
 pub const ITS_CLOCKS: &str = "Its clocks";
 pub const ONE_TASK: &str = "Only its task";
-pub const SPEED_OF_CLOCKS: &str = "Their speed";
+pub const SPEED_OF_CLOCKS: &str = "Clock speed";
 pub const WAY_TO: &str = "Its link to";
-pub const DOWN: &str = "It is down.";
-pub const PROGRAM_OVER: &str = "Its program is over.";
+pub const DOWN: &str = "This node is down.";
+pub const PROGRAM_OVER: &str = "Its program has finished.";
 
 pub fn stopped_until(moment: &str) -> String {
-    format!("It is stopped already, until {moment}.")
+    format!("This node is already paused until {moment}.")
 }
 
 pub fn together_with(label: &str) -> String {
-    format!("On one side with {label}; the others on the other")
+    format!("Nodes on the same side as {label}")
 }
 
 /// Lists the kinds of fault that a lesson offers.
@@ -37,7 +37,7 @@ pub fn offered(kinds: &str) -> String {
 }
 
 pub fn bad_moment(latest: &str) -> String {
-    format!("A moment is a number of seconds from 0 to {latest}.")
+    format!("Type a time from 0 to {latest} seconds.")
 }
 
 /// A template for the suggested pause.

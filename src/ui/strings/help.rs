@@ -10,7 +10,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("Ctrl (⌥ on a Mac) with → or ←", "next and previous part of the story"),
     ("Home and End", "start and end of the run"),
     ("On an edge of a pause: ↓ and ↑", "0.1 s later or earlier; with Shift 1 s, with Alt 1 ms"),
-    ("Ctrl or ⌘ with Z, and with Shift", "undo and redo what you did to the run"),
+    ("Ctrl or ⌘ with Z, and with Shift", "undo and redo your changes to the run"),
     ("Esc", "close a dialog, clear the selection, or see everything again"),
 ];
 /// The single-character shortcuts.
@@ -29,15 +29,16 @@ pub const LETTER_KEYS: &[(&str, &str)] = &[
 pub const WORKBENCH_KEYS_TITLE: &str = "With the workbench open";
 pub const WORKBENCH_KEYS: &[(&str, &str)] = &[
     ("Page down and Page up", "scroll"),
-    ("1, 2, 3, 4", "go to the log, the picture, the program, what each one knows"),
+    ("1, 2, 3, 4", "go to the log, the picture, the program, or what each node knows"),
     ("[ and ]", "select the previous and the next lane"),
     ("W", "show or hide why the selected event happened"),
-    ("V", "show the topology in place of the diagram, and back"),
-    ("S", "see as the selected lane, and back"),
+    ("V", "switch between the diagram and the topology"),
+    ("S", "switch to the selected node’s view and back"),
 ];
 pub const PRESENT_KEYS_TITLE: &str = "On a projector";
 pub const PRESENT_KEYS: &[(&str, &str)] =
-    &[(". or B", "black screen; any key brings it back"), ("Esc", "leaves")];
+    &[(". or B", "blank the screen until you press any key"), ("Esc", "leave the class view")];
 pub const KEYS_TITLE: &str = "Keys";
-pub const KEYS_NOTE: &str = "Keys work wherever the focus is. In a field they type, and on a button Space and Enter press it.";
+pub const KEYS_NOTE: &str = "The shortcuts work everywhere except in a text field. Space and \
+    Enter press the focused button.";
 pub const HOW_TO_READ: &str = "How to read the picture";

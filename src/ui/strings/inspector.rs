@@ -1,7 +1,7 @@
 //! Texts for the inspector.
 
-pub const KNOWS: &str = "What each one knows";
-pub const KNOWS_TABLE: &str = "What each one knows, as a table";
+pub const KNOWS: &str = "What each node knows";
+pub const KNOWS_TABLE: &str = "What each node knows, as a table";
 
 /// The note below a truncated list of a server's knowledge.
 pub fn more_lines(more: usize) -> String {

@@ -4,36 +4,36 @@ use super::tasks::level;
 use crate::lesson::Level;
 
 pub const LINK_TITLE: &str = "About this link";
-pub const LINK_DAMAGED: &str = "This link was changed or cut off on its way. Here is what could be read of it; \
-     ask for the link again if something is missing.";
+pub const LINK_DAMAGED: &str = "This link was changed or cut off. The page shows the part that it \
+    could read. If something is missing, ask for the link again.";
 pub const EDITS_OF_OTHER_VERSION: &str =
-    "What it does to the run is written in a way that this page does not know, and was left out.";
-pub const LESSON_CHANGED: &str = "The lesson has changed since this link was made: the run is not quite the one that was shared.";
+    "This page cannot read the format of the link’s edits, so it left them out.";
+pub const LESSON_CHANGED: &str =
+    "The lesson has changed since this link was made, so this run differs from the shared run.";
 pub const BEYOND_THE_END: &str =
-    "The link leads to a step beyond the end of this run, so here is its end.";
+    "The link points beyond the end of this run, so the page shows the last step.";
 
 pub fn newer_link(version: u32, known: u32) -> String {
     format!(
-        "This link was made by a newer edition of Lockscope (version {version}, and this page reads \
-         version {known}). Reloading may bring that edition. Here is what could be read of it."
+        "This link comes from a newer Lockscope. The link has version {version}, but this page \
+         reads version {known}. The page shows the part that it could read. Reload to check for \
+         an update."
     )
 }
 
 pub fn older_link(version: u32, known: u32) -> String {
     format!(
-        "This link is of version {version}, and this page reads version {known}. Here is what could be \
-         read of it."
+        "This link has version {version}, but this page reads version {known}. The page shows the \
+         part that it could read."
     )
 }
 
 pub fn other_rules(then: u32, now: u32, same: bool) -> String {
-    let so = if same {
-        "This run comes out the same."
-    } else {
-        "This run does not come out as the one that was shared."
-    };
+    let so =
+        if same { "This run comes out the same." } else { "This run differs from the shared run." };
     format!(
-        "Rules of the simulation have changed since this link was made (version {then}, now {now}). {so}"
+        "The simulation’s rules have changed since this link was made (version {then}, now \
+         {now}). {so}"
     )
 }
 
@@ -46,7 +46,7 @@ fn level_word(task: Level) -> &'static str {
 }
 
 pub fn no_node(id: &str) -> String {
-    format!("This run has no node “{id}” to see as, so here is what everybody sees.")
+    format!("This run has no node “{id}”, so the page shows all nodes.")
 }
 
 pub fn no_run(name: &str, known: &str) -> String {
@@ -70,7 +70,7 @@ pub fn edit_unread(number: usize, all: usize, why: &str) -> String {
 }
 
 pub fn too_many_edits(most: usize) -> String {
-    format!("A run has at most {most} edits; those beyond were left out.")
+    format!("A run can have at most {most} edits, so the rest were left out.")
 }
 
 pub fn parts_unread(parts: &[String]) -> String {
@@ -78,8 +78,5 @@ pub fn parts_unread(parts: &[String]) -> String {
     if parts.len() > 5 {
         named.push("…".into());
     }
-    format!(
-        "This page does not know what to make of these parts of its address: {}.",
-        named.join(", ")
-    )
+    format!("This page does not recognise these parts of its address: {}.", named.join(", "))
 }

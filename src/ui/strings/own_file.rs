@@ -10,7 +10,7 @@ pub fn reading(name: &str) -> String {
 }
 
 pub fn too_large(most_mib: u32) -> String {
-    format!("the file has more than {most_mib} MiB. Lessons and saved work are much smaller")
+    format!("the file is larger than {most_mib} MiB. Lessons and saved work are much smaller")
 }
 
 pub fn file_not_opened(name: &str, why: &str) -> String {
@@ -22,9 +22,7 @@ pub fn file_has_errors(name: &str) -> String {
 }
 
 pub fn needs_file(id: &str) -> String {
-    format!(
-        "This link needs the file of “{id}”. The link does not contain it. Open the file here, or ask the sender for it."
-    )
+    format!("This link needs the file of “{id}”. Open the file here, or ask the sender for it.")
 }
 
 pub fn from_file(name: &str, problems: usize) -> String {

@@ -2,8 +2,9 @@
 
 pub const LIFT_FOG: &str = "See everything";
 pub const FOG_LIFTED: &str = "You see everything again.";
-pub const PERSPECTIVE_NOTE: &str = "Only what it did, sent and read is here, by its own clock. Slow and dead look the same from here.";
-pub const PERSPECTIVE_ASLEEP: &str = "It sees nothing: it does not run.";
+pub const PERSPECTIVE_NOTE: &str = "You see only what this node did, sent and received, timed by \
+    its own clock. It cannot tell a slow peer from a crashed peer.";
+pub const PERSPECTIVE_ASLEEP: &str = "This node sees nothing because it is not running.";
 
 pub fn see_as(label: &str) -> String {
     format!("See as {label}")

@@ -1,7 +1,7 @@
 //! Texts for playback.
 
 pub const POSITION: &str = "Position in the run";
-pub const NOTHING_MORE_SEEN: &str = "Nothing more happens that it could see.";
+pub const NOTHING_MORE_SEEN: &str = "This node sees no further events.";
 
 pub fn at_speed(quarters: u32) -> String {
     format!("Speed {}.", speed(quarters))

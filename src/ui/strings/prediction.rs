@@ -5,7 +5,7 @@ pub const THE_ANSWER: &str = "The answer";
 pub const LET_THE_RUN_DECIDE: &str = "Let the run decide";
 pub const ROUNDS: [&str; 2] = ["first vote", "after talking"];
 pub const QUESTION_SKIPPED: &str = "The next question does not fit your numbers.";
-pub const ASK_UNCHANGED: &str = "Reset them and ask it";
+pub const ASK_UNCHANGED: &str = "Reset the numbers and ask";
 pub const ASK_AGAIN: &str = "Ask again";
 
 pub fn answer_tag(guessed: bool, happened: bool) -> Option<&'static str> {

@@ -1,6 +1,6 @@
 //! Texts for the selected event or lane.
 
-pub const NOT_YET_EXECUTED: &str = "Not executed yet.";
+pub const NOT_YET_EXECUTED: &str = "This line has not run yet.";
 pub const NOTHING_SELECTED: &str = "Nothing is selected.";
 pub const GO_THERE: &str = "Go there";
 pub const CLEAR: &str = "Clear";

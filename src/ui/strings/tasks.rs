@@ -6,12 +6,13 @@ pub const BACK_TO_STORY: &str = "Back to the story.";
 pub const STEPS_AND_HINTS: &str = "Steps and hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
-pub const SOLUTION_SHOWN: &str = "A solution is on screen. Play it. Your own run is one undo away.";
-pub const GOAL_IN_THIS_RUN: &str = "Reached: this run does it.";
+pub const SOLUTION_SHOWN: &str =
+    "A solution is on screen, ready to play. Undo brings your own run back.";
+pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
 pub const LEAVE_TASK: &str = "Back to the story";
 pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal.";
-pub const GOAL_REACHED: &str = "Goal reached: this run does it.";
+pub const GOAL_REACHED: &str = "You have reached the goal.";
 pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
 pub const STEP_GIVEN: &str = "Done for you:";
@@ -27,11 +28,14 @@ pub fn level(level: Option<Level>) -> &'static str {
 }
 
 pub fn sent(token: i64) -> String {
-    format!("Sent token {token}. What the resource does with it stands in the picture.")
+    format!("You sent token {token}. The picture shows whether it is accepted.")
 }
 
 pub fn goal_missed(solved_before: bool, missing: &str) -> String {
-    let lead =
-        if solved_before { "Reached before, but not in this run." } else { "Not reached yet." };
+    let lead = if solved_before {
+        "You reached the goal earlier, but not in this run."
+    } else {
+        "Not reached yet."
+    };
     format!("{lead} {missing}")
 }

@@ -16,13 +16,13 @@ pub const STEP_BY: &str = "Step by";
 pub const PLAY_SPEED: &str = "Speed";
 pub const FIXES: &str = "Fixes";
 pub const COMPARE_FIXED: &str = "Compare with the fixed run";
-pub const COMPARE_UNFIXED: &str = "Compare with the run without it";
+pub const COMPARE_UNFIXED: &str = "Compare with the unfixed run";
 pub const REAL_SERVER: &str = "Try it on a real server";
 pub const COPY_COMMANDS: &str = "Copy the commands";
 pub const COMMANDS_COPIED: &str = "Commands copied.";
 pub const COPY_REFUSED: &str = "The browser did not allow copying.";
 pub const RULES_AND_EVIDENCE: &str = "Rules and evidence";
-pub const ALL_RECORDINGS: &str = "All recordings of real servers, and what each rule rests on";
+pub const ALL_RECORDINGS: &str = "All recordings of real servers, and the evidence for each rule";
 pub const STEP_SIZES: [&str; 3] = ["event", "decision", "part"];
 
 pub fn event_number(event: usize, all: usize) -> String {

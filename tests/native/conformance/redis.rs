@@ -326,8 +326,8 @@ fn an_event_that_did_not_come_or_that_nobody_recorded_is_found() {
 fn what_is_not_modelled_is_named() {
     let cases: [(&[&str], &str); 8] = [
         (&["ZADD", "z", "1", "a"], "ZADD"),
-        (&["EVAL", "return 1", "0"], "EVAL of another script than the three"),
-        (&["SCRIPT", "LOAD", "return 1"], "SCRIPT LOAD of another script than the three"),
+        (&["EVAL", "return 1", "0"], "EVAL of an unknown script"),
+        (&["SCRIPT", "LOAD", "return 1"], "SCRIPT LOAD of an unknown script"),
         (&["CONFIG", "SET", "hz", "100"], "CONFIG SET hz 100"),
         (&["CONFIG", "SET", "maxmemory", "100mb"], "CONFIG SET maxmemory 100mb"),
         (&["CLIENT", "KILL", "x"], "CLIENT KILL"),
@@ -447,7 +447,7 @@ fn the_command_counts_steps_names_differences_and_says_with_its_exit_code_whethe
 
     let (code, out, err) = lockscope(&["replay", "good.jsonl", "broken.jsonl", "none"], &folder);
     assert_eq!((code, last(&out).as_str()), (2, "1 passed, 0 failed, 0 not modelled"));
-    assert!(err.contains("broken.jsonl:1: this is no JSON"), "{err}");
+    assert!(err.contains("broken.jsonl:1: invalid JSON"), "{err}");
     assert!(err.contains("none: this cannot be read"), "{err}");
 
     assert_eq!(lockscope(&["replay"], &folder).0, 2);

@@ -92,7 +92,7 @@ fn what_is_not_modelled_is_named_and_what_comes_behind_it_is_not_judged() {
         ("multi", json!({ "ops": [{ "op": "delete", "path": "/a", "n": 1 }] }), "delete with `n`"),
         ("setWatches", json!({ "relative_zxid": "long ago" }), "what a client has seen"),
         ("connect", json!({ "timeout_ms": 1, "session": 0, "read_only": true }), "`read_only`"),
-        ("connect", json!({ "timeout_ms": 1, "session": "session9" }), "that nobody has"),
+        ("connect", json!({ "timeout_ms": 1, "session": "session9" }), "an unknown session"),
         ("kazoo.lock", json!({}), "kazoo.lock"),
     ] {
         let who = if name.starts_with("kazoo.") { "K" } else { "A" };
@@ -342,12 +342,12 @@ fn steps_are_told_in_the_words_of_zk_cli() {
         (
             "connect",
             json!({ "timeout_ms": 10_000, "session": 0, "server": "role:leader" }),
-            "connect to the leader, time-out 10000 ms",
+            "connect to the leader, timeout 10000 ms",
         ),
         (
             "connect",
             json!({ "timeout_ms": 1, "session": "session2", "password": "wrong" }),
-            "connect, time-out 1 ms, session2 again, with a wrong password",
+            "connect, timeout 1 ms, session2 again, with a wrong password",
         ),
         (
             "create",
@@ -393,7 +393,7 @@ fn steps_are_told_in_the_words_of_zk_cli() {
     assert_eq!(
         reply_text("zookeeper", &said),
         "\"A\"\ncZxid zxid2, mZxid zxid2, pZxid zxid2, cversion 0, dataVersion 0, \
-         ephemeralOwner session1, dataLength 1\nzxid zxid4\nbefore it, events: 1"
+         ephemeralOwner session1, dataLength 1\nzxid zxid4\npreceding events: 1"
     );
     let error = json!({ "type": "error", "code": -103, "error": "BadVersion" });
     assert_eq!(reply_text("zookeeper", &error), "BadVersion (-103)");
@@ -449,7 +449,7 @@ fn every_field_of_a_change_of_the_world_is_understood_or_it_is_named_and_not_pla
         ("clock_step", json!({ "ms": 5, "node": "z1", "clock": "mono" }), "`clock` \"mono\""),
         ("note", json!({ "text": 5 }), "note with `text` 5"),
         ("heal", json!({}), "heal without `between`"),
-        ("heal", json!({ "between": ["z1", "A"] }), "a heal of a way which is not cut"),
+        ("heal", json!({ "between": ["z1", "A"] }), "a heal of a link which is not cut"),
     ] {
         named(env(name, args), said);
     }
@@ -510,7 +510,7 @@ fn a_client_with_a_library_does_nothing_past_it_and_is_stopped_once() {
     for (rest, said) in [
         (vec![goes_on.clone()], "which is not stopped"),
         (vec![stop.clone(), stop.clone()], "which is stopped"),
-        (vec![create("K", "/b", "zxid3")], "create past the library of K"),
+        (vec![create("K", "/b", "zxid3")], "create that bypasses the library of K"),
         (vec![env("drop_connection", json!({ "client": "K" }))], "drop_connection with `client`"),
         (vec![env("ping", json!({ "client": "K" }))], "ping with `client` \"K\""),
     ] {
@@ -643,10 +643,10 @@ fn what_is_cut_or_healed_or_dropped_was_not_so_before() {
     ];
     assert_eq!(three(&at, &good, &[]).differences, []);
     for (rest, said) in [
-        (vec![heal("follower1")], "a heal of a way which is not cut"),
-        (vec![cut("follower2"), heal("follower1")], "a heal of a way which is not cut"),
+        (vec![heal("follower1")], "a heal of a link which is not cut"),
+        (vec![cut("follower2"), heal("follower1")], "a heal of a link which is not cut"),
         (vec![cut("follower1"), heal("follower1"), heal("follower1")], "which is not cut"),
-        (vec![cut("follower1"), cut("follower1")], "a partition of a way which is cut"),
+        (vec![cut("follower1"), cut("follower1")], "a partition of a link which is cut"),
         (vec![drop.clone(), drop.clone()], "a drop_connection of A, which has none"),
     ] {
         let replayed = three(&at, &rest, &[]);

@@ -219,11 +219,11 @@ fn a_run_that_words_link_to_may_say_what_it_shows_and_where() {
     assert_eq!(said("grant client-b", &[link]), Vec::<String>::new());
     let unseen = said("grant client-b", &[]);
     assert!(
-        matches!(unseen.as_slice(), [e] if e.starts_with("no words lead to this run")),
+        matches!(unseen.as_slice(), [e] if e.starts_with("no link leads to this run")),
         "{unseen:?}"
     );
     let never = said("expire client-b", &[link]);
-    assert!(matches!(never.as_slice(), [e] if e.contains("where links arrive")), "{never:?}");
+    assert!(matches!(never.as_slice(), [e] if e.contains("at which links open")), "{never:?}");
     let nobody = said("grant client-z", &[link]);
     assert!(matches!(nobody.as_slice(), [e] if e.contains("client-z")), "{nobody:?}");
 }

@@ -161,16 +161,19 @@ fn every_open_condition_of_every_task_has_a_sentence() {
 fn the_sentence_names_the_part_that_fails() {
     let run = race().run();
     for (goal, sentence) in [
-        ("grants == 2 and stale_rejected >= 1", "No stale write was rejected yet."),
+        ("grants == 2 and stale_rejected >= 1", "No stale write has been rejected yet."),
         (
             "paused_us > 0 and paused_us < 9000000",
-            "The pauses last 12 s; they must stay below 9 s.",
+            "The pauses last 12 s, but they must stay below 9 s.",
         ),
-        ("not (stalled or stale_accepted)", "1 stale write was accepted; that must not happen."),
-        ("80 >= balance", "The final “balance” is 90; it must be at most 80."),
+        (
+            "not (stalled or stale_accepted)",
+            "1 stale write was accepted, but the goal does not allow that.",
+        ),
+        ("80 >= balance", "The final “balance” is 90, but it must be at most 80."),
         (
             "stalled or stale_rejected",
-            "No client was left waiting yet. Or: no stale write was rejected yet.",
+            "No client has been left waiting yet. Or: no stale write has been rejected yet.",
         ),
         ("no pause client-a", "Client A must not be paused."),
         ("setting lease.ttl 5s", "The TTL must be 5 s for the whole run."),

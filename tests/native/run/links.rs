@@ -165,17 +165,17 @@ fn links_of_other_editions_open_with_the_reason() {
     let stamp = format!("v={VERSION}.{RULES}.");
     let first = |address: &str| open(address).notices.notes.join(" ");
     let newer = first(&(address.replace(&stamp, "v=9.9.") + "&tempo=3"));
-    assert!(newer.contains("newer edition") && newer.contains("tempo=3"), "{newer}");
-    assert!(newer.contains("was left out"), "what it cannot read it does not guess: {newer}");
+    assert!(newer.contains("newer Lockscope") && newer.contains("tempo=3"), "{newer}");
+    assert!(newer.contains("left them out"), "what it cannot read it does not guess: {newer}");
     let older = first(&address.replace(&stamp, "v=0.1."));
-    assert!(older.contains("version 0, and this page reads version 1"), "{older}");
+    assert!(older.contains("version 0, but this page reads version 1"), "{older}");
     // The run may be identical under another rules version. The warning then says so.
     let rules = first(&address.replace(&stamp, "v=1.999."));
-    assert!(rules.contains("Rules of the simulation have changed"), "{rules}");
+    assert!(rules.contains("The simulation’s rules have changed"), "{rules}");
     assert!(rules.contains("comes out the same"), "{rules}");
     let hash = address.split(['.', '&']).nth(3).expect("the mark of the run");
     let other = first(&address.replace(&stamp, "v=1.999.").replacen(hash, "AAAA", 1));
-    assert!(other.contains("does not come out"), "{other}");
+    assert!(other.contains("differs from the shared run"), "{other}");
 }
 
 #[test]

@@ -316,17 +316,17 @@ fn orders_that_nobody_can_carry_out_are_errors_that_say_why() {
         24: found `redis-b`, expected `to`
         27: no node `redis-c`; the nodes are `client-a`, `client-b`, `redis-a`, `redis-b` and `resource`; did you mean `redis-a`?
         27: found the same node twice, expected two
-        27: `client-a` is no server of the lock service; those are `redis-a` and `redis-b`
-        0: found `fail-over`, expected a moment before it, such as `at 3s fail-over …`
+        27: `client-a` is not a server of the lock service; its servers are `redis-a` and `redis-b`
+        0: found `fail-over`, expected a time before it, such as `at 3s fail-over …`
         20: no lock `lok`; the locks are `lock`
         19: the line ends here, expected the name of a lock
-        12: `resource` is no server of the lock service; those are `redis-a` and `redis-b`
-        27: `client-a` is no server of the lock service; those are `redis-a`
-        6: no `fail-over` under `redlock`: its masters know nothing of each other, and none has a replica
-        6: no `evict` under `lease`: its servers throw out nothing that they were told
-        10: `redis.replicas` holds for a whole run; write it without `at`
-        0: an edit changes how many nodes there are; write it into the scenario
-        8: found `shared`, but a lock on Redis is one key, which one client has; write `acquire` alone
+        12: `resource` is not a server of the lock service; its servers are `redis-a` and `redis-b`
+        27: `client-a` is not a server of the lock service; its servers are `redis-a`
+        6: `redlock` does not support `fail-over`: its Redis nodes are independent and have no replicas
+        6: `lease` does not support `evict`: its servers never evict data
+        10: `redis.replicas` is fixed for the whole run; write it without `at`
+        0: an edit cannot change the number of nodes; put this setting in the scenario
+        8: found `shared`, but a Redis lock is one key with a single holder; write `acquire` alone
     "#]].assert_eq(&all.map(|line| line + "\n").concat());
 }
 

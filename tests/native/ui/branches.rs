@@ -156,7 +156,7 @@ fn a_branch_whose_run_is_gone_says_so_and_stays() {
         kept.branches.visit(run_key, None, Micros::ZERO);
     }
     let state = race_in_workbench().recall(kept, &[]);
-    for (run_key, why) in [(gone, "no such run"), (bad, "character 7")] {
+    for (run_key, why) in [(gone, "no longer has that run"), (bad, "character 7")] {
         let tried = state.after(Action::Work(WorkAction::Branch(run_key.id())));
         let (id, told) = tried.work.unopened.clone().expect("it is said");
         assert_eq!(id, run_key.id(), "where the button is");
@@ -187,7 +187,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
             ),
             "{words}"
         );
-        assert!(words.contains(" Without it: Resource accepts"), "{words}");
+        assert!(words.contains(" Without the fix: Resource accepts"), "{words}");
         let tones = comparison.verdicts().expect("both run").map(|v| v.tone);
         assert_eq!(tones, [Tone::Fenced, Tone::Harm]);
         let figures: Vec<&str> = comparison.figures().iter().map(|f| f.0.key).collect();
@@ -242,7 +242,7 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
         words.contains("Then with the fix: Client A sends a read of seats with token 41."),
         "{words}"
     );
-    assert!(words.contains("Without it: Client A sends a read of seats."), "{words}");
+    assert!(words.contains("Without the fix: Client A sends a read of seats."), "{words}");
 }
 
 #[test]
@@ -260,7 +260,7 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     for (edits, expected) in [
         (vec![one, two], ""),
         (vec![one], ", without: set resource.check token"),
-        (vec![], ", with nothing done to it"),
+        (vec![], ", with no edits"),
         (
             vec!["pause client-a before write#1 for 8s", two],
             ", with: pause client-a before write#1 for 8s, changed",

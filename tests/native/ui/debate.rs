@@ -34,12 +34,12 @@ fn what_is_wrong_with_a_debate_or_a_label_is_said_at_its_place() {
         ),
         ("id = \"K8\"", "id = \"K7\"", "found the point `K7` twice", "id = \"K7\""),
         ("id = \"K8\"", "id = \"claim-8\"", "at most four letters and digits", "claim-8"),
-        ("answers = [\"K5\"]", "answers = [\"K9\"]", "no point `K9`; there is `K1`", "K9"),
-        ("answers = [\"K5\"]", "answers = [\"R4\"]", "of the same speaker", "R4"),
+        ("answers = [\"K5\"]", "answers = [\"K9\"]", "no point `K9`; the points are `K1`", "K9"),
+        ("answers = [\"K5\"]", "answers = [\"R4\"]", "by the same speaker", "R4"),
         (
             "by = \"Martin Kleppmann\"\ntitle = \"A clock leaps\"",
             "by = \"Nobody\"\ntitle = \"A clock leaps\"",
-            "found 3 who speak, expected two",
+            "found 3 speakers, expected two",
             "[[debate]]",
         ),
         (
@@ -59,7 +59,7 @@ fn what_is_wrong_with_a_debate_or_a_label_is_said_at_its_place() {
         (
             "needs = \"set resource.check version\"",
             "needs = \"set resource.check token\"",
-            "no defence `set resource.check token`",
+            "no fix `set resource.check token`",
             "needs",
         ),
         (
@@ -169,7 +169,7 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     assert!(!trial.stays());
     assert_eq!(trial.outcomes.len(), 6);
     let words = format!("{:?}", pinned.notices.spoken.1);
-    assert!(words.contains("fell off: 6 of 6 attacks did harm"), "{words}");
+    assert!(words.contains("fell off because 6 of 6 attacks did harm"), "{words}");
     // One action shows the successful attack on the same design. The trial's result is kept.
     let shown = pinned.after(Action::Debate(DebateAction::ShowAttack(4)));
     assert_eq!(shown.lesson.variants[shown.variant].name, "paused");
@@ -204,8 +204,8 @@ fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
     let pinned = tried(open(FILE).after(Action::Edit(EditAction::Defend(4))));
     assert!(pinned.trial.clone().expect("it was pinned").stays());
     let words = format!("{:?}", pinned.notices.spoken.1);
-    assert!(words.contains("stays: none of the 6 attacks did harm"), "{words}");
-    assert!(words.contains("no proof"), "{words}");
+    assert!(words.contains("stays because none of the 6 attacks did harm"), "{words}");
+    assert!(words.contains("might still break"), "{words}");
     // Taking the defence away takes the label away.
     assert!(pinned.after(Action::Edit(EditAction::Defend(4))).trial.is_none());
     // In a lesson without a label there is nothing to pin.
@@ -229,8 +229,12 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
     }
     // The figures come from the runs: a clock breaks one promise, and a paused holder outlives
     // another.
-    assert!(page.contains("Promises broken 1 · outlived 0 · granted twice 1. Something is wrong."));
-    assert!(page.contains("Promises broken 0 · outlived 1 · granted twice 0. Something is wrong."));
+    assert!(
+        page.contains("Leases ended early 1 · overrun 0 · granted twice 1. The data is wrong.")
+    );
+    assert!(
+        page.contains("Leases ended early 0 · overrun 1 · granted twice 0. The data is wrong.")
+    );
     let rows = page.split("<table class=\"events pinned\">").nth(1).expect("it is there");
     let rows: Vec<&str> = rows.split("</table>").next().unwrap_or("").split("<tr>").collect();
     let row = |name: &str| *rows.iter().find(|r| r.contains(name)).expect(name);

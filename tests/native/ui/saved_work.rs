@@ -283,11 +283,11 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let name = format!("{KEY}{}", state.lesson.id);
     let text = browser.get(&name).expect("it was written");
     for (from, to, why) in [
-        ("{", "", "it is no JSON, character 12: expected the end"),
-        ("\"lockscope\":2", "\"lockscope\":4", "it is of version 4, and this page reads 3"),
+        ("{", "", "it is not valid JSON, character 12: expected the end"),
+        ("\"lockscope\":2", "\"lockscope\":4", "it has version 4, but this page reads 3"),
         ("\"lockscope\":2", "\"other\":1", "`lockscope`: expected a version"),
         ("\"lessons\":{", "\"lesson\":{", "`lessons`: expected lessons by their ids"),
-        ("\"lease-expiration\":{", "\"<b>\":{", "“<b>” is no id of a lesson"),
+        ("\"lease-expiration\":{", "\"<b>\":{", "“<b>” is not a lesson id"),
         ("\"run\":\"base\"", "\"run\":7", "branches.1.run`: expected a text"),
         ("\"run\":\"base\"", "\"ran\":7", "branches.1`: expected a field `run`"),
         ("\"edits\":1,", "\"edits\":[null],", ".edits.1`: expected a text"),
@@ -297,7 +297,7 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
             "\"edits\":9000000000000000000,",
             ".edits`: expected the number of a list",
         ),
-        ("\"lists\":[0,", "\"lists\":[1,", "edits`: expected a list of edits that can be followed"),
+        ("\"lists\":[0,", "\"lists\":[1,", "edits`: expected a valid list of edits"),
         ("\"made\":1,", "\"made\":18446744073709551615,", ".made`: expected a whole number"),
         ("\"undo\":[", "\"undo\":{},\"x\":[", "undo`: expected a list"),
     ] {
@@ -569,7 +569,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
     let words = import_summary(&came, "herd", true);
-    assert!(words.contains("280 older ones are not here. A name keeps a run."), "{words}");
+    assert!(words.contains("dropped 280 older ones. Name a run to keep it."), "{words}");
 }
 
 #[test]

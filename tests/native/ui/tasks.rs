@@ -73,12 +73,12 @@ fn a_goal_is_said_once() {
     );
     let reached = state.after(Action::Playback(PlaybackAction::End));
     let words = |state: &State| format!("{:?}", state.notices.spoken.1);
-    assert!(words(&reached).contains("Goal reached"), "{}", words(&reached));
+    assert!(words(&reached).contains("You have reached the goal"), "{}", words(&reached));
     let again = after(
         reached,
         [Action::Playback(PlaybackAction::Start), Action::Playback(PlaybackAction::End)],
     );
-    assert!(!words(&again).contains("Goal reached"), "{}", words(&again));
+    assert!(!words(&again).contains("You have reached the goal"), "{}", words(&again));
 }
 
 #[test]
@@ -188,11 +188,11 @@ fn in_a_task_nothing_is_asked_and_the_verdict_is_not_kept_back() {
 #[test]
 fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
     for (from, to, said, at) in [
-        ("[^packets]", "[^pakets]", "no evidence `pakets`; there is `promise`", "[^pakets]"),
+        ("[^packets]", "[^pakets]", "no evidence `pakets`; the entries are `promise`", "[^pakets]"),
         (
             "id = \"packets\"",
             "id = \"parcels\"",
-            "expected `[^parcels]` in the words",
+            "expected `[^parcels]` in the text",
             "id = \"parcels\"",
         ),
         (
@@ -236,7 +236,7 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
         (
             "variant = \"checked\"",
             "variant = \"own-check\"",
-            "fulfils it already",
+            "already reaches the goal",
             "done = [\"corruption >= 1\", \"check",
         ),
         (
@@ -261,7 +261,7 @@ fn why_at_the_very_end_asks_about_the_last_event() {
     assert_eq!(asked.selection.chosen, ended.show.last());
     assert!(
         asked.selection.asked.is_some()
-            && format!("{:?}", asked.notices.spoken.1).contains("How it came about"),
+            && format!("{:?}", asked.notices.spoken.1).contains("explains the causes"),
         "{:?}",
         asked.notices.spoken
     );

@@ -60,7 +60,7 @@ fn the_shortest_pause_is_found_without_a_pause_and_follows_the_ttl() {
         |state: State| state.after(Action::Search(SearchAction::ShortestPause)).found.unwrap();
     for (state, borrowed) in [(race(), false), (healthy(), true)] {
         let found = find(state);
-        assert_eq!(found.heading(), "9.201 s corrupts. 9.2 s does not.");
+        assert_eq!(found.heading(), "9.201 s corrupts the data, but 9.2 s does not.");
         assert_eq!(found.borrowed, borrowed);
     }
     let longer = edited(&healthy(), EditAction::Ttl(Micros::from_secs(20)));
