@@ -6,7 +6,7 @@ use super::verdict_counts::{Count, counts};
 use crate::run::{Divergence, Run};
 use crate::sim::EventId;
 
-/// `Until 13.25 s both runs are the same. Then in run 1: Resource accepts … In run 2: Resource rejects …`
+/// Says until when two runs are the same, and what happens next in each.
 /// `sides` are the words for the two: `in run 1` and `In run 2`.
 pub fn divergence(
     here: &Run,
@@ -19,8 +19,8 @@ pub fn divergence(
     };
     let (one, other) = (side(here, divergence.here), side(there, divergence.there));
     let until = match divergence.at.0 {
-        0 => "From the very start the runs differ.".to_string(),
-        _ => format!("Until {} both runs are the same.", moment(divergence.at)),
+        0 => "The runs differ from the start.".to_string(),
+        _ => format!("Both runs are the same until {}.", moment(divergence.at)),
     };
     let at = |run: &Run, id: Option<EventId>| id.map(|id| run.record.event(id).at);
     let (a, b) = (at(here, divergence.here), at(there, divergence.there));

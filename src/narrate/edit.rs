@@ -1,6 +1,7 @@
 //! An edit in words: fills the templates of the fault table.
 
-use super::format::{fill_template, span};
+use super::articles::with_article;
+use super::format::{capital, fill_template, ordinal, span};
 use crate::run::{Edit, EditArgument, EditTarget, Names, Ways, When};
 use crate::sim::Micros;
 
@@ -9,23 +10,25 @@ pub fn edit_text(names: &Names, edit: &Edit, template: &str) -> String {
     fill_template(template, &|placeholder| value(names, edit, placeholder))
 }
 
-/// An edit as a sentence: `Client A pauses for 12 s before its write.`
+/// An edit as a sentence: `Client A is paused for 12 s before its write.`
 pub fn edit_sentence(names: &Names, edit: &Edit) -> String {
     let mut template = edit.fault.says.to_string();
     if let EditTarget::Task(..) = edit.target {
-        template = template.replace("{node}", "{node}’s task {task}");
+        template = template.replace("{node}", "{node}’s task “{task}”");
     }
     if let EditTarget::Links(Ways::OneWay(..)) = edit.target {
-        template += " one way";
+        template += " in one direction";
     }
     if let (Some(word), Some(_)) = (edit.fault.form.duration_word(), edit.lasts) {
         template += &format!(" {word} {{span}}");
     }
     let what = edit_text(names, edit, &template);
+    // A setting's key keeps its spelling.
+    let what = if edit.setting().is_some() { what } else { capital(&what) };
     match &edit.when {
         When::At(at) => format!("{what} at {}.", span(*at)),
         When::Before(word, 1) => format!("{what} before its {word}."),
-        When::Before(word, number) => format!("{what} before its {word} number {number}."),
+        When::Before(word, number) => format!("{what} before its {} {word}.", ordinal(*number)),
         When::Untimed => format!("{what}."),
     }
 }
@@ -34,7 +37,9 @@ fn value(names: &Names, edit: &Edit, placeholder: &str) -> Option<String> {
     let [near, far] = ends(&edit.target);
     Some(match (placeholder, &edit.target, &edit.argument, &edit.when) {
         ("target", EditTarget::Setting(key), ..) => key.clone(),
-        ("target", EditTarget::Task(_, task), ..) => format!("{task}, {}", labels(names, near)),
+        ("target", EditTarget::Task(_, task), ..) => {
+            format!("{}’s task “{task}”", labels(names, near))
+        }
         ("target" | "node", ..) => labels(names, near),
         ("peer", ..) if !far.is_empty() => labels(names, far),
         ("task", EditTarget::Task(node, task), ..) => {
@@ -67,6 +72,6 @@ fn ends(target: &EditTarget) -> [&[String]; 2] {
 }
 
 fn labels(names: &Names, ids: &[String]) -> String {
-    let label = |id: &String| names.find(id).map_or(id, |p| &names.node(p).label).clone();
+    let label = |id: &String| with_article(names.find(id).map_or(id, |p| &names.node(p).label));
     ids.iter().map(label).collect::<Vec<_>>().join(" and ")
 }

@@ -1,6 +1,7 @@
 //! Describes the bounds of an exhaustive search. The search's counts mean nothing without them.
 
-use super::format::{and, span, thousands};
+use super::articles::with_article;
+use super::format::{and, quoted, span, thousands};
 use crate::run::NodeKind;
 use crate::search::{ExhaustiveSearch, SearchGoal};
 
@@ -8,27 +9,26 @@ use crate::search::{ExhaustiveSearch, SearchGoal};
 /// until the baseline runs have finished.
 pub fn without_pause(search: &ExhaustiveSearch) -> Option<String> {
     let (comes, comes_not) = match search.aim() {
-        SearchGoal::Harm => ("harm is done", "no harm is done"),
-        SearchGoal::Corruption => ("the resource is corrupted", "the resource is not corrupted"),
+        SearchGoal::Harm => ("The run does harm", "The run does no harm"),
+        SearchGoal::Corruption => ("The data is corrupted", "The data stays consistent"),
         SearchGoal::Overlap => {
-            ("two clients believe against each other", "no two clients believe against each other")
+            ("The lock has two holders at once", "The lock never has two holders at once")
         }
-        SearchGoal::Stall => ("a client is left waiting", "no client is left waiting"),
+        SearchGoal::Stall => ("A client is left waiting", "No client is left waiting"),
     };
     let mut there = Vec::new();
     for row in &search.rows {
         if row.plain?.met {
-            there.push(if row.check == "none" { "nothing" } else { &row.check });
+            there.push(quoted(&row.check));
         }
     }
     Some(match there.len() {
-        0 => format!("Without a pause {comes_not}."),
-        n if n == search.rows.len() => format!(
-            "Without any pause, {comes} already, whatever the resource checks: no pause is to blame for that."
-        ),
+        0 => format!("{comes_not} if no client is paused."),
+        n if n == search.rows.len() => {
+            format!("{comes} even without a pause, whichever check the resource uses.")
+        }
         _ => format!(
-            "Without any pause, {comes} already where the resource checks {}: there, no pause is to blame for \
-             that.",
+            "{comes} even without a pause if the resource's check is {}.",
             there.join(" or ")
         ),
     })
@@ -40,42 +40,42 @@ pub fn bounds(search: &ExhaustiveSearch) -> Vec<String> {
     if search.untried_places > 0 {
         let left = search.untried_places;
         let s = if left == 1 { "" } else { "s" };
-        let why = if search.exhausted { worked(search) } else { String::new() };
-        said.push(format!("The run is long: its last {left} instruction{s} are not tried{why}."));
+        let why = if search.exhausted { worked(search) } else { " because the run is long".into() };
+        said.push(format!("The search skips the last {left} instruction{s}{why}."));
     }
     if search.untried_schedules > 0 {
         let left = search.untried_schedules;
         let s = if left == 1 { "" } else { "s" };
-        said.push(format!("The last {left} schedule{s} are not tried{}.", worked(search)));
+        said.push(format!("The search skips the last {left} schedule{s}{}.", worked(search)));
     }
     if search.counted() {
         said.push(how_long_it_is(search));
     }
     if let Some(period) = search.period {
         said.push(format!(
-            "Where all others only repeat themselves, at the latest every {}, a later return meets what one \
-             of a period before met: those of one period are tried, and those so late that the run ends \
-             before their consequences do.",
+            "When the other nodes only repeat a cycle of at most {}, the search tries the pauses \
+             that end within one cycle. The search also tries pauses that end too late for the \
+             run to show all their effects.",
             span(period)
         ));
     }
     said.push(
-        "An order is what each node sees, one thing after the other, and what the judge weighs."
+        "Two runs count as one order if each node and the verdict see the same event sequence."
             .into(),
     );
     said.push(format!(
-        "Seed {}; settings and other edits as they are here; the run ends at {} at the latest.",
+        "Each run uses seed {} with the current settings and edits, and lasts at most {}.",
         search.seed,
         span(search.until)
     ));
     if search.left_out > 0 {
         said.push(match search.left_out {
-            1 => "The edit that stops a process is left out.".into(),
-            n => format!("{n} edits that stop a process are left out."),
+            1 => "The search ignores the edit that already pauses a process.".into(),
+            n => format!("The search ignores the {n} edits that already pause a process."),
         });
     }
     said.push(
-        "Not tried: two pauses, a pause in the middle of waiting or working, any other fault."
+        "The search does not try two pauses, a pause during an instruction, or other faults."
             .into(),
     );
     said
@@ -83,28 +83,28 @@ pub fn bounds(search: &ExhaustiveSearch) -> Vec<String> {
 
 /// The clause that explains why a search stopped early.
 fn worked(search: &ExhaustiveSearch) -> String {
-    format!(": the search ends after {} events", thousands(search.most))
+    format!(" because it stops after {} events", thousands(search.most))
 }
 
 fn where_it_begins(search: &ExhaustiveSearch) -> String {
     let clients = search.names.of_kind(NodeKind::Client).filter_map(|client| {
         let count = search.places.iter().filter(|p| p.0 == client).count();
-        (count > 0).then(|| format!("{} {count}", search.names.node(client).label))
+        (count > 0)
+            .then(|| format!("{count} in {}", with_article(&search.names.node(client).label)))
     });
     let (clients, count) = (and(&clients.collect::<Vec<_>>()), search.places.len());
     if count == 0 && search.exhausted {
         return format!(
-            "There is too much to try: all that a pause before its first instruction can \
-             bring about takes more than {} events.",
+            "The search is too large because the first instruction alone needs over {} events.",
             thousands(search.most)
         );
     }
     if count == 0 {
-        return "No client executes an instruction, so that there is nothing to pause.".into();
+        return "No client executes an instruction, so there is nothing to pause.".into();
     }
-    let which = if count == 1 { "the one".into() } else { format!("any of the {count}") };
+    let which = if count == 1 { "the only".into() } else { format!("each of the {count}") };
     let s = if count == 1 { "" } else { "s" };
-    format!("One pause, right before {which} instruction{s} that the clients execute: {clients}.")
+    format!("The search tries a pause right before {which} executed instruction{s} ({clients}).")
 }
 
 fn how_long_it_is(search: &ExhaustiveSearch) -> String {
@@ -112,11 +112,12 @@ fn how_long_it_is(search: &ExhaustiveSearch) -> String {
     let turned = search.schedules.iter().filter(|s| s.turned).count();
     let turned = match turned {
         0 => String::new(),
-        n => format!(", {n} of them with timers first on resume"),
+        n => format!(" In {n} of the schedules, timers fire first when the client wakes up."),
     };
     format!(
-        "For each of them one length for every order that a length can bring about: {} schedules{turned}, \
-         the longest pause {}. Longer ones change no order any more, as long as the run goes on.",
+        "The search tries one pause length per possible order of events, which makes {} \
+         schedules.{turned} The longest pause is {}, because longer pauses give no new order \
+         before the run ends.",
         search.schedules.len(),
         span(longest)
     )

@@ -1,18 +1,20 @@
 //! Sentences for the judge's findings, either standalone or appended to an event's sentence.
 
-use super::format::{and, capital, count, one_line, span};
+use super::articles::sentence_case;
+use super::format::{and, count, one_line, ordinal, quoted, span};
 use super::narrator::Narrator;
 use crate::judge::{
     Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
 };
 use crate::run::Run;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::sim::{Binary, EventId, Expr, Micros, ProcId};
 
 /// Each finding in words, with the event that shows it, in the order of the events.
 pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     let narrator = Narrator::of(run);
     let found = run.judgement.findings.iter();
-    let mut said: Vec<_> = found.map(|f| (f.event(), narrator.finding(f))).collect();
+    let mut said: Vec<_> =
+        found.map(|f| (f.event(), sentence_case(&narrator.finding(f)))).collect();
     said.dedup();
     // A finding that is irrelevant under these settings is counted, but gets no sentence.
     said.retain(|f| !f.1.is_empty());
@@ -20,6 +22,11 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
 }
 
 impl Narrator<'_> {
+    /// The findings of the narrated events.
+    pub fn findings_so_far(&self) -> impl Iterator<Item = &Finding> {
+        self.judged.findings.iter().filter(|f| (f.event().0 as usize) < self.events.len())
+    }
+
     /// The findings attached to an event.
     pub fn found_at(&self, id: EventId) -> &[Finding] {
         let found = &self.judged.findings;
@@ -28,12 +35,12 @@ impl Narrator<'_> {
         &found[first..first + length]
     }
 
-    /// Whether the write of an event came late.
-    pub fn is_late(&self, id: EventId) -> bool {
-        let late = |f: &Finding| {
+    /// Whether the write of an event is stale.
+    pub fn is_stale(&self, id: EventId) -> bool {
+        let stale = |f: &Finding| {
             matches!(f, Finding::StaleAccepted { .. } | Finding::StaleRejected { .. })
         };
-        self.found_at(id).iter().any(late)
+        self.found_at(id).iter().any(stale)
     }
 
     /// The consequences of an event, as sentences to append to the event's sentence.
@@ -56,31 +63,38 @@ impl Narrator<'_> {
         let event = finding.event();
         match finding {
             Finding::StaleAccepted { .. } if lost => None,
-            Finding::StaleAccepted { .. } => self.why_late(event),
-            // The event's sentence already says "late" and gives the reason for the rejection.
+            Finding::StaleAccepted { .. } => self.why_stale(event),
+            // The event's sentence already says "stale" and gives the reason for the rejection.
             Finding::StaleRejected { .. } => None,
-            Finding::Outlived { .. } if self.is_late(event) => None,
+            Finding::Outlived { .. } if self.is_stale(event) => None,
             Finding::Outlived { grant, .. } => Some(self.outlived(*grant, event)),
             Finding::Overlap { lock, from, to, clients, .. } => {
                 let lasted = (*to <= self.now).then(|| to.since(*from));
                 Some(self.so_does(event, *lock, lasted, clients))
             }
-            Finding::LostUpdate { lost, .. } => Some(self.replaced(event, *lost)),
+            Finding::LostUpdate { lost, .. } => {
+                Some(format!("The write overwrites {}.", self.overwritten(event, *lost)))
+            }
             Finding::Corruption { culprit, .. } => Some(self.corrupted(event, *culprit)),
             Finding::LegitRejected { .. } => {
-                let holder = self.label(self.client(event)?);
+                let holder = self.name(self.client(event)?);
                 let lock = match self.run.record.event(event).note() {
                     Some(Testimony::Reject(op, ..)) => self.lock(op.lock),
                     _ => "the lock".into(),
                 };
                 let lags = crate::run::why::lag(self.run, event).map_or_else(String::new, |lag| {
-                    format!("{} lags and does not know it, so that ", self.label(lag.server))
+                    format!(
+                        " {} lags behind, so it does not know the new holder yet.",
+                        self.name(lag.server)
+                    )
                 });
-                Some(format!("Yet {holder} holds {lock}: {lags}the rightful holder is refused."))
+                Some(format!("{holder} is rejected even though it holds {lock}.{lags}"))
             }
             Finding::Torn { section, .. } => Some(self.torn(*section, event)),
             Finding::InvariantBroken { .. } => Some(self.invariant_broken(event)),
-            Finding::Duplicate { job, .. } => Some(self.duplicate(*job)),
+            Finding::Duplicate { job, .. } => {
+                Some(format!("{} has now run again, which is duplicate work.", self.job(*job)))
+            }
             Finding::DoubleGrant { .. } => self.double_grant(event),
             Finding::Broken { grant, .. } => Some(self.broken(*grant, event)),
             // Token order is irrelevant if no node compares tokens.
@@ -92,34 +106,41 @@ impl Narrator<'_> {
     /// A finding as a sentence that stands on its own.
     fn finding(&self, finding: &Finding) -> String {
         let event = finding.event();
-        let operation = |event| {
-            self.operation(event, self.is_late(event)).unwrap_or_else(|| "An operation".into())
-        };
+        let (me, operation) = (self.actor(event), self.named(event));
         match finding {
-            Finding::StaleAccepted { .. } => format!("{} was accepted.", operation(event)),
-            Finding::StaleRejected { .. } => format!("{} was rejected.", operation(event)),
+            Finding::StaleAccepted { .. } => format!("{me} accepted {operation}."),
+            Finding::StaleRejected { .. } => format!("{me} rejected {operation}."),
             Finding::LegitRejected { .. } => {
-                format!("{} was rejected although its client held the lock.", operation(event))
+                format!("{me} rejected {operation} although that client held the lock.")
             }
             Finding::Outlived { grant, .. } => {
-                let whose = self.holder(*grant).map_or_else(String::new, |p| self.whose(p));
-                format!("{} arrived after {whose} promise was over.", operation(event))
+                format!("{operation} arrived too late. {}", self.outlived(*grant, event))
             }
             Finding::LostUpdate { lost, .. } => {
-                format!("An update was lost. {}", self.replaced(event, *lost))
+                format!("{operation} overwrote {}.", self.overwritten(event, *lost))
             }
             Finding::Overlap { lock, from, to, clients, .. } => {
-                let clients: Vec<String> = clients.iter().map(|c| self.label(*c)).collect();
-                let (who, lock) = (and(&clients), self.lock(*lock));
-                format!("{who} believed they held {lock} for {}.", span(to.since(*from)))
+                let clients: Vec<String> = clients.iter().map(|c| self.name(*c)).collect();
+                let (who, lock, lasted) = (and(&clients), self.lock(*lock), span(to.since(*from)));
+                format!("{who} thought they held {lock} at the same time for {lasted}.")
             }
             Finding::DoubleGrant { .. } => {
-                let lock = self.lock_of(Grant(event));
+                let (service, lock) = (self.service(), self.lock_of(Grant(event)));
                 let still = self.double_grant(event).unwrap_or_default();
-                format!("{} was granted twice. {still}", capital(&lock))
+                format!("{service} granted {lock} twice. {still}")
             }
             _ => self.consequence(finding, false).unwrap_or_default(),
         }
+    }
+
+    /// Describes an operation, and calls it stale if it was.
+    pub fn named(&self, event: EventId) -> String {
+        self.operation(event, self.is_stale(event)).unwrap_or_else(|| "an operation".into())
+    }
+
+    /// The name of the client that received a grant.
+    pub fn holder_name(&self, grant: Grant) -> String {
+        self.holder(grant).map_or_else(|| "the holder".into(), |client| self.name(client))
     }
 
     /// The client that received a grant.
@@ -133,38 +154,38 @@ impl Narrator<'_> {
         self.lock(lock.unwrap_or(LockId(0)))
     }
 
-    fn why_late(&self, event: EventId) -> Option<String> {
+    fn why_stale(&self, event: EventId) -> Option<String> {
         let Testimony::Accept(op, ..) = self.run.record.event(event).note()? else {
             return None;
         };
         let newer = self.newer_grant(op, event)?;
-        let (who, lock) = (self.label(newer.client), self.lock(newer.lock));
+        let (who, lock) = (self.name(newer.client), self.lock(newer.lock));
         // If the check and the write are not atomic, the write may have arrived in time.
         let gap =
             matches!(&*self.setting("resource.check", event), "token-racy" | "session" | "gateway");
-        let then = if gap { "was written" } else { "arrived" };
+        let then = if gap { "was applied" } else { "arrived" };
         Some(format!(
-            "{who} had been granted {lock}{} before it {then}.",
+            "{who} got {lock}{} before the write {then}.",
             self.bracket(newer.grant, event)
         ))
     }
 
-    fn outlived(&self, grant: Grant, event: EventId) -> String {
+    /// Says why a client could no longer rely on a grant when its operation arrived.
+    pub fn outlived(&self, grant: Grant, event: EventId) -> String {
+        let who = self.holder_name(grant);
         if self.is_only_assumed(grant) {
-            let who = self.holder(grant).map_or_else(|| "it".into(), |p| self.label(p));
-            return format!("Nobody had granted it to {who}.");
+            return format!("The lock service had not granted {who} the lock.");
         }
         let at = self.run.record.event(event).at;
-        let whose = self.holder(grant).map_or_else(|| "Its".into(), |p| self.whose(p));
-        let ended = self.interval(IntervalKind::Promise, grant).map_or(at, |i| i.to);
+        let promise = self.interval(IntervalKind::Promise, grant);
         // A promise can end before its lease: the holder sent the release, or the service's clock
         // is slow.
         let stands = self.interval(IntervalKind::Truth, grant).is_some_and(|i| i.to > at);
-        let lease = self.term(grant).is_some() && !stands;
-        let what = if lease { "lease had" } else { "promise had" };
-        match at.since(ended) {
-            Micros::ZERO => format!("{whose} {what} just ended."),
-            late => format!("{whose} {what} ended {} before.", span(late)),
+        let what =
+            if self.term(grant).is_some() && !stands { "lease" } else { "right to the lock" };
+        match at.since(promise.map_or(at, |i| i.to)) {
+            Micros::ZERO => format!("{who}'s {what} had just ended."),
+            late => format!("{who}'s {what} had ended {} earlier.", span(late)),
         }
     }
 
@@ -181,99 +202,120 @@ impl Narrator<'_> {
         let others: Vec<String> = self
             .open_at(IntervalKind::Belief, event)
             .filter(|i| i.lock == lock && i.client != me && clients.contains(&i.client))
-            .map(|i| self.label(i.client))
+            .map(|i| self.name(i.client))
             .collect();
-        let one = others.len() == 1;
-        let (believe, itself) =
-            if one { ("believes", "itself") } else { ("believe", "themselves") };
+        let think = if others.len() == 1 { "thinks it holds" } else { "think they hold" };
         let (who, many) = (and(&others), count(others.len() + 1));
-        let lasted = lasted.map_or_else(String::new, |d| format!(", for {}", span(d)));
-        format!("{who} {believe} that of {itself} too: {many} believers{lasted}.")
+        let lasted = lasted.map_or_else(String::new, |d| format!(" for {}", span(d)));
+        let lock = self.lock(lock);
+        format!("{who} still {think} {lock} too, so there are {many} holders at once{lasted}.")
     }
 
-    /// `It replaces Client B's 90, which Client A never read.`
-    pub fn replaced(&self, event: EventId, lost: EventId) -> String {
+    /// What a lost update loses: `Client B's value 90, which Client A never read`.
+    pub fn overwritten(&self, event: EventId, lost: EventId) -> String {
         let note = |id: EventId| self.run.record.events.get(id.0 as usize).and_then(|e| e.note());
         let (Some(Testimony::Accept(op, ..)), Some(Testimony::Accept(old, write, ..))) =
             (note(event), note(lost))
         else {
-            return "It replaces what its client never read.".into();
+            return "a value that the writer never read".into();
         };
-        let (who, whose) = (self.label(op.section.client), self.whose(old.section.client));
+        let (who, whose) = (self.name(op.section.client), self.whose(old.section.client));
         if op.section == old.section {
-            return format!("It replaces {whose} own newer {}.", write.value);
+            return format!("{whose} own newer value {}", write.value);
         }
         if op.section.client == old.section.client {
-            let (own, other) = (op.section.number, old.section.number);
-            let value = write.value;
-            return format!(
-                "It replaces the {value} of {whose} section {other}, unread by section {own}."
-            );
+            let (value, other) = (write.value, ordinal(old.section.number));
+            return format!("the unread value {value} from {whose} {other} critical section");
         }
-        format!("It replaces {whose} {}, which {who} never read.", write.value)
+        format!("{whose} value {}, which {who} never read", write.value)
     }
 
     fn corrupted(&self, event: EventId, culprit: EventId) -> String {
         let mut findings = self.judged.findings.iter();
         let first = findings.find(|f| matches!(f, Finding::Corruption { .. }));
-        let no_order = if first.is_none_or(|f| f.event() == event) {
-            "From here on no order of whole sections explains the resource: it is corrupted"
+        let harm = if first.is_none_or(|f| f.event() == event) {
+            "The data is now inconsistent because critical sections have interleaved."
         } else {
-            "That adds to the corruption"
+            "This operation adds another inconsistency."
         };
-        if event == culprit {
-            return format!("{no_order}.");
+        harm.to_string() + &self.began_with(event, culprit)
+    }
+
+    /// A sentence to append if an earlier operation began the corruption that an event completes.
+    pub fn began_with(&self, event: EventId, culprit: EventId) -> String {
+        match event == culprit {
+            true => String::new(),
+            false => format!(" The problem began with {}.", self.named(culprit)),
         }
-        let made = self.operation(culprit, self.is_late(culprit));
-        let made = made.unwrap_or_else(|| "an earlier write".into());
-        format!("{no_order}. {} began that.", capital(&made))
     }
 
     fn torn(&self, section: Section, event: EventId) -> String {
-        format!("{} section is torn: it {}.", self.whose(section.client), self.half(section, event))
+        let (who, half) = (self.name(section.client), self.half(section, event));
+        format!("{who} leaves a half-finished update because it {half}.")
     }
 
-    /// `wrote X and never Y`.
+    /// `wrote “x” but not “y”`.
     pub fn half(&self, section: Section, event: EventId) -> String {
         let (written, missing) = self.parts(section, event);
-        let written = if written.is_empty() { "a part".into() } else { and(&written) };
+        let written = if written.is_empty() { "some data".into() } else { and(&written) };
         let closed = self.events_to(event).find_map(|e| match e.note() {
             Some(Testimony::Close(of, why)) if *of == section => Some(*why),
             _ => None,
         });
         if closed == Some(SectionEnd::Undone) {
-            return format!("wrote {written} and could not take all of it back");
+            return format!("wrote {written} and could not roll everything back");
         }
         // If the missing write targets an already written cell, naming that cell adds nothing.
         if missing.is_empty() || missing.iter().any(|m| written.contains(m.as_str())) {
-            return format!("wrote {written} and never the rest");
+            return format!("wrote {written} but did not complete its other writes");
         }
-        format!("wrote {written} and never {}", and(&missing))
+        format!("wrote {written} but not {}", and(&missing))
     }
 
-    /// Describes the invariant and the cell values at the event that broke it.
-    fn invariant_broken(&self, event: EventId) -> String {
-        let text = one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""));
+    /// The values of the invariant's variables after an event: each cell, then `done`.
+    fn values_at(&self, event: EventId) -> Vec<i64> {
         let mut judge = Judge::new(self.run.compiled.setup.clone());
-        for (index, heard) in self.run.record.events.iter().enumerate().take(event.0 as usize + 1) {
-            judge.hear(EventId(index as u32), heard);
-        }
-        let mentioned = |name: &str| {
+        (0..=event.0).map(EventId).for_each(|id| judge.hear(id, self.run.record.event(id)));
+        [judge.cells(), &[judge.done()]].concat()
+    }
+
+    fn invariant(&self) -> String {
+        one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""))
+    }
+
+    /// The values that the invariant mentions: `x = 1 and y = 2`.
+    fn mentioned(&self, values: &[i64]) -> String {
+        let text = self.invariant();
+        let is_mentioned = |name: &str| {
             text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name)
         };
-        let cells = self.run.names().cells.iter().zip(judge.cells());
-        let mut values: Vec<String> =
-            cells.filter(|c| mentioned(c.0)).map(|(name, v)| format!("{name} is {v}")).collect();
-        if mentioned("done") {
-            let sections = if judge.done() == 1 { "section is" } else { "sections are" };
-            values.push(format!("{} {sections} done", judge.done()));
+        let cells = self.run.names().cells.iter().zip(values).filter(|c| is_mentioned(c.0));
+        let mut said: Vec<String> = cells.map(|(name, v)| format!("{name} = {v}")).collect();
+        if let Some(done) = values.last().filter(|_| is_mentioned("done")) {
+            let s = if *done == 1 { "" } else { "s" };
+            said.push(format!("{done} completed critical section{s}"));
         }
-        format!("The invariant {text} does not hold: {}.", and(&values))
+        and(&said)
     }
 
-    fn duplicate(&self, job: u16) -> String {
-        let name = self.run.names().jobs.get(usize::from(job)).map_or("?", String::as_str);
-        format!("The job {} has its effect once more.", one_line(name))
+    /// Quotes the invariant, with the values at the event that broke it.
+    fn invariant_broken(&self, event: EventId) -> String {
+        let values = self.mentioned(&self.values_at(event));
+        format!("The data breaks the invariant “{}”, with {values}.", self.invariant())
+    }
+
+    /// Says what is wrong with the data at the event that broke the invariant, without the formula.
+    pub fn wrong_data(&self, event: EventId) -> String {
+        let (values, cells) = (self.values_at(event), &self.run.names().cells);
+        if let Some(Expr::Binary(Binary::Equal, left, right)) = &self.run.compiled.setup.invariant
+            && let Expr::Var(index) = **left
+            && let Some(cell) = cells.get(index)
+            && right.first_var().is_none_or(|other| other >= cells.len())
+        {
+            let (is, expected) = (left.eval(&values), right.eval(&values));
+            return format!("The value of {} was {is} instead of {expected}.", quoted(cell));
+        }
+        format!("The data reached an invalid state, with {}.", self.mentioned(&values))
     }
 
     fn double_grant(&self, event: EventId) -> Option<String> {
@@ -290,12 +332,12 @@ impl Narrator<'_> {
                 && i.began < event
                 && i.to > at
         });
-        let other = self.label(open.next_back()?.client);
-        Some(format!("Yet {other} was promised it, and that promise still stands."))
+        let other = self.name(open.next_back()?.client);
+        Some(format!("{other} is still entitled to the same lock."))
     }
 
     fn broken(&self, grant: Grant, event: EventId) -> String {
-        let who = self.holder(grant).map_or_else(|| "its holder".into(), |p| self.label(p));
+        let who = self.holder_name(grant);
         let at = self.run.record.event(event).at;
         let term = self.events_to(event).find_map(|e| match e.note() {
             Some(Testimony::Extend(of, term, _, by))
@@ -310,9 +352,9 @@ impl Narrator<'_> {
         match term {
             Some(term) => {
                 let left = span(from.plus(term).since(at));
-                format!("The promise to {who} is broken: it had {left} to go.")
+                format!("{who}'s lease ended {left} early.")
             }
-            None => format!("The promise to {who} is broken."),
+            None => format!("{who} lost the lock without releasing it."),
         }
     }
 
@@ -334,8 +376,10 @@ impl Narrator<'_> {
             let high = i.ordinal > own.ordinal && token >= other;
             (low || high).then_some((i, other, low))
         })?;
-        let (other, its, low) = (self.label(wrong.0.client), self.figure(wrong.1), wrong.2);
-        let (how, age) = if low { ("not above", "older") } else { ("not below", "newer") };
-        Some(format!("That is {how} the {its} of {other}, whose grant is {age}."))
+        let (other, its, low) = (self.name(wrong.0.client), self.figure(wrong.1), wrong.2);
+        let (token, age) = (self.figure(token), if low { "earlier" } else { "later" });
+        Some(format!(
+            "Token {token} is out of order because {other} got the lock {age} with token {its}."
+        ))
     }
 }

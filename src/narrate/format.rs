@@ -35,12 +35,17 @@ pub(super) fn hex(number: i64) -> String {
 }
 
 /// An ordinal: `first`, `second`.
-pub fn ordinal(which: u16) -> String {
-    match which {
+pub fn ordinal(which: impl Into<u32>) -> String {
+    match which.into() {
         1 => "first".into(),
         2 => "second".into(),
         3 => "third".into(),
-        n => format!("{n}th"),
+        n => match (n % 10, n / 10 % 10) {
+            (1, 0 | 2..) => format!("{n}st"),
+            (2, 0 | 2..) => format!("{n}nd"),
+            (3, 0 | 2..) => format!("{n}rd"),
+            _ => format!("{n}th"),
+        },
     }
 }
 
@@ -169,6 +174,20 @@ pub(super) fn one_line(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
+/// Quotes an author's name for a cell, lock or job, because a bare `sent` would read as a verb.
+pub(super) fn quoted(name: &str) -> String {
+    format!("“{}”", one_line(name))
+}
+
+/// `once`, `twice`, `three times`.
+pub(super) fn times(n: usize) -> String {
+    match n {
+        1 => "once".into(),
+        2 => "twice".into(),
+        n => format!("{} times", count(n)),
+    }
+}
+
 /// Replaces each `{placeholder}` in a template. A placeholder without a value stays visible, so that
 /// tests find it.
 pub(super) fn fill_template(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
@@ -216,5 +235,9 @@ mod tests {
         let list = |n: usize| and(&["A", "B", "C"].map(String::from)[..n]);
         assert_eq!([0, 1, 2, 3].map(list), ["", "A", "A and B", "A, B and C"]);
         assert_eq!([2, 11].map(count), ["two", "11"]);
+        assert_eq!(
+            [2_u32, 4, 12, 21, 103].map(ordinal),
+            ["second", "4th", "12th", "21st", "103rd"]
+        );
     }
 }

@@ -1,6 +1,8 @@
-//! The headline: summarises a run's verdict in one sentence.
+//! The headline: a run's result in at most six words, then a few sentences that explain it.
 
-use super::format::{and, capital, count, one_line, span};
+use super::articles::sentence_case;
+use super::format::{and, count, span, times};
+use super::headline_clauses::in_total;
 use super::narrator::Narrator;
 use crate::judge::{Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict};
 use crate::run::{NodeKind, Run};
@@ -15,22 +17,22 @@ pub enum Tone {
     Near,
     /// The resource was harmed.
     Harm,
-    /// A late write was rejected.
+    /// A stale write was rejected.
     Fenced,
 }
 
-/// The verdict in one sentence.
+/// The verdict in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Headline {
     /// The severity.
     pub tone: Tone,
-    /// One word or a few, with a full stop: `Corrupted.`
+    /// The result in at most six words, with a full stop: `Lost update.`
     pub word: String,
     /// The explanation that follows `word`.
     pub rest: String,
 }
 
-/// The verdict in one sentence. Harm takes priority, then near misses, then prevented harm.
+/// The verdict in words. Harm takes priority, then near misses, then prevented harm.
 pub fn headline(run: &Run) -> Headline {
     let narrator = Narrator::of(run);
     let (tone, mut word, mut rest) = narrator.outcome();
@@ -41,11 +43,11 @@ pub fn headline(run: &Run) -> Headline {
     if run.judgement.verdict.invariant_judged == Some(0) {
         let began = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Begin(_)));
         let why = if run.record.events.iter().any(began) {
-            "not every section was over"
+            "a critical section was still unfinished"
         } else {
-            "no section ever began"
+            "no client entered a critical section"
         };
-        rest.push_str(&format!(" The invariant was never judged: {why}."));
+        rest.push_str(&format!(" The invariant was never checked because {why}."));
         if word == "Safe." {
             word = so_far(word);
         }
@@ -53,7 +55,7 @@ pub fn headline(run: &Run) -> Headline {
     if narrator.nobody_left() && tone == Tone::Calm {
         // Crashed clients do no harm, but that does not make the run safe.
         rest.push_str(" But every client was down at the end.");
-        word = "Nobody is left.";
+        word = "All clients are down.";
     }
     Headline { tone, word: word.into(), rest }
 }
@@ -64,7 +66,7 @@ pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) ->
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let (tone, word, rest) = Narrator { run, judged, events, now }.outcome();
     let word = match word {
-        NOBODY => "Nobody has the lock yet.",
+        NO_HOLDER => "No client has the lock yet.",
         word => so_far(word),
     };
     Headline { tone, word: word.into(), rest }
@@ -79,18 +81,23 @@ fn so_far(word: &'static str) -> &'static str {
     }
 }
 
-const NOBODY: &str = "Nobody got the lock.";
+pub(super) const DUPLICATE_WORK: &str = "Duplicate work.";
+const NO_HOLDER: &str = "No client got the lock.";
 
 type HeadlineParts = (Tone, &'static str, String);
 
+/// Joins the sentences that apply.
+fn paragraph(sentences: &[Option<String>]) -> String {
+    sentences.iter().flatten().map(String::as_str).collect::<Vec<_>>().join(" ")
+}
+
 impl Narrator<'_> {
-    /// The outcome in one sentence.
+    /// The result and its explanation, causes first.
     fn outcome(&self) -> HeadlineParts {
         let found = self.harm().or_else(|| self.in_vain());
         let (tone, word, what) = found.unwrap_or_else(|| self.no_harm(&self.judged.verdict));
         let said = [self.service_fault(), self.stranger(), self.overlap(), Some(what)];
-        let said: Vec<String> = said.into_iter().flatten().filter(|s| !s.is_empty()).collect();
-        (tone, word, format!("{}.", capital(&said.join("; "))))
+        (tone, word, sentence_case(&paragraph(&said)))
     }
 
     fn find<T>(&self, pick: impl Fn(&Finding) -> Option<T>) -> Option<T> {
@@ -108,25 +115,19 @@ impl Narrator<'_> {
     /// Why the run ended before all programs had finished, if it did.
     fn ended_early(&self) -> Option<String> {
         let run = self.run;
-        let who: Vec<String> = run.cut_off.iter().map(|p| self.label(*p)).collect();
-        let had = format!("{} had not finished", and(&who));
-        let end = span(run.end);
+        let who: Vec<String> = run.cut_off.iter().map(|p| self.name(*p)).collect();
+        let (clients, end) = (and(&who), span(run.end));
         match run.limit() {
             Some((limit, node)) => {
-                Some(format!(" The run ended at {end}: {}.", self.limited(limit, node)))
+                Some(format!(" The run stopped at {end} because {}.", self.limited(limit, node)))
             }
             None if who.is_empty() => None,
-            None if run.stuck => Some(format!(" Nothing more could happen: {had}.")),
-            None => Some(format!(" The run was cut off at {end}: {had}.")),
+            None if run.stuck => Some(format!(" The run got stuck before {clients} could finish.")),
+            None => Some(format!(" The run stopped at {end}, before {clients} had finished.")),
         }
     }
 
-    /// Describes an operation, and calls it late or stale if it was.
-    fn named(&self, event: EventId) -> String {
-        self.operation(event, self.is_late(event)).unwrap_or_else(|| "an operation".into())
-    }
-
-    /// Describes any overlap: `Two clients believed they held the lock for 2.2 s`.
+    /// Describes any overlap of holders.
     fn overlap(&self) -> Option<String> {
         let mut who: Vec<ProcId> = Vec::new();
         let mut locks = Vec::new();
@@ -145,122 +146,99 @@ impl Narrator<'_> {
         let lock = match locks[..] {
             [] => return None,
             [one] => self.lock(one),
-            _ => "the same lock".into(),
+            _ => "A lock".into(),
         };
         let total = span(Micros(self.judged.verdict.overlap_us));
-        let together = if spans > 1 { " altogether" } else { "" };
-        let (many, at_once) = (count(who.len()), self.most_at_once());
-        if at_once < who.len() {
-            return Some(format!(
-                "{many} clients, never more than {} at once, believed they held {lock} for \
-                 {total}{together}",
-                count(at_once)
-            ));
-        }
-        Some(format!("{many} clients believed they held {lock} for {total}{together}"))
+        let together = if spans > 1 { " in total" } else { "" };
+        let at_once = self.most_at_once().min(who.len());
+        let up_to = if at_once > 2 { "up to " } else { "" };
+        let involved = match at_once < who.len() {
+            true => format!(" The overlaps involved {} clients.", count(who.len())),
+            false => String::new(),
+        };
+        let many = count(at_once);
+        Some(format!("{lock} had {up_to}{many} holders at once for {total}{together}.{involved}"))
     }
 
-    /// Describes the most severe harm and its further consequences.
+    /// Names the most telling kind of harm, and describes each kind that occurred.
     fn harm(&self) -> Option<HeadlineParts> {
-        let verdict = &self.judged.verdict;
-        if !verdict.harmed() {
+        if !self.judged.verdict.harmed() {
             return None;
         }
-        let broken = verdict.invariant_broken.is_some_and(|n| n > 0);
-        let graver = verdict.corruption + verdict.lost_updates + verdict.torn_sections > 0;
-        let (word, mut what) = self
-            .corruption()
-            .or_else(|| self.lost_update())
-            .or_else(|| self.torn_section())
+        let (lost, torn) = (self.lost_update(), self.torn_section());
+        // A lost update already explains why the data is inconsistent.
+        let corrupted = self.corruption().filter(|_| lost.is_none());
+        let wrong = self.find(|f| match f {
+            Finding::InvariantBroken { event } => Some(self.wrong_data(*event)),
+            _ => None,
+        });
+        let (word, cause) = match (&lost, &torn, &corrupted, &wrong) {
+            (Some(_), ..) => ("Lost update.", None),
+            (_, Some(_), ..) => ("Half-finished update.", None),
+            (_, _, Some(_), _) => ("Inconsistent data.", None),
             // Duplicate work is only wasteful, so a broken invariant takes priority.
-            .or_else(|| self.duplicated().filter(|_| !broken))
-            .unwrap_or_else(|| {
-                let twice = self.duplicated().map(|(_, what)| what);
-                let what = self.late_and_accepted().or(twice).unwrap_or_default();
-                ("Invariant broken.", what)
-            });
-        if let Some((_, twice)) = self.duplicated().filter(|_| graver) {
-            what.push_str(&format!("; {twice}"));
-        }
-        if broken {
-            let text = one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""));
-            let and = if what.is_empty() { "" } else { "; " };
-            what.push_str(&format!("{and}the invariant {text} does not hold"));
-        }
-        Some((Tone::Harm, word, what))
+            (.., Some(_)) => ("Wrong data.", self.stale_and_accepted()),
+            _ => (DUPLICATE_WORK, None),
+        };
+        let twice =
+            self.duplicated().map(|(job, n)| format!("{} ran {}.", self.job(job), times(n)));
+        Some((Tone::Harm, word, paragraph(&[cause, lost, torn, corrupted, twice, wrong])))
     }
 
-    /// Describes the first accepted late write: `Client A's late write x = 1 was accepted`.
-    fn late_and_accepted(&self) -> Option<String> {
+    /// Describes the first accepted stale write.
+    fn stale_and_accepted(&self) -> Option<String> {
         let event = self.find(|f| match f {
             Finding::StaleAccepted { event } => Some(*event),
             _ => None,
         })?;
-        Some(self.was_accepted(event))
+        Some(self.was_accepted(event) + &self.circumstances(event))
     }
 
-    /// `Client A's late write x = 1, the first of five, was accepted`.
+    /// `The storage accepted Client A's stale write (x = 1).`
     fn was_accepted(&self, event: EventId) -> String {
-        format!("{}{} was accepted", self.named(event), self.aside(event))
+        format!("{} accepted {}.", self.actor(event), self.named(event))
     }
 
-    fn corruption(&self) -> Option<(&'static str, String)> {
+    fn corruption(&self) -> Option<String> {
         let (event, culprit) = self.find(|f| match f {
             Finding::Corruption { event, culprit, .. } => Some((*event, *culprit)),
             _ => None,
         })?;
-        let lost = self.find(|f| match f {
-            Finding::LostUpdate { event: at, lost } if *at == event => Some(*lost),
-            _ => None,
-        });
-        let what = match lost {
-            _ if event != culprit => format!(
-                "{} completed the corruption that {}{} had begun",
-                self.named(event),
-                self.named(culprit),
-                self.aside(culprit)
-            ),
-            Some(lost) => self.accepted_and_replaced(event, lost),
-            None if matches!(self.run.record.event(event).note(), Some(Testimony::Learn(_))) => {
-                format!("{} saw what no order of whole sections explains", self.named(event))
-            }
-            None => format!(
-                "{}, and no order of whole sections explains the resource",
-                self.was_accepted(event)
-            ),
+        let effect = match self.run.record.event(event).note() {
+            Some(Testimony::Accept(..)) => "left the data inconsistent",
+            _ => "saw inconsistent data",
         };
-        Some(("Corrupted.", what))
+        let (operation, began) = (self.named(event), self.began_with(event, culprit));
+        let more = self.circumstances(culprit);
+        Some(format!("{operation} {effect} because critical sections interleaved.{began}{more}"))
     }
 
-    fn accepted_and_replaced(&self, event: EventId, lost: EventId) -> String {
-        let replaced = self.replaced(event, lost);
-        let replaced = replaced.trim_start_matches("It ").trim_end_matches('.');
-        let replaced = replaced.replacen("replaces", "replaced", 1);
-        format!("{} and {replaced}", self.was_accepted(event))
-    }
-
-    fn lost_update(&self) -> Option<(&'static str, String)> {
+    fn lost_update(&self) -> Option<String> {
         let (event, lost) = self.find(|f| match f {
             Finding::LostUpdate { event, lost } => Some((*event, *lost)),
             _ => None,
         })?;
-        Some(("Update lost.", self.accepted_and_replaced(event, lost)))
+        let culprit = self.find(|f| match f {
+            Finding::Corruption { event: at, culprit, .. } if *at == event => Some(*culprit),
+            _ => None,
+        });
+        let culprit = culprit.unwrap_or(event);
+        let (write, value) = (self.named(event), self.overwritten(event, lost));
+        let (began, more) = (self.began_with(event, culprit), self.circumstances(culprit));
+        Some(format!("{write} overwrote {value}.{began}{more}"))
     }
 
-    fn torn_section(&self) -> Option<(&'static str, String)> {
+    fn torn_section(&self) -> Option<String> {
         let (event, section) = self.find(|f| match f {
             Finding::Torn { event, section } => Some((*event, *section)),
             _ => None,
         })?;
-        let (who, half) = (self.label(section.client), self.half(section, event));
-        let what = match self.rejected_of(section, event) {
-            Some(refused) => format!(
-                "{who} {half}: {} was rejected, and that does not undo what came before",
-                self.named(refused).replacen(&self.whose(section.client), "its", 1)
-            ),
-            None => format!("{who} {half}"),
-        };
-        Some(("Torn.", what))
+        let (who, half) = (self.name(section.client), self.half(section, event));
+        let rejected = self.rejected_of(section, event).map(|rejected| {
+            let (resource, write) = (self.actor(rejected), self.named(rejected));
+            format!("{resource} rejected {write}, but a rejection does not undo other writes.")
+        });
+        Some(paragraph(&[Some(format!("{who} {half}.")), rejected]))
     }
 
     /// The last write of a section that was rejected up to an event.
@@ -271,133 +249,92 @@ impl Narrator<'_> {
         })
     }
 
-    fn duplicated(&self) -> Option<(&'static str, String)> {
-        let job = self.find(|f| match f {
+    /// The first job that ran again, and how often it has run.
+    pub fn duplicated(&self) -> Option<(u16, usize)> {
+        let mut jobs = self.findings_so_far().filter_map(|f| match f {
             Finding::Duplicate { job, .. } => Some(*job),
             _ => None,
-        })?;
-        let name = self.run.names().jobs.get(usize::from(job)).map_or("?", String::as_str);
-        let again = self.judged.findings.iter();
-        let again = again.filter(|f| matches!(f, Finding::Duplicate { job: of, .. } if *of == job));
-        let times = again.count() + 1;
-        let word = match times {
-            2 => "Done twice.",
-            3 => "Done three times.",
-            _ => "Done many times.",
-        };
-        let times = if times == 2 { "twice".into() } else { format!("{} times", count(times)) };
-        Some((word, format!("the job {} had its effect {times}", one_line(name))))
+        });
+        let job = jobs.next()?;
+        Some((job, 2 + jobs.filter(|other| *other == job).count()))
     }
 
     /// The headline of a harmless run: a near miss, prevented harm, or no incident.
     fn no_harm(&self, v: &Verdict) -> HeadlineParts {
-        let accepted = self.find(|f| match f {
-            Finding::StaleAccepted { event } => Some(*event),
-            _ => None,
-        });
-        let late = match accepted {
-            Some(event) => Some(self.was_accepted(event)),
-            None if v.stale_rejected > 0 => Some(self.fenced(v.stale_rejected)),
-            None => None,
-        };
+        let (accepted, fenced) = (self.stale_and_accepted(), self.fenced());
         if v.legit_rejected > 0 {
-            let late = late.map_or_else(String::new, |l| format!("{l}; "));
-            let what = format!("{late}{}", self.refused_rightful());
-            return (Tone::Near, "The rightful holder was refused.", what);
+            let what = paragraph(&[accepted.or(fenced), self.rejected_holder()]);
+            return (Tone::Near, "The lock holder was rejected.", what);
         }
-        if let Some(late) = late {
-            return if accepted.is_some() {
-                let end = match self.second_insert() {
-                    Some(refused) => format!("but {refused}, and no harm was done"),
-                    None => "and this time it did no harm".into(),
-                };
-                (Tone::Near, "Harmless.", format!("{late}, {end}"))
-            } else {
-                (Tone::Fenced, "Rejected.", format!("{late}, and no harm was done"))
-            };
+        if let Some(accepted) = accepted {
+            let end =
+                self.second_insert().unwrap_or_else(|| "The data was not harmed this time.".into());
+            return (Tone::Near, "Harmless.", format!("{accepted} {end}"));
         }
-        if v.stale_pending > 0 {
-            let what = match self.tells_all() {
-                true => "a late write was still undecided when the run ended",
-                false => "a late write is still undecided",
-            };
-            return (Tone::Near, "Near miss.", what.into());
+        if let Some(fenced) = fenced {
+            return (Tone::Fenced, "Stale write rejected.", fenced + " The data was not harmed.");
         }
-        if v.overlap_us > 0 || self.service_fault().is_some() {
-            let what = match self.tells_all() {
-                true => "no late write reached the resource",
-                false => "so far no late write has reached the resource",
-            };
-            return (Tone::Near, "Near miss.", what.into());
-        }
-        if let Some(what) = self.near_without_overlap() {
-            return (Tone::Near, "Near miss.", what);
-        }
-        self.calm(v)
+        let is_contested = v.overlap_us > 0 || self.service_fault().is_some();
+        let what = match (v.stale_pending > 0, is_contested, self.tells_all()) {
+            (true, _, true) => Some("A stale write was still pending when the run ended.".into()),
+            (true, _, false) => Some("A stale write is still pending.".into()),
+            (_, true, true) => Some("No stale write reached the data.".into()),
+            (_, true, false) => Some("No stale write has reached the data so far.".into()),
+            _ => self.near_without_overlap(),
+        };
+        what.map_or_else(|| self.calm(v), |what| (Tone::Near, "Near miss.", what))
     }
 
-    fn fenced(&self, times: u64) -> String {
-        let rejected = self.find(|f| match f {
+    fn fenced(&self) -> Option<String> {
+        let event = self.find(|f| match f {
             Finding::StaleRejected { event } => Some(*event),
             _ => None,
-        });
-        let note = rejected.and_then(|e| self.run.record.event(e).note());
-        let Some(Testimony::Reject(op, _, why)) = note else {
-            return "a late write was rejected".into();
+        })?;
+        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+            return None;
         };
-        let more = match times {
-            0 | 1 => String::new(),
-            n => format!(", the first of {}", count(n as usize)),
-        };
+        let (resource, whose) = (self.actor(event), self.whose(op.section.client));
         let reason = self.reason(op, *why);
-        let client = self.whose(op.section.client);
-        let knew = rejected.and_then(|event| self.knew(event));
-        let knew = knew.map_or_else(String::new, |knew| format!(", sent although {knew},"));
-        let late = self.overtaken(op);
-        format!("{client} {late} write{knew} was rejected{more}, because {reason}")
+        let rejected = format!("{resource} rejected {whose} stale write because {reason}.");
+        let total = in_total(self.judged.verdict.stale_rejected, "stale writes were rejected");
+        Some(paragraph(&[Some(rejected), self.knew(event), total]))
     }
 
-    fn refused_rightful(&self) -> String {
+    fn rejected_holder(&self) -> Option<String> {
         let event = self.find(|f| match f {
             Finding::LegitRejected { event } => Some(*event),
             _ => None,
-        });
-        let note = event.and_then(|e| self.run.record.event(e).note());
-        match (event, note) {
-            (Some(event), Some(Testimony::Reject(op, _, why))) => format!(
-                "{} was rejected{} although {} held {}: {}",
-                self.named(event),
-                match self.judged.verdict.legit_rejected {
-                    0 | 1 => String::new(),
-                    n => format!(", the first of {},", count(n as usize)),
-                },
-                self.label(op.section.client),
-                self.lock(op.lock),
-                self.reason(op, *why)
-            ),
-            _ => "a holder was rejected".into(),
-        }
+        })?;
+        let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
+            return None;
+        };
+        let (resource, operation) = (self.actor(event), self.named(event));
+        Some(paragraph(&[
+            Some(format!("{resource} rejected {operation} because {}.", self.reason(op, *why))),
+            Some(format!(
+                "{} held {} at the time.",
+                self.name(op.section.client),
+                self.lock(op.lock)
+            )),
+            in_total(self.judged.verdict.legit_rejected, "requests from a holder were rejected"),
+        ]))
     }
 
     fn near_without_overlap(&self) -> Option<String> {
         self.find(|f| match f {
             Finding::DoubleGrant { event } => {
-                let at = self.run.record.event(*event);
-                let who = self.client(*event).map_or_else(String::new, |p| self.label(p));
+                let (server, who) = (self.actor(*event), self.name(self.client(*event)?));
                 Some(format!(
-                    "{} granted the lock to {who} while another client was still promised it",
-                    self.label(at.node)
+                    "{server} granted {who} the lock while another client was entitled to it."
                 ))
             }
             Finding::Broken { grant, .. } => {
-                let who = self.holder(*grant).map_or_else(String::new, |p| self.label(p));
-                Some(format!("the promise to {who} was broken before its time, and nobody wrote late"))
+                Some(format!("{}, but no stale write followed.", self.ended_too_soon(*grant)))
             }
             Finding::Outlived { event, grant } => {
-                let whose = self.holder(*grant).map_or_else(String::new, |p| self.whose(p));
-                let operation = self.named(*event);
+                let (operation, why) = (self.named(*event), self.outlived(*grant, *event));
                 Some(format!(
-                    "{operation} arrived after {whose} promise was over, but nobody else had the lock"
+                    "{operation} arrived too late, but no other client had the lock. {why}"
                 ))
             }
             _ => None,
@@ -409,7 +346,7 @@ impl Narrator<'_> {
         let judged = self.judged;
         let of = |how: Stall| {
             let who: Vec<String> =
-                judged.stalled.iter().filter(|s| s.1 == how).map(|s| self.label(s.0)).collect();
+                judged.stalled.iter().filter(|s| s.1 == how).map(|s| self.name(s.0)).collect();
             (!who.is_empty()).then(|| and(&who))
         };
         let held = judged.intervals.iter().any(|i| i.kind == IntervalKind::Belief);
@@ -417,30 +354,31 @@ impl Narrator<'_> {
         let mut locked = judged.stalled.iter().filter(|s| s.1 == Stall::Deadlocked);
         let vain = of(Stall::InVain);
         let (word, what) = match (vain.clone().or(tried).filter(|_| !held), of(Stall::Deadlocked)) {
-            (Some(who), _) => (NOBODY, format!("{who} tried in vain")),
+            (Some(who), _) => (NO_HOLDER, format!("{who} failed to get the lock")),
             (None, Some(who)) if locked.nth(1).is_none() => {
-                ("No progress.", format!("{who} waits for itself"))
+                ("No progress.", format!("{who} is deadlocked waiting for itself"))
             }
-            (None, Some(who)) => ("No progress.", format!("{who} wait for each other")),
+            (None, Some(who)) => ("No progress.", format!("{who} are waiting for each other")),
             (None, None) => {
-                ("No progress.", format!("{} tried again and again, and nobody got on", vain?))
+                ("No progress.", format!("{} kept retrying while no work got done", vain?))
             }
         };
-        let kept = self.kept().replacen("; but for", "; for", 1);
-        Some((Tone::Near, word, format!("no harm, but {what}{kept}{}", self.what_keeps())))
+        let what = format!("The data was not harmed, but {what}.");
+        Some((Tone::Near, word, paragraph(&[Some(what), self.kept(), self.what_keeps()])))
     }
 
     fn calm(&self, v: &Verdict) -> HeadlineParts {
         if v.stalled > 0 {
             let stalled = &self.judged.stalled;
-            let who: Vec<String> = stalled.iter().map(|s| self.label(s.0)).collect();
-            let what = match (self.tells_all(), who.len()) {
-                (true, 1) => format!("no harm, but {} was still waiting at the end", and(&who)),
-                (true, _) => format!("no harm, but {} were still waiting at the end", and(&who)),
-                (false, 1) => format!("no harm, and {} is waiting", and(&who)),
-                (false, _) => format!("no harm, and {} are waiting", and(&who)),
+            let who: Vec<String> = stalled.iter().map(|s| self.name(s.0)).collect();
+            let wait = match (self.tells_all(), who.len()) {
+                (true, 1) => "was still waiting at the end",
+                (true, _) => "were still waiting at the end",
+                (false, 1) => "is still waiting",
+                (false, _) => "are still waiting",
             };
-            let what = what + &self.what_keeps();
+            let what = format!("The data was not harmed, but {} {wait}.", and(&who));
+            let what = paragraph(&[Some(what), self.what_keeps()]);
             // A client that waits for a pending event is not stuck.
             let word = if self.run.stuck && self.tells_all() {
                 "Safe, but stuck."
@@ -450,16 +388,20 @@ impl Narrator<'_> {
             return (Tone::Calm, word, what);
         }
         if v.grants == 0 {
-            return (Tone::Calm, "Safe.", "nobody was granted a lock, and no harm was done".into());
+            return (
+                Tone::Calm,
+                "Safe.",
+                "No client got a lock, and the data was not harmed.".into(),
+            );
         }
         let several = self.run.names().locks.len() > 1;
-        let it = if several { "the same lock" } else { "the lock" };
+        let it = if several { "Each lock" } else { "The lock" };
         let shared = self.judged.intervals.iter().any(|i| i.mode == Mode::Shared);
         let what = if shared {
-            format!("no client believed it held {it} against another")
+            format!("{it} had either one exclusive holder or only shared holders at a time.")
         } else {
-            format!("no two clients ever believed they held {it} at once")
+            format!("{it} had at most one holder at a time.")
         };
-        (Tone::Calm, "Safe.", what + &self.kept() + &self.delay())
+        (Tone::Calm, "Safe.", paragraph(&[Some(what), self.kept(), self.delay()]))
     }
 }

@@ -1,24 +1,37 @@
-//! Clauses that the headline adds: counts, blame, the client's knowledge, and orphaned locks.
+//! Sentences that the headline adds: counts, blame, the client's knowledge, and orphaned locks.
 
-use super::format::{and, capital, count, one_line, span};
+use super::format::{and, count, span};
 use super::narrator::Narrator;
 use crate::judge::{
-    BeliefEnd, Finding, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd,
-    Unmet,
+    BeliefEnd, Finding, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony,
+    TruthEnd, Unmet,
 };
 use crate::sim::{EventId, Micros, What};
 
+/// `In total, five stale writes were accepted.`, if there are several.
+pub(super) fn in_total(n: u64, what: &str) -> Option<String> {
+    (n > 1).then(|| format!("In total, {} {what}.", count(n as usize)))
+}
+
 impl Narrator<'_> {
-    /// Assigns blame: `Lock service broke its promise to Client A and granted the lock twice`. The
-    /// service must have done both. If a client only assumed its grant, the clause blames that
-    /// client instead.
+    /// `Client A's lease ended early`: a broken promise in the learner's words.
+    pub fn ended_too_soon(&self, grant: Grant) -> String {
+        let who = self.holder_name(grant);
+        match self.term(grant) {
+            Some(_) => format!("{who}'s lease ended early"),
+            None => format!("{who} lost the lock without releasing it"),
+        }
+    }
+
+    /// Blames the service if it both broke a promise and granted the lock twice. Blames a client
+    /// that only assumed its grant.
     pub fn service_fault(&self) -> Option<String> {
         self.broke_promise().or_else(|| self.took_for_granted())
     }
 
     fn broke_promise(&self) -> Option<String> {
         let mut findings = self.judged.findings.iter();
-        let (lock, to) = findings.find_map(|f| match f {
+        let (lock, grant) = findings.find_map(|f| match f {
             Finding::Broken { event, grant } => {
                 // If a client removed another client's grant, the service is not solely at fault.
                 let asked = matches!(
@@ -26,7 +39,7 @@ impl Narrator<'_> {
                     Some(Testimony::Free(_, TruthEnd::Removed(_)))
                 );
                 let truth = self.interval(IntervalKind::Truth, *grant)?;
-                (!asked).then_some((truth.lock, truth.client))
+                (!asked).then_some((truth.lock, *grant))
             }
             _ => None,
         })?;
@@ -38,17 +51,17 @@ impl Narrator<'_> {
             _ => false,
         };
         self.judged.findings.iter().any(twice).then(|| {
-            let (service, who, lock) = (self.service(), self.label(to), self.lock(lock));
-            format!("{} broke its promise to {who} and granted {lock} twice", capital(&service))
+            let (service, lock) = (self.service(), self.lock(lock));
+            format!("{}, so {service} granted {lock} twice.", self.ended_too_soon(grant))
         })
     }
 
-    /// Describes a foreign release, if any: `Client B ended Client A's lock`.
+    /// Describes a foreign release, if any: `Client B deleted Client A's lock.`
     pub fn stranger(&self) -> Option<String> {
         self.events.iter().find_map(|event| match event.note()? {
             Testimony::Free(grant, TruthEnd::Removed(by)) => {
                 let whose = self.holder(*grant).filter(|client| client != by)?;
-                Some(format!("{} ended {} lock", self.label(*by), self.whose(whose)))
+                Some(format!("{} deleted {} lock.", self.name(*by), self.whose(whose)))
             }
             _ => None,
         })
@@ -68,29 +81,22 @@ impl Narrator<'_> {
             };
             self.is_only_assumed(own.grant) && truths().any(|o| beside(&o))
         })?;
-        let (who, lock) = (self.label(own.client), self.lock(own.lock));
-        Some(format!("{who} took {lock} for granted while another client was promised it"))
+        let (who, lock) = (self.name(own.client), self.lock(own.lock));
+        Some(format!("{who} assumed that it had {lock} while another client was the holder."))
     }
 
-    /// `, the first of five`, if several late writes were accepted. Also adds the client's
-    /// knowledge at send time.
-    pub fn among(&self, event: EventId) -> String {
-        let late = self.judged.findings.iter().filter_map(|f| match f {
-            Finding::StaleAccepted { event } => Some(*event),
-            _ => None,
-        });
-        let late: Vec<EventId> = late.collect();
-        let many = match late.len() {
-            n if n > 1 && late.first() == Some(&event) => format!(", the first of {}", count(n)),
-            n if n > 1 && late.contains(&event) => format!(", one of {} late ones", count(n)),
-            _ => String::new(),
-        };
-        let knew = self.knew(event).map(|knew| format!(", sent although {knew}"));
-        many + &knew.or_else(|| self.intruded(event)).unwrap_or_default()
+    /// Sentences to append to an accepted write: what its client knew, and how many writes were
+    /// stale.
+    pub fn circumstances(&self, event: EventId) -> String {
+        let total = in_total(self.judged.verdict.stale_accepted, "stale writes were accepted");
+        let said = [
+            self.knew(event).or_else(|| self.intruded(event)),
+            total.filter(|_| self.is_stale(event)),
+        ];
+        said.into_iter().flatten().map(|sentence| format!(" {sentence}")).collect()
     }
 
-    /// `, made although Client A held the lock`, for an accepted write from a client without the
-    /// lock.
+    /// Describes an accepted write from a client without the lock.
     fn intruded(&self, event: EventId) -> Option<String> {
         let Some(Testimony::Accept(op, ..)) = self.run.record.event(event).note() else {
             return None;
@@ -98,18 +104,12 @@ impl Narrator<'_> {
         let holder = self.other_holder(op.lock, op.section.client, event)?;
         let own = |i: &Interval| (i.lock, i.client) == (op.lock, op.section.client);
         let held = self.open_at(IntervalKind::Truth, event).any(own);
-        let (who, lock) = (self.label(holder.client), self.lock(op.lock));
-        (!held && !self.is_late(event)).then(|| format!(", made although {who} held {lock}"))
+        let (who, lock) = (self.name(holder.client), self.lock(op.lock));
+        (!held && !self.is_stale(event))
+            .then(|| format!("{} wrote while {who} held {lock}.", self.name(op.section.client)))
     }
 
-    /// The clause from [`Narrator::among`] with a closing comma, so that a verb can follow.
-    pub fn aside(&self, event: EventId) -> String {
-        let aside = self.among(event);
-        if aside.is_empty() { aside } else { format!("{aside},") }
-    }
-
-    /// `Client A knew that its lock was gone`, if the client's belief ended before it sent the
-    /// write.
+    /// Says what the client knew, if its belief ended before it sent the write.
     pub fn knew(&self, event: EventId) -> Option<String> {
         let (op, msg) = match self.run.record.event(event).note()? {
             Testimony::Accept(op, _, _, msg) | Testimony::Reject(op, Some((_, msg)), _) => {
@@ -119,44 +119,42 @@ impl Narrator<'_> {
         };
         let sent = self.run.record.sending(msg);
         let (why, gone) = self.lost_before(op, sent)?;
-        let (who, lock) = (self.label(op.section.client), self.lock(op.lock));
+        let (who, lock) = (self.name(op.section.client), self.lock(op.lock));
         Some(match why {
-            BeliefEnd::Released => format!("{who} had released {lock}"),
-            _ if gone => format!("{who} knew that its lock was gone"),
-            _ => format!("{who} no longer believed that it held {lock}"),
+            BeliefEnd::Released => format!("{who} sent the write after releasing {lock}."),
+            _ if gone => format!("{who} sent the write although it knew that it had lost {lock}."),
+            _ => format!("{who} sent the write although it no longer thought it held {lock}."),
         })
     }
 
-    /// Describes orphaned locks, if any. Example: `; but for 8 s Lock service kept the lock for
-    /// Client A, which no longer believed that it held it, and meanwhile Client B waited for 7 s`.
-    pub fn kept(&self) -> String {
+    /// Describes orphaned locks, if any, and the waits that they caused.
+    pub fn kept(&self) -> Option<String> {
         let orphaned = &self.judged.orphaned;
-        let Some(most) = orphaned.iter().max_by_key(|o| o.us) else { return String::new() };
+        let most = orphaned.iter().max_by_key(|o| o.us)?;
         let (service, total) = (self.service(), self.judged.verdict.orphan_us);
         let lock = self.lock(most.lock);
         let [one] = &orphaned[..] else {
             let total = span(Micros(total));
-            return format!(
-                "; but for {total} altogether {service} kept locks for clients that did not believe \
-                 that they held them, the longest for {}",
-                self.label(most.client)
-            );
+            return Some(format!(
+                "{service} kept unused locks for {total} in total. {} lock was stuck longest.",
+                self.whose(most.client)
+            ));
         };
-        let (who, how) = (self.label(one.client), self.why_in_vain(one));
+        let (who, how) = (self.name(one.client), self.why_in_vain(one));
         let waited: Vec<String> = one
             .waited
             .iter()
-            .map(|(who, us)| format!("{} waited for {}", self.label(*who), span(Micros(*us))))
+            .map(|(who, us)| format!("{} waited for {}", self.name(*who), span(Micros(*us))))
             .collect();
         let waited = match waited.is_empty() {
             true => String::new(),
-            false => format!(", and meanwhile {}", and(&waited)),
+            false => format!(" Meanwhile, {}.", and(&waited)),
         };
         let us = span(Micros(one.us));
-        format!("; but for {us} {service} kept {lock} for {who}, which {how}{waited}")
+        Some(format!("{lock} stayed assigned to {who} for {us} although {who} {how}.{waited}"))
     }
 
-    /// Why a client did not believe in a lock that it held. The text follows `which`.
+    /// Why a client did not believe in a lock that it held. The text follows its name.
     fn why_in_vain(&self, orphaned: &Orphaned) -> &'static str {
         let beliefs = self.judged.intervals.iter().filter(|i| {
             i.kind == IntervalKind::Belief
@@ -164,16 +162,16 @@ impl Narrator<'_> {
                 && i.to <= orphaned.from
         });
         let Some(last) = beliefs.max_by_key(|i| i.to) else {
-            return "did not know that it held it";
+            return "did not know that it was the holder";
         };
         let ended = last.ended.map(|end| self.run.record.event(end));
         match ended.map(|e| (e.note(), &e.what)) {
-            Some((Some(Testimony::Doubt(_, BeliefEnd::Released)), _)) => "had sent its release",
-            Some((Some(Testimony::Doubt(_, BeliefEnd::GivenUp)), _)) => "had declared it lost",
-            Some((Some(Testimony::Doubt(_, BeliefEnd::Exited)), _)) => "had ended its program",
+            Some((Some(Testimony::Doubt(_, BeliefEnd::Released)), _)) => "had asked to release it",
+            Some((Some(Testimony::Doubt(_, BeliefEnd::GivenUp)), _)) => "had abandoned it",
+            Some((Some(Testimony::Doubt(_, BeliefEnd::Exited)), _)) => "had finished",
             Some((Some(Testimony::Doubt(_, BeliefEnd::Crashed)), _))
             | Some((None, What::Crash(_))) => "had crashed",
-            _ => "no longer believed that it held it",
+            _ => "no longer thought it was the holder",
         }
     }
 
@@ -196,15 +194,13 @@ impl Narrator<'_> {
         most
     }
 
-    /// `Client B's second insert of sent was refused`, if a unique key prevented a duplicate.
+    /// Says that a unique key prevented a duplicate, if one did.
     pub fn second_insert(&self) -> Option<String> {
         self.events.iter().find_map(|e| match e.note() {
             Some(Testimony::Reject(op, Some(_), Rejection::Unmet(Unmet::Fresh))) => {
-                let cell = one_line(self.run.names().cell(op.cell));
-                Some(format!(
-                    "{} second insert of {cell} was refused",
-                    self.whose(op.section.client)
-                ))
+                let (resource, whose) = (self.name(e.node), self.whose(op.section.client));
+                let insert = format!("{whose} duplicate insert of {}", self.cell(op));
+                Some(format!("{resource} rejected {insert}, so the data was not harmed."))
             }
             _ => None,
         })

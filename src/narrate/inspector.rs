@@ -104,9 +104,9 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
             }
         };
         let runs = match (stopped, rate.num == rate.den) {
-            (true, _) => ", stands still".into(),
+            (true, _) => ", stopped".into(),
             (false, true) => String::new(),
-            (false, false) => format!(", runs at {rate}"),
+            (false, false) => format!(", runs at {rate} speed"),
         };
         let sign = if reading.0 < 0 { "-" } else { "" };
         let what = format!("{sign}{}{off}{runs}", moment(Micros(reading.0.unsigned_abs())));
@@ -120,7 +120,7 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
     };
     let told = |(key, value): (&str, Option<String>)| {
         // If one clock is wrong, show the correct ones for comparison.
-        (key.to_string(), value.unwrap_or_else(|| format!("{}, true", moment(now))))
+        (key.to_string(), value.unwrap_or_else(|| format!("{}, correct", moment(now))))
     };
     if lines.iter().all(|l| l.1.is_none()) {
         return Vec::new();
@@ -178,8 +178,8 @@ impl Narrator<'_> {
         };
         here.unwrap_or_else(|| match task {
             _ if world.is_down(client) => "down".into(),
-            Some((TaskState::Idle, _)) => "not begun".into(),
-            _ => "over".into(),
+            Some((TaskState::Idle, _)) => "not started".into(),
+            _ => "finished".into(),
         })
     }
 
@@ -261,12 +261,15 @@ impl Narrator<'_> {
             format!("until {sign}{} by its own clock", moment(Micros(at.0.unsigned_abs())))
         };
         match state {
-            TaskState::Idle => "has not begun".into(),
-            TaskState::Ended => "is over".into(),
+            TaskState::Idle => "has not started".into(),
+            TaskState::Ended => "has finished".into(),
             TaskState::Ready => {
                 let lines = self.run.names().programs.get(usize::from(node.0));
                 let line = lines.and_then(|p| p.get(task)).and_then(|l| l.get(pc));
-                line.map_or_else(|| "is at its end".into(), |l| format!("next: {}", one_line(l)))
+                line.map_or_else(
+                    || "is about to finish".into(),
+                    |l| format!("next: {}", one_line(l)),
+                )
             }
             TaskState::Working(left, since) => {
                 let paused =
@@ -281,11 +284,11 @@ impl Narrator<'_> {
                     names.deployment.is_independent() && names.member(waiting.on).is_some()
                 });
                 let on =
-                    several.map_or_else(|| self.label(waiting.on), |g| format!("the {}", g.name));
+                    several.map_or_else(|| self.name(waiting.on), |g| format!("the {}", g.name));
                 let verb = waiting.verb;
                 let until = waiting.until.map(on_its_clock);
-                let until = until.map_or_else(String::new, |u| format!(", {u}"));
-                format!("waits in {verb} for {on}{until}")
+                let until = until.map_or_else(String::new, |u| format!(" {u}"));
+                format!("waits for {on} ({verb}){until}")
             }
         }
     }
@@ -361,10 +364,10 @@ impl Narrator<'_> {
                 (self.short_lock(*lock), format!("{} holds {what}", self.label(*client)))
             }
             Fact::Closed { lock, until } => {
-                (self.short_lock(*lock), format!("nobody’s until {}", moment(*until)))
+                (self.short_lock(*lock), format!("blocked until {}", moment(*until)))
             }
             Fact::Mark { lock, token, claimed } => {
-                let what = if *claimed { "claimed" } else { "highest seen" };
+                let what = if *claimed { "claimed token" } else { "highest token" };
                 let key = format!("{what} for {}", self.short_lock(*lock));
                 (key, self.with_number(self.figure(*token), token.0))
             }
@@ -374,9 +377,9 @@ impl Narrator<'_> {
             }
             Fact::Ring { lock, until, .. } => {
                 let value = match until.map(|until| (until, until.since(world.now()))) {
-                    None => "not while its clock stands still".to_string(),
+                    None => "on hold while the clock is stopped".to_string(),
                     // The fact reports a passed deadline as now, so the original time is unknown.
-                    Some((_, Micros::ZERO)) => "over".to_string(),
+                    Some((_, Micros::ZERO)) => "passed".to_string(),
                     Some((until, left)) => format!("{}, {} left", moment(until), span(left)),
                 };
                 (self.deadline_of(*lock), value)
@@ -386,7 +389,7 @@ impl Narrator<'_> {
                 let marks = answers.iter().map(|a| match a {
                     Some(true) => "yes",
                     Some(false) => "no",
-                    None => "no answer",
+                    None => "no reply",
                 });
                 let marks: Vec<&str> = marks.collect();
                 ((*label).to_string(), format!("{yes} of {}: {}", answers.len(), marks.join(", ")))
@@ -408,7 +411,7 @@ impl Narrator<'_> {
             Fact::Session { client, which, until, span, rounded } => {
                 let key = self.session_of(*client, *which, last_of(world));
                 let Some(until) = until else {
-                    return (key, "lasts while its clock stands still".to_string());
+                    return (key, "cannot expire while the clock is stopped".to_string());
                 };
                 let left = until.since(world.now());
                 self.session_row(key, (moment(*until), left), (*span, *rounded))
@@ -428,10 +431,10 @@ impl Narrator<'_> {
         (lasts, rounded): (Micros, Micros),
     ) -> (String, String) {
         let left = match left {
-            Micros::ZERO => "over".to_string(),
-            left => format!("ends at {at}, {} left", span(left)),
+            Micros::ZERO => "timed out".to_string(),
+            left => format!("expires at {at}, {} left", span(left)),
         };
-        let up = format!("{}, rounded up by at most {}", span(lasts), span(rounded));
+        let up = format!("timeout {}, rounded up by at most {}", span(lasts), span(rounded));
         (key, format!("{left} ({up})"))
     }
 }

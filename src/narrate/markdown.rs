@@ -11,10 +11,15 @@ use crate::run::Run;
 /// The Markdown report: edits, verdict, diagram and log.
 pub fn markdown(run: &Run) -> String {
     let scenario = &run.compiled.scenario;
-    let mut text = "# A run of Lockscope\n\n".to_string();
-    let _ = writeln!(text, "System `{}`, seed {}.", one_line(&scenario.system), scenario.seed);
+    let mut text = "# A Lockscope run\n\n".to_string();
+    let _ = writeln!(
+        text,
+        "The run uses the system `{}` with seed {}.",
+        one_line(&scenario.system),
+        scenario.seed
+    );
     if !run.compiled.edits.is_empty() {
-        text.push_str("\nWhat was changed:\n\n");
+        text.push_str("\nThese edits change the scenario:\n\n");
         for edit in &run.compiled.edits {
             let _ = writeln!(text, "- `{edit}`");
         }

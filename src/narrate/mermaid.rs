@@ -5,6 +5,7 @@
 //! diagram shows the order in which the nodes learned and acted. A write that was sent early but
 //! arrived late appears late.
 
+use super::articles::sentence_case;
 use super::format::{and, capital, count, one_line, span};
 use super::narrator::Narrator;
 use crate::judge::{
@@ -144,12 +145,16 @@ impl<'r> MermaidWriter<'r> {
             [one] => id(one),
             [first, .., last] => format!("{},{}", id(first), id(last)),
         };
-        self.lines.push(MermaidLine::Note(format!("Note over {place}: {}", escape(text))));
+        self.lines.push(MermaidLine::Note(format!(
+            "Note over {place}: {}",
+            escape(&sentence_case(text))
+        )));
     }
 
     fn self_arrow(&mut self, node: ProcId, text: &str) {
         let id = id(node);
-        self.lines.push(MermaidLine::Note(format!("{id}->>{id}: {}", escape(text))));
+        self.lines
+            .push(MermaidLine::Note(format!("{id}->>{id}: {}", escape(&sentence_case(text)))));
     }
 
     fn event(&mut self, id: EventId) {
@@ -162,12 +167,12 @@ impl<'r> MermaidWriter<'r> {
             What::Resume => {
                 let still = self.narrator.still_believes(id, node);
                 let still =
-                    if still.is_empty() { "" } else { ", still believes that it holds the lock" };
-                self.note(&[node], &format!("Goes on{still}"));
+                    if still.is_empty() { "" } else { " and still thinks it holds the lock" };
+                self.note(&[node], &format!("Wakes up{still}"));
             }
             What::Crash(_) => self.note(&[node], "Crashes"),
             What::Restart => {
-                let text = format!("Starts again.{}", self.narrator.forgotten(id));
+                let text = format!("Restarts.{}", self.narrator.forgotten(id));
                 self.note(&[node], text.trim_end_matches('.'));
             }
             What::Cut(to) | What::Heal(to) => self.plain(id, &[node, *to]),
@@ -210,9 +215,9 @@ impl<'r> MermaidWriter<'r> {
                 let who = self
                     .narrator
                     .holder(*grant)
-                    .map_or_else(String::new, |p| self.narrator.label(p));
-                let (what, token) = (capital(&self.thing), self.narrator.bracket(*grant, id));
-                self.self_arrow(node, &format!("{what} of {who} expires{token}"));
+                    .map_or_else(String::new, |p| self.narrator.name(p));
+                let (what, token) = (&self.thing, self.narrator.bracket(*grant, id));
+                self.self_arrow(node, &format!("{who}'s {what} expires{token}"));
             }
             Testimony::Free(..) => {
                 let text = super::sentence(self.narrator.run, id);
@@ -241,10 +246,10 @@ impl<'r> MermaidWriter<'r> {
                 self.note(&[node], "Learns that it no longer holds the lock");
             }
             Testimony::Doubt(_, BeliefEnd::Deadline) => {
-                self.note(&[node], "Finds its own deadline passed");
+                self.note(&[node], "Sees that its deadline has passed");
             }
             Testimony::Doubt(_, BeliefEnd::GivenUp) => {
-                self.note(&[node], "Declares the lock lost");
+                self.note(&[node], "Abandons the lock");
             }
             _ => {}
         }
@@ -262,29 +267,27 @@ impl<'r> MermaidWriter<'r> {
             believers.filter(|i| i.ended != Some(id)).map(|i| i.client).collect();
         sort(&mut who);
         who.dedup();
-        let labels: Vec<String> = who.iter().map(|p| self.narrator.label(*p)).collect();
+        let labels: Vec<String> = who.iter().map(|p| self.narrator.name(*p)).collect();
         let many = if who.len() == 2 { "Both".to_string() } else { capital(&count(who.len())) };
         let both = if run.names().nodes.len() > 2 && who.len() > 2 { and(&labels) } else { many };
         let lock = self.narrator.lock(lock);
-        self.note(&who, &format!("{both} believe they hold {lock}, for {}", span(d)));
+        self.note(&who, &format!("{both} think they hold {lock} for {}", span(d)));
     }
 
     /// Adds a note over the resource for each harm found at an event.
     fn harm(&mut self, id: EventId, node: ProcId) {
         let found = self.narrator.found_at(id);
-        let corrupted = found.iter().any(|f| matches!(f, Finding::Corruption { .. }));
         let lost = found.iter().any(|f| matches!(f, Finding::LostUpdate { .. }));
         let texts: Vec<String> = found
             .iter()
             .filter_map(|f| match f {
                 Finding::LostUpdate { lost, .. } => {
-                    let word = if corrupted { "Corrupted" } else { "Update lost" };
-                    let text = self.narrator.replaced(id, *lost).replacen("It ", "it ", 1);
-                    Some(format!("{word}: {}", text.trim_end_matches('.')))
+                    let value = self.narrator.overwritten(id, *lost);
+                    Some(format!("Lost update: the write overwrites {value}"))
                 }
                 Finding::Corruption { .. } if lost => None,
                 Finding::Corruption { .. } => {
-                    Some("Corrupted: no order of whole sections explains this".into())
+                    Some("The data is inconsistent because critical sections interleaved".into())
                 }
                 Finding::Torn { .. }
                 | Finding::InvariantBroken { .. }
@@ -383,12 +386,12 @@ impl<'r> MermaidWriter<'r> {
                     Ask::Renew => format!("Renew {thing}{on}"),
                     Ask::Release => format!("Release {thing}{on}"),
                     Ask::Token => format!("Fetch a token{on}"),
-                    Ask::Holder => format!("Who holds {thing}{on}?"),
-                    Ask::Enter => format!("Queue up{on}"),
+                    Ask::Holder => format!("Who holds the {thing}{on}?"),
+                    Ask::Enter => format!("Join the queue{on}"),
                     Ask::List => format!("Who is in the queue{on}?"),
-                    Ask::Watch => format!("Tell me when the one before me is gone{on}"),
-                    Ask::WatchAll => format!("Tell me when the queue changes{on}"),
-                    Ask::Find => format!("Do I have a place{on}?"),
+                    Ask::Watch => format!("Watch the entry ahead{on}"),
+                    Ask::WatchAll => format!("Watch the queue{on}"),
+                    Ask::Find => format!("Am I in the queue{on}?"),
                 })
             }
             Testimony::Read(op) => {
@@ -397,14 +400,14 @@ impl<'r> MermaidWriter<'r> {
             Testimony::Claim(op) => Some(format!("Claim{}", self.narrator.carried(op))),
             Testimony::Forward(op, Some((write, _))) => {
                 let what = self.narrator.assignment(op, write.value);
-                Some(format!("Pass on: write {what}{}", self.narrator.carried(op)))
+                Some(format!("Forward write {what}{}", self.narrator.carried(op)))
             }
             Testimony::Forward(op, None) => {
                 let cell = self.narrator.run.names().cell(op.cell);
-                Some(format!("Pass on: read {cell}"))
+                Some(format!("Forward read {cell}"))
             }
             Testimony::Inquire(_, token) => {
-                Some(format!("Does token {} hold?", self.narrator.figure(*token)))
+                Some(format!("Is token {} current?", self.narrator.figure(*token)))
             }
             Testimony::Write(op, write) => {
                 let what = self.narrator.assignment(op, write.value);
@@ -437,10 +440,10 @@ impl<'r> MermaidWriter<'r> {
             Testimony::Free(_, TruthEnd::Released) => "Released".into(),
             Testimony::Mint(_, token) => capital(&self.narrator.token(*token)),
             Testimony::Serve(op, _, value) => self.narrator.assignment(op, *value),
-            Testimony::Mark(op) => format!("Claim taken{}", self.narrator.carried(op)),
+            Testimony::Mark(op) => format!("Claim accepted{}", self.narrator.carried(op)),
             Testimony::Accept(op, ..) => format!("Accepted{}", self.narrator.carried(op)),
             Testimony::Reject(op, _, why) => {
-                format!("Rejected: {}", self.narrator.reason(op, *why))
+                format!("Rejected because {}", self.narrator.reason(op, *why))
             }
             _ => return None,
         })
@@ -451,7 +454,7 @@ impl<'r> MermaidWriter<'r> {
         for index in 0..self.narrator.run.record.messages.len() as u32 {
             let info = self.narrator.run.record.message(MsgId(index));
             if info.delivered.is_none() && info.lost.is_none() {
-                let text = format!("Still on the way at the end: {}", self.label(MsgId(index)));
+                let text = format!("Still in flight at the end: {}", self.label(MsgId(index)));
                 self.note(&[info.from, info.to], &text);
             }
         }

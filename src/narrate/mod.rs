@@ -4,6 +4,7 @@
 //! terminal and exports all use these texts, so they agree. Texts come from labels, the system's
 //! facts and the judge's findings. They should not depend on the system's name.
 
+mod articles;
 mod comparison;
 mod edit;
 mod exhaustive;

@@ -1,10 +1,10 @@
 //! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
 //! descriptions of operations.
 
-use super::format::{figure, one_line, span};
+use super::articles::with_article;
+use super::format::{figure, one_line, quoted, span};
 use crate::judge::{
-    Finding, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony,
-    Token, Write,
+    Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony, Token, Write,
 };
 use crate::run::{NodeKind, Run, event};
 use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
@@ -34,15 +34,25 @@ impl<'r> Narrator<'r> {
         self.events.len() == self.run.record.events.len()
     }
 
-    /// A node's label.
+    /// A node's label, for tables and titles: `Lock service`.
     pub fn label(&self, node: ProcId) -> String {
         let nodes = &self.run.names().nodes;
         nodes.get(usize::from(node.0)).map_or_else(|| "?".into(), |n| one_line(&n.label))
     }
 
+    /// A node's name in a sentence: `the lock service`.
+    pub fn name(&self, node: ProcId) -> String {
+        with_article(&self.label(node))
+    }
+
+    /// The name of the node at which an event happens.
+    pub fn actor(&self, id: EventId) -> String {
+        self.name(self.run.record.event(id).node)
+    }
+
     /// `Client A's`.
     pub fn whose(&self, node: ProcId) -> String {
-        format!("{}'s", self.label(node))
+        format!("{}'s", self.name(node))
     }
 
     /// `the lock`, with its name if there are several locks.
@@ -51,23 +61,30 @@ impl<'r> Narrator<'r> {
         if names.locks.len() < 2 {
             return "the lock".into();
         }
-        match names.lock(lock) {
-            // Without quotes, "the lock lock" would look like a typo.
-            "lock" => "the lock “lock”".into(),
-            name => format!("the lock {}", one_line(name)),
-        }
+        format!("the lock {}", quoted(names.lock(lock)))
     }
 
-    /// The name of the whole service: its only server's label, or `the lock service`.
+    /// The cell of an operation: `“balance”`.
+    pub fn cell(&self, op: &Operation) -> String {
+        quoted(self.run.names().cell(op.cell))
+    }
+
+    /// `the job “report”`.
+    pub fn job(&self, job: u16) -> String {
+        let name = self.run.names().jobs.get(usize::from(job));
+        format!("the job {}", quoted(name.map_or("?", String::as_str)))
+    }
+
+    /// The name of the whole service: its only server's name, or `the lock service`.
     pub fn service(&self) -> String {
         let mut servers = self.run.names().of_kind(NodeKind::Service);
         match (servers.next(), servers.next()) {
-            (Some(only), None) => self.label(only),
+            (Some(only), None) => self.name(only),
             _ => "the lock service".into(),
         }
     }
 
-    /// A token with the system's term for it: `generation 41`.
+    /// A token with the system's term for it: `token 41`.
     pub fn token(&self, token: Token) -> String {
         format!("{} {}", self.run.names().wording.token, self.figure(token))
     }
@@ -101,7 +118,7 @@ impl<'r> Narrator<'r> {
         }
     }
 
-    /// ` (generation 41)`, or nothing for a grant that has no token at that event.
+    /// ` (token 41)`, or nothing for a grant that has no token at that event.
     pub fn bracket(&self, grant: Grant, id: EventId) -> String {
         self.token_at(grant, id).map_or_else(String::new, |t| format!(" ({})", self.token(t)))
     }
@@ -187,40 +204,28 @@ impl<'r> Narrator<'r> {
         if word == UNORDERED { word } else { "token" }
     }
 
-    /// The adjective for a write that arrives after a newer grant, normally *late*. The write is
-    /// *stale* if the holder was in time but the service broke its promise.
-    pub fn overtaken(&self, op: &Operation) -> &'static str {
-        let of = |finding: &Finding| match finding {
-            Finding::Broken { grant, .. } => Some((*grant, false)),
-            Finding::Outlived { grant, .. } => Some((*grant, true)),
-            _ => None,
-        };
-        let findings = self.judged.findings.iter().filter_map(of);
-        let mut kinds = findings.filter(|f| Some(f.0) == op.grant).map(|f| f.1).peekable();
-        if kinds.peek().is_some() && kinds.all(|outlived| !outlived) { "stale" } else { "late" }
-    }
-
-    /// `Client A's late write balance = 90 (token 41)`.
-    pub fn write(&self, op: &Operation, write: &Write, late: bool) -> String {
+    /// `Client A's stale write (balance = 90, token 41)`.
+    pub fn write(&self, op: &Operation, write: &Write, stale: bool) -> String {
         let (whose, what) = (self.whose(op.section.client), self.assignment(op, write.value));
-        let late = if late { format!("{} ", self.overtaken(op)) } else { String::new() };
-        format!("{whose} {late}write {what}{}", self.carried(op))
+        let stale = if stale { "stale " } else { "" };
+        let token = op.token.map(|t| format!(", {} {}", self.number_word(), self.figure(t)));
+        format!("{whose} {stale}write ({what}{})", token.unwrap_or_default())
     }
 
-    /// An event that is an operation at the resource, in words: `Client A's late write x = 1`.
-    pub fn operation(&self, id: EventId, late: bool) -> Option<String> {
+    /// An event that is an operation at the resource, in words: `Client A's write (x = 1)`.
+    pub fn operation(&self, id: EventId, stale: bool) -> Option<String> {
         match self.run.record.events.get(id.0 as usize)?.note()? {
             Testimony::Accept(op, write, ..) | Testimony::Reject(op, Some((write, _)), _) => {
-                Some(self.write(op, write, late))
+                Some(self.write(op, write, stale))
             }
             Testimony::Mark(op) | Testimony::Reject(op, None, _) if op.claims => {
                 Some(format!("{} claim{}", self.whose(op.section.client), self.carried(op)))
             }
             Testimony::Serve(op, ..) | Testimony::Reject(op, None, _) => {
-                let cell = one_line(self.run.names().cell(op.cell));
+                let cell = self.cell(op);
                 Some(format!("{} read of {cell}", self.whose(op.section.client)))
             }
-            Testimony::Learn(served) => self.operation(*served, late),
+            Testimony::Learn(served) => self.operation(*served, stale),
             _ => None,
         }
     }
@@ -253,7 +258,7 @@ impl<'r> Narrator<'r> {
         sort(&mut writes);
         let mut cells: Vec<String> = Vec::new();
         for (_, cell) in writes {
-            let name = one_line(self.run.names().cell(cell));
+            let name = quoted(self.run.names().cell(cell));
             if !cells.contains(&name) {
                 cells.push(name);
             }

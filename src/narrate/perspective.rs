@@ -1,11 +1,12 @@
 //! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
 //! are omitted.
 
-use super::format::{capital, carried, moment, one_line, span};
+use super::articles::sentence_case;
+use super::format::{carried, moment, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
-use super::sentence::fill;
-use crate::judge::{Ask, BeliefEnd, LockId, Operation, Rejection, Testimony, Token, TruthEnd};
+use super::sentence::{fill, request};
+use crate::judge::{Ask, BeliefEnd, Operation, Rejection, Testimony, Token, TruthEnd};
 use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
@@ -20,13 +21,13 @@ pub fn reading(at: Local) -> String {
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
     let narrator = Narrator::of(run);
-    capital(&match seen.what {
+    sentence_case(&match seen.what {
         ObservationKind::Got(msg) => narrator.arrives(msg),
         ObservationKind::Gone(peer) => {
             format!(
-                "{} finds its connection to {} gone.",
-                narrator.label(node),
-                narrator.label(peer)
+                "{} notices that its connection to {} has dropped.",
+                narrator.name(node),
+                narrator.name(peer)
             )
         }
         ObservationKind::Sent(_) | ObservationKind::Did => narrator.own(seen.event, node),
@@ -38,7 +39,7 @@ pub fn seen_words(run: &Run, seen: &Observation) -> Option<String> {
     let narrator = Narrator::of(run);
     match seen.what {
         ObservationKind::Got(_) | ObservationKind::Sent(_) => None,
-        ObservationKind::Gone(peer) => Some(format!("connection to {} gone", narrator.label(peer))),
+        ObservationKind::Gone(peer) => Some(format!("connection to {} lost", narrator.label(peer))),
         ObservationKind::Did => narrator.glance(seen.event),
     }
 }
@@ -110,7 +111,7 @@ fn as_it_was(
 impl Narrator<'_> {
     /// A sentence limited to the node's own statement or action.
     fn own(&self, id: EventId, node: ProcId) -> String {
-        let (event, me) = (self.run.record.event(id), self.label(node));
+        let (event, me) = (self.run.record.event(id), self.name(node));
         let Some(note) = event.note() else {
             return match &event.what {
                 What::Start | What::Restart => format!("{me} starts."),
@@ -120,30 +121,36 @@ impl Narrator<'_> {
         match note {
             Testimony::Believe(lock, grant, _) => {
                 let token = self.bracket(*grant, id);
-                format!("{me} believes that it holds {}{token}.", self.lock(*lock))
+                format!("{me} now thinks it holds {}{token}.", self.lock(*lock))
             }
             Testimony::Doubt(lock, BeliefEnd::Refused | BeliefEnd::Ignored) => {
                 format!("{me} learns that it no longer holds {}.", self.lock(*lock))
             }
             Testimony::Check(lock, holds) => {
                 let (lock, not) =
-                    (self.lock(*lock), if *holds { "holds" } else { "does not hold" });
-                format!("{me} looks at its clock: by its own deadline it {not} {lock}.")
+                    (self.lock(*lock), if *holds { "still holds" } else { "does not hold" });
+                format!("{me} checks its clock and concludes that it {not} {lock}.")
             }
-            Testimony::Refuse(lock, client, ask, _) => self.own_refusal(&me, *lock, *client, *ask),
+            Testimony::Refuse(lock, client, ask, _) => format!(
+                "{me} refuses {} {}.",
+                self.whose(*client),
+                request(*ask, &self.lock(*lock))
+            ),
             Testimony::Queue(lock, client, _) => {
-                format!("{me} lets {} wait for {}.", self.label(*client), self.lock(*lock))
+                format!("{me} puts {} in the queue for {}.", self.name(*client), self.lock(*lock))
             }
             Testimony::Free(grant, why) => {
-                let who = self.holder(*grant).map_or_else(String::new, |p| self.label(p));
+                let who = self.holder(*grant).map_or_else(String::new, |p| self.name(p));
                 let token = self.bracket(*grant, id);
                 match why {
                     TruthEnd::Expired(_) => {
                         let what = self.run.names().wording.timed_grant;
-                        format!("{me} ends the {what} of {who}{token}: its time is over.")
+                        format!("{me} sees that {who}'s {what}{token} has expired.")
                     }
-                    TruthEnd::Released => format!("{me} frees the lock: {who} has released it."),
-                    _ => format!("{me} ends the grant of {who}{token}."),
+                    TruthEnd::Released => {
+                        format!("{me} frees the lock because {who} has released it.")
+                    }
+                    _ => format!("{me} drops {who}'s lock{token}."),
                 }
             }
             // Only an observer knows when the record expires in true time.
@@ -153,11 +160,9 @@ impl Narrator<'_> {
             // Omit the duration, because the node's own clock may disagree.
             Testimony::Lapse { client, .. } => {
                 let whose = self.whose(*client);
-                format!(
-                    "{me} has heard nothing of {whose} session for too long, and wants it to end."
-                )
+                format!("{me} starts to expire {whose} session because it has timed out.")
             }
-            Testimony::Read(op) => format!("{me} sends a read of {}.", self.cell_of(op)),
+            Testimony::Read(op) => format!("{me} sends a request to read {}.", self.cell(op)),
             Testimony::Accept(op, write, ..) => {
                 format!("{me} accepts {}.", self.write(op, write, false))
             }
@@ -165,96 +170,77 @@ impl Narrator<'_> {
                 let what = match write {
                     Some((write, _)) => self.write(op, write, false),
                     None => {
-                        format!("{} read of {}", self.whose(op.section.client), self.cell_of(op))
+                        format!("{} read of {}", self.whose(op.section.client), self.cell(op))
                     }
                 };
                 format!("{me} rejects {what}{}.", self.own_reason(op, *why))
             }
             Testimony::Hand(_, token, why) => {
-                let does = if why.is_some() { "rejects" } else { "lets pass" };
+                let does = if why.is_some() { "rejects" } else { "accepts" };
                 let token = self.figure(*token);
-                format!("{me} {does} token {token}, which nobody it knows has sent.")
+                format!("{me} {does} token {token} from an unknown sender.")
             }
             _ => self.testimony(id, node, note),
         }
     }
 
-    fn cell_of(&self, op: &Operation) -> String {
-        one_line(self.run.names().cell(op.cell))
-    }
-
-    fn own_refusal(&self, me: &str, lock: LockId, client: ProcId, ask: Ask) -> String {
-        let (who, lock) = (self.label(client), self.lock(lock));
-        let what = match ask {
-            Ask::Acquire => return format!("{me} refuses {lock} to {who}."),
-            Ask::Renew => "renewal",
-            Ask::Release => "release",
-            Ask::Token => "request for a token",
-            Ask::Holder => "question who holds it",
-            Ask::Enter | Ask::List | Ask::Watch | Ask::WatchAll | Ask::Find => {
-                "question about the queue"
-            }
-        };
-        format!("{me} refuses {} {what}.", self.whose(client))
-    }
-
     fn glance(&self, id: EventId) -> Option<String> {
         let event = self.run.record.event(id);
-        let figures = |token: Option<Token>| token.map_or("it".into(), |t| self.figure(t));
+        let figures = |token: Option<Token>| token.map_or("the lock".into(), |t| self.token(t));
         let Some(note) = event.note() else {
             return match &event.what {
-                What::Work(d) => Some(format!("works {}", span(*d))),
-                What::Sleep(d) => Some(format!("sleeps {}", span(*d))),
-                What::End(0) => Some("its program is over".into()),
+                What::Work(d) => Some(format!("works for {}", span(*d))),
+                What::Sleep(d) => Some(format!("sleeps for {}", span(*d))),
+                What::End(0) => Some("finishes".into()),
                 _ => None,
             };
         };
         Some(match note {
             Testimony::Own(own) => fill(self.run, event.node, own, own.spec.mark?.label),
-            Testimony::Believe(_, grant, _) => {
-                format!("thinks: {}", figures(self.token_at(*grant, id)))
-            }
+            Testimony::Believe(..) => "thinks it holds the lock".into(),
             Testimony::Doubt(_, BeliefEnd::Refused | BeliefEnd::Ignored) => {
-                "learns that it lost it".into()
+                "learns it lost the lock".into()
             }
-            Testimony::Doubt(_, BeliefEnd::Deadline) => "its own deadline is over".into(),
-            Testimony::Doubt(_, BeliefEnd::GivenUp) => "declares it lost".into(),
+            Testimony::Doubt(_, BeliefEnd::Deadline) => "deadline passed".into(),
+            Testimony::Doubt(_, BeliefEnd::GivenUp) => "abandons the lock".into(),
             Testimony::Check(_, holds) => {
-                format!("by its own clock it {}", if *holds { "holds" } else { "does not hold" })
+                format!("checks: {}", if *holds { "still mine" } else { "not mine" })
             }
             Testimony::Answer(_, Ask::Acquire, Outcome::Refused) => "gives up".into(),
             Testimony::Answer(..) if causes::put_off(self.run, id).is_some() => "gives up".into(),
             Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
-                "no answer".into()
+                "no reply".into()
             }
             Testimony::Told(_, Outcome::Rejected) => "rejected".into(),
             Testimony::Learn(_) | Testimony::Serve(..) => return None,
             Testimony::Grant { client, token, .. } => {
-                format!("grants {} to {}", figures(*token), self.label(*client))
+                format!("grants {} to {}", figures(*token), self.name(*client))
             }
             Testimony::Free(grant, why) => {
                 let end = if matches!(why, TruthEnd::Expired(_)) { "expires" } else { "ends" };
                 format!("{} {end}", figures(self.token_at(*grant, id)))
             }
-            Testimony::Queue(_, client, _) => format!("{} waits", self.label(*client)),
+            Testimony::Queue(_, client, _) => format!("{} waits", self.name(*client)),
             Testimony::Keep { of: Some((client, _)), .. } => {
-                format!("has it as {}", self.whose(*client))
+                format!("stores {} key", self.whose(*client))
             }
-            Testimony::Keep { of: None, .. } => "has it as nobody's".into(),
+            Testimony::Keep { of: None, .. } => "has no key".into(),
             Testimony::Count(_, _, ballot, ..) => {
                 let [yes, _, of] = ballot.counts();
                 format!("counts {yes} of {of}")
             }
             Testimony::Decline(_, client, _) | Testimony::Refuse(_, client, ..) => {
-                format!("refuses {}", self.label(*client))
+                format!("refuses {}", self.name(*client))
             }
             Testimony::Accept(op, write, ..) => {
                 format!("accepts {}{}", self.assignment(op, write.value), self.carried(op))
             }
-            Testimony::Reject(op, ..) => format!("rejects {}", figures(op.token)),
+            Testimony::Reject(op, ..) => {
+                format!("rejects {}", op.token.map_or("the request".into(), |t| self.token(t)))
+            }
             Testimony::Hand(_, token, why) => {
-                let does = if why.is_some() { "rejects" } else { "lets pass" };
-                format!("{does} {}", self.figure(*token))
+                let does = if why.is_some() { "rejects" } else { "accepts" };
+                format!("{does} token {}", self.figure(*token))
             }
             _ => return None,
         })
@@ -269,7 +255,7 @@ impl Narrator<'_> {
                     let mono = world.clocks(node).mono;
                     let (at, now) = (mono.read(*until), mono.read(world.now()));
                     let value = match now.until(at) {
-                        Micros::ZERO => "over".to_string(),
+                        Micros::ZERO => "passed".to_string(),
                         left => format!("{}, {} left", reading(at), span(left)),
                     };
                     (self.deadline_of(*lock), value)
@@ -288,12 +274,14 @@ impl Narrator<'_> {
         lines
     }
 
-    /// A rejection's reason from local knowledge only: `: 41 is lower than 42`.
+    /// A rejection's reason from local knowledge only, as a clause to append.
     fn own_reason(&self, op: &Operation, why: Rejection) -> String {
         let token = op.token.map_or_else(|| "0".into(), |t| self.figure(t));
         match why {
-            Rejection::Lower(seen) => format!(": {token} is lower than {}", self.figure(seen)),
-            Rejection::Again(_) => format!(": {token} was used before"),
+            Rejection::Lower(seen) => {
+                format!(" because token {token} is lower than token {}", self.figure(seen))
+            }
+            Rejection::Again(_) => format!(" because token {token} was already used"),
             _ => String::new(),
         }
     }

@@ -1,6 +1,6 @@
 //! Splits a run into phases by lock holders and beliefs. The log uses the phases as headings.
 
-use super::format::{and, one_line};
+use super::format::{and, capital};
 use super::narrator::Narrator;
 use crate::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
 use crate::run::Run;
@@ -11,7 +11,7 @@ use crate::sim::{Event, EventId, Micros, ProcId, What, sort};
 pub struct Phase {
     /// The first event. The phase lasts until the next phase begins.
     pub from: EventId,
-    /// `Client A holds 41`, as a heading.
+    /// `Client A holds the lock (token 41)`, as a heading.
     pub title: String,
 }
 
@@ -65,30 +65,23 @@ impl Narrator<'_> {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
         let parts: Vec<String> = locks.filter_map(|lock| self.standing(lock, id)).collect();
         match parts.len() {
-            0 if self.run.names().locks.len() > 1 => "Nobody holds a lock".into(),
-            0 => "Nobody holds the lock".into(),
-            _ => parts.join("; "),
+            0 if self.run.names().locks.len() > 1 => "All locks are free".into(),
+            0 => "The lock is free".into(),
+            _ => capital(&parts.join("; ")),
         }
     }
 
     fn standing(&self, lock: LockId, id: EventId) -> Option<String> {
-        let several = self.run.names().locks.len() > 1;
-        let name = one_line(self.run.names().lock(lock));
+        let name = self.lock(lock);
         let together = self.together(lock, id);
         if !together.is_empty() {
-            let labels: Vec<String> = together.iter().map(|p| self.label(*p)).collect();
+            let labels: Vec<String> = together.iter().map(|p| self.name(*p)).collect();
             let word = if labels.len() == 2 { "both" } else { "all" };
-            let what = if several { format!(" it holds {name}") } else { String::new() };
-            return Some(format!("{} {word} believe{what}", and(&labels)));
+            return Some(format!("{} {word} think they hold {name}", and(&labels)));
         }
         let holds = |i: &Interval| {
-            let token = i.token.map_or_else(String::new, |t| format!(" {}", self.figure(t)));
-            let what = match (several, token.is_empty()) {
-                (true, _) => format!(" {name}{token}"),
-                (false, true) => " the lock".into(),
-                (false, false) => token,
-            };
-            format!("{} holds{what}", self.label(i.client))
+            let token = i.token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
+            format!("{} holds {name}{token}", self.name(i.client))
         };
         let open = self.open_at(IntervalKind::Truth, id);
         // A truth ends at its deadline, even if the service notices later.

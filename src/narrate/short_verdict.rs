@@ -1,7 +1,7 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use super::format::{and, capital, count, one_line, span};
-use super::headline::{Headline, Tone};
+use super::format::{and, capital, count, one_line, span, times};
+use super::headline::{DUPLICATE_WORK, Headline, Tone};
 use super::narrator::Narrator;
 use crate::judge::{Finding, Interval, IntervalKind, Operation, Testimony};
 use crate::run::{NodeKind, Run};
@@ -19,6 +19,9 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
     let word = headline.word.trim_end_matches('.');
     let is_over = is_final && run.cut_off.is_empty();
     let (result, detail) = match headline.tone {
+        Tone::Harm if headline.word == DUPLICATE_WORK => {
+            (word, narrator.duplicated().map(|(_, n)| format!("job ran {}", times(n))))
+        }
         Tone::Harm => narrator.short_harm(word),
         Tone::Fenced => match (narrator.has_retried(), is_over) {
             (true, true) => ("Safe", narrator.only_value()),
@@ -31,7 +34,7 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
             let stuck = span(Micros(run.judgement.verdict.orphan_us));
             let timed = format!("lock stuck for {stuck}");
             let fits = is_short(&format!("{word}: {timed}"));
-            (word, Some(if fits { timed } else { "locked for nobody".into() }))
+            (word, Some(if fits { timed } else { "lock stuck".into() }))
         }
         Tone::Calm if is_over => (word, narrator.wake_ups().or_else(|| narrator.only_value())),
         Tone::Calm => (word, None),
@@ -45,8 +48,7 @@ fn is_short(words: &str) -> bool {
     words.split_whitespace().count() <= MOST_WORDS
 }
 
-/// Who holds a lock after the event `last`, and who only thinks so: `A thinks it holds. B does.`
-/// Empty before the first grant.
+/// Who holds a lock after the event `last`, and who only thinks so. Empty before the first grant.
 pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
     let narrator = Narrator::of(run);
     let begun = || run.judgement.intervals.iter().filter(|i| i.began <= last);
@@ -68,34 +70,32 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
         all
     };
     let (holding, mistaken) = (clients(&truths), clients(&stale));
+    let has = narrator.clause(&holding, "has", "have");
     if mistaken.is_empty() {
-        return format!("{} {}.", narrator.clause(&holding, "has", "have"), narrator.lock(lock));
+        return capital(&format!("{has} {}.", narrator.lock(lock)));
     }
     let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
-    format!("{thinks}. {}.", narrator.clause(&holding, "does", "do"))
+    let does = narrator.clause(&holding, "does", "do");
+    capital(&format!("{thinks} the lock, but {does}."))
 }
 
 impl Narrator<'_> {
-    /// `A has`, `A and B have`, `Three clients have`.
+    /// `A has`, `A and B have`, `three clients have`.
     fn clause(&self, clients: &[ProcId], singular: &str, plural: &str) -> String {
         match *clients {
-            [] => format!("Nobody {singular}"),
+            [] => format!("no client {singular}"),
             [one] => format!("{} {singular}", self.short_label(one)),
             [one, other] => format!("{} {plural}", and(&[one, other].map(|c| self.short_label(c)))),
-            _ => format!("{} clients {plural}", capital(&count(clients.len()))),
+            _ => format!("{} clients {plural}", count(clients.len())),
         }
     }
 
     /// `A` for `Client A`. A bare number would read as a count, so `Client 1` stays.
     fn short_label(&self, client: ProcId) -> String {
-        let label = self.label(client);
+        let label = self.name(client);
         let short =
             label.strip_prefix("Client ").filter(|rest| rest.starts_with(char::is_alphabetic));
         short.unwrap_or(&label).into()
-    }
-
-    fn findings_so_far(&self) -> impl Iterator<Item = &Finding> {
-        self.judged.findings.iter().filter(|f| (f.event().0 as usize) < self.events.len())
     }
 
     fn short_harm<'w>(&self, word: &'w str) -> (&'w str, Option<String>) {
@@ -109,7 +109,7 @@ impl Narrator<'_> {
                 ("Lost updates", Some(format!("{} writes are gone", count(more + 1))))
             }
             (None, _) if self.findings_so_far().any(|f| matches!(f, Finding::Torn { .. })) => {
-                ("Half-finished update", None)
+                (word, None)
             }
             (None, _) => (word, self.only_value()),
         }
@@ -181,7 +181,7 @@ impl Narrator<'_> {
             Finding::Overlap { .. } => Some((1, "two holders at once")),
             Finding::DoubleGrant { .. } => Some((2, "lock granted twice")),
             Finding::Broken { .. } => Some((3, "lease ended early")),
-            Finding::Outlived { .. } => Some((4, "request outlived its lease")),
+            Finding::Outlived { .. } => Some((4, "client overran its lease")),
             _ => None,
         });
         ranked.min().map(|(_, risk)| risk)

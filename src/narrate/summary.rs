@@ -1,14 +1,15 @@
 //! The one-line summary under the picture: what clients believe, what the service says, and what
 //! the resource has seen.
 
-use super::format::{and, capital, one_line, stopped};
+use super::articles::sentence_case;
+use super::format::{and, one_line, stopped};
 use super::narrator::Narrator;
 use crate::judge::{IntervalKind, LockId};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, ProcId, World};
 use crate::systems::{Fact, Locks};
 
-/// `Client A believes it holds generation 41; Lock service says …; Resource has seen …`.
+/// One sentence for each client that thinks it holds a lock, for each lock and for each resource.
 pub fn summary(run: &Run, world: &World<Locks>) -> String {
     let narrator = Narrator::of(run);
     let mut parts = Vec::new();
@@ -26,7 +27,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     if parts.is_empty() {
         return "Nothing has happened yet.".into();
     }
-    capital(&format!("{}.", parts.join("; ")))
+    sentence_case(&format!("{}.", parts.join(". ")))
 }
 
 impl Narrator<'_> {
@@ -36,12 +37,10 @@ impl Narrator<'_> {
         let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
         open.map(|i| {
             let halt = world.halt(i.client);
-            let paused = halt.map_or_else(String::new, |(how, _)| format!(", {},", stopped(how)));
-            let what = match self.token_at(i.grant, last) {
-                Some(token) => self.token(token),
-                None => self.lock(lock),
-            };
-            format!("{}{paused} believes it holds {what}", self.label(i.client))
+            let paused =
+                halt.map_or_else(String::new, |(how, _)| format!(" is {} and", stopped(how)));
+            let what = self.lock(lock) + &self.bracket(i.grant, last);
+            format!("{}{paused} thinks it holds {what}", self.name(i.client))
         })
         .collect()
     }
@@ -56,15 +55,14 @@ impl Narrator<'_> {
         let open = open.filter(|i| i.lock == lock && i.ended != Some(last));
         let holders: Vec<String> = open
             .map(|i| {
-                let token = self.token_at(i.grant, last);
-                let what = token.map_or_else(|| self.lock(lock), |t| self.token(t));
-                format!("{} holds {what}", self.label(i.client))
+                let what = self.lock(lock) + &self.bracket(i.grant, last);
+                format!("{} holds {what}", self.name(i.client))
             })
             .collect();
         if holders.is_empty() {
-            return format!("{} says {} is free", self.service(), self.lock(lock));
+            return format!("{} says that {} is free", self.service(), self.lock(lock));
         }
-        format!("{} says {}", self.service(), and(&holders))
+        format!("{} says that {}", self.service(), and(&holders))
     }
 
     /// The highest token that a resource has seen, or its cell values if it checks no tokens.
@@ -74,7 +72,7 @@ impl Narrator<'_> {
             Fact::Mark { token, .. } => Some(*token),
             _ => None,
         });
-        let who = self.label(node);
+        let who = self.name(node);
         if let Some(token) = token {
             return Some(format!("{who} has seen {}", self.token(token)));
         }
@@ -88,6 +86,6 @@ impl Narrator<'_> {
             })
             .take(3)
             .collect();
-        (!cells.is_empty()).then(|| format!("{who} holds {}", and(&cells)))
+        (!cells.is_empty()).then(|| format!("{who} has {}", and(&cells)))
     }
 }

@@ -26,8 +26,8 @@ pub fn folded_log(run: &Run) -> String {
     }
     let (lines, grants) = (folded(all), shortened(grants));
     let folded = lines.len() + grants.len() < before;
-    let note = "\nNote: this log is long, so that lines are left out which repeat others but for their \
-                numbers; `--format log` prints all.\n";
+    let note = "\nNote: this long log omits lines that differ from earlier ones only in their \
+        numbers. Use `--format log` to print every line.\n";
     written(run, lines, grants, if folded { note } else { "" })
 }
 
@@ -76,7 +76,7 @@ fn fold(again: &mut Vec<LogLine>, out: &mut Vec<LogLine>) {
     let ends = again.first().zip(again.last());
     match ends.and_then(|(first, last)| Some((first.row.first()?, last.row.first()?))) {
         Some((from, to)) if again.len() >= LEAST_FOLDED => {
-            let words = format!("More of the same until {to}: {} lines.", again.len());
+            let words = format!("The log omits {} similar lines up to {to}.", again.len());
             out.push(LogLine { row: vec![from.clone(), "...".into(), words], own: true });
             again.clear();
         }
@@ -178,7 +178,11 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
     let truths = intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
     let exact = intervals.iter().all(|i| fits_two_decimals(i.from) && fits_two_decimals(i.to));
     let decimals = if exact { 2 } else { 3 };
-    let mut rows = vec![["", "", "truth", "promise", "belief"].map(String::from).to_vec()];
+    let mut rows = vec![
+        ["", "", "holds the lock", "may rely on it", "thinks it holds it"]
+            .map(String::from)
+            .to_vec(),
+    ];
     for truth in truths {
         let mut who = narrator.label(truth.client);
         if several {
@@ -204,7 +208,7 @@ fn from_to(interval: &Interval, decimals: usize) -> String {
 /// Notes about edits that never triggered.
 pub(super) fn notes(run: &Run) -> Vec<String> {
     let edits = run.unused_edits.iter().filter_map(|i| run.compiled.edits.get(*i));
-    edits.map(|edit| format!("the edit `{edit}` found no occasion in this run.")).collect()
+    edits.map(|edit| format!("the edit `{edit}` never took effect in this run.")).collect()
 }
 
 fn section(text: &mut String, title: &str, body: &str) {

@@ -6,12 +6,14 @@ use crate::run::Run;
 use crate::search::Threshold;
 use crate::sim::EventId;
 
-/// `One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it.`
+/// Names the two events that swap order at the threshold.
 pub fn turned(edge: &Threshold) -> Option<String> {
     let swap = edge.swap?;
     let first = thing(&edge.safe_run, swap.first.0)?;
     let second = thing(&edge.safe_run, swap.second.0)?;
-    Some(format!("One millisecond more, and {first} arrives after {second} instead of before it."))
+    Some(format!(
+        "If the fault lasts 1 ms longer, {first} comes after {second} instead of before it."
+    ))
 }
 
 fn thing(run: &Run, id: EventId) -> Option<String> {
@@ -19,7 +21,7 @@ fn thing(run: &Run, id: EventId) -> Option<String> {
     match run.record.event(id).note()? {
         Testimony::Grant { client, token, .. } => {
             let of = token.map_or_else(String::new, |t| format!(" of {}", narrator.token(t)));
-            Some(format!("the grant{of} to {}", narrator.label(*client)))
+            Some(format!("the grant{of} to {}", narrator.name(*client)))
         }
         _ => narrator.operation(id, false),
     }

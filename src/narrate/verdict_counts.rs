@@ -38,51 +38,59 @@ type Row = (&'static str, Option<u64>, &'static str);
 
 fn order(v: &Verdict) -> Vec<Row> {
     vec![
-        ("grants", Some(v.grants), "grants made; renewals do not count"),
-        ("overlap_us", Some(v.overlap_us), "time in which clients believed against each other"),
-        ("double_grant", Some(v.double_grant), "grants made while another's promise stood"),
-        ("broken_promises", Some(v.broken_promises), "promises that the service ended too early"),
-        ("outlived", Some(v.outlived), "promises that an operation of their holder came after"),
-        ("stale_attempts", Some(v.stale_attempts), "writes that came after a newer grant"),
-        ("stale_accepted", Some(v.stale_accepted), "of these, accepted"),
-        ("stale_rejected", Some(v.stale_rejected), "of these, rejected"),
-        ("stale_pending", Some(v.stale_pending), "of these, undecided at the end"),
-        ("legit_rejected", Some(v.legit_rejected), "operations of the rightful holder, rejected"),
-        ("token_regress", v.token_regress, "grants whose token was not above an earlier one's"),
+        ("grants", Some(v.grants), "times a lock was granted, not counting renewals"),
+        ("overlap_us", Some(v.overlap_us), "time with two or more holders at once"),
+        (
+            "double_grant",
+            Some(v.double_grant),
+            "grants while another client was entitled to the lock",
+        ),
+        ("broken_promises", Some(v.broken_promises), "leases that ended early"),
+        ("outlived", Some(v.outlived), "times a client overran its lease"),
+        (
+            "stale_attempts",
+            Some(v.stale_attempts),
+            "stale writes (a newer holder already had the lock)",
+        ),
+        ("stale_accepted", Some(v.stale_accepted), "stale writes that were accepted"),
+        ("stale_rejected", Some(v.stale_rejected), "stale writes that were rejected"),
+        ("stale_pending", Some(v.stale_pending), "stale writes still pending at the end"),
+        ("legit_rejected", Some(v.legit_rejected), "rejected requests from the current holder"),
+        ("token_regress", v.token_regress, "tokens issued out of order"),
     ]
 }
 
 fn harm(v: &Verdict) -> Vec<Row> {
     vec![
-        ("corruption", Some(v.corruption), "operations that no order of whole sections explains"),
+        ("corruption", Some(v.corruption), "operations that made the data inconsistent"),
         (
             "lost_updates",
             Some(v.lost_updates),
-            "writes that replaced what their section never read",
+            "writes that overwrote an update without reading it",
         ),
-        ("torn_sections", Some(v.torn_sections), "sections of which only a part was applied"),
-        ("invariant_broken", v.invariant_broken, "times that the invariant turned false"),
-        ("invariant_judged", v.invariant_judged, "times that the invariant was judged"),
-        ("duplicate_work", v.duplicate_work, "times that a job was done again"),
+        ("torn_sections", Some(v.torn_sections), "half-finished updates"),
+        ("invariant_broken", v.invariant_broken, "times the data broke the invariant"),
+        ("invariant_judged", v.invariant_judged, "times the invariant was checked"),
+        ("duplicate_work", v.duplicate_work, "times a job ran again"),
     ]
 }
 
 fn service(v: &Verdict) -> Vec<Row> {
     vec![
-        ("false_expiry", Some(v.false_expiry), "grants that expired while their holder lived"),
-        ("foreign_release", Some(v.foreign_release), "requests that ended another's grant"),
-        ("silent_reacquire", Some(v.silent_reacquire), "grants that nobody had asked for"),
+        ("false_expiry", Some(v.false_expiry), "locks that expired while the holder was alive"),
+        ("foreign_release", Some(v.foreign_release), "requests that deleted another client's lock"),
+        ("silent_reacquire", Some(v.silent_reacquire), "locks granted without an acquire request"),
         (
             "loss_unreported",
             Some(v.loss_unreported),
-            "losses that a believing client did not learn of before it acted",
+            "times a client acted without knowing that it had lost the lock",
         ),
         (
             "orphan_us",
             Some(v.orphan_us),
-            "time in which a grant stood whose client did not believe in it",
+            "time a lock stayed assigned to a client that was not using it",
         ),
-        ("stalled", Some(v.stalled), "clients that waited for a lock at the end, or tried in vain"),
-        ("renewal_failures", v.renewal_failures, "renewals without an OK in time"),
+        ("stalled", Some(v.stalled), "clients still waiting at the end or failing to get a lock"),
+        ("renewal_failures", v.renewal_failures, "renewals that failed or timed out"),
     ]
 }

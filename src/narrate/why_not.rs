@@ -1,6 +1,7 @@
 //! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
-use super::format::{and, moment, one_line, span};
+use super::articles::sentence_case;
+use super::format::{and, moment, span, stopped};
 use super::narrator::Narrator;
 use super::sentence::sentence;
 use crate::judge::{
@@ -10,10 +11,12 @@ use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World};
 use crate::systems::{Fact, Locks};
 
+const UNTIL_TOLD: &str = "it acts as the holder until it is refused or notified";
+
 /// The explanation of an unmet condition, or of why a belief persists.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Missing {
-    /// One sentence, or two.
+    /// A few sentences.
     pub words: String,
     /// The event that caused the situation.
     pub because: Option<EventId>,
@@ -21,8 +24,18 @@ pub struct Missing {
     pub decides: Option<EventId>,
 }
 
+impl Missing {
+    fn in_sentence_case(self) -> Missing {
+        Missing { words: sentence_case(&self.words), ..self }
+    }
+}
+
 /// The unmet condition behind a refusal or an unsuccessful wait.
 pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
+    unmet(run, id).map(Missing::in_sentence_case)
+}
+
+fn unmet(run: &Run, id: EventId) -> Option<Missing> {
     let narrator = Narrator::of(run);
     let event = run.record.events.get(id.0 as usize)?;
     match event.note()? {
@@ -44,12 +57,12 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
                 .rfind(|e| matches!(run.record.event(*e).note(), Some(Testimony::Free(..))));
             let ended = because.map_or_else(String::new, |e| {
                 format!(
-                    " {} did not, from {} on.",
-                    narrator.whose_grant(*client),
+                    " {} stopped being the holder at {}.",
+                    narrator.name(*client),
                     moment(run.record.event(e).at)
                 )
             });
-            let words = format!("{what} counts only while the grant stands.{ended}");
+            let words = format!("{what} succeeds only while the client holds the lock.{ended}");
             Some(Missing { words, because, decides: None })
         }
         Testimony::Answer(lock, Ask::Acquire, how)
@@ -60,8 +73,8 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
         Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
             let because = causes::observed(run, id).first().copied();
             let words = match because {
-                Some(kept) => format!("What was missing is an answer. {}", sentence(run, kept)),
-                None => "What was missing is an answer: it was still on its way.".into(),
+                Some(kept) => format!("The reply did not arrive in time. {}", sentence(run, kept)),
+                None => "The reply was still on its way.".into(),
             };
             Some(Missing { words, because, decides: None })
         }
@@ -71,21 +84,23 @@ pub fn missing(run: &Run, id: EventId) -> Option<Missing> {
 
 /// Explains what a blocked node is waiting for. `None` if the node is not blocked.
 pub fn waits(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
+    blocker(run, world, node).map(Missing::in_sentence_case)
+}
+
+fn blocker(run: &Run, world: &World<Locks>, node: ProcId) -> Option<Missing> {
     let narrator = Narrator::of(run);
     let last = EventId(world.events().checked_sub(1)?);
-    let me = narrator.label(node);
+    let me = narrator.name(node);
     if world.is_down(node) {
         let decides = narrator.next(node, last, |w| *w == What::Restart);
-        let words = format!("{me} is down. Only a restart makes it go on.");
+        let words = format!("{me} is down until it is restarted.");
         let because = narrator.previous(node, last, |w| matches!(w, What::Crash(_)));
         return Some(Missing { words, because, decides });
     }
-    if let Some((_, until)) = world.halt(node) {
+    if let Some((how, until)) = world.halt(node) {
         let decides = narrator.next(node, last, |w| *w == What::Resume);
-        let at = moment(until);
-        let words = format!(
-            "{me} stands still until {at}. Until then it executes nothing, whatever reaches it."
-        );
+        let (how, at) = (stopped(how), moment(until));
+        let words = format!("{me} is {how} until {at}, so it cannot run code or handle messages.");
         let because = narrator.previous(node, last, |w| matches!(w, What::Halt(..)));
         return Some(Missing { words, because, decides });
     }
@@ -108,7 +123,7 @@ pub fn beliefs(run: &Run, world: &World<Locks>, node: ProcId) -> Vec<Missing> {
     let open = narrator.open_at(IntervalKind::Belief, last);
     let own = open.filter(|i| i.client == node && i.ended != Some(last));
     own.map(|belief| Missing {
-        words: narrator.rule(world, belief, last),
+        words: sentence_case(&narrator.rule(world, belief, last)),
         because: Some(belief.began),
         decides: belief.ended,
     })
@@ -138,10 +153,6 @@ impl Narrator<'_> {
         later.find(|(_, e)| is(&e.what)).map(|(i, _)| EventId(i as u32))
     }
 
-    fn whose_grant(&self, client: ProcId) -> String {
-        format!("{} grant", self.whose(client))
-    }
-
     /// The truths of a lock after an event.
     pub fn holders(&self, lock: LockId, last: EventId) -> Vec<&Interval> {
         let open = self.open_at(IntervalKind::Truth, last);
@@ -155,31 +166,31 @@ impl Narrator<'_> {
         why: Rejection,
         because: Option<EventId>,
     ) -> String {
-        let resource = self.label(self.run.record.event(id).node);
-        let by = because.and_then(|e| self.operation(e, self.is_late(e)));
-        let with = by.as_ref().map_or_else(String::new, |by| format!(", with {by}"));
+        let resource = self.name(self.run.record.event(id).node);
+        let by = because.and_then(|e| self.operation(e, self.is_stale(e)));
+        let with = by.as_ref().map_or_else(String::new, |by| format!(" in {by}"));
         match why {
             Rejection::Lower(seen) => format!(
-                "It would have passed with token {0} or a higher one: {resource} had seen {0}{with}.",
+                "The request needed token {0} or higher because {resource} had seen token \
+                 {0}{with}.",
                 self.figure(seen)
             ),
             Rejection::Again(seen) => format!(
-                "It would have passed with a token above {}: {resource} takes each token once, and had this one{with}.",
+                "The request needed a token above {0} because each token works only once. \
+                 {resource} had already seen token {0}{with}.",
                 self.figure(seen)
             ),
             Rejection::Version => {
-                let cell = one_line(self.run.names().cell(op.cell));
-                let changed = by.map_or_else(String::new, |by| format!(" {by} changed it."));
-                format!(
-                    "It would have passed as long as {cell} was what its client had read.{changed}"
-                )
+                let cell = self.cell(op);
+                let changed = by.map_or_else(String::new, |by| format!(" {by} changed the value."));
+                format!("The write required {cell} to be unchanged since the read.{changed}")
             }
             _ => {
                 let lags = causes::lag(self.run, id).map_or_else(String::new, |lag| {
-                    let server = self.label(lag.server);
-                    format!(" {server}, which {resource} had asked, lags: it does not know of that grant yet.")
+                    let server = self.name(lag.server);
+                    format!(" {server} lagged behind, so it gave {resource} an outdated answer.")
                 });
-                format!("It was refused because {}.{lags}", self.reason(op, why))
+                format!("{resource} rejected the request because {}.{lags}", self.reason(op, why))
             }
         }
     }
@@ -190,48 +201,38 @@ impl Narrator<'_> {
         lock: LockId,
         client: ProcId,
         last: EventId,
-        by_clock: Option<(ProcId, Micros)>,
+        by_clock: Option<Micros>,
     ) -> Option<String> {
         let holders = self.holders(lock, last);
         let others = holders.iter().filter(|i| i.client != client);
         let who: Vec<String> = others
-            .map(|i| format!("{}{}", self.label(i.client), self.bracket(i.grant, last)))
+            .map(|i| format!("{}{}", self.name(i.client), self.bracket(i.grant, last)))
             .collect();
+        let name = self.lock(lock);
+        let at = by_clock.map_or_else(String::new, |until| format!(" at {}", moment(until)));
         if who.is_empty() {
             // A client that restarted or forgot its grant is blocked by that grant.
             let own = holders.first()?;
-            let (me, token) = (self.label(own.client), self.bracket(own.grant, last));
-            let at = by_clock.map_or_else(String::new, |(service, until)| {
-                format!(", by the clock of {} at {}", self.label(service), moment(until))
-            });
+            let (me, token) = (self.name(own.client), self.bracket(own.grant, last));
             return Some(format!(
-                "What {me} was granted earlier{token} still stands: it must end{at}."
+                "{me} still holds {name} from an earlier request{token}, so it must wait until \
+                 that lock is freed{at}."
             ));
         }
-        let (hold, it) = if who.len() == 1 { ("holds", "it") } else { ("hold", "they") };
-        let (must, lease) =
-            if who.len() == 1 { ("must", "its lease") } else { ("must all", "their leases") };
-        let by_time = holders.iter().any(|i| self.term(i.grant).is_some());
-        let or = match by_clock {
-            Some((service, until)) => {
-                format!(
-                    ", or {lease} must end, by the clock of {} at {}",
-                    self.label(service),
-                    moment(until)
-                )
-            }
-            None if by_time => format!(", or {lease} must end"),
-            None => String::new(),
+        let (hold, is, release, expire) = match who.len() {
+            1 => ("holds", "is", "the holder releases it", "the lease expires"),
+            _ => ("hold", "are", "all holders release it", "their leases expire"),
         };
-        let name = self.lock(lock);
-        if holders.iter().all(|i| self.is_down(i.client, last)) {
-            let end = match or.strip_prefix(", or ") {
-                Some(lease) => format!("{lease}."),
-                None => "nothing ends that by time, and somebody must delete it.".into(),
-            };
-            return Some(format!("{} {hold} {name} and can release nothing: {end}", and(&who)));
-        }
-        Some(format!("{} {hold} {name}: {it} {must} release it{or}.", and(&who)))
+        let by_time = by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
+        let is_down = holders.iter().all(|i| self.is_down(i.client, last));
+        let end = match (is_down, by_time) {
+            (true, true) => format!("becomes free when {expire}{at}"),
+            (true, false) => "has no TTL, so it stays taken until it is deleted".into(),
+            (false, true) => format!("becomes free when {release} or {expire}{at}"),
+            (false, false) => format!("becomes free when {release}"),
+        };
+        let but = if is_down { format!(" but {is} down") } else { String::new() };
+        Some(format!("{} {hold} {name}{but}. The lock {end}.", and(&who)))
     }
 
     /// Explains the wait of a disconnected client, which must reconnect first.
@@ -242,8 +243,8 @@ impl Narrator<'_> {
         if self.run.record.event(because).note() != Some(&unsure) {
             return None;
         }
-        let (me, none) = (self.label(node), self.no_server(world, node));
-        let words = format!("{me} waits until a server lets it in again.{none}");
+        let (me, none) = (self.name(node), self.no_server(world, node));
+        let words = format!("{me} is waiting to reconnect to a server.{none}");
         Some(Missing { words, because: Some(because), decides: self.next(node, last, told) })
     }
 
@@ -266,11 +267,11 @@ impl Narrator<'_> {
         {
             return Some(missing);
         }
-        let (me, other, name) = (self.label(node), self.whose(of), self.lock(lock));
+        let (me, other, name) = (self.name(node), self.whose(of), self.lock(lock));
         let mut words = if of == node {
-            format!("{me} waits until an earlier place of its own in the queue for {name} is gone.")
+            format!("{me} is waiting behind its own earlier entry in the queue for {name}.")
         } else {
-            format!("{me} waits until {other} place in the queue for {name} is gone.")
+            format!("{me} is waiting behind {other} entry in the queue for {name}.")
         };
         if let Some(holders) = self.must_end(lock, node, last, None) {
             words.push(' ');
@@ -288,40 +289,40 @@ impl Narrator<'_> {
         last: EventId,
     ) -> Option<Missing> {
         let waiting = &self.silent(node, waiting, last);
-        let (me, peer) = (self.label(node), self.label(waiting.on));
+        let peer = self.name(waiting.on);
         let asked = self.request(node, waiting, last)?;
-        let what = format!("{} {}", self.whose(node), self.run.record.message(asked).body.name);
+        let what =
+            format!("{} “{}” request", self.whose(node), self.run.record.message(asked).body.name);
         if let Some(missing) = self.on_the_way(world, asked, &what, last) {
             return Some(missing);
         }
         let info = self.run.record.message(asked);
         if world.is_down(waiting.on) {
             let because = self.previous(waiting.on, last, |w| matches!(w, What::Crash(_)));
-            let words =
-                format!("{what} has reached {peer}, which is down: nobody is there to answer.");
+            let words = format!("{what} has reached {peer}, but {peer} is down and cannot reply.");
             return Some(Missing { words, because, decides: None });
         }
         let answered = causes::answer(self.run, asked, last);
         if let Some(answer) = answered {
-            let what = format!("{} answer to {me}", self.whose(waiting.on));
+            let what = format!("{} reply", self.whose(waiting.on));
             if let Some(missing) = self.on_the_way(world, answer, &what, last) {
                 return Some(missing);
             }
         }
         let stopped = world
             .halt(waiting.on)
-            .map(|(_, until)| format!(" {peer} stands still until {}.", moment(until)));
+            .map(|(how, until)| format!(" {peer} is {} until {}.", stopped(how), moment(until)));
         if let (None, Some(stopped)) = (answered, &stopped) {
             let because = self.previous(waiting.on, last, |w| matches!(w, What::Halt(..)));
             let decides = self.next(waiting.on, last, |w| *w == What::Resume);
-            let words = format!("{what} lies unread.{stopped}");
+            let words = format!("{peer} has not read {what} yet.{stopped}");
             return Some(Missing { words, because, decides });
         }
         let Some(Testimony::Ask { lock, ask: Ask::Acquire | Ask::Watch | Ask::WatchAll, .. }) =
             self.run.record.event(info.sent).note()
         else {
             let heard = answered.is_some();
-            let words = format!("{what} has reached {peer}, which has not answered it yet.");
+            let words = format!("{peer} has received {what} but has not replied yet.");
             return (!heard).then_some(Missing { words, because: info.delivered, decides: None });
         };
         self.for_the_lock(world, node, waiting.on, *lock, last, stopped.unwrap_or_default())
@@ -337,19 +338,19 @@ impl Narrator<'_> {
         last: EventId,
         stopped: String,
     ) -> Option<Missing> {
-        let me = self.label(node);
+        let me = self.name(node);
         let facts = world.facts(service);
         let ends = facts.iter().filter_map(|fact| match fact {
             Fact::Ring { lock: of, until, .. } if *of == lock => *until,
             _ => None,
         });
-        let holders = self.must_end(lock, node, last, ends.max().map(|at| (service, at)));
+        let holders = self.must_end(lock, node, last, ends.max());
         let holders = holders.or_else(|| self.closed(world, lock, last));
         let mut holders = holders.or_else(|| self.shared_out(lock, last))?;
         let queue = facts.iter().find_map(|fact| match fact {
             Fact::Queue { lock: of, waiting } if *of == lock => {
                 let place = waiting.iter().position(|p| *p == node)?;
-                Some(waiting[..place].iter().map(|p| self.label(*p)).collect::<Vec<_>>())
+                Some(waiting[..place].iter().map(|p| self.name(*p)).collect::<Vec<_>>())
             }
             _ => None,
         });
@@ -359,8 +360,8 @@ impl Narrator<'_> {
         let decides = match &queue {
             Some(before) => {
                 if !before.is_empty() {
-                    let waits = if before.len() == 1 { "waits" } else { "wait" };
-                    holders.push_str(&format!(" {} {waits} before it.", and(before)));
+                    let is = if before.len() == 1 { "is" } else { "are" };
+                    holders.push_str(&format!(" {} {is} ahead of {me} in the queue.", and(before)));
                 }
                 let mut later = later;
                 later.find_map(|(id, e)| match e.note()? {
@@ -378,12 +379,12 @@ impl Narrator<'_> {
                     e.node == node && asks
                 });
                 if let Some((_, event)) = again {
-                    holders.push_str(&format!(" {me} asks again at {}.", moment(event.at)));
+                    holders.push_str(&format!(" {me} retries at {}.", moment(event.at)));
                 }
                 again.map(|a| a.0)
             }
         };
-        let words = format!("{me} waits. {holders}{stopped}");
+        let words = format!("{me} is waiting. {holders}{stopped}");
         Some(Missing { words, because, decides })
     }
 
@@ -418,7 +419,7 @@ impl Narrator<'_> {
         last: EventId,
     ) -> Option<Missing> {
         let info = self.run.record.message(msg);
-        let to = self.label(info.to);
+        let to = self.name(info.to);
         if info.delivered.is_some_and(|d| d <= last) {
             return None;
         }
@@ -426,16 +427,15 @@ impl Narrator<'_> {
             let lost_on = format!("{what} was lost on its way to {to}");
             let words = match world.is_down(info.to) {
                 true => {
-                    format!("{lost_on}, which is down: no answer can come before it starts again.")
+                    format!("{lost_on}. {to} is down, so it cannot reply until it restarts.")
                 }
-                false => format!("{lost_on}: no answer can come of it."),
+                false => format!("{lost_on}."),
             };
             return Some(Missing { words, because: Some(lost), decides: None });
         }
         let held = self.previous(info.from, last, |w| *w == What::Hold(msg));
         if let Some(held) = held.filter(|_| world.is_cut(info.from, info.to)) {
-            let words =
-                format!("{what} is held where the way to {to} is cut: the way has to heal.");
+            let words = format!("{what} is held up until the link to {to} is back up.");
             let healed = |w: &What<Testimony>| *w == What::Heal(info.to);
             let decides = self.next(info.from, last, healed);
             return Some(Missing { words, because: Some(held), decides });
@@ -446,11 +446,11 @@ impl Narrator<'_> {
 
     /// Explains why a client believes that it holds a lock, and how the belief can end.
     fn rule(&self, world: &World<Locks>, belief: &Interval, last: EventId) -> String {
-        let (me, lock) = (self.label(belief.client), self.lock(belief.lock));
+        let (me, lock) = (self.name(belief.client), self.lock(belief.lock));
         let began = self.run.record.event(belief.began).at;
         let token = self.bracket(belief.grant, last);
         let believes = format!(
-            "{me} believes that it holds {lock}{token} since its grant reached it at {}.",
+            "{me} thinks it holds {lock}{token} because it received the grant at {}.",
             moment(began)
         );
         let facts = world.facts(belief.client);
@@ -459,26 +459,24 @@ impl Narrator<'_> {
             _ => None,
         });
         let Some(deadline) = deadline else {
-            return format!(
-                "{believes} It has no deadline of its own: only a refusal or a notice ends it."
-            );
+            return format!("{believes} {me} has no local deadline, so {UNTIL_TOLD}.");
         };
         let own = match deadline {
-            None => "Its own deadline does not come while its clock stands still.".into(),
+            None => format!("{me} cannot reach its local deadline while its clock is stopped."),
             Some(deadline) if deadline > world.now() => {
                 let counted = self.counted_from(belief, deadline, last);
-                format!("Its own deadline is {}{counted}.", moment(deadline))
+                format!("{me}'s local deadline is at {}{counted}.", moment(deadline))
             }
-            Some(_) => "Its own deadline has passed.".into(),
+            Some(_) => format!("{me}'s local deadline has passed."),
         };
         let programs = self.run.names().programs.get(usize::from(belief.client.0));
         let mut lines = programs.into_iter().flatten().flatten();
         let looks = match self.setting("deadline.rule", last).as_str() {
-            "timer" => "A timer ends the belief at that deadline.",
+            "timer" => format!("A timer tells {me} when the deadline passes."),
             _ if lines.any(|line| line.trim_start().starts_with("check")) => {
-                "It looks at that deadline only where its program says `check`."
+                format!("{me} checks the deadline only when its program runs “check”.")
             }
-            _ => "Its program never looks at it: only a refusal or a notice ends the belief.",
+            _ => format!("{me} never checks the deadline, so {UNTIL_TOLD}."),
         };
         format!("{believes} {own} {looks}")
     }
@@ -491,7 +489,8 @@ impl Narrator<'_> {
         own.find_map(|e| match e.note()? {
             Testimony::Ask { lock, ask: Ask::Acquire | Ask::Renew, .. } if *lock == belief.lock => {
                 let ask = e.note().map(|n| matches!(n, Testimony::Ask { ask: Ask::Renew, .. }));
-                let what = if ask == Some(true) { "it asked for more time" } else { "it asked" };
+                let what =
+                    if ask == Some(true) { "it asked to renew" } else { "it asked for the lock" };
                 (e.at.plus(term) == deadline).then(|| format!(", {} after {what}", span(term)))
             }
             Testimony::Answer(lock, Ask::Renew, _) if *lock == belief.lock => {
@@ -500,7 +499,7 @@ impl Narrator<'_> {
             }
             Testimony::Believe(lock, ..) if *lock == belief.lock => {
                 let counted = e.at.plus(term) == deadline;
-                counted.then(|| format!(", {} after the grant reached it", span(term)))
+                counted.then(|| format!(", {} after the grant arrived", span(term)))
             }
             _ => None,
         })

@@ -24,20 +24,21 @@ impl Narrator<'_> {
                 (false, None) if from.is_some_and(cut) => &mut away,
                 (false, None) => continue,
             };
-            silent.push(self.label(server));
+            silent.push(self.name(server));
         }
         let mut why = Vec::new();
-        let kinds = [(down, "is down", "are down"), (still, "stands still", "stand still")];
+        let kinds = [
+            (down, "is down", "are down"),
+            (still, "is paused", "are paused"),
+            (away, "is unreachable", "are unreachable"),
+        ];
         for (who, one, many) in kinds.into_iter().filter(|kind| !kind.0.is_empty()) {
             why.push(format!("{} {}", and(&who), if who.len() == 1 { one } else { many }));
-        }
-        if !away.is_empty() {
-            why.push(format!("the way to {} is cut", and(&away)));
         }
         why
     }
 
-    /// ` It reaches none: the way to ZooKeeper A is cut.`, if a node cannot connect to any server.
+    /// A sentence to append if a node cannot connect to any server.
     pub fn no_server(&self, world: &World<Locks>, node: ProcId) -> String {
         let reached = |server: &ProcId| {
             let cut = world.is_cut(node, *server) || world.is_cut(*server, node);
@@ -45,7 +46,9 @@ impl Narrator<'_> {
         };
         match self.servers().iter().any(reached) {
             true => String::new(),
-            false => format!(" It reaches none: {}.", and(&self.silenced(world, Some(node)))),
+            false => {
+                format!(" Every attempt fails because {}.", and(&self.silenced(world, Some(node))))
+            }
         }
     }
 
@@ -77,17 +80,17 @@ impl Narrator<'_> {
         }
         let mut why = self.silenced(world, names.deployment.is_independent().then_some(node));
         if !names.deployment.is_independent() && servers.iter().filter(|s| up(s)).count() >= need {
-            let which = if why.is_empty() { "them" } else { "the others" };
-            why.push(format!("the ways between {which} are cut"));
+            let which = if why.is_empty() { "the servers" } else { "the others" };
+            why.push(format!("the links between {which} are cut"));
         }
         let needs = match names.deployment.is_independent() {
-            true => format!("{need} of the {all} {} must say yes", group.name),
+            true => format!("The lock needs {need} of the {all} {}", group.name),
             false => {
-                format!("nothing is decided unless {need} of the {all} servers reach one another")
+                format!("A commit needs {need} of the {all} servers to be connected")
             }
         };
         let words =
-            format!("{} waits for a majority: {needs}, but {}.", self.label(node), and(&why));
+            format!("{} is waiting for a majority. {needs}, but {}.", self.name(node), and(&why));
         let events = || self.run.record.events.iter().enumerate();
         let of_one = |node: ProcId| servers.contains(&node);
         let because = events().take(last.0 as usize + 1).rev().find(|(_, e)| match e.what {
@@ -122,17 +125,17 @@ impl Narrator<'_> {
         // The watch request may still be in flight.
         let answer = causes::answer(self.run, self.run.record.event(asked).message()?, last)?;
         self.run.record.message(answer).delivered.filter(|delivered| *delivered <= last)?;
-        let (me, name) = (self.label(node), self.lock(lock));
+        let (me, name) = (self.name(node), self.lock(lock));
         let place = match of == node {
-            true => "an earlier place of its own".into(),
-            false => format!("{} place", self.whose(of)),
+            true => "its own earlier entry".into(),
+            false => format!("{} entry", self.whose(of)),
         };
         let mut words = format!(
-            "{me} waits to be told that {place} in the queue for {name} is gone. But no server has its \
-             watch any more: nobody will tell it."
+            "{me} is waiting for {place} to leave the queue for {name}. {me} will never be \
+             notified because the servers have lost its watch."
         );
         if self.holders(lock, last).iter().any(|i| i.client == node && i.began > asked) {
-            words.push_str(&format!(" It is {}'s turn already.", me));
+            words.push_str(&format!(" It is already {me}'s turn."));
         }
         let session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let because = self.previous(node, last, session).filter(|event| *event > asked);
@@ -147,15 +150,16 @@ impl Narrator<'_> {
         let mut kept: Table<ProcId, Vec<String>> = Table::new();
         for server in &servers {
             if let Some(client) = self.kept_there(EventId(last.0 + 1), *server, lock) {
-                kept.entry(client).or_default().push(self.label(*server));
+                kept.entry(client).or_default().push(self.name(*server));
             }
         }
-        let has =
-            kept.iter().map(|(client, at)| format!("{} has {}", self.label(*client), and(at)));
-        let has = has.collect::<Vec<_>>().join("; ");
+        let has = kept
+            .iter()
+            .map(|(client, at)| format!("{} has a key on {}", self.name(*client), and(at)));
+        let has = has.collect::<Vec<_>>().join(". ");
         let (need, all) = (servers.len() / 2 + 1, servers.len());
-        let has = if has.is_empty() { "Nobody has any of them".into() } else { has };
-        Some(format!("It takes {need} of the {all} {}. {has}.", group.name))
+        let has = if has.is_empty() { "The lock is free on every node".into() } else { has };
+        Some(format!("A client needs {need} of the {all} {}. {has}.", group.name))
     }
 
     /// The first voting server whose reply has not reached the client.

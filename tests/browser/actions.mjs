@@ -385,9 +385,9 @@ const WITH_TOOLS = [
     const program = tab.getByRole("group", { name: "Program" });
     await device.press(button(program, "Client B"));
     await device.press(button(tab, "Why not?"));
-    await answer.getByText(/its lease must end/).waitFor();
+    await answer.getByText(/or the lease expires/).waitFor();
     await device.press(button(answer, "The deciding factors in this run"));
-    await chosen.getByText("asks for the lock again").waitFor();
+    await chosen.getByText("retries its request for the lock").waitFor();
     await device.press(button(chosen, "Clear"));
     await chosen.waitFor({ state: "detached" });
   }],

@@ -59,7 +59,7 @@ test("a step is said once, moving is silent until it is still, an injection is s
   const moved = await takeHeard(tab);
   assert.equal(moved.length, 1, JSON.stringify(moved));
   assert.ok(moved[0][0] - last > 300, "it was still for a while");
-  assert.match(moved[0][1], /believes it holds/);
+  assert.match(moved[0][1], /thinks it holds/);
   assert.equal(moved[0][1], await tab.locator(".stands").innerText());
 
   // A is paused here already, and is not paused twice.

@@ -152,7 +152,7 @@ test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens
   await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 13099ms"]);
   await focusIs(tab, /^grip-/);
-  assert.match(await tab.locator("#said").innerText(), /^Length of the pause of Client A: 13\.099 s\. Corrupted\.$/);
+  assert.match(await tab.locator("#said").innerText(), /^Length of the pause of Client A: 13\.099 s\. Lost update\.$/);
   await tab.keyboard.press("Control+z");
   await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"], "the steps are one undo");
@@ -214,7 +214,7 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   });
   t.diagnostic(`found and drawn in ${took.toFixed(0)} ms`);
   const dialog = tab.getByRole("dialog");
-  await dialog.getByText("One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it.").waitFor();
+  await dialog.getByText("If the fault lasts 1 ms longer, Client A's write (balance = 90, token 41) comes after Client B's read of “balance” instead of before it.").waitFor();
   const lengths = await dialog.locator(".edge-side").evaluateAll((sides) => sides.map((side) => side.dataset.length));
   const [harmful, safe] = lengths.map((text) => Math.round(parseFloat(text) * 1000));
   assert.equal(harmful, safe + 1);
@@ -222,7 +222,7 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   assert.deepEqual([await harm(safe), await harm(harmful)], [0, 1]);
   // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
   assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
-  assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Corrupted.`, `${lengths[1]}: Harmless.`]);
+  assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Lost update.`, `${lengths[1]}: Harmless.`]);
   await dialog.getByText(/At 9.101 s already/).waitFor();
   assert.equal(await dialog.locator(".edge-picture svg.still").count(), 2);
   await accessible(tab);
@@ -241,7 +241,7 @@ test("behind the check too, harm is found where it is, stacked on a phone", page
   const tab = await lesson(open, `${LESSON}&run=fixed`, { viewport: { width: 390, height: 844 } });
   await tab.getByRole("button", { name: "Find the shortest pause that corrupts" }).first().click();
   const dialog = tab.getByRole("dialog");
-  await dialog.getByText(/^9.201 s: Corrupted\.$/).waitFor();
+  await dialog.getByText(/^9.201 s: Lost update\.$/).waitFor();
   const sides = await dialog.locator(".edge-side").evaluateAll((all) => all.map((side) => side.getBoundingClientRect()).map((box) => [box.x, box.y]));
   assert.ok(sides[0][0] === sides[1][0] && sides[0][1] < sides[1][1], "stacked on a phone");
   await shot(tab, "hands-edge-phone");

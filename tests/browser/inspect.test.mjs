@@ -13,7 +13,7 @@ test("the log has headings, lists in the order of time, and a way to each step",
   await pressKeys(tab, "End");
   const log = tab.getByRole("region", { name: "What happened" });
   const titles = await log.getByRole("heading", { level: 3 }).allInnerTexts();
-  for (const title of ["Client A holds 41", "Client A and Client B both believe", "Client B holds 42"]) {
+  for (const title of ["Client A holds the lock (token 41)", "Client A and Client B both think they hold the lock", "Client B holds the lock (token 42)"]) {
     assert.ok(titles.includes(title), titles.join(", "));
   }
   assert.equal(await log.locator("h3 + ol").count(), titles.length);

@@ -27,10 +27,10 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
   await hears(tab, "explains the causes");
   const told = await steps.allInnerTexts();
   assert.ok(told.length >= 5 && told.length <= 12, told.join("\n"));
-  for (const part of ["asks for the lock", "paused", "expires", "generation 42", "token 41"]) {
+  for (const part of ["asks for the lock", "paused", "expires", "token 42", "token 41"]) {
     assert.ok(told.some((line) => line.includes(part)), `${part} in ${told.join("\n")}`);
   }
-  await tab.locator("#why").getByText("It would have passed with token 42 or a higher one").waitFor();
+  await tab.locator("#why").getByText("The request needed token 42 or higher").waitFor();
   const lit = await tab.locator(".picture [data-event].lit").count();
   assert.ok(lit > 5, `${lit} marks are lit`);
   assert.ok((await tab.locator(".picture.dims").count()) === 1);
@@ -68,15 +68,15 @@ test("what a waiting client waits for is one sentence, with the way to what deci
   const tab = await inspect(open, "#/lesson/lease-expiration?event=29");
   await tab.locator(".segments.small").getByRole("button", { name: "Client B" }).click();
   await button(tab, "Why not?").click();
-  await tab.locator("#why").getByText(/its lease must end, by the clock of Lock service at/).waitFor();
+  await tab.locator("#why").getByText(/or the lease expires at/).waitFor();
   await button(tab, "The deciding factors in this run").click();
-  await tab.locator(".chosen").getByText("asks for the lock again").waitFor();
+  await tab.locator(".chosen").getByText("retries its request for the lock").waitFor();
 }));
 
 test("a line of a program and a name of the inspector select what they stand for", page(async ({ open }) => {
   const tab = await inspect(open, "#/lesson/lease-expiration?event=200");
   await tab.locator(".program").getByRole("button", { name: /^read/ }).click();
-  await tab.locator(".chosen").getByText("sends a read").waitFor();
+  await tab.locator(".chosen").getByText("sends a request to read").waitFor();
   assert.equal(await tab.locator(".program li.lit").count(), 1);
   await tab.locator(".knows").getByRole("button", { name: "Resource" }).click();
   await hears(tab, "Resource");
@@ -89,7 +89,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   await tab.keyboard.press("s");
   await hears(tab, "You see only what Client A sees");
   const page = await tab.locator("#lesson").innerText();
-  for (const word of ["Corrupted", "paused", "Client B's", "does not know", "late"]) {
+  for (const word of ["Lost update", "paused", "Client B's", "still thinks", "stale write"]) {
     assert.ok(!page.includes(word), `${word} is in ${page}`);
   }
   assert.equal(await tab.locator(".knows tbody").count(), 1);

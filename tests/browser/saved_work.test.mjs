@@ -223,7 +223,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await press(tab.getByRole("button", { name: "Compare with the fixed run: The resource checks the token" }));
     const dialog = tab.getByRole("dialog", { name: "The resource checks the token" });
     await dialog.waitFor();
-    assert.match(await dialog.locator("#parting").textContent(), /^Until 13\.25 s both runs are the same\. Then with the fix: Resource rejects .* Without the fix: Resource accepts /);
+    assert.match(await dialog.locator("#parting").textContent(), /^Both runs are the same until 13\.25 s\. Then with the fix: The resource rejects .* Without the fix: The resource accepts /);
     const sides = dialog.locator(".edge-side");
     assert.match(await sides.nth(0).getByRole("heading").textContent(), /With the fix: Safe: /);
     assert.match(await sides.nth(1).getByRole("heading").textContent(), /Without the fix: Lost update: /);
@@ -232,7 +232,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     if (viewport.width < 500) assert.ok(boxes[1].top > boxes[0].bottom, "stacked");
     else assert.ok(Math.abs(boxes[1].top - boxes[0].top) < 2 && boxes[1].left > boxes[0].right - 1, "side by side");
     for (const i of [0, 1]) assert.ok(await sides.nth(i).locator("svg text", { hasText: "13.25 s" }).count() > 0, "the moment is marked");
-    assert.match(await dialog.locator(".figures").textContent(), /of these, accepted01/);
+    assert.match(await dialog.locator(".figures").textContent(), /stale writes that were accepted01/);
     await accessible(tab);
     await shot(tab, `compare-${viewport.width}`);
     await press(sides.nth(0).getByRole("button", { name: "Watch this run: With the fix" }));

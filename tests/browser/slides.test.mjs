@@ -12,7 +12,7 @@ const openPart = (open, part, options) => openLesson(open, `${RACE}?part=${part}
 
 test("a guess waits for its deciding event, and is never called wrong", page(async ({ open }) => {
   const tab = await openPart(open, "question.2");
-  assert.doesNotMatch(await verdict(tab).textContent(), /Lost update|Corrupted/);
+  assert.doesNotMatch(await verdict(tab).textContent(), /Lost update|Inconsistent data/);
   await words(tab).getByRole("button", { name: /It rejects the write/ }).click();
   await reaches(tab, "wakes");
   assert.equal(await tab.locator(".answer.happened").count(), 0);

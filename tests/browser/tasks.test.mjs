@@ -73,7 +73,7 @@ test("tokens are sent by hand, and the resource lets pass what is not lower", pa
   assert.equal(await token.inputValue(), "42");
   await showTools(tab, "Inspect");
   const log = tab.locator(".entries");
-  await log.getByText("Resource rejects token 42, sent by hand: it is lower than 43.").waitFor();
+  await log.getByText("The resource rejects token 42 (sent by hand) because it has already seen token 43.").waitFor();
   await card(tab).getByText("This run reaches the goal.").waitFor();
   await showTools(tab);
   await shot(tab, "lesson-by-hand");

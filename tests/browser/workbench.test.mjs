@@ -79,7 +79,7 @@ test("the suggested fault is added with Enter and drawn at once", page(async ({ 
   assert.deepEqual(await editsOf(tab), [PAUSE]);
   assert.ok(await step(tab) > 0);
   await stage(tab).getByText(/paused/).first().waitFor();
-  assert.ok(await inSight(workbench(tab).getByText("Added: Client A pauses for 12 s before its write.")));
+  assert.ok(await inSight(workbench(tab).getByText("Added: Client A is paused for 12 s before its write.")));
   assert.equal(await focused(tab), "Add a fault");
 }));
 

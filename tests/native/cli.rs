@@ -551,7 +551,7 @@ fn a_long_log_folds_what_only_repeats_itself_and_can_be_had_whole() {
     let (folded, whole) = (run(&long, &[]), run(&long, &["--format", "log"]));
     assert!(whole.lines().count() > 1_000 && folded.lines().count() < 40, "{folded}");
     assert!(
-        folded.contains("More of the same until 1798.00 s") && folded.contains("`--format log`"),
+        folded.contains("similar lines up to 1798.00 s") && folded.contains("`--format log`"),
         "{folded}"
     );
 }
@@ -645,7 +645,7 @@ fn a_search_counts_what_each_check_lets_pass_and_prints_what_replays_it() {
 
     let text = lockscope(&["search", RACE], b"").out;
     assert!(text.contains(check(0)["first"]["replay"].as_str().expect("a command")), "{text}");
-    assert!(text.contains("One pause, right before any of the 10 instructions"), "{text}");
+    assert!(text.contains("a pause right before each of the 10 executed instructions"), "{text}");
 }
 
 #[test]
@@ -752,5 +752,5 @@ fn why_prints_how_an_event_came_about() {
     let lines: Vec<&str> = said.out.lines().collect();
     assert!(lines.first().is_some_and(|l| l.contains("asks for the lock")), "{}", said.out);
     assert!(said.out.contains("expires") && said.out.contains("rejects"), "{}", said.out);
-    assert!(lines.last().is_some_and(|l| l.contains("would have passed")), "{}", said.out);
+    assert!(lines.last().is_some_and(|l| l.contains("needed token 42 or higher")), "{}", said.out);
 }

@@ -274,7 +274,7 @@ fn the_teachers_links_open_the_parts_and_questions_that_they_name() {
 fn a_run_of_the_learners_own_is_told_by_what_decides_it() {
     let lesson = small();
     let own = spoken(&handout(&lesson, &["at 100ms kill client-b"], &[], None));
-    for words in ["kill client-b", "Client B crashes", "Resource accepts A <i>'s"] {
+    for words in ["kill client-b", "Client B crashes", "The resource accepts A <i>'s"] {
         assert!(own.contains(words), "{words} in {own}");
     }
     let told = base_beats(&lesson);

@@ -29,7 +29,7 @@ pub static FAULTS: &[FaultSpec] = &[
             MenuButton { slot: MenuSlot::Instruction, label: "Pause just before that" },
             MenuButton { slot: MenuSlot::Task, label: "Pause that task" },
         ],
-        says: "{node} pauses",
+        says: "{node} is paused",
         noun: "the pause of {target}",
         event: None,
         docs: native_only(&[
@@ -64,7 +64,7 @@ pub static FAULTS: &[FaultSpec] = &[
         offered_as: Some(("suspend", "a suspended host")),
         buttons: &[MenuButton { slot: MenuSlot::Stop, label: "Suspend its host" }],
         says: "{node}’s host sleeps",
-        noun: "the sleep of {node}",
+        noun: "the suspension of {node}",
         event: None,
         docs: native_only(&[(
             "at TIME suspend NODE for DURATION",
@@ -126,7 +126,7 @@ pub static FAULTS: &[FaultSpec] = &[
         offered_as: Some(CUT),
         buttons: &[MenuButton { slot: MenuSlot::CutLink, label: "Heal" }],
         says: "The link from {node} to {peer} is restored",
-        noun: "the healing",
+        noun: "the reconnection",
         event: None,
         docs: native_only(&[(
             "at TIME heal NODE NODE",
@@ -156,7 +156,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: Some(CRASH),
         buttons: &[MenuButton { slot: MenuSlot::Crash, label: "Cut its power" }],
-        says: "{node} loses its power",
+        says: "{node} loses power",
         noun: "the crash of {node}",
         event: None,
         docs: native_only(&[(
@@ -208,7 +208,7 @@ pub static FAULTS: &[FaultSpec] = &[
         says: "{node}’s clock jumps {way} by {span}",
         noun: "the change of {node}’s clock",
         event: Some(FaultEvent {
-            sentence: "The wall clock of {node} jumps {way} by {span}.",
+            sentence: "{node}'s wall clock jumps {way} by {span}.",
             mark: EventMark {
                 icon: MarkIcon::Clock,
                 tone: MarkTone::Stale,
@@ -227,7 +227,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: Some(CLOCK),
         buttons: &[MenuButton { slot: MenuSlot::ClockRate, label: "Set the clock speed" }],
-        says: "{node}’s clocks change to {rate} of true speed",
+        says: "{node}’s clocks change to {rate} times normal speed",
         noun: "the change of {node}’s clock",
         event: None,
         docs: native_only(&[(
@@ -291,7 +291,7 @@ pub static FAULTS: &[FaultSpec] = &[
         offered_as: None,
         buttons: &[],
         says: "{value} takes over from {node}",
-        noun: "the fail-over",
+        noun: "the failover",
         event: None,
         docs: native_only(&[(
             "at TIME fail-over SERVER to SERVER",
@@ -305,7 +305,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: true,
         offered_as: None,
         buttons: &[],
-        says: "{node} evicts {value}",
+        says: "{node} evicts the key “{value}”",
         noun: "the eviction",
         event: None,
         docs: native_only(&[(

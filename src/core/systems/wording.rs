@@ -3,7 +3,7 @@
 /// The words that sentences and pictures use for a system. Start from [`Wording::default`].
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
-    /// The token's name: `generation`, `czxid`, `revision`, or [`UNORDERED`].
+    /// The token's name: `token`, `czxid`, `revision`, or [`UNORDERED`].
     pub token: &'static str,
     /// The display format of tokens.
     pub token_format: NumberFormat,

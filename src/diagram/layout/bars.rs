@@ -83,7 +83,7 @@ impl Composer<'_> {
             let shape = Shape::Section { area };
             self.push(section.event, Role::Ink, section.from, Some(section.to), shape);
             self.space.block(area);
-            self.label_span(section, "at work", 12, 4);
+            self.label_span(section, "working", 12, 4);
         }
     }
 

@@ -63,7 +63,7 @@ impl Composer<'_> {
             let lasts = narrate::span(lapse.due.since(lapse.heard));
             let over = narrate::span(lapse.at.since(lapse.due));
             let words = [
-                vec![format!("{who}: {lasts} of silence, + {over}")],
+                vec![format!("{who}: silent for {lasts} + {over}")],
                 vec![format!("{who}:"), format!("silent {lasts}"), format!("+ {over}")],
             ];
             let text = blocks(&words, false);

@@ -95,7 +95,7 @@ impl Composer<'_> {
             return None;
         }
         let (these, those) = (these.join(", "), those.join(", "));
-        let far = format!("cut from {those}");
+        let far = format!("cut off from {those}");
         Some(blocks(&[vec![format!("{these} {far}")], vec![these, far]], false))
     }
 
@@ -116,7 +116,7 @@ impl Composer<'_> {
             all.iter().filter_map(|node| self.run.names().member(*node)).collect();
         let (names, client) = (names.join(", "), short(self.run, client));
         let way = match one_way(cut) {
-            0 => format!("cut from {client}"),
+            0 => format!("cut off from {client}"),
             1 => format!("cannot reach {client}"),
             _ => format!("out of {client}’s reach"),
         };

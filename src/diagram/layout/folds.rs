@@ -33,7 +33,7 @@ impl Composer<'_> {
             1 => Some(format!("1 {one}")),
             n => Some(format!("{n} {many}")),
         };
-        lines.extend(tell(fold.refused, "refused try", "refused tries"));
+        lines.extend(tell(fold.refused, "refusal", "refusals"));
         lines.extend(tell(fold.renewed, "renewal", "renewals"));
         // These details appear only if they fit.
         let beats = tell(fold.beats, "heartbeat", "heartbeats");

@@ -25,11 +25,11 @@ impl Composer<'_> {
                 self.space.draw(Point { x: area.left, y }, Point { x: area.right, y });
             }
             self.bands.push(area);
-            self.believers(*event, *from, *to, clients, &area);
+            self.label_overlap(*event, *from, *to, clients, &area);
         }
     }
 
-    fn believers(
+    fn label_overlap(
         &mut self,
         event: EventId,
         from: Micros,
@@ -37,7 +37,7 @@ impl Composer<'_> {
         clients: &[ProcId],
         band: &Area,
     ) {
-        let first = format!("{} believers", clients.len());
+        let first = format!("{} holders", clients.len());
         let second = format!("for {}", narrate::span(to.since(from)));
         let line = |text: &str, strong| TextLine { text: text.into(), strong };
         let lasts = narrate::span(to.since(from));
@@ -46,7 +46,7 @@ impl Composer<'_> {
             vec![line(&format!("{first} {second}"), true)],
             vec![
                 line(&clients.len().to_string(), true),
-                line("believe", true),
+                line("holders", true),
                 line(&lasts, false),
             ],
         ]);

@@ -109,8 +109,8 @@ impl Composer<'_> {
         let most = self.scene.woken.iter().map(|w| w.clients.len()).max();
         for woken in &self.scene.woken {
             let line = |text: String, strong| TextLine { text, strong };
-            let first = line(format!("{} woken", woken.clients.len()), true);
-            let second = line(format!("{} in all", woken.all), false);
+            let first = line(format!("{} notified", woken.clients.len()), true);
+            let second = line(format!("{} total", woken.all), false);
             let text = LabelText::Blocks(vec![vec![first, second]]);
             let y = self.y(woken.at);
             let slots = self.in_column(&text, y + 24);

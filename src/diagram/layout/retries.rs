@@ -21,7 +21,7 @@ impl Composer<'_> {
             self.push(rest.event, Role::Muted, rest.to, None, Shape::Rung { left, right, y });
             let area = Area { left, top: y - 1, right, bottom: y + 1 };
             self.space.block(area);
-            let words = format!("rests {}", narrate::span(delay_length(rest)));
+            let words = format!("waits {}", narrate::span(delay_length(rest)));
             let (top, down) = (self.y(rest.from), self.y(rest.to));
             let at = Point { x, y: (top + down) / 2 };
             let (left, text) = (self.reach(rest.node) + 2, self.wrap_if_tight(single(&words)));

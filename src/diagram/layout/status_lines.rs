@@ -1,4 +1,4 @@
-//! Words the status line under each lane's name, such as `holds 42`, and fits it to the header.
+//! Words the status line under each lane's name, such as `has token 42`, and fits it to the header.
 
 use super::short_names::cut_short;
 use crate::diagram::palette::Role;
@@ -74,7 +74,7 @@ impl LaneStatuses<'_> {
         }
         for node in names.of_kind(NodeKind::Gateway) {
             let checks = self.run.compiled.settings.word("resource.check") == "gateway";
-            self.set(EventId(0), node, if checks { "checks" } else { "passes on" }.into());
+            self.set(EventId(0), node, if checks { "checks" } else { "forwards" }.into());
         }
         for node in names.of_kind(NodeKind::Resource) {
             // Prefer the first cell that the invariant mentions, because it matters most.
@@ -209,7 +209,7 @@ impl LaneStatuses<'_> {
     fn saw(&mut self, id: EventId, node: ProcId, token: Token) {
         let highest = self.highest.entry(node).or_insert(token);
         *highest = token.max(*highest);
-        let text = format!("highest seen {}", narrate::figure(self.run.names(), *highest));
+        let text = format!("highest token {}", narrate::figure(self.run.names(), *highest));
         self.set(id, node, text);
     }
 
@@ -227,10 +227,10 @@ impl LaneStatuses<'_> {
         let Some((service, _, token)) = self.tokens.get(grant).copied() else { return };
         let true_still = self.held.get(&service).is_some_and(|h| h.contains(grant));
         let text = match token {
-            Some(token) if true_still => format!("holds {}", self.figure(token)),
-            Some(token) => format!("thinks {}", self.figure(token)),
-            None if true_still => "holds".into(),
-            None => "thinks it holds".into(),
+            Some(token) if true_still => format!("has token {}", self.figure(token)),
+            Some(token) => format!("stale token {}", self.figure(token)),
+            None if true_still => "holder".into(),
+            None => "stale holder".into(),
         };
         self.set(id, client, text);
     }
@@ -272,7 +272,7 @@ pub(super) fn crowd_statuses(scene: &Scene) -> Vec<LaneStatus> {
         event: woken.event,
         from: woken.at,
         role: Role::Muted,
-        text: format!("{} woken so far", woken.all),
+        text: format!("{} wake-ups so far", woken.all),
     };
     scene.woken.iter().map(told).collect()
 }
@@ -282,6 +282,10 @@ pub(super) fn shorten(status: &mut LaneStatus, most: i32) {
     // Drop the equals sign first.
     if width_of(&status.text, SIZE, false, false) > most {
         status.text = status.text.replace(" = ", " ");
+    }
+    // A token's state says more than the word "token".
+    if width_of(&status.text, SIZE, false, false) > most {
+        status.text = status.text.replace(" token ", " ").replace("stale holder", "stale");
     }
     let rest = status.text.split_once(' ').map(|(_, rest)| rest.to_string());
     if let Some(rest) = rest.filter(|_| width_of(&status.text, SIZE, false, false) > most) {

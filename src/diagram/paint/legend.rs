@@ -26,8 +26,8 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "Time runs down",
-            "The lock service is on the left, the data on the right. Waves stand for time in \
-             which nothing new happens.",
+            "The lock service is on the left, and the data is on the right. A wavy line skips \
+             time in which nothing new happens.",
         )),
         samples: &[(
             Swatch::Sign(
@@ -40,13 +40,14 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "One bar, in the story",
-            "Solid: the client has the lock. Hatched: it only thinks so. Empty: it waits in a \
-             queue, or works without a lock.",
+            "A solid bar means that the client holds the lock. A hatched bar means that the \
+             client only thinks it holds the lock. An empty bar means that the client waits in a \
+             queue or works without a lock.",
         )),
         samples: &[(Swatch::Truth, ""), (Swatch::Belief(Role::Stale), ""), (Swatch::Section, "")],
     },
     LegendEntry {
-        help: Some(("Eye, large dot", "A client watches another one; it is notified.")),
+        help: Some(("Eye, large dot", "An eye marks a watch. A large dot marks a notification.")),
         samples: &[
             (Swatch::Watch(false), ""),
             (Swatch::Sign(|at| Shape::Dot { at, radius: 5 }, Role::Ink), ""),
@@ -55,32 +56,31 @@ const LEGEND: &[LegendEntry] = &[
     LegendEntry {
         help: Some((
             "Question mark, ring",
-            "The run waits for your answer; this event decided it.",
+            "A question mark shows where the run waits for your answer. A ring marks the event \
+             that decided the answer.",
         )),
         samples: &[],
     },
     LegendEntry {
+        help: Some(("Hatched bar, in the workbench", "The client thinks it holds the lock.")),
+        samples: &[(Swatch::Belief(Role::Hold), "thinks it holds the lock")],
+    },
+    LegendEntry {
         help: Some((
-            "Hatched bar, in the workbench",
-            "The client will act as holder, without asking again.",
+            "Solid bar, in the workbench",
+            "The lock service lists the client as the holder.",
         )),
-        samples: &[(Swatch::Belief(Role::Hold), "believes it holds")],
+        samples: &[(Swatch::Truth, "holds the lock")],
     },
-    LegendEntry {
-        help: Some(("Solid bar, in the workbench", "The lock service says that it is the holder.")),
-        samples: &[(Swatch::Truth, "the service says so")],
-    },
-    LegendEntry {
-        help: None,
-        samples: &[(Swatch::Belief(Role::Stale), "believes, no longer true")],
-    },
+    LegendEntry { help: None, samples: &[(Swatch::Belief(Role::Stale), "stale holder")] },
     LegendEntry { help: None, samples: &[(Swatch::Waiting, "waiting")] },
-    LegendEntry { help: None, samples: &[(Swatch::Section, "at work, no lock")] },
+    LegendEntry { help: None, samples: &[(Swatch::Section, "works without a lock")] },
     LegendEntry {
         help: Some((
             "Ladder",
-            "The process is stopped. Two strokes: paused, its clocks run on. A moon: its host \
-             sleeps. A star of ice: frozen with all its clocks.",
+            "The process is not running. Two strokes mark a pause, during which the clocks keep \
+             running. A moon marks a suspended host. A snowflake marks a frozen machine, whose \
+             clocks all stop.",
         )),
         samples: &[
             (
@@ -96,62 +96,67 @@ const LEGEND: &[LegendEntry] = &[
         ],
     },
     LegendEntry {
-        help: Some(("Number in a plate", "The token that a grant or a message carries.")),
+        help: Some((
+            "Number in a box",
+            "The number is the token that a grant or a message carries.",
+        )),
         samples: &[(
             Swatch::Sign(|at| Shape::Plate { at, text: "42".into(), width: 26 }, Role::Ink),
             "",
         )],
     },
     LegendEntry {
-        help: Some(("Band with dotted edges", "Two clients believe at the same time.")),
-        samples: &[(Swatch::Band, "two believers")],
+        help: Some((
+            "Band with dotted edges",
+            "Two clients think they hold the lock at the same time.",
+        )),
+        samples: &[(Swatch::Band, "two holders at once")],
     },
     LegendEntry {
         help: Some((
             "Slim bar on a narrow lane",
-            "Whose the lock is at that one of several servers. Its letter and its pattern say \
-             whose.",
+            "This server stores a client’s key. The letter and the pattern identify the client.",
         )),
-        samples: &[(Swatch::Kept, "{client} has it at that server")],
+        samples: &[(Swatch::Kept, "{client}’s key on that server")],
     },
-    LegendEntry {
-        help: None, samples: &[(Swatch::Silent, "nothing heard of {client}’s session")]
-    },
+    LegendEntry { help: None, samples: &[(Swatch::Silent, "no heartbeat from {client}")] },
     LegendEntry {
         help: None,
-        samples: &[(Swatch::Watch(false), "watches"), (Swatch::Watch(true), "its watch fires")],
+        samples: &[(Swatch::Watch(false), "watches"), (Swatch::Watch(true), "is notified")],
     },
-    LegendEntry { help: None, samples: &[(Swatch::Decides, "makes the majority")] },
-    LegendEntry { help: None, samples: &[(Swatch::Seats, "the queue: first holds")] },
+    LegendEntry { help: None, samples: &[(Swatch::Decides, "completes the majority")] },
+    LegendEntry { help: None, samples: &[(Swatch::Seats, "queue, holder first")] },
     LegendEntry {
         help: Some((
             "Bracket, then an empty bar",
-            "How long a try took, and for how long its client may act, by its own count.",
+            "The bracket shows how long an attempt took. The bar shows how long the client thinks \
+             it may use the lock.",
         )),
         samples: &[
-            (Swatch::Stopwatch, "from asking to deciding"),
-            (Swatch::Valid(Role::Ink), "may act, by its own count"),
+            (Swatch::Stopwatch, "time to acquire"),
+            (Swatch::Valid(Role::Ink), "time left to use the lock"),
         ],
     },
     LegendEntry {
         help: Some((
             "Empty bar under a solid one",
-            "What the holder was promised and is true no longer.",
+            "The lease ended early. The empty bar shows how long it should have lasted.",
         )),
-        samples: &[(Swatch::Valid(Role::Stale), "still promised, no longer true")],
+        samples: &[(Swatch::Valid(Role::Stale), "lease ended early")],
     },
     LegendEntry {
         help: Some((
             "Small boxes",
-            "What several servers answered: a tick for yes, a stroke for no, nothing where none \
-             came.",
+            "Each box shows one server’s reply. A tick means that the server agreed, and a stroke \
+             means that it refused. An empty box means that no reply arrived.",
         )),
-        samples: &[(Swatch::Ballot, "yes, no, no answer")],
+        samples: &[(Swatch::Ballot, "agreed, refused, no reply")],
     },
     LegendEntry {
         help: Some((
             "Square, octagon, starburst",
-            "A write was accepted; it was rejected; harm was done.",
+            "A square marks an accepted write. An octagon marks a rejected write. A starburst \
+             marks harm to the data.",
         )),
         samples: &[
             (Swatch::Sign(|at| Shape::Accepted { at }, Role::Hold), ""),

@@ -8,7 +8,7 @@ use super::primitives::{
 };
 use crate::diagram::palette::Role;
 use crate::diagram::picture::{
-    Anchor, Area, NOBODY, Point, SEAT, Shape, Words, more_words, seat_width,
+    Anchor, Area, EMPTY_QUEUE, Point, SEAT, Shape, Words, more_words, seat_width,
 };
 use crate::diagram::text_width::FIGURES;
 
@@ -123,7 +123,7 @@ fn queue(at: Point, seats: &[(String, bool)], more: usize, role: Role) -> Vec<Pr
         ..Words::new(words.into(), Point { x, y: at.y + 13 }, anchor)
     };
     if seats.is_empty() {
-        return vec![text(&word(at.x, NOBODY, Anchor::Start, false), Ink::Role(Role::Muted))];
+        return vec![text(&word(at.x, EMPTY_QUEUE, Anchor::Start, false), Ink::Role(Role::Muted))];
     }
     let (mut drawn, mut x) = (Vec::new(), at.x);
     for (name, holds) in seats {

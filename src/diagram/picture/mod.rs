@@ -12,7 +12,7 @@ use crate::sim::{EventId, Micros, ProcId};
 pub use geometry::{Area, Point};
 pub use lane::{GroupHeader, Lane, LaneStatus};
 pub use shape::{Anchor, Fate, Shape, Words};
-pub(super) use shape::{NOBODY, SEAT, TICK, more_words, seat_width, seats_width};
+pub(super) use shape::{EMPTY_QUEUE, SEAT, TICK, more_words, seat_width, seats_width};
 
 /// The words of an event stand at most this far above or below it.
 const NEAR: i32 = 64;

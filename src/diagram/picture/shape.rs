@@ -224,7 +224,7 @@ pub(crate) fn more_words(more: usize) -> String {
 /// How wide a queue is.
 pub(crate) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
     if seats.is_empty() {
-        return width(NOBODY, SIZE, false, false);
+        return width(EMPTY_QUEUE, SIZE, false, false);
     }
     let wide: i32 = seats.iter().map(|seat| seat_width(&seat.0)).sum();
     let more = more_words(more);
@@ -243,7 +243,7 @@ fn around(lines: &[[Point; 2]], room: i32) -> Area {
 }
 
 /// The label of an empty queue.
-pub(crate) const NOBODY: &str = "nobody queues";
+pub(crate) const EMPTY_QUEUE: &str = "empty queue";
 
 impl Shape {
     /// The behaviour of each shape, from the back of the picture to its front.

@@ -63,7 +63,7 @@ impl TopologyBuilder<'_> {
             _ => None,
         });
         let foot = Point { x: middle, y: area.bottom - 14 };
-        let still = self.world.halt(node).map(|_| "stopped");
+        let still = self.world.halt(node).map(|_| "paused");
         let seeks =
             matches!(self.server_role(node), Some(ServerRole::Seeks)).then_some("no leader");
         let state = if self.world.is_down(node) { Some("down") } else { still.or(seeks) };

@@ -4,28 +4,25 @@ use crate::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, SectionEnd, SessionState, Testimony,
     TruthEnd,
 };
+use crate::narrate::format::ordinal;
 use crate::narrate::narrator::Narrator;
 use crate::sim::{Event, EventId, Outcome, ProcId, What};
 
 impl Narrator<'_> {
     pub(super) fn ask(&self, me: &str, lock: LockId, ask: Ask, first: bool) -> String {
         let lock = self.lock(lock);
-        let again = if first { "" } else { " again" };
         match ask {
-            Ask::Acquire => format!("{me} asks for {lock}{again}."),
-            Ask::Renew => format!("{me} asks for more time with {lock}{again}."),
-            Ask::Release => format!("{me} sends its release of {lock}{again}."),
-            Ask::Token => format!("{me} asks for a token for its grant{again}."),
-            Ask::Holder => format!("{me} asks who holds {lock}{again}."),
-            Ask::Enter => format!("{me} asks for a place in the queue for {lock}{again}."),
-            Ask::List => format!("{me} asks who stands in the queue for {lock}{again}."),
-            Ask::Watch => {
-                format!("{me} asks to be told when what stands before it in the queue is gone.")
-            }
-            Ask::WatchAll => format!("{me} asks to be told when anything changes in the queue."),
-            Ask::Find => {
-                format!("{me} looks whether it has a place in the queue for {lock} after all.")
-            }
+            Ask::Watch => format!("{me} asks to watch the entry ahead of it in the queue."),
+            Ask::WatchAll => format!("{me} asks to watch the whole queue."),
+            Ask::Find => format!("{me} checks whether it is already in the queue for {lock}."),
+            _ if !first => format!("{me} retries its {}.", request(ask, &lock)),
+            Ask::Acquire => format!("{me} asks for {lock}."),
+            Ask::Renew => format!("{me} asks to renew {lock}."),
+            Ask::Release => format!("{me} sends a request to release {lock}."),
+            Ask::Token => format!("{me} asks for a fencing token."),
+            Ask::Holder => format!("{me} asks which client holds {lock}."),
+            Ask::Enter => format!("{me} asks to join the queue for {lock}."),
+            Ask::List => format!("{me} asks which clients are in the queue for {lock}."),
         }
     }
 
@@ -42,11 +39,16 @@ impl Narrator<'_> {
         let over = self
             .interval(IntervalKind::Truth, grant)
             .filter(|i| i.ended.is_some_and(|end| end < id))
-            .map_or("", |_| match self.is_only_assumed(grant) {
-                true => " But nobody has granted it.",
-                false => " But that grant has ended already.",
-            });
-        format!("{me} believes that it {holds} {name}{token}.{over}")
+            .map_or_else(String::new, |_| self.in_fact(me, grant));
+        format!("{me} now thinks it {holds} {name}{token}.{over}")
+    }
+
+    /// Corrects a client that relies on a grant that has ended or never existed.
+    fn in_fact(&self, me: &str, grant: Grant) -> String {
+        match self.is_only_assumed(grant) {
+            true => format!(" In fact, the lock service has not granted {me} the lock."),
+            false => format!(" In fact, {me} has already lost the lock."),
+        }
     }
 
     /// Whether the client only assumed this grant, and no server issued it.
@@ -74,26 +76,24 @@ impl Narrator<'_> {
     }
 
     pub(super) fn doubt(&self, id: EventId, node: ProcId, which: LockId, why: BeliefEnd) -> String {
-        let (me, lock) = (self.label(node), self.lock(which));
+        let (me, lock) = (self.name(node), self.lock(which));
         match why {
-            BeliefEnd::Released => format!("{me} gives {lock} up."),
+            BeliefEnd::Released => format!("{me} stops using {lock}."),
             // A refused client concludes that it lost the lock. The service may disagree.
             BeliefEnd::Refused if self.holds_at(node, which, id) => {
-                format!("{me} concludes that it no longer holds {lock}, although it does.")
+                format!("{me} wrongly concludes that it has lost {lock}.")
             }
             BeliefEnd::Refused => format!("{me} learns that it no longer holds {lock}."),
-            BeliefEnd::Notice => format!("{me} is told that it has lost {lock}."),
+            BeliefEnd::Notice => format!("{me} is notified that it has lost {lock}."),
             BeliefEnd::Ignored => {
-                format!(
-                    "{me} is told that it no longer holds {lock}. Its program goes on as holder."
-                )
+                format!("{me} learns that it has lost {lock}, but keeps working anyway.")
             }
             BeliefEnd::Deadline => {
-                format!("{me} no longer believes that it holds {lock}: its own deadline is over.")
+                format!("{me} treats {lock} as lost because its local deadline has passed.")
             }
-            BeliefEnd::GivenUp => format!("{me} declares {lock} lost, and tells nobody."),
-            BeliefEnd::Exited => format!("{me} acts on {lock} no more: its program is over."),
-            BeliefEnd::Crashed => format!("{me} acts on {lock} no more: it has crashed."),
+            BeliefEnd::GivenUp => format!("{me} abandons {lock} without releasing it."),
+            BeliefEnd::Exited => format!("{me} stops using {lock} because its program has ended."),
+            BeliefEnd::Crashed => format!("{me} has crashed, so it no longer uses {lock}."),
         }
     }
 
@@ -107,70 +107,86 @@ impl Narrator<'_> {
     }
 
     pub(super) fn check(&self, id: EventId, node: ProcId, lock: LockId, holds: bool) -> String {
-        let (me, name) = (self.label(node), self.lock(lock));
+        let (me, name) = (self.name(node), self.lock(lock));
         let belief = self
             .open_at(IntervalKind::Belief, id)
             .find(|i| i.client == node && i.lock == lock && i.began < id);
         if !holds {
             return match belief {
-                Some(_) => format!("{me} looks at its clock: its own deadline has passed."),
-                None => format!("{me} checks whether it holds {name}: it does not."),
+                Some(_) => format!("{me} checks its clock and sees that its deadline has passed."),
+                None => format!("{me} checks and finds that it does not hold {name}."),
             };
         }
         let truth = belief.and_then(|b| self.interval(IntervalKind::Truth, b.grant));
         let over = truth.filter(|t| t.ended.is_some_and(|end| end < id));
-        let but = match over {
-            Some(truth) if self.is_only_assumed(truth.grant) => ". But nobody has granted it",
-            Some(_) => ". But that grant has ended already",
-            None => "",
-        };
-        format!("{me} looks at its clock: by its own deadline it holds {name}{but}.")
+        let but = over.map_or_else(String::new, |truth| self.in_fact(&me, truth.grant));
+        format!("{me} checks its clock and concludes that it still holds {name}.{but}")
     }
 }
 
 /// The sentence that explains the meaning of a timeout.
-pub(super) const UNKNOWN: &str = "Whether it was carried out is unknown.";
+pub(super) const UNKNOWN: &str = "The request may or may not have taken effect.";
+
+/// A request as a noun: `renewal request`.
+pub(in crate::narrate) fn request(ask: Ask, lock: &str) -> String {
+    match ask {
+        Ask::Acquire => format!("request for {lock}"),
+        Ask::Renew => "renewal request".into(),
+        Ask::Release => "release request".into(),
+        Ask::Token => "request for a token".into(),
+        Ask::Holder => "request to look up the holder".into(),
+        Ask::Enter => format!("request to join the queue for {lock}"),
+        Ask::List => "request to list the queue".into(),
+        Ask::Watch | Ask::WatchAll => "request to set a watch".into(),
+        Ask::Find => "request to find its queue entry".into(),
+    }
+}
 
 pub(super) fn close(me: &str, number: u32, why: SectionEnd) -> String {
+    let section = format!("its {} critical section", ordinal(number));
     let how = match why {
-        SectionEnd::Released => "it releases the lock",
-        SectionEnd::Dropped => "it no longer believes that it holds the lock",
-        SectionEnd::Crashed => "it has crashed",
-        SectionEnd::StartedOver => "it starts over",
-        SectionEnd::Aborted => "it gives the section up by intention",
-        SectionEnd::Exited => "its program is over",
-        SectionEnd::Undone => "it has taken back what it could",
-        SectionEnd::Refused => "its write was refused, and nothing of it was written",
+        SectionEnd::Crashed => return format!("{me} has crashed inside {section}."),
+        SectionEnd::Aborted => return format!("{me} aborts {section}."),
+        SectionEnd::Released => "to release the lock",
+        SectionEnd::Dropped => "because it no longer thinks it holds the lock",
+        SectionEnd::StartedOver => "to start a new one",
+        SectionEnd::Exited => "because its program has ended",
+        SectionEnd::Undone => "after rolling back as much as it could",
+        SectionEnd::Refused => "without any changes because its write was rejected",
     };
-    format!("{me} ends section {number}: {how}.")
+    format!("{me} leaves {section} {how}.")
 }
 
 /// Describes the outcome of a client's queue request. `None` if the client learns nothing.
 pub(super) fn queued(me: &str, lock: &str, ask: Ask, outcome: Outcome) -> Option<String> {
     Some(match (ask, outcome) {
-        (Ask::Enter, Outcome::Ok) => format!("{me} has its place in the queue for {lock}."),
-        (Ask::List, Outcome::Ok) => format!("{me} finds nobody before it in the queue for {lock}."),
+        (Ask::Enter, Outcome::Ok) => {
+            format!("{me} learns that it has joined the queue for {lock}.")
+        }
+        (Ask::List, Outcome::Ok) => {
+            format!("{me} sees no entry ahead of its own in the queue for {lock}.")
+        }
         (Ask::List, Outcome::Refused) => {
-            format!("{me} finds others before it in the queue for {lock}.")
+            format!("{me} sees that it is not first in the queue for {lock}.")
         }
         (Ask::List, Outcome::Lost) => {
-            format!("{me} finds that its own place in the queue for {lock} is gone.")
+            format!("{me} sees that it is no longer in the queue for {lock}.")
         }
         (Ask::Acquire, Outcome::Lost) => {
-            format!("{me} has lost its place in the queue for {lock}, and with it its request.")
+            format!("{me} has lost its queue entry, so its request for {lock} fails.")
         }
         (Ask::Watch, Outcome::Ok) => {
-            format!("{me} will be told when what stands before it in the queue is gone.")
+            format!("{me} now watches the entry ahead of it in the queue.")
         }
         (Ask::WatchAll, Outcome::Ok) => {
-            format!("{me} will be told when anything changes in the queue.")
+            format!("{me} now watches the whole queue.")
         }
         (Ask::Watch | Ask::WatchAll, Outcome::Refused) => {
-            format!("{me} finds that what it wanted to watch is gone already.")
+            format!("{me} learns that the entry it wanted to watch has already been deleted.")
         }
-        (Ask::Find, Outcome::Ok) => format!("{me} finds its place in the queue for {lock}."),
+        (Ask::Find, Outcome::Ok) => format!("{me} finds its entry in the queue for {lock}."),
         (Ask::Find, Outcome::Refused) => {
-            format!("{me} finds no place of its own in the queue for {lock}.")
+            format!("{me} learns that it is not in the queue for {lock}.")
         }
         _ => return None,
     })
@@ -179,14 +195,14 @@ pub(super) fn queued(me: &str, lock: &str, ask: Ask, outcome: Outcome) -> Option
 /// Describes a session state that the client library reports.
 pub(super) fn session(me: &str, state: SessionState) -> String {
     match state {
-        SessionState::Begun => format!("{me} begins a session with the service."),
-        SessionState::Resumed => format!("{me} is connected again: its session goes on."),
+        SessionState::Begun => format!("{me} opens a session with the lock service."),
+        SessionState::Resumed => format!("{me} reconnects and keeps its session."),
         SessionState::Unsure => {
-            format!("{me} has lost its connection and cannot know whether its session goes on.")
+            format!("{me} is disconnected, so it cannot tell whether its session is still alive.")
         }
         SessionState::Over => {
             format!(
-                "{me} hears from its library that its session is over, with all that was bound to it."
+                "{me} learns from its library that it has lost its session and any locks it held."
             )
         }
     }

@@ -1,7 +1,7 @@
 //! Sentences for consensus systems: leaders, decided changes, sessions and client-kept lock queues.
 
 use crate::judge::{LockId, Seat, ServerRole, Testimony};
-use crate::narrate::format::{change, ordinal, span};
+use crate::narrate::format::{and, change, ordinal, span};
 use crate::narrate::narrator::Narrator;
 use crate::sim::{EventId, ProcId};
 
@@ -11,36 +11,40 @@ const NAMED: usize = 4;
 impl Narrator<'_> {
     /// The sentence for testimony from a consensus server.
     pub fn consensus_sentence(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
-        let me = self.label(node);
+        let me = self.name(node);
         match note {
             Testimony::Stand(ServerRole::Leads(term)) => {
                 let word = self.run.names().wording.term;
-                format!("{me} leads from now on, in {word} {term}.")
+                format!("{me} becomes the leader for {word} {term}.")
             }
             Testimony::Stand(ServerRole::Follows(leader)) => {
-                format!("{me} follows {} from now on.", self.label(*leader))
+                format!("{me} becomes a follower of {}.", self.name(*leader))
             }
             Testimony::Stand(ServerRole::Seeks) => {
-                format!("{me} knows of nobody who leads, and looks for a leader.")
+                format!("{me} has no leader, so it starts looking for one.")
             }
             Testimony::Decide(number, ballot) => {
                 let [yes, _, of] = ballot.counts();
+                let logged = match of {
+                    1 => "the only server has".into(),
+                    _ => format!("{yes} of {of} servers have"),
+                };
                 let number = change(self.run.names(), number.0);
-                format!("Change {number} is decided: {yes} of {of} servers have logged it.")
+                format!("{me} commits change {number} because {logged} logged it.")
             }
             Testimony::Line(lock, seats) => self.line(*lock, seats),
             Testimony::Watched { lock, watcher, of } => {
-                let who = self.label(*watcher);
+                let who = self.name(*watcher);
                 let what = match of {
                     // A client that does not recognise its own earlier entry waits for that entry
                     // too.
                     Some(of) if of == watcher => {
-                        format!("an earlier place of {who} in the queue is gone, its own")
+                        format!("{who}'s own earlier queue entry is deleted")
                     }
-                    Some(of) => format!("{} place in the queue is gone", self.whose(*of)),
-                    None => format!("anything changes in the queue for {}", self.lock(*lock)),
+                    Some(of) => format!("{} queue entry is deleted", self.whose(*of)),
+                    None => format!("the queue for {} changes", self.lock(*lock)),
                 };
-                format!("{me} will tell {who} when {what}.")
+                format!("{me} will notify {who} when {what}.")
             }
             Testimony::Lapse { client, which, heard, silent, span: lasts } => {
                 let truly = self.run.record.event(id).at.since(*heard);
@@ -48,8 +52,8 @@ impl Narrator<'_> {
                 let whose = self.session_of(*client, *which, id);
                 let (silent, lasts) = (span(*silent), span(*lasts));
                 format!(
-                    "{me} has heard nothing of {whose} for {silent}{by}, and {lasts} are allowed: it \
-                     wants the session to end."
+                    "{me} has not heard from {whose} for {silent}{by}. The session timeout is \
+                     {lasts}, so {me} starts to expire the session."
                 )
             }
             _ => format!("{me} does something."),
@@ -58,7 +62,7 @@ impl Narrator<'_> {
 
     fn line(&self, lock: LockId, seats: &[Seat]) -> String {
         let name = self.lock(lock);
-        let numbered = |seat: &Seat| format!("{} ({})", self.label(seat.client), seat.number);
+        let numbered = |seat: &Seat| format!("{} (number {})", self.name(seat.client), seat.number);
         let holding = seats.iter().filter(|seat| seat.holds).map(numbered);
         let holding: Vec<String> = holding.collect();
         let waiting: Vec<&Seat> = seats.iter().filter(|seat| !seat.holds).collect();
@@ -66,13 +70,14 @@ impl Narrator<'_> {
         if waiting.len() > NAMED {
             named.push(format!("{} more", waiting.len() - NAMED));
         }
-        let (held, wait) = (crate::narrate::format::and(&holding), named.join(", then "));
+        let (held, wait) = (and(&holding), and(&named));
+        let is = if waiting.len() > 1 { "are" } else { "is" };
         let verb = if holding.len() > 1 { "hold" } else { "holds" };
         match (holding.is_empty(), named.is_empty()) {
             (true, true) => format!("The queue for {name} is empty."),
-            (false, true) => format!("{held} {verb} {name}; nobody waits in the queue."),
-            (true, false) => format!("Nobody holds {name}; in the queue: {wait}."),
-            (false, false) => format!("{held} {verb} {name}; in the queue: {wait}."),
+            (false, true) => format!("{held} {verb} {name}, and no other client is waiting."),
+            (true, false) => format!("No client holds {name}. {wait} {is} waiting in the queue."),
+            (false, false) => format!("{held} {verb} {name}. {wait} {is} waiting in the queue."),
         }
     }
 

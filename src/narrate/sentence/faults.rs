@@ -10,7 +10,7 @@ use crate::sim::{CrashKind, EventId, Halt, ProcId, What};
 impl Narrator<'_> {
     /// The sentence for a simulator event about a process, message, link or clock.
     pub fn happening(&self, id: EventId, node: ProcId, what: &What<Testimony>) -> String {
-        let me = self.label(node);
+        let me = self.name(node);
         match what {
             What::Reset(peer) => self.connection_reset(id, node, *peer),
             What::Halt(how, d) => {
@@ -18,28 +18,28 @@ impl Narrator<'_> {
                 match how {
                     Halt::Pause => format!("{me} is paused for {d}."),
                     Halt::Suspend => {
-                        format!("{me} is suspended for {d}. Its monotonic clock stands still.")
+                        format!("{me} is suspended for {d}, so its monotonic clock stops.")
                     }
-                    Halt::Freeze => format!("{me} is frozen for {d}. All its clocks stand still."),
+                    Halt::Freeze => format!("{me} is frozen for {d}, so all its clocks stop."),
                 }
             }
-            What::Wake => format!("{me} is still stopped, but its clocks run again."),
+            What::Wake => format!("{me} is not running yet, but its clocks have resumed."),
             What::PauseTask(task, d) => {
                 let task = self.task(node, *task);
-                format!("The task `{task}` of {me} is paused for {}; the others go on.", span(*d))
+                format!("{me}'s task {task} is paused for {} while its other tasks run.", span(*d))
             }
             What::ResumeTask(task) => {
-                format!("The task `{}` of {me} goes on.", self.task(node, *task))
+                format!("{me}'s task {} wakes up.", self.task(node, *task))
             }
-            What::Resume => format!("{me} goes on.{}", self.still_believes(id, node)),
+            What::Resume => format!("{me} wakes up.{}", self.still_believes(id, node)),
             What::Crash(how) => self.crash(id, node, *how),
-            What::Restart => format!("{me} starts again.{}", self.forgotten(id)),
-            What::Cut(to) => format!("The way from {me} to {} is cut.", self.label(*to)),
-            What::Heal(to) => format!("The way from {me} to {} is whole again.", self.label(*to)),
-            What::Fault(word, index) => {
-                self.generic_fault(*index).unwrap_or_else(|| format!("{me} suffers `{word}`."))
-            }
-            What::ClockRate(rate) => format!("The clocks of {me} run at {rate} of true speed."),
+            What::Restart => format!("{me} restarts.{}", self.forgotten(id)),
+            What::Cut(to) => format!("The link from {me} to {} is cut.", self.name(*to)),
+            What::Heal(to) => format!("The link from {me} to {} is back up.", self.name(*to)),
+            What::Fault(word, index) => self
+                .generic_fault(*index)
+                .unwrap_or_else(|| format!("The fault “{word}” hits {me}.")),
+            What::ClockRate(rate) => format!("{me}'s clocks now run at {rate} times normal speed."),
             What::Set(index) => self.set(*index),
             What::Outside(index) => self.by_hand(*index, &me),
             What::Send(..) | What::Copy(..) | What::Deliver(_) | What::Lose(_) | What::Hold(_) => {
@@ -57,16 +57,16 @@ impl Narrator<'_> {
 
     /// The sentence does not say that the node knows: a stopped process learns of the reset later.
     fn connection_reset(&self, id: EventId, node: ProcId, peer: ProcId) -> String {
-        let (whose, label) = (self.whose(node), self.label(peer));
+        let (whose, label) = (self.whose(node), self.name(peer));
         let cause = self.run.record.event(id).causes.iter().next();
         let fate = match cause.map(|cause| (cause, &self.run.record.event(cause).what)) {
             Some((lost, What::Lose(_))) if self.down_at(peer, lost) => {
-                format!("refused: {label} is down")
+                format!("fails because {label} is down")
             }
-            Some((_, What::Fault(..))) => "gone".into(),
-            _ => format!("gone: {label} died or started anew"),
+            Some((_, What::Fault(..))) => "drops".into(),
+            _ => format!("drops because {label} has stopped or restarted"),
         };
-        format!("{whose} connection to {label} is {fate}.")
+        format!("{whose} connection to {label} {fate}.")
     }
 
     /// The sentence that the fault table has for an edit's generic event.
@@ -77,7 +77,7 @@ impl Narrator<'_> {
 
     fn set(&self, index: usize) -> String {
         match self.run.compiled.edits.get(index).and_then(Edit::setting) {
-            Some((key, value, _)) => format!("The setting {key} becomes {value}."),
+            Some((key, value, _)) => format!("The setting {key} changes to “{value}”."),
             None => "A setting changes.".into(),
         }
     }
@@ -86,18 +86,18 @@ impl Narrator<'_> {
         let names = self.run.names();
         match self.run.compiled.edits.get(index).map(|e| (e.target.node(), &e.argument)) {
             Some((from, EditArgument::Successor(_))) => {
-                let after = names.find(from).map_or_else(|| from.into(), |p| self.label(p));
-                format!("The order to take the place of {after} reaches {me}.")
+                let after = names.find(from).map_or_else(|| from.into(), |p| self.name(p));
+                format!("{me} receives the failover command to take over from {after}.")
             }
             Some((_, EditArgument::Lock(lock))) => {
                 let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
                 let lock = self.lock(LockId(lock as u16));
-                format!("{me} finds its memory short, and picks {lock} to throw out.")
+                format!("{me} runs low on memory and picks {lock} for eviction.")
             }
             Some((_, EditArgument::Token(token))) => {
-                format!("The token {token} that somebody sends by hand reaches {me}.")
+                format!("{me} receives token {token}, which was sent by hand.")
             }
-            _ => format!("A token that somebody sends by hand reaches {me}."),
+            _ => format!("{me} receives a token that was sent by hand."),
         }
     }
 
@@ -115,46 +115,47 @@ impl Narrator<'_> {
             let by_time = lapsed && self.term(i.grant).is_some();
             Some((
                 self.lock(i.lock),
-                if by_time { "its lease expired" } else { "that ended" },
+                if by_time { "its lease expired" } else { "it lost the lock" },
                 truth.to,
             ))
         });
         over.map_or_else(String::new, |(lock, what, ended)| {
             let ago = self.ago(ended, at);
-            format!(" It still believes that it holds {lock}, but {what} {ago}.")
+            format!(" {} still thinks it holds {lock}, but {what} {ago}.", self.name(node))
         })
     }
 
     /// Names the high-water marks that a resource lost in this restart.
     pub fn forgotten(&self, restart: EventId) -> String {
+        let me = self.actor(restart);
         let marks = crate::run::why::forgotten(self.run, restart);
         match marks.as_slice() {
             [] => String::new(),
             [(_, token)] => {
-                format!(" It has forgotten the highest token, {}.", self.figure(*token))
+                format!(" {me} has forgotten that its highest token was {}.", self.figure(*token))
             }
             many => {
                 let each = many
                     .iter()
-                    .map(|(l, token)| format!("{} of {}", self.figure(*token), self.lock(*l)));
+                    .map(|(l, token)| format!("{} for {}", self.figure(*token), self.lock(*l)));
                 let each: Vec<String> = each.collect();
-                format!(" It has forgotten the highest tokens: {}.", and(&each))
+                format!(" {me} has forgotten its highest tokens ({}).", and(&each))
             }
         }
     }
 
     fn crash(&self, id: EventId, node: ProcId, how: CrashKind) -> String {
-        let me = self.label(node);
+        let me = self.name(node);
         let what = match how {
             CrashKind::Kill => "crashes",
-            CrashKind::Power => "loses its power",
-            CrashKind::Clean => "is shut down",
+            CrashKind::Power => "loses power",
+            CrashKind::Clean => "shuts down",
         };
         let mut truths = self.open_at(IntervalKind::Truth, id);
         let held = truths.find(|i| i.client == node && i.began < id);
         let held = held.map_or_else(String::new, |i| {
             let service = self.service();
-            format!(" For {service} it still holds {}.", self.lock(i.lock))
+            format!(" {service} still lists {me} as the holder of {}.", self.lock(i.lock))
         });
         format!("{me} {what}.{held}")
     }

@@ -1,7 +1,7 @@
 //! Sentences for messages that leave, arrive, are lost or are held up.
 
 use crate::judge::Testimony;
-use crate::narrate::format::carried;
+use crate::narrate::format::{carried, quoted};
 use crate::narrate::narrator::Narrator;
 use crate::run::NodeKind;
 use crate::sim::{EventId, MsgId, What};
@@ -12,7 +12,7 @@ impl Narrator<'_> {
         let message = self.run.record.event(id).message();
         let body = message.map(|m| &self.run.record.message(m).body);
         match body.and_then(|body| body.in_full(&self.run.names().locks)) {
-            Some(full) => format!("{}: {full}.", asked.trim_end_matches('.')),
+            Some(full) => format!("{} ({full}).", asked.trim_end_matches('.')),
             None => asked,
         }
     }
@@ -23,45 +23,36 @@ impl Narrator<'_> {
         let body = &self.run.record.message(msg).body;
         let names = self.run.names();
         let changes = names.deployment.replicates(body.name);
-        let word = if changes { names.wording.change } else { "token" };
-        body.in_full(&names.locks).unwrap_or_else(|| match carried(names, body) {
-            Some(token) => format!("{} ({word} {token})", body.name),
-            None => body.name.into(),
+        let word = if changes { names.wording.change } else { self.number_word() };
+        body.in_full(&names.locks).map(|full| format!("({full})")).unwrap_or_else(|| match carried(
+            names, body,
+        ) {
+            Some(token) => format!("“{}” ({word} {token})", body.name),
+            None => quoted(body.name),
         })
     }
 
     fn sends(&self, msg: MsgId) -> String {
         let info = self.run.record.message(msg);
-        let (from, to, name) = (self.label(info.from), self.label(info.to), self.written(msg));
-        let does = if self.is_answer(msg) { "answers" } else { "sends" };
-        let to = if does == "sends" { format!("to {to}") } else { to };
-        format!("{from} {does} {to}: {name}.")
+        let (from, to, name) = (self.name(info.from), self.name(info.to), self.written(msg));
+        format!("{from} sends the {} {name} to {to}.", self.message_noun(msg))
     }
 
     pub fn arrives(&self, msg: MsgId) -> String {
-        let info = self.run.record.message(msg);
-        let (from, to, name) = (self.whose_copy(msg), self.label(info.to), self.written(msg));
-        if self.is_answer(msg) {
-            return format!("{from} answer reaches {to}: {name}.");
-        }
-        format!("{from} {name} reaches {to}.")
+        let to = self.name(self.run.record.message(msg).to);
+        format!("{to} receives {}.", self.message(msg))
     }
 
-    /// `Client A’s`, or `a copy of Client A’s`.
-    fn whose_copy(&self, msg: MsgId) -> String {
+    fn message_noun(&self, msg: MsgId) -> &'static str {
+        if self.is_answer(msg) { "reply" } else { "message" }
+    }
+
+    /// `Client A's message “renew”`, or a copy of it.
+    fn message(&self, msg: MsgId) -> String {
         let info = self.run.record.message(msg);
         let copy = if info.copy_of.is_some() { "a copy of " } else { "" };
-        format!("{copy}{}", self.whose(info.from))
-    }
-
-    /// A message as the subject of a sentence.
-    pub(super) fn message(&self, msg: MsgId) -> String {
-        let info = self.run.record.message(msg);
-        let (from, to, name) = (self.whose_copy(msg), self.label(info.to), self.written(msg));
-        if self.is_answer(msg) {
-            return format!("{from} answer to {to}, {name},");
-        }
-        format!("{from} {name} to {to}")
+        let (whose, noun) = (self.whose(info.from), self.message_noun(msg));
+        format!("{copy}{whose} {noun} {}", self.written(msg))
     }
 
     /// Whether a message is a reply: it has a request number and no testimony. Clients never send
@@ -79,18 +70,15 @@ impl Narrator<'_> {
 
     /// The sentence for an event in the life of a message.
     pub(super) fn message_sentence(&self, what: &What<Testimony>) -> String {
-        match what {
-            What::Send(msg, _) => self.sends(*msg),
-            What::Copy(msg, _) => {
-                let copy = self.message(*msg);
-                format!("{} sets out on a connection of its own.", copy.trim_end_matches(','))
-            }
-            What::Deliver(msg) => self.arrives(*msg),
-            What::Lose(msg) => format!("{} is lost.", self.message(*msg)),
-            What::Hold(msg) => {
-                format!("{} is held up where the link is cut.", self.message(*msg))
-            }
-            _ => String::new(),
-        }
+        let (msg, before, after) = match *what {
+            What::Send(msg, _) => return self.sends(msg),
+            What::Deliver(msg) => return self.arrives(msg),
+            What::Copy(msg, _) => (msg, "travels", " on a separate connection"),
+            What::Lose(msg) => (msg, "is lost on its way", ""),
+            What::Hold(msg) => (msg, "is held up because the link", " is cut"),
+            _ => return String::new(),
+        };
+        let to = self.name(self.run.record.message(msg).to);
+        format!("{} {before} to {to}{after}.", self.message(msg))
     }
 }

@@ -13,10 +13,12 @@ mod votes;
 
 use client::{close, session};
 
+pub(super) use client::request;
 pub use own_event::fill;
 
 use crate::judge::Testimony;
-use crate::narrate::format::{capital, one_line};
+use crate::narrate::articles::sentence_case;
+use crate::narrate::format::ordinal;
 use crate::narrate::narrator::Narrator;
 use crate::run::Run;
 use crate::sim::{EventId, ProcId};
@@ -44,12 +46,12 @@ fn told_by(narrator: Narrator<'_>, id: EventId) -> String {
         text.push(' ');
         text.push_str(&consequence);
     }
-    capital(&text)
+    sentence_case(&text)
 }
 
 impl Narrator<'_> {
     pub fn testimony(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
-        let me = self.label(node);
+        let me = self.name(node);
         match note {
             Testimony::Grant { .. }
             | Testimony::Mint(..)
@@ -80,15 +82,17 @@ impl Narrator<'_> {
             Testimony::Answer(lock, ask, outcome) => self.answer(id, node, *lock, *ask, *outcome),
             Testimony::Believe(lock, grant, mode) => self.believe(id, &me, *lock, *grant, *mode),
             Testimony::Doubt(lock, why) => {
-                let stops = if self.stops(id, node, *why) { " Its program stops." } else { "" };
-                self.doubt(id, node, *lock, *why) + stops
+                let doubt = self.doubt(id, node, *lock, *why);
+                match self.stops(id, node, *why) {
+                    true => format!("{doubt} {me} stops its program."),
+                    false => doubt,
+                }
             }
             Testimony::Check(lock, holds) => self.check(id, node, *lock, *holds),
-            Testimony::Begin(section) => format!("{me} begins section {}.", section.number),
-            Testimony::Job { job, .. } => {
-                let name = self.run.names().jobs.get(usize::from(*job));
-                format!("{me} takes up the job {}.", one_line(name.map_or("?", String::as_str)))
+            Testimony::Begin(section) => {
+                format!("{me} enters its {} critical section.", ordinal(section.number))
             }
+            Testimony::Job { job, .. } => format!("{me} starts {}.", self.job(*job)),
             Testimony::Close(section, why) => close(&me, section.number, *why),
             Testimony::Own(own) => fill(self.run, node, own, own.spec.says),
             _ => self.at_resource(id, &me, note),

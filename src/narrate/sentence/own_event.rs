@@ -11,9 +11,9 @@ pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String
     let narrator = Narrator::of(run);
     let field = |name: &str| {
         Some(match name {
-            "node" => narrator.label(node),
-            "client" => narrator.label(event.client?),
-            "other" => narrator.label(event.other?),
+            "node" => narrator.name(node),
+            "client" => narrator.name(event.client?),
+            "other" => narrator.name(event.other?),
             "lock" => narrator.lock(event.lock?),
             "token" => narrator.figure(event.token?),
             "value" => event.value?.to_string(),

@@ -1,7 +1,7 @@
 //! Sentences for a program that starts, works, sleeps, ends or reaches a limit of the run.
 
 use crate::judge::Testimony;
-use crate::narrate::format::{one_line, span, thousands};
+use crate::narrate::format::{quoted, span, thousands};
 use crate::narrate::narrator::Narrator;
 use crate::sim::{Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What};
 
@@ -16,10 +16,12 @@ impl Narrator<'_> {
             What::Start => format!("{me} starts."),
             What::Work(d) => format!("{me} works for {}.", span(*d)),
             What::Sleep(d) => format!("{me} sleeps for {}.", span(*d)),
-            What::Handle(task) => format!("{me} runs its handler `{}`.", self.task(node, *task)),
-            What::End(0) => format!("{me} ends its program."),
-            What::End(task) => format!("{me} ends its task `{}`.", self.task(node, *task)),
-            What::Limit(limit) => format!("The run ends here: {}.", self.limited(*limit, node)),
+            What::Handle(task) => format!("{me} runs its {} handler.", self.task(node, *task)),
+            What::End(0) => format!("{me} finishes its program."),
+            What::End(task) => format!("{me} finishes its task {}.", self.task(node, *task)),
+            What::Limit(limit) => {
+                format!("The run stops here because {}.", self.limited(*limit, node))
+            }
             _ => String::new(),
         }
     }
@@ -28,23 +30,20 @@ impl Narrator<'_> {
     pub fn limited(&self, limit: Limit, node: ProcId) -> String {
         match limit {
             Limit::Steps => {
-                let (who, lines) = (self.label(node), thousands(MOST_STEPS));
-                format!("{who} executed {lines} lines in a row and never waited")
+                let (who, lines) = (self.name(node), thousands(MOST_STEPS));
+                format!("{who} executed {lines} lines in a row without waiting")
             }
             Limit::AtOnce => {
-                format!(
-                    "{} things happened at one moment, and time did not go on",
-                    thousands(MOST_AT_ONCE)
-                )
+                format!("{} events happened without any time passing", thousands(MOST_AT_ONCE))
             }
             Limit::Events => {
-                format!("it has {} events, the most that one may have", thousands(MOST_EVENTS))
+                format!("it reached the limit of {} events", thousands(MOST_EVENTS))
             }
         }
     }
 
     pub(super) fn task(&self, node: ProcId, task: usize) -> String {
         let tasks = self.run.names().tasks.get(usize::from(node.0));
-        one_line(tasks.and_then(|t| t.get(task)).map_or("?", String::as_str))
+        quoted(tasks.and_then(|t| t.get(task)).map_or("?", String::as_str))
     }
 }

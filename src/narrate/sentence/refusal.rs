@@ -1,8 +1,8 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
-use super::client::{UNKNOWN, queued};
+use super::client::{UNKNOWN, queued, request};
 use crate::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
-use crate::narrate::format::{capital, moment, span};
+use crate::narrate::format::{moment, span, times};
 use crate::narrate::narrator::Narrator;
 use crate::narrate::why_not::{Missing, waits};
 use crate::run::{NodeKind, why as causes};
@@ -10,7 +10,7 @@ use crate::sim::{EventId, Micros, Outcome, ProcId, What, World};
 use crate::systems::{Fact, Locks};
 
 impl Narrator<'_> {
-    /// `Lock service refuses the lock to Client B: Client A holds it (generation 41).`
+    /// `The lock service refuses Client B's request because Client A holds the lock (token 41).`
     pub fn refuse(
         &self,
         id: EventId,
@@ -18,50 +18,48 @@ impl Narrator<'_> {
         (lock, client, ask): (LockId, ProcId, Ask),
         why: Reason,
     ) -> String {
-        let (me, who, name) = (self.label(node), self.label(client), self.lock(lock));
+        let (me, who, name) = (self.name(node), self.name(client), self.lock(lock));
         let whose = self.whose(client);
         match (ask, why) {
             (Ask::Renew, Reason::Extended(0)) => {
-                format!("{who} does not ask for more time: its library extends no lock.")
+                format!("{who} cannot extend {name} because its library allows no extensions.")
             }
             (Ask::Renew, Reason::Extended(most)) => {
-                let times = if most == 1 { "once".into() } else { format!("{most} times") };
-                format!(
-                    "{who} does not ask for more time: its library extends a lock {times}, no more."
-                )
+                let times = times(most as usize);
+                format!("{who} cannot extend {name} because its library only does so {times}.")
             }
             (_, Reason::Nothing) => {
                 let what =
-                    if ask == Ask::Renew { "asks for no more time" } else { "releases nothing" };
+                    if ask == Ask::Renew { "skips the renewal" } else { "skips the release" };
                 match self.run.names().deployment.is_independent() {
-                    true => format!("{who} {what}: it was granted nothing that its library takes."),
-                    false => format!("{who} {what}: it has no place in the queue for {name}."),
+                    true => format!("{who} {what} because its library has not acquired {name}."),
+                    false => format!("{who} {what} because it is not in the queue for {name}."),
                 }
             }
             (Ask::Acquire, _) => {
-                format!("{me} refuses {name} to {who}{}.", self.because(id, lock, client, why))
+                format!("{me} refuses {whose} lock request{}.", self.because(id, lock, client, why))
             }
             (Ask::Renew | Ask::Release, _) => {
-                let what = if ask == Ask::Renew { "renewal" } else { "release" };
+                let what = request(ask, &name);
                 let had = self.had(lock, client, id);
                 let other = self.other_holder(lock, client, id).map_or_else(String::new, |i| {
-                    format!(", and {} holds it{}", self.label(i.client), self.bracket(i.grant, id))
+                    format!(" {} holds {name}{}.", self.name(i.client), self.bracket(i.grant, id))
                 });
                 let why = match why {
-                    Reason::Error(words) => words.trim_end_matches('.').to_string(),
+                    Reason::Error(_) => self.because(id, lock, client, why) + ".",
                     // The client is cleaning up after an unanswered attempt.
                     _ if self.holds_at(client, lock, id) => {
-                        format!("{who} has {name} by another request than this one")
+                        format!(" because {who} got {name} through a different attempt.")
                     }
-                    _ if had => format!("{who} no longer holds {name}{other}"),
-                    _ => format!("{who} was never granted {name}{other}"),
+                    _ if had => format!(" because {who} no longer holds {name}.{other}"),
+                    _ => format!(" because {who} never held {name}.{other}"),
                 };
-                format!("{me} refuses {whose} {what}: {why}.")
+                format!("{me} refuses {whose} {what}{why}")
             }
-            (Ask::Token, _) => format!("{me} gives {who} no token for {name}."),
-            (Ask::Holder, _) => format!("{me} tells {who} that another holds {name}, or nobody."),
+            (Ask::Token, _) => format!("{me} refuses to give {who} a token for {name}."),
+            (Ask::Holder, _) => format!("{me} replies that {who} does not hold {name}."),
             (Ask::Enter | Ask::List | Ask::Watch | Ask::WatchAll | Ask::Find, _) => {
-                format!("{me} tells {who} nothing of the queue for {name}.")
+                format!("{me} refuses {whose} {}.", request(ask, &name))
             }
         }
     }
@@ -73,7 +71,7 @@ impl Narrator<'_> {
         };
         let (decides, known) = (None, causes::known(self.run, id));
         if let Reason::Delay(until) = why {
-            let words = format!("{}.", capital(&self.delayed(id, *until)));
+            let words = self.delayed(id, *until) + ".";
             let expired =
                 |e: &EventId| matches!(self.run.record.event(*e).note(), Some(Testimony::Free(..)));
             let because = known.into_iter().rfind(expired);
@@ -97,10 +95,10 @@ impl Narrator<'_> {
         Some(Missing { words: words.or_else(closed)?, because, decides: None })
     }
 
-    /// `Nobody is granted it before …`, during a lock delay.
+    /// Says how long a lock delay still blocks the lock.
     pub fn closed(&self, world: &World<Locks>, lock: LockId, last: EventId) -> Option<String> {
         let until = self.closed_until(world, lock)?;
-        Some(format!("{}.", capital(&self.delayed(last, Some(until)))))
+        Some(self.delayed(last, Some(until)) + ".")
     }
 
     /// The end of the lock delay, according to the service's facts.
@@ -112,7 +110,7 @@ impl Narrator<'_> {
         })
     }
 
-    /// ` Lock service has not heard that …`, appended to a grant for a client that stopped waiting.
+    /// A sentence to append to a grant for a client that stopped waiting.
     pub fn waits_there(&self, id: EventId, lock: LockId, client: ProcId) -> String {
         let mut own = self.events_to(id).filter(|e| e.node == client);
         let gone = own.find_map(|e| match (e.note(), &e.what) {
@@ -123,25 +121,25 @@ impl Narrator<'_> {
             (_, What::Crash(_) | What::End(0)) => Some(true),
             _ => None,
         });
-        let service = self.label(self.run.record.event(id).node);
+        let service = self.name(self.run.record.event(id).node);
         match gone {
-            Some(true) => format!(" {service} has not heard that nobody waits there any more."),
+            Some(true) => {
+                format!(" {service} does not know that {} has stopped waiting.", self.name(client))
+            }
             _ => String::new(),
         }
     }
 
-    /// The "Why not?" text for the first stalled client that is waiting now. Example: `. Client A
-    /// (generation 41) holds the lock: …`.
-    pub fn what_keeps(&self) -> String {
-        let Some(last) = (self.events.len() as u32).checked_sub(1) else { return String::new() };
+    /// The "Why not?" text for the first stalled client that is waiting now.
+    pub fn what_keeps(&self) -> Option<String> {
+        let last = (self.events.len() as u32).checked_sub(1)?;
         let world = self.run.world_at(EventId(last));
         let missing = self.judged.stalled.iter().find_map(|s| waits(self.run, &world, s.0));
-        missing.map_or_else(String::new, |m| format!(". {}", m.words.trim_end_matches('.')))
+        missing.map(|m| m.words)
     }
 
-    /// `; but Client B waited for 14 s …`: the longest wait caused by the lock delay after an
-    /// expiry.
-    pub fn delay(&self) -> String {
+    /// Describes the longest wait that the lock delay caused after an expiry.
+    pub fn delay(&self) -> Option<String> {
         let intervals = self.judged.intervals.iter();
         let truths: Vec<&Interval> = intervals.filter(|i| i.kind == IntervalKind::Truth).collect();
         let waits = truths.iter().filter_map(|next| {
@@ -162,11 +160,11 @@ impl Narrator<'_> {
             let delays = expired && !matches!(&*delay, "" | "0s") && waited > Micros::ZERO;
             delays.then_some((waited, next.client, delay))
         });
-        waits.max_by_key(|wait| wait.0).map_or_else(String::new, |(waited, client, delay)| {
-            let who = self.label(client);
+        waits.max_by_key(|wait| wait.0).map(|(waited, client, delay)| {
+            let who = self.name(client);
             let waited = span(waited);
             format!(
-                "; but {who} waited for {waited} because a lease had expired (lock.delay = {delay})"
+                "{who} waited for {waited} after a lease expired, because lock.delay is {delay}."
             )
         })
     }
@@ -179,41 +177,45 @@ impl Narrator<'_> {
         })
     }
 
-    /// The reason clause of a refusal: `: Client A holds it (generation 41)`.
+    /// The reason clause of a refusal: ` because Client A holds the lock (token 41)`.
     pub fn because(&self, id: EventId, lock: LockId, client: ProcId, why: Reason) -> String {
         match why {
-            Reason::Delay(until) => format!(": {}", self.delayed(id, until)),
-            Reason::Error(words) => format!(": {}", words.trim_end_matches('.')),
+            Reason::Delay(until) => format!(". {}", self.delayed(id, until)),
+            Reason::Error(words) => format!(" with the error “{}”", words.trim_end_matches('.')),
             _ => match (self.held_by_other(lock, client, id), why) {
                 (told, _) if !told.is_empty() => told,
                 // This server's record may differ from the truth.
-                (_, Reason::Held(holder)) => format!(": {} has it there", self.label(holder)),
+                (_, Reason::Held(holder)) => {
+                    format!(" because it still lists {} as the holder", self.name(holder))
+                }
                 _ => String::new(),
             },
         }
     }
 
-    /// `nobody is granted it before 25.05 s, because a lease expired (lock.delay = 15s)`.
+    /// `The lock stays blocked until 25.05 s because a lease expired (lock.delay = 15s)`.
     fn delayed(&self, id: EventId, until: Option<Micros>) -> String {
         let until = match until {
-            Some(until) => format!("before {}", moment(until)),
-            None => "as long as the service’s clock stands still".into(),
+            Some(until) => format!("until {}", moment(until)),
+            None => "while the lock service's clock is stopped,".into(),
         };
         let delay = self.setting("lock.delay", id);
-        format!("nobody is granted it {until}, because a lease expired (lock.delay = {delay})")
+        format!("The lock stays blocked {until} because a lease expired (lock.delay = {delay})")
     }
 
     /// Names the grant that blocks a client. Empty if there is none.
     fn held_by_other(&self, lock: LockId, client: ProcId, id: EventId) -> String {
         if let Some(i) = self.other_holder(lock, client, id) {
-            return format!(": {} holds it{}", self.label(i.client), self.bracket(i.grant, id));
+            let (who, token) = (self.name(i.client), self.bracket(i.grant, id));
+            return format!(" because {who} holds {}{token}", self.lock(lock));
         }
         // A client that restarted or forgot its grant asks again, and that grant blocks it.
         let mut own = self.open_at(IntervalKind::Truth, id);
         let own = own.find(|i| (i.lock, i.client) == (lock, client) && i.began < id);
         own.map_or_else(String::new, |i| {
             let token = self.bracket(i.grant, id);
-            format!(": what it was granted earlier{token} still stands")
+            let (who, lock) = (self.name(client), self.lock(lock));
+            format!(" because {who} still holds {lock} from an earlier request{token}")
         })
     }
 
@@ -226,23 +228,13 @@ impl Narrator<'_> {
         ask: Ask,
         outcome: Outcome,
     ) -> String {
-        let (me, lock) = (&self.label(node), self.lock(lock_id));
+        let (me, lock) = (&self.name(node), self.lock(lock_id));
         if ask == Ask::Acquire
             && let Some(ended) = self.without_a_lock(id, node, lock_id, outcome)
         {
             return ended;
         }
-        let what = match ask {
-            Ask::Acquire => format!("request for {lock}"),
-            Ask::Renew => "renewal".to_string(),
-            Ask::Release => "release".to_string(),
-            Ask::Token => "request for a token".to_string(),
-            Ask::Holder => "question who holds it".to_string(),
-            Ask::Enter => format!("request for a place in the queue for {lock}"),
-            Ask::List => "question who stands in the queue".to_string(),
-            Ask::Watch | Ask::WatchAll => "request to be told".to_string(),
-            Ask::Find => "search for its own place in the queue".to_string(),
-        };
+        let what = request(ask, &lock);
         if let Some(found) = queued(me, &lock, ask, outcome) {
             return found;
         }
@@ -258,27 +250,25 @@ impl Narrator<'_> {
             Outcome::Refused
                 if ask == Ask::Release && self.run.names().deployment.is_independent() =>
             {
-                format!("{me} learns that too few of the servers had {lock} as its own.")
+                format!("{me} learns that too few nodes still had its key for {lock}.")
             }
             Outcome::Ok if ask == Ask::Acquire => {
                 format!("{me} learns that it was granted {lock}.")
             }
-            Outcome::Ok if ask == Ask::Token => format!("{me} learns its token."),
+            Outcome::Ok if ask == Ask::Token => format!("{me} receives its token."),
             Outcome::Ok if ask == Ask::Holder => format!("{me} learns that it holds {lock}."),
             Outcome::Refused if ask == Ask::Holder => {
                 format!("{me} learns that it does not hold {lock}.")
             }
-            Outcome::Ok => format!("{me} learns that its {what} was accepted."),
+            Outcome::Ok => format!("{me} learns that its {what} succeeded."),
             Outcome::Refused | Outcome::Rejected | Outcome::Lost => {
                 format!("{me} learns that its {what} was refused.")
             }
             Outcome::Timeout => {
-                format!("{me} waits no longer for an answer to its {what}. {UNKNOWN}")
+                format!("{me} times out waiting for a reply to its {what}. {UNKNOWN}")
             }
             Outcome::Closed => {
-                format!(
-                    "{me} loses the connection on which it awaited an answer to its {what}. {UNKNOWN}"
-                )
+                format!("{me} is disconnected before it gets a reply to its {what}. {UNKNOWN}")
             }
         }
     }
@@ -291,23 +281,23 @@ impl Narrator<'_> {
         lock: LockId,
         outcome: Outcome,
     ) -> Option<String> {
-        let (me, name) = (self.label(node), self.lock(lock));
+        let (me, name) = (self.name(node), self.lock(lock));
         let how = match outcome {
             Outcome::Refused if self.run.names().deployment.is_independent() => {
-                "too few of the servers said yes to its last try".into()
+                "too few nodes granted its last request".into()
             }
             Outcome::Timeout if self.run.names().deployment.is_independent() => {
-                "too few of the servers answered its last try".into()
+                "too few nodes replied to its last request".into()
             }
             Outcome::Lost if self.run.names().deployment.is_independent() => {
-                "its last try took too long".into()
+                "its last attempt took too long".into()
             }
             Outcome::Refused => format!("its last request for {name} was refused"),
             Outcome::Timeout if causes::put_off(self.run, id).is_some() => {
-                return Some(format!("{me} waits no longer for {name}: its time is over."));
+                return Some(format!("{me} times out waiting for {name}."));
             }
             _ => return None,
         };
-        Some(format!("{me} gives up: {how}."))
+        Some(format!("{me} gives up because {how}."))
     }
 }

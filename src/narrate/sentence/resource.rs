@@ -4,54 +4,53 @@ use super::client::UNKNOWN;
 use crate::judge::{
     BeliefEnd, Interval, IntervalKind, Operation, Rejection, Testimony, Token, Unmet,
 };
-use crate::narrate::format::one_line;
+
 use crate::narrate::narrator::Narrator;
 use crate::sim::{EventId, Outcome};
 
 impl Narrator<'_> {
     pub(super) fn at_resource(&self, id: EventId, me: &str, note: &Testimony) -> String {
-        let names = self.run.names();
-        let cell = |op: &Operation| one_line(names.cell(op.cell));
         match note {
             Testimony::Read(op) => match self.run.read_token(self.run.record.event(id)) {
                 Some(token) => {
                     let token = self.figure(token);
-                    format!("{me} sends a read of {} with token {token}.", cell(op))
+                    format!("{me} sends a request to read {} with token {token}.", self.cell(op))
                 }
-                None => format!("{me} sends a read of {}.", cell(op)),
+                None => format!("{me} sends a request to read {}.", self.cell(op)),
             },
             Testimony::Write(op, write) => self.sends_write(id, me, op, write.value),
             Testimony::Claim(op) => {
-                let token = op
-                    .token
-                    .map_or_else(|| "no token".into(), |t| format!("token {}", self.figure(t)));
-                format!("{me} claims the resource for itself, with {token}.")
+                let token = op.token.map_or_else(
+                    || "without a token".into(),
+                    |t| format!("with token {}", self.figure(t)),
+                );
+                format!("{me} claims the data {token}.")
             }
             Testimony::Mark(op) => self.marked(id, me, op),
             Testimony::Admit(op, write, _) => {
                 let write = self.write(op, write, false);
-                format!("{me} has checked {write} and lets it pass. It is not written yet.")
+                format!("{me} approves {write} but has not applied it yet.")
             }
             Testimony::Forward(op, write) => {
                 let whose = self.whose(op.section.client);
                 let what = match write {
                     Some((write, _)) => self.write(op, write, false),
                     None if op.claims => format!("{whose} claim"),
-                    None => format!("{whose} read of {}", cell(op)),
+                    None => format!("{whose} read of {}", self.cell(op)),
                 };
-                format!("{me} passes {what} on.")
+                format!("{me} forwards {what}.")
             }
             Testimony::Void(op, write, _) => {
                 let write = self.write(op, write, false);
-                format!("{me} forgets {write}: it had come, and was not written.")
+                format!("{me} loses {write} before it is applied.")
             }
             Testimony::Inquire(_, token) => {
                 let token = self.figure(*token);
-                format!("{me} asks {} whether token {token} is the holder's.", self.service())
+                format!("{me} asks {} whether token {token} belongs to the holder.", self.service())
             }
             Testimony::Serve(op, _, value) => {
-                let whose = self.whose(op.section.client);
-                format!("{me} answers {whose} read: {}.", self.assignment(op, *value))
+                let who = self.name(op.section.client);
+                format!("{me} returns {} to {who}.", self.assignment(op, *value))
             }
             Testimony::Learn(served) => {
                 let served = self.run.record.events.get(served.0 as usize).and_then(|e| e.note());
@@ -59,11 +58,11 @@ impl Narrator<'_> {
                     Some(Testimony::Serve(op, _, value)) => {
                         format!("{me} reads {}.", self.assignment(op, *value))
                     }
-                    _ => format!("{me} consumes what it read."),
+                    _ => format!("{me} receives the result of its read."),
                 }
             }
             Testimony::Accept(op, write, ..) => {
-                format!("{me} accepts {}.", self.write(op, write, self.is_late(id)))
+                format!("{me} accepts {}.", self.write(op, write, self.is_stale(id)))
             }
             Testimony::Reject(op, write, why) => {
                 self.reject(id, me, op, write.map(|w| w.0.value), *why)
@@ -85,9 +84,11 @@ impl Narrator<'_> {
             None => String::new(),
             Some((BeliefEnd::Released, _)) => format!(", although it has released {lock}"),
             // The client's own sentence must not reveal whether the client is right.
-            Some(_) => format!(", although it no longer believes that it holds {lock}"),
+            Some(_) => format!(", although it no longer thinks it holds {lock}"),
         };
-        format!("{me} sends {} {} {token}{but}.", self.word(id), self.assignment(op, value))
+        let word = self.word(id);
+        let a = if word.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
+        format!("{me} sends {a} {word} ({}) {token}{but}.", self.assignment(op, value))
     }
 
     fn reject(
@@ -99,21 +100,18 @@ impl Narrator<'_> {
         why: Rejection,
     ) -> String {
         let (whose, reason) = (self.whose(op.section.client), self.reason(op, why));
-        let late = match self.is_late(id) {
-            true => format!("{} ", self.overtaken(op)),
-            false => String::new(),
-        };
+        let stale = if self.is_stale(id) { "stale " } else { "" };
         match value {
             Some(value) => {
                 format!(
-                    "{me} rejects {whose} {late}write {}: {reason}.",
+                    "{me} rejects {whose} {stale}write ({}) because {reason}.",
                     self.assignment(op, value)
                 )
             }
-            None if op.claims => format!("{me} rejects {whose} claim: {reason}."),
+            None if op.claims => format!("{me} rejects {whose} claim because {reason}."),
             None => {
-                let cell = one_line(self.run.names().cell(op.cell));
-                format!("{me} rejects {whose} read of {cell}: {reason}.")
+                let cell = self.cell(op);
+                format!("{me} rejects {whose} read of {cell} because {reason}.")
             }
         }
     }
@@ -124,7 +122,7 @@ impl Narrator<'_> {
         let keeps = self.setting("resource.check", id);
         if let Some(token) = op.token.filter(|_| keeps == "last-claim") {
             let token = self.figure(token);
-            return format!("{me} takes {whose} claim: from here on only token {token} is let in.");
+            return format!("{me} records {whose} claim and now accepts only token {token}.");
         }
         match op
             .token
@@ -132,11 +130,9 @@ impl Narrator<'_> {
         {
             Some(token) => {
                 let token = self.figure(token);
-                format!("{me} takes {whose} claim: whatever is lower than {token} is refused.")
+                format!("{me} records {whose} claim and now rejects any token below {token}.")
             }
-            None => format!(
-                "{me} takes {whose} claim, and does nothing with it: it compares no tokens."
-            ),
+            None => format!("{me} does not check tokens, so {whose} claim has no effect."),
         }
     }
 
@@ -152,60 +148,58 @@ impl Narrator<'_> {
         let answer = cause.and_then(|c| self.run.record.event(c).message());
         let claim = answer.is_some_and(|m| self.run.record.message(m).body.name == "claimed");
         if claim {
-            return format!("{me} learns that its claim was taken.");
+            return format!("{me} learns that its claim was accepted.");
         }
         told(me, outcome)
     }
 
     /// Describes a resource's decision on a token sent by hand.
     fn handed(&self, id: EventId, me: &str, token: Token, why: Option<Rejection>) -> String {
-        let token = self.figure(token);
-        let by_hand = format!("token {token}, sent by hand");
-        match why {
+        let reason = match why {
             None if matches!(&*self.setting("resource.check", id), "none" | "gateway") => {
-                format!("{me} lets {by_hand}, pass: it compares nothing.")
+                "it does not check tokens".into()
             }
-            None => format!("{me} lets {by_hand}, pass. It has seen nothing higher."),
+            None => "it has not seen a higher token".into(),
             Some(Rejection::Lower(highest)) => {
-                format!("{me} rejects {by_hand}: it is lower than {}.", self.figure(highest))
+                format!("it has already seen token {}", self.figure(highest))
             }
-            Some(Rejection::Again(_)) => format!("{me} rejects {by_hand}: it was used before."),
-            Some(Rejection::Unclaimed) => {
-                format!("{me} rejects {by_hand}: nobody has claimed with it.")
-            }
-            Some(Rejection::NotHolder) => {
-                format!("{me} rejects {by_hand}: nobody was granted a lock for it.")
-            }
-            Some(_) => format!("{me} rejects {by_hand}: whoever sends it has read nothing."),
-        }
+            Some(Rejection::Again(_)) => "the token has already been used".into(),
+            Some(Rejection::Unclaimed) => "no client has claimed the data with that token".into(),
+            Some(Rejection::NotHolder) => "the sender does not hold the lock".into(),
+            Some(_) => "the sender has not read the data first".into(),
+        };
+        let does = if why.is_some() { "rejects" } else { "accepts" };
+        format!("{me} {does} token {} (sent by hand) because {reason}.", self.figure(token))
     }
 
-    /// Why a resource refuses: `token 41 is lower than 42`.
+    /// Why a resource rejects an operation: `token 41 is lower than token 42`.
     pub fn reason(&self, op: &Operation, why: Rejection) -> String {
-        let cell = one_line(self.run.names().cell(op.cell));
+        let cell = self.cell(op);
         let token = op.token.map_or_else(|| "0".into(), |t| self.figure(t));
         match why {
             Rejection::Lower(highest) => {
                 let whose = self.mark_of_another(op, highest);
-                format!("token {token} is lower than {}{whose}", self.figure(highest))
+                format!("token {token} is lower than token {}{whose}", self.figure(highest))
             }
-            Rejection::Again(_) => format!("token {token} was used before"),
+            Rejection::Again(_) => format!("token {token} was already used"),
             Rejection::Version | Rejection::Unmet(Unmet::Version) => {
-                format!("{cell} has changed since its client read it")
+                format!("{cell} changed after {} read it", self.name(op.section.client))
             }
-            Rejection::Unread => format!("its client has not read {cell}"),
-            Rejection::Missing => "it carries no token".into(),
-            Rejection::Unclaimed => format!("no claim with token {token} stands"),
+            Rejection::Unread => {
+                format!("{} did not read {cell} first", self.name(op.section.client))
+            }
+            Rejection::Missing => "the request came without a token".into(),
+            Rejection::Unclaimed => format!("token {token} did not match the current claim"),
             Rejection::NotHolder => {
-                format!("{} says that token {token} holds nothing", self.service())
+                format!("{} did not confirm token {token} as the holder's token", self.service())
             }
-            Rejection::Unasked => format!("{} does not answer", self.service()),
-            Rejection::Unmet(Unmet::Fresh) => format!("{cell} was written before"),
-            Rejection::Unmet(Unmet::Cells) => "its condition does not hold".into(),
+            Rejection::Unasked => format!("{} did not reply", self.service()),
+            Rejection::Unmet(Unmet::Fresh) => format!("{cell} already existed"),
+            Rejection::Unmet(Unmet::Cells) => "the write's condition failed".into(),
         }
     }
 
-    /// `, a token of the lock a`, if the resource's high-water mark came from another lock.
+    /// ` from the lock “a”`, if the resource's high-water mark came from another lock.
     fn mark_of_another(&self, op: &Operation, mark: Token) -> String {
         let mut other = None;
         for event in self.events {
@@ -229,7 +223,7 @@ impl Narrator<'_> {
                 other = Some(of.lock);
             }
         }
-        other.map_or_else(String::new, |lock| format!(", a token of {}", self.lock(lock)))
+        other.map_or_else(String::new, |lock| format!(" from {}", self.lock(lock)))
     }
 
     /// Why the client's belief ended before it sent an operation, and whether its grant had ended
@@ -257,13 +251,11 @@ impl Narrator<'_> {
 fn told(me: &str, outcome: Outcome) -> String {
     match outcome {
         Outcome::Ok => format!("{me} learns that its write was accepted."),
-        Outcome::Rejected => format!("{me} learns that it was rejected."),
-        Outcome::Timeout => format!("{me} waits no longer for the resource's answer. {UNKNOWN}"),
+        Outcome::Rejected => format!("{me} learns that its request was rejected."),
+        Outcome::Timeout => format!("{me} times out waiting for a reply. {UNKNOWN}"),
         Outcome::Closed => {
-            format!(
-                "{me} loses the connection on which it awaited the resource's answer. {UNKNOWN}"
-            )
+            format!("{me} is disconnected before it gets a reply. {UNKNOWN}")
         }
-        Outcome::Refused | Outcome::Lost => format!("{me} gets no answer from the resource."),
+        Outcome::Refused | Outcome::Lost => format!("{me} gets no reply to its request."),
     }
 }

@@ -9,48 +9,58 @@ use crate::sim::{EventId, Micros, ProcId};
 impl Narrator<'_> {
     /// The sentence for testimony from a voting server or from the counting client.
     pub fn vote_sentence(&self, id: EventId, node: ProcId, note: &Testimony) -> String {
-        let me = self.label(node);
+        let me = self.name(node);
         match note {
             Testimony::Keep { lock, of, until, ended } => {
                 self.keeps(id, node, *lock, *of, *until, *ended)
             }
             Testimony::Moves(lock, until) => {
                 let whose =
-                    self.kept_there(id, node, *lock).map_or("its".into(), |of| self.whose(of));
+                    self.kept_there(id, node, *lock).map_or("the".into(), |of| self.whose(of));
                 match until {
                     Some(at) if *at <= self.run.record.event(id).at => {
-                        format!("By the clock of {me}, {whose} time there is over.")
+                        format!("{whose} key has now expired according to {me}'s clock.")
                     }
                     Some(at) => {
                         let at = moment(*at);
-                        format!("By the clock of {me}, {whose} time there will be over at {at}.")
+                        format!("{me} will now expire {whose} key at {at}.")
                     }
                     None => {
-                        format!("While the clock of {me} stands still, {whose} time there lasts.")
+                        format!("{whose} key cannot expire while {me}'s clock is stopped.")
                     }
                 }
             }
             Testimony::Decline(lock, client, ask) => {
-                let who = self.label(*client);
-                let other = self.kept_there(id, node, *lock);
+                let who = self.name(*client);
+                let (other, key) = (self.kept_there(id, node, *lock), self.key(*lock));
                 match (ask, other) {
                     (Ask::Acquire, Some(other)) if other == *client => {
-                        format!("{me} says no to {who}: an earlier try of its own is still there.")
+                        format!(
+                            "{me} refuses {who}'s request because {who}'s old key is still set."
+                        )
                     }
                     (Ask::Acquire, Some(other)) => {
-                        let other = self.label(other);
-                        format!("{me} says no to {who}: there, {other} has {}.", self.lock(*lock))
+                        let other = self.name(other);
+                        format!("{me} refuses {who}'s request because it has {other}'s {key}.")
                     }
                     (Ask::Release, _) => {
-                        format!("{me} has nothing of {who} to delete.")
+                        format!("{me} deletes nothing because it does not have {who}'s {key}.")
                     }
-                    _ => format!("{me} says no to {who}."),
+                    _ => format!("{me} refuses {who}'s request."),
                 }
             }
             Testimony::Count(_, ask, ballot, elapsed, left) => {
                 self.counts(&me, *ask, *ballot, *elapsed, *left)
             }
             _ => format!("{me} does something."),
+        }
+    }
+
+    /// `key`, with the lock's name if there are several locks.
+    fn key(&self, lock: LockId) -> String {
+        match self.run.names().locks.len() {
+            0 | 1 => "key".into(),
+            _ => format!("key for {}", self.lock(lock)),
         }
     }
 
@@ -74,25 +84,24 @@ impl Narrator<'_> {
         until: Option<Micros>,
         ended: Option<TruthEnd>,
     ) -> String {
-        let (me, name) = (self.label(node), self.lock(lock));
+        let (me, key) = (self.name(node), self.key(lock));
         let before = self.kept_there(id, node, lock);
-        let old = before.map_or_else(|| "the last holder".into(), |client| self.label(client));
+        let old = before.map_or_else(|| "the last holder".into(), |client| self.name(client));
         let over = ended.map(|why| match why {
-            TruthEnd::Expired(_) => format!("the time of {old} is over"),
-            TruthEnd::Released => format!("{old} has given it up"),
-            TruthEnd::Removed(by) if by == node => format!("{me} has removed what {old} had"),
-            TruthEnd::Removed(by) => format!("{} has removed what {old} had", self.label(by)),
-            TruthEnd::Forgotten => format!("{me} has lost what {old} had"),
+            TruthEnd::Expired(_) => format!("{old}'s {key} expires on {me}."),
+            TruthEnd::Released => format!("{me} deletes {old}'s {key} at {old}'s request."),
+            TruthEnd::Removed(by) if by == node => format!("{me} deletes {old}'s {key}."),
+            TruthEnd::Removed(by) => format!("{} deletes {old}'s {key} on {me}.", self.name(by)),
+            TruthEnd::Forgotten => format!("{me} loses {old}'s {key}."),
         });
         let Some((client, token)) = of else {
-            let over = over.map_or_else(String::new, |over| format!(": {over}"));
-            return format!("At {me}, {name} is free{over}.");
+            return over.unwrap_or_else(|| format!("{} is free on {me}.", self.lock(lock)));
         };
         let token = token.map_or_else(String::new, |token| format!(" ({})", self.token(token)));
-        let until = until.map_or_else(String::new, |at| format!(", until {}", moment(at)));
-        let still = if before == Some(client) && over.is_none() { "still " } else { "" };
-        let over = over.map_or_else(String::new, |over| format!("; {over}"));
-        format!("At {me}, {name} is {still}{}{token}{until}{over}.", self.whose(client))
+        let until = until.map_or_else(String::new, |at| format!(" until {}", moment(at)));
+        let does = if before == Some(client) && over.is_none() { "keeps" } else { "stores" };
+        let over = over.map_or_else(String::new, |over| over + " ");
+        format!("{over}{me} {does} {} {key}{token}{until}.", self.whose(client))
     }
 
     /// The sentence for a client's vote count and decision.
@@ -105,17 +114,19 @@ impl Narrator<'_> {
         left: Option<Micros>,
     ) -> String {
         let [yes, no, of] = ballot.counts();
-        let silent = of - yes - no;
-        let mut votes = format!("{yes} of {of} said yes");
-        if silent > 0 {
-            votes.push_str(&format!(", {silent} nothing"));
-        }
-        let what = if ask == Ask::Renew { "renewal" } else { "try" };
-        let so = match left {
-            Some(left) => format!("that is enough, and leaves {} to act", span(left)),
-            None if ballot.carried() => "that would be enough, but no time is left".into(),
-            None => "that is not enough".into(),
+        let did = if ask == Ask::Renew { "extended" } else { "acquired" };
+        let silent = match of - yes - no {
+            0 => String::new(),
+            silent => format!(", with no reply from {silent} of the nodes"),
         };
-        format!("{me} counts {} after its {what} began: {votes}; {so}.", span(elapsed))
+        let so = match left {
+            Some(left) => format!("has a majority, so it may use the lock for {}", span(left)),
+            None if ballot.carried() => {
+                "has a majority, but no time is left to use the lock".into()
+            }
+            None => "has no majority, so the attempt fails".into(),
+        };
+        let took = span(elapsed);
+        format!("{me} has {did} the lock on {yes} of {of} nodes in {took}{silent}. {me} {so}.")
     }
 }

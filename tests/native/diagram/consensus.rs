@@ -135,9 +135,7 @@ fn what_servers_say_about_a_change_is_one_mark_that_shows_each_of_their_messages
     let figures = words(&picture);
     for (index, _) in decided {
         let event = EventId(index as u32);
-        assert!(
-            narrate::sentence(&run, event).ends_with("decided: 2 of 3 servers have logged it.")
-        );
+        assert!(narrate::sentence(&run, event).ends_with("because 2 of 3 servers have logged it."));
         let own: Vec<&str> = figures.iter().filter(|w| w.1.event == event).map(|w| w.0).collect();
         assert!(own.is_empty() || own == ["2 of 3"], "{own:?}");
     }
@@ -248,7 +246,7 @@ fn the_head_of_a_crowd_counts_who_was_woken_where_the_servers_are_out_of_sight()
     let mut before = Micros::ZERO;
     for status in &picture.groups[0].statuses {
         assert!(before <= status.from && picture.last_header_change(status.from) == status.from);
-        assert_eq!(status.text, format!("{} woken so far", wakes(status.from)));
+        assert_eq!(status.text, format!("{} wake-ups so far", wakes(status.from)));
         let shown = header(&picture, Some(status.from)).iter().any(|part| match part {
             Primitive::Text { text, .. } => *text == status.text,
             _ => false,
@@ -263,17 +261,13 @@ fn the_head_of_a_crowd_counts_who_was_woken_where_the_servers_are_out_of_sight()
 #[test]
 fn watching_the_parent_is_told_as_that_and_not_as_watching_who_stands_before() {
     for (watch, asked, watched) in [
-        ("parent", "when anything changes in the queue: getChildren", "watches the parent"),
-        (
-            "predecessor",
-            "when what stands before it in the queue is gone: exists",
-            "watches Client",
-        ),
+        ("parent", "the whole queue (getChildren", "watches the parent"),
+        ("predecessor", "the entry ahead of it in the queue (exists", "watches Client"),
     ] {
         let run = many(3, "3", watch);
         let ids = (0..run.record.events.len() as u32).map(EventId);
         let said: Vec<String> = ids.map(|id| narrate::sentence(&run, id)).collect();
-        let asks = said.iter().filter(|words| words.contains("asks to be told"));
+        let asks = said.iter().filter(|words| words.contains("asks to watch"));
         assert!(
             asks.clone().count() > 1 && asks.clone().all(|words| words.contains(asked)),
             "{said:?}"
@@ -358,12 +352,12 @@ fn a_number_is_written_alike_on_plates_and_in_sentences_and_in_full_where_it_is_
     assert_eq!(plates.iter().copied().collect::<Vec<_>>(), ["1:4", "1:7", "1:8"]);
     assert!(words(&picture).iter().any(|w| w.0 == "1:4 < 1:8"));
     let log = narrate::log(&run);
-    for said in ["the lock to Client A: czxid 1:4", "token 1:4 is lower than 1:8"] {
+    for said in ["Client A the lock (czxid 1:4)", "token 1:4 is lower than token 1:8"] {
         assert!(log.contains(said), "{said}\n{log}");
     }
     assert!(!log.contains("42949673"), "{log}");
     let known = knows(&run, |run, id| run.record.event(id).message().is_some());
-    assert!(known.iter().any(|k| k.contains("highest seen for the lock 1:8 = 4294967304")));
+    assert!(known.iter().any(|k| k.contains("highest token for the lock 1:8 = 4294967304")));
     assert!(known.iter().any(|k| k.contains("leads zxid 1:") && k.contains(" = 0x1000000")));
     // A server shows its own czxid, even when clients use another token.
     let run = three("set lock.token sequence");
@@ -388,7 +382,7 @@ fn who_is_dead_shows_what_is_on_its_disk_and_no_more() {
 fn of_several_sessions_of_a_client_each_is_told_apart() {
     let run = three("pause client-a before write#1 for 14s");
     let log = narrate::log(&run);
-    assert!(log.contains("heard nothing of Client A's session for"), "{log}");
+    assert!(log.contains("not heard from Client A's session for"), "{log}");
     let begun = |run: &Run, id: EventId| {
         let event = run.record.event(id);
         let again = matches!(event.note(), Some(Testimony::Session(SessionState::Begun)));
@@ -408,7 +402,7 @@ fn what_is_given_up_without_a_connection_is_not_called_closed() {
         event.node.0 == 0 && matches!(event.what, What::End(0))
     };
     let known = knows(&run, ended);
-    assert!(known[0].contains("given up without a connection"), "{}", known[0]);
+    assert!(known[0].contains("abandoned while disconnected"), "{}", known[0]);
     assert!(known.iter().any(|k| k.contains("Client A's session ends at")), "{known:?}");
 }
 
@@ -434,7 +428,7 @@ fn what_a_client_takes_for_granted_was_granted_by_nobody() {
         let said: Vec<&str> = words(&picture).into_iter().map(|(text, _)| text).collect();
         let said = said.join(" ");
         assert!(said.contains("granted by") && said.contains("nobody"), "{width}: {said}");
-        assert!(!said.contains("place is gone"), "{width}: {said}");
+        assert!(!said.contains("entry deleted"), "{width}: {said}");
     }
 }
 

@@ -40,18 +40,17 @@ fn a_still_picture_says_what_was_so_at_its_moment_and_nothing_later() {
     let (_, paused) = event(&run, "pause client-a");
     let early = still(&run, &picture, &Still { at: Some(paused), ..Still::default() });
     let words = said(&early);
-    for there in ["Client A", "holds 41", "41", "refused", "1.20 s"] {
+    for there in ["Client A", "has token 41", "41", "refused", "1.20 s"] {
         assert!(words.iter().any(|w| w == there), "{there} in {words:?}");
     }
-    for later in ["42", "accepted", "lease 41 expires", "thinks 41"] {
+    for later in ["42", "accepted", "lease 41 expires", "stale token 41"] {
         assert!(!words.iter().any(|w| w.contains(later)), "{later} in {words:?}");
     }
     let whole = said(&still(&run, &picture, &Still::default()));
-    assert!(whole.iter().any(|w| w == "stale 41") && whole.iter().any(|w| w == "2 believers"));
-    assert!(
-        attribute(&early, "aria-label")
-            .starts_with("Space-time diagram at 1.20 s. Lock service: 41 → A. Client A: holds 41.")
-    );
+    assert!(whole.iter().any(|w| w == "stale 41") && whole.iter().any(|w| w == "2 holders"));
+    assert!(attribute(&early, "aria-label").starts_with(
+        "Space-time diagram at 1.20 s. Lock service: 41 → A. Client A: has token 41."
+    ));
 }
 
 #[test]

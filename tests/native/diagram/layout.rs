@@ -197,7 +197,7 @@ fn every_sign_keeps_its_words_in_the_lease_race() {
     };
     let base = said(&[PAUSE]);
     for words in
-        ["stale 41|accepted", "lease 41 expires", "2 believers|for 2.2 s", "paused 12 s", "waiting"]
+        ["stale 41|accepted", "lease 41 expires", "2 holders|for 2.2 s", "paused 12 s", "waiting"]
     {
         assert!(base.contains(words), "{words} in {base}");
     }
@@ -239,8 +239,7 @@ fn a_fold_hides_no_message_without_saying_so() {
             .iter()
             .filter_map(|(text, _)| {
                 let (number, rest) = text.split_once(' ')?;
-                let counts =
-                    ["refused try", "refused tries", "renewal", "renewals"].contains(&rest);
+                let counts = ["refusal", "refusals", "renewal", "renewals"].contains(&rest);
                 counts.then(|| number.parse::<usize>().ok()).flatten()
             })
             .sum();
@@ -320,7 +319,7 @@ fn masters_stand_close_together_under_one_name() {
         assert_eq!(names, ["A", "B", "C", "D", "E"]);
         assert!(grouped.windows(2).all(|pair| pair[1].x - pair[0].x <= 40));
         let head = picture.groups.first().expect("they have one");
-        assert_eq!(head.label, "Redis masters");
+        assert_eq!(head.label, "Redis nodes");
         assert!(grouped.iter().all(|l| head.area.left < l.x && l.x < head.area.right));
     }
 }
@@ -365,7 +364,7 @@ fn refused_tries_at_five_masters_are_folded_and_counted() {
     let messages = |m: &&Mark| matches!(m.shape, Shape::Message { .. });
     let drawn = picture.marks.iter().filter(messages).count();
     let told: Vec<String> = labels(&picture).into_iter().map(|l| l.0).collect();
-    for words in ["5 refused tries", "1.1–1.2 s apart"] {
+    for words in ["5 refusals", "1.1–1.2 s apart"] {
         assert!(told.iter().any(|t| t == words), "{told:?}");
     }
     assert_eq!(drawn + 5 * 20, run.record.messages.len());
@@ -498,13 +497,13 @@ fn a_lane_says_what_is_so_at_each_moment() {
         picture.lane(ProcId(node)).expect("a lane").status(Micros::from_millis(ms)).to_string()
     };
     assert_eq!(said(0, 0), "asks");
-    assert_eq!(said(0, 5_000), "holds 41");
-    assert_eq!(said(0, 10_060), "thinks 41");
+    assert_eq!(said(0, 5_000), "has token 41");
+    assert_eq!(said(0, 10_060), "stale token 41");
     assert_eq!(said(1, 2_000), "waits");
     assert_eq!(said(2, 5_000), "41 → A");
     assert_eq!(said(2, 10_360), "42 → B");
     assert_eq!(said(3, 0), "balance = 100");
-    assert_eq!(said(3, 12_600), "highest seen 42");
+    assert_eq!(said(3, 12_600), "highest token 42");
     let header = format!("{:?}", header(&picture, Some(run.end)));
     assert!(header.contains("Lock service"));
 }

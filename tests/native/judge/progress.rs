@@ -85,7 +85,7 @@ fn nobody_got_the_lock_is_a_verdict() {
         .client("client-a", "0s", "repeat 2; acquire within 1s; end")
         .edits("at 0s power-off lock-service")
         .run();
-    assert_eq!((run.judgement.verdict.stalled, word(&run)), (1, "Nobody got the lock.".into()));
+    assert_eq!((run.judgement.verdict.stalled, word(&run)), (1, "No client got the lock.".into()));
 }
 
 #[test]
@@ -134,7 +134,7 @@ fn a_client_that_asks_for_its_own_lock_again_waits_for_itself() {
     let run = twice("acquire; acquire; release");
     let said = headline(&run);
     assert_eq!(said.word, "No progress.");
-    assert!(said.rest.contains("Client A waits for itself"), "{}", said.rest);
+    assert!(said.rest.contains("Client A is deadlocked waiting for itself"), "{}", said.rest);
     // A failed attempt and its cleanup do not affect the lock that the client already holds.
     let case = Case::new(&[("x", 0)]).system("redlock");
     let program = "acquire; acquire within 500ms; write x = 1; release";

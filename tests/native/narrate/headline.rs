@@ -68,29 +68,29 @@ fn the_headline_says_whose_fault_it_was_and_what_its_client_knew() {
     assert_said([
         (
             gives_up(),
-            "Safe. No two clients ever believed they held the lock at once; but for 8.05 s Lock \
-             service kept the lock for Client A, which had declared it lost, and meanwhile Client B \
-             waited for 8.05 s.",
+            "Safe. The lock had at most one holder at a time. The lock stayed assigned to Client \
+             A for 8.05 s although Client A had abandoned it. Meanwhile, Client B waited for 8.05 \
+             s.",
         ),
         (
             gives_up().client("client-b", "20s", "acquire; release"),
-            "for Client A, which had declared it lost.",
+            "although Client A had abandoned it.",
         ),
         (
             steps,
-            "Corrupted. Lock service broke its promise to Client A and granted the lock twice; two \
-             clients believed they held the lock for 6.25 s; ",
+            "Lost update. Client A's lease ended early, so the lock service granted the lock \
+             twice. The lock had two holders at once for 6.25 s. ",
         ),
         (
             finds_nothing,
-            "Near miss. Lock service broke its promise to Client A and granted the lock twice; two \
-             clients believed they held the lock for 6.15 s; no late write reached the resource.",
+            "Near miss. Client A's lease ended early, so the lock service granted the lock twice. \
+             The lock had two holders at once for 6.15 s. No stale write reached the data.",
         ),
-        (drains(), ", sent although Client A knew that its lock was gone, "),
+        (drains(), "Client A sent the write although it knew that it had lost the lock."),
         (
             drains().set("resource.check", "token").set("resource.reads", "token"),
-            "Client A's late write, sent although Client A knew that its lock was gone, was rejected, \
-             the first of ",
+            "than token 42. Client A sent the write although it knew that it had lost the lock. \
+             In total, ",
         ),
     ]);
 }
@@ -115,25 +115,25 @@ fn the_headline_says_how_often_it_was_done_and_what_was_refused() {
     assert_said([
         (
             in_turn(&[("mail", 0), ("sent", 0)], "5s", mail),
-            "that does not undo what came before; the job report had its effect twice.",
+            "a rejection does not undo other writes. The job “report” ran twice.",
         ),
         (
             in_turn(&[("sent", 0)], "5s", report).client("client-c", "2s", report),
-            "Done three times. Three clients, never more than two at once, believed they held the \
-             lock for 6.2 s altogether; the job report had its effect three times.",
+            "Duplicate work. The lock had two holders at once for 6.2 s in total. The overlaps \
+             involved three clients. The job “report” ran three times.",
         ),
         (
             in_turn(&[("sent", 0)], "3s", report).client("client-c", "2s", report),
-            "Done three times. Three clients believed they held the lock for ",
+            "Duplicate work. The lock had up to three holders at once for ",
         ),
         (
             in_turn(&[("sent", 0)], "5s", once),
-            "was accepted, but Client B's second insert of sent was refused, and no harm was done.",
+            "rejected Client B's duplicate insert of “sent”, so the data was not harmed.",
         ),
         (
             shared,
-            "was rejected, the first of two, although Client B held the lock b: token 998 is lower \
-             than 1000, a token of the lock a.",
+            "because token 998 is lower than token 1000 from the lock “a”. Client B held the lock \
+             “b” at the time. In total, two requests from a holder were rejected.",
         ),
     ]);
 }
@@ -142,19 +142,20 @@ fn the_headline_says_how_often_it_was_done_and_what_was_refused() {
 fn the_log_says_where_a_program_stops_and_which_corruption_was_the_first() {
     let log = narrate::log(&drains().run());
     let lines = [
-        "Client A no longer believes that it holds the lock: its own deadline is over. Its program stops.",
-        "with token 41, although it no longer believes that it holds the lock.",
-        "From here on no order of whole sections explains the resource: it is corrupted",
-        "That adds to the corruption",
-        "Client A ends its program.",
-        "time in which a grant stood whose client did not believe in it",
+        "Client A treats the lock as lost because its local deadline has passed. Client A stops \
+         its program.",
+        "with token 41, although it no longer thinks it holds the lock.",
+        "The data is now inconsistent because critical sections have interleaved.",
+        "This operation adds another inconsistency.",
+        "Client A finishes its program.",
+        "time a lock stayed assigned to a client that was not using it",
     ];
     let mut rest = log.lines();
     for line in lines {
         assert!(rest.any(|l| l.contains(line)), "no {line} in its place in\n{log}");
     }
-    assert_eq!(log.matches("From here on").count(), 1, "{log}");
-    assert!(narrate::log(&gives_up().run()).contains("Client A ends its program."));
+    assert_eq!(log.matches("is now inconsistent").count(), 1, "{log}");
+    assert!(narrate::log(&gives_up().run()).contains("Client A finishes its program."));
 }
 
 #[test]
@@ -173,5 +174,8 @@ fn a_promise_that_its_holder_gave_up_is_no_lease_that_ended() {
         .edits("delay client-a>resource#1 by 100ms")
         .run();
     let said = narrate::log(&run);
-    assert!(said.contains("promise had ended") && !said.contains("lease had ended"), "{said}");
+    assert!(
+        said.contains("right to the lock had ended") && !said.contains("lease had ended"),
+        "{said}"
+    );
 }

@@ -13,13 +13,13 @@ fn titles(run: &Run) -> Vec<String> {
 #[test]
 fn the_lease_race_falls_into_the_parts_of_its_story() {
     let expected = [
-        "Nobody holds the lock",
-        "Client A holds 41",
-        "Nobody holds the lock",
-        "Client B holds 42",
-        "Client A and Client B both believe",
-        "Client B holds 42",
-        "Nobody holds the lock",
+        "The lock is free",
+        "Client A holds the lock (token 41)",
+        "The lock is free",
+        "Client B holds the lock (token 42)",
+        "Client A and Client B both think they hold the lock",
+        "Client B holds the lock (token 42)",
+        "The lock is free",
     ];
     assert_eq!(titles(&race().run()), expected);
 }
@@ -31,8 +31,11 @@ fn a_change_of_the_servers_that_ends_a_grant_and_makes_the_next_leaves_no_gap() 
     let case = case.set("zookeeper.servers", "3").client("client-a", "0s", work);
     let run =
         case.client("client-b", "1s", work).edits("pause client-a before write#1 for 14s").run();
-    let expected =
-        ["Nobody holds the lock", "Client A holds 1:4", "Client A and Client B both believe"];
+    let expected = [
+        "The lock is free",
+        "Client A holds the lock (czxid 1:4)",
+        "Client A and Client B both think they hold the lock",
+    ];
     assert_eq!(titles(&run)[..2], expected[..2]);
     assert!(!titles(&run)[1..4].contains(&expected[0].to_owned()), "{:#?}", titles(&run));
     let phases = phases(&run);

@@ -63,11 +63,11 @@ fn the_diagram_of_the_lease_race_contains_the_messages_of_the_texts_own_diagram(
     let asks = |who: &str| format!("{who}->>{service}: Acquire");
     let granted = |who: &str| format!("{service}-->>{who}: Lease granted");
     let story: Vec<Vec<String>> = vec![
-        vec![asks(a), "generation 41".into()],
+        vec![asks(a), "token 41".into()],
         vec![granted(a)],
         vec![format!("{a}->>{a}: Paused"), "longer than its lease".into()],
-        vec![format!("{service}->>{service}: Lease"), "expires".into()],
-        vec![asks(b), "generation 42".into()],
+        vec![format!("{service}->>{service}: Client A's lease"), "expires".into()],
+        vec![asks(b), "token 42".into()],
         vec![granted(b)],
         vec![format!("{b}->>{resource}: Write"), "with token 42".into()],
         vec![format!("{a}->>{resource}: Delayed write"), "stale token 41".into()],
@@ -110,42 +110,57 @@ fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
     let twice = without_edits(race()).client("client-a", "0s", job).client("client-b", "3s", job);
     let inevitable = without_edits(race()).edits("pause client-a before write#1 for 10500ms");
     let cases = [
-        (race(), Tone::Harm, "Corrupted.", "replaced Client B's 90, which Client A never read"),
+        (
+            race(),
+            Tone::Harm,
+            "Lost update.",
+            "overwrote Client B's value 90, which Client A never read",
+        ),
         (
             inevitable,
             Tone::Harm,
-            "Corrupted.",
-            "that Client A's late write balance = 90 (token 41) had begun",
+            "Lost update.",
+            "began with Client A's stale write (balance = 90, token 41)",
         ),
-        (transfer().edits("set resource.check token"), Tone::Harm, "Torn.", "wrote X and never Y"),
-        (twice, Tone::Harm, "Invariant broken.", "had its effect twice; the invariant"),
+        (
+            transfer().edits("set resource.check token"),
+            Tone::Harm,
+            "Half-finished update.",
+            "wrote “X” but not “Y”",
+        ),
+        (
+            twice,
+            Tone::Harm,
+            "Wrong data.",
+            "ran twice. The value of “balance” was 1 instead of 90.",
+        ),
         (
             race().edits("set resource.check token"),
             Tone::Fenced,
-            "Rejected.",
-            "41 is lower than 42",
+            "Stale write rejected.",
+            "41 is lower than token 42",
         ),
         (transfer(), Tone::Near, "Harmless.", "accepted"),
         (looked, Tone::Near, "Harmless.", "accepted"),
         (
             counter(),
             Tone::Near,
-            "The rightful holder was refused.",
-            "although Client B held the lock",
+            "The lock holder was rejected.",
+            "Client B held the lock at the time",
         ),
-        (careful, Tone::Near, "Near miss.", "believed they held the lock for 2.2 s"),
-        (race().until("13s"), Tone::Near, "Near miss.", "The invariant was never judged"),
+        (careful, Tone::Near, "Near miss.", "two holders at once for 2.2 s"),
+        (race().until("13s"), Tone::Near, "Near miss.", "The invariant was never checked"),
         (waits, Tone::Calm, "Safe so far.", "Client B was still waiting"),
-        (stuck, Tone::Calm, "Safe, but stuck.", "Nothing more could happen: Client A and Client B"),
+        (stuck, Tone::Calm, "Safe, but stuck.", "got stuck before Client A and Client B"),
         (runs_on, Tone::Calm, "Safe so far.", "Client A executed 10,000 lines in a row"),
         (
             orphan,
             Tone::Calm,
             "Safe.",
-            "for 6.95 s Lock service kept the lock for Client A, which had sent its release",
+            "assigned to Client A for 6.95 s although Client A had asked to release it",
         ),
-        (idle, Tone::Calm, "Safe so far.", "never judged: no section ever began"),
-        (without_edits(race()), Tone::Calm, "Safe.", "No two clients"),
+        (idle, Tone::Calm, "Safe so far.", "never checked because no client entered"),
+        (without_edits(race()), Tone::Calm, "Safe.", "at most one holder"),
     ];
     for (case, tone, word, part) in cases {
         let said = narrate::headline(&case.run());
@@ -161,8 +176,9 @@ fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
     let world = run.world_at(at);
     assert_eq!(
         narrate::summary(&run, &world),
-        "Client A, paused, believes it holds generation 41; Client B believes it holds generation 42; \
-         Lock service says Client B holds generation 42; Resource has seen generation 42."
+        "Client A is paused and thinks it holds the lock (token 41). Client B thinks it holds the \
+         lock (token 42). The lock service says that Client B holds the lock (token 42). The \
+         resource has seen token 42."
     );
     let columns = narrate::knows(&run, &world);
     let titles: Vec<&str> = columns.iter().map(|c| c.title.as_str()).collect();
@@ -175,14 +191,14 @@ fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
     };
     assert_eq!(line(0, "state"), Some("paused until 13.20 s, 650 ms more"));
     assert_eq!(line(0, "program"), Some("next: write balance = balance - 10"));
-    assert_eq!(line(0, "the lock"), Some("I hold generation 41"));
+    assert_eq!(line(0, "the lock"), Some("I hold token 41"));
     assert_eq!(line(0, "balance"), Some("100"));
     assert_eq!(
         line(1, "program"),
-        Some("waits in write for Resource, until 14.50 s by its own clock")
+        Some("waits for the resource (write) until 14.50 s by its own clock")
     );
-    assert_eq!(line(2, "the lock"), Some("Client B holds generation 42"));
-    assert_eq!(line(3, "highest seen for the lock"), Some("42"));
+    assert_eq!(line(2, "the lock"), Some("Client B holds token 42"));
+    assert_eq!(line(3, "highest token for the lock"), Some("42"));
 }
 
 /// Events that the test appends to a run by hand, because its scenarios rarely or never produce
@@ -244,6 +260,7 @@ fn reads_well(sentence: &str) -> bool {
         && !sentence.contains("..")
         && !sentence.contains("  ")
         && !sentence.contains('?')
+        && !sentence.split(". ").any(|next| next.starts_with(char::is_lowercase))
         && !sentence.contains("does something")
         && sentence.starts_with(|c: char| c.is_uppercase())
 }
@@ -484,7 +501,7 @@ fn a_nodes_local_time_is_what_its_wall_clock_shows() {
 fn an_edit_without_an_occasion_is_noted() {
     let case = race().edits("drop client-a>resource#9");
     let log = narrate::log(&case.run());
-    let note = "Note: the edit `drop client-a>resource#9` found no occasion in this run.";
+    let note = "Note: the edit `drop client-a>resource#9` never took effect in this run.";
     assert!(log.ends_with(&format!("{note}\n")), "{log}");
 }
 
@@ -517,9 +534,9 @@ fn the_verdict_of_a_moment_is_that_of_the_run_until_then() {
         narrate::headline_at(run, &judge(events, &run.compiled.setup, now), last, now)
     };
     let first = said(&run, lost[0]);
-    assert_eq!(first.word, "Corrupted.");
-    assert!(!first.rest.contains("the first of"), "{}", first.rest);
-    assert!(said(&run, lost[1]).rest.contains("the first of two"));
+    assert_eq!(first.word, "Lost update.");
+    assert!(!first.rest.contains("In total"), "{}", first.rest);
+    assert!(said(&run, lost[1]).rest.contains("In total, two stale writes"));
     for last in ids(&run).filter(|id| *id >= lost[0]) {
         let now = run.record.event(last).at;
         if run.record.events.get(last.0 as usize + 1).is_some_and(|next| next.at > now) {

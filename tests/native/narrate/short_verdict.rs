@@ -1,12 +1,15 @@
 //! The verdict in a few words, and who holds the lock before there is one.
 
 use lockscope::lesson::anchor;
-use lockscope::narrate::{Tone, holders, short_verdict};
+use lockscope::narrate::{Headline, Tone, holders, short_verdict};
 use lockscope::sim::{EventId, Micros};
 use lockscope::ui::state::own_edits;
 use lockscope::ui::state::shown_run::ShownRun;
 
 use crate::support::{cases, lessons, nth_event, race};
+
+const KINDS_OF_HARM: [&str; 5] =
+    ["Lost update", "Half-finished update", "Inconsistent data", "Wrong data", "Duplicate work"];
 
 fn verdict_at(show: &ShownRun, event: u32) -> Option<String> {
     let headline = show.verdict(show.head(Some(event)))?;
@@ -20,6 +23,21 @@ fn verdicts(show: &ShownRun) -> Vec<String> {
         before.chain([show.finished]).filter_map(|e| verdict_at(show, e)).collect();
     all.dedup();
     all
+}
+
+/// The long verdict begins with its result too, and explains it without the judge's terms.
+fn assert_result_comes_first(show: &ShownRun, place: &str) {
+    let Headline { tone, word, rest } = &*show.headline;
+    assert!(word.split_whitespace().count() <= 6 && word.ends_with('.'), "{place}: {word}");
+    if *tone == Tone::Harm {
+        let kind = word.trim_end_matches('.');
+        assert!(KINDS_OF_HARM.contains(&kind), "{place}: {word}");
+        let short = verdict_at(show, show.finished).expect("a verdict");
+        assert!(short.starts_with(kind), "{place}: {word}");
+    }
+    for term in ["generation", "believ", "belief", "promise", "outlived", "==", "<=", ">="] {
+        assert!(!rest.contains(term), "{place}: {rest}");
+    }
 }
 
 #[test]
@@ -38,6 +56,7 @@ fn every_variant_has_a_verdict_of_at_most_six_words() {
             );
             let says_safe = all.iter().any(|words| words.starts_with("Safe"));
             assert!(!(says_safe && show.headline.tone == Tone::Harm), "{place}");
+            assert_result_comes_first(&show, &place);
         }
     }
 }
@@ -81,6 +100,9 @@ fn the_holder_is_told_apart_from_who_thinks_so() {
     };
     assert_eq!(holders(&run, EventId(0), Micros::ZERO), "");
     assert_eq!(after("believe", "client-a", 1), "A has the lock.");
-    assert_eq!(after("expire", "lock-service", 1), "A thinks it holds. Nobody does.");
-    assert_eq!(after("believe", "client-b", 1), "A thinks it holds. B does.");
+    assert_eq!(
+        after("expire", "lock-service", 1),
+        "A thinks it holds the lock, but no client does."
+    );
+    assert_eq!(after("believe", "client-b", 1), "A thinks it holds the lock, but B does.");
 }

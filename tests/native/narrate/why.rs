@@ -260,9 +260,9 @@ fn a_restarted_client_may_stand_in_its_own_way() {
     let run = race().edits("at 2s crash client-a; at 3s restart client-a").run();
     let refused = nth_event(&run, "refuse", "lock-service", 2);
     let words = narrate::sentence(&run, refused);
-    assert!(words.contains("was granted earlier"), "{words}");
+    assert!(words.contains("from an earlier request"), "{words}");
     let missing = narrate::missing(&run, refused).expect("it is a refusal");
-    assert!(missing.words.contains("still stands") && missing.because.is_some(), "{missing:?}");
+    assert!(missing.words.contains("still holds") && missing.because.is_some(), "{missing:?}");
 }
 
 #[test]
@@ -397,14 +397,17 @@ fn a_late_write_that_a_restarted_resource_lets_in_names_the_restart_and_the_forg
     let kept = race().set("resource.check", "token").edits("at 12.7s kill resource");
     let kept = kept.edits("at 12.9s restart resource").run();
     let words = narrate::sentence(&kept, nth_event(&kept, "restart", "resource", 1));
-    assert_eq!(words, "Resource starts again.");
+    assert_eq!(words, "The resource restarts.");
     // The first restart loses the highest token, so the second has nothing to forget.
     let twice =
         volatile("at 12.8s restart resource; at 12.9s kill resource; at 13s restart resource");
     let twice = twice.run();
     let words = |n| narrate::sentence(&twice, nth_event(&twice, "restart", "resource", n));
-    assert_eq!(words(1), "Resource starts again. It has forgotten the highest token, 42.");
-    assert_eq!(words(2), "Resource starts again.");
+    assert_eq!(
+        words(1),
+        "The resource restarts. The resource has forgotten that its highest token was 42."
+    );
+    assert_eq!(words(2), "The resource restarts.");
     let late = why::reasons(&twice, nth_event(&twice, "accept", "resource", 2));
     assert!(late.contains(&nth_event(&twice, "restart", "resource", 1)));
 }

@@ -120,7 +120,7 @@ fn a_client_that_declares_its_lock_lost_believes_no_more_and_the_service_is_told
     assert_eq!((v.outlived, v.broken_promises), (1, 0), "it had given its promise up");
     assert!(v.orphan_us > 8_000_000);
     let said = lockscope::narrate::log(&run);
-    assert!(said.contains("Client A declares the lock lost, and tells nobody."), "{said}");
+    assert!(said.contains("Client A abandons the lock without releasing it."), "{said}");
     // The `lost` handler does not run, because the program itself declared the loss.
     let handled = Case::new(&[("x", 0)]).client("client-a", "0s", "acquire; give-up; work 1s");
     let mut handled = handled;
@@ -208,7 +208,7 @@ fn one_mark_for_two_locks_refuses_a_rightful_holder_for_ever() {
     let v = &run.judgement.verdict;
     assert_eq!((v.legit_rejected, v.stale_attempts, v.overlap_us), (3, 0, 0));
     let said = lockscope::narrate::headline(&run);
-    assert_eq!(said.word, "The rightful holder was refused.");
+    assert_eq!(said.word, "The lock holder was rejected.");
     let refused = run.record.events.iter().position(|e| event::kind(e) == "reject");
     let refused = lockscope::sim::EventId(refused.expect("B is refused") as u32);
     let by = lockscope::run::why::refuser(&run, refused).expect("there is a reason");

@@ -269,9 +269,9 @@ fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
     };
     assert!(plain("none") && !plain("version"));
     let said = lockscope::narrate::without_pause(&found).expect("it is judged");
-    assert!(said.contains("harm is done already where the resource checks nothing"), "{said}");
+    assert!(said.contains("without a pause if the resource's check is “none”"), "{said}");
     let said = lockscope::narrate::without_pause(&proof(&race(), SearchGoal::Harm));
-    assert_eq!(said.as_deref(), Some("Without a pause no harm is done."));
+    assert_eq!(said.as_deref(), Some("The run does no harm if no client is paused."));
 }
 
 #[test]
@@ -312,13 +312,13 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
         assert!(part.is_done());
         if part.untried_places + part.untried_schedules > 0 {
             fewer += 1;
-            assert!(said(&part).contains("the search ends after"), "{}", said(&part));
+            assert!(said(&part).contains("because it stops after"), "{}", said(&part));
         }
     }
     assert!(fewer > 0);
     let none = bounded(10);
     assert!(none.places.is_empty() && none.schedules.is_empty());
-    assert!(said(&none).starts_with("There is too much to try:"), "{}", said(&none));
+    assert!(said(&none).starts_with("The search is too large"), "{}", said(&none));
 }
 
 #[test]

@@ -275,9 +275,9 @@ fn a_client_that_learns_late_that_a_connection_is_gone_loses_only_what_was_asked
     assert_eq!(run.judgement.verdict.renewal_failures, Some(0), "the renewal was answered");
     // The log must not say that a paused process notices something.
     let log = lockscope::narrate::log(&run);
-    let line = log.lines().find(|l| l.contains("connection to Lock service is gone"));
+    let line = log.lines().find(|l| l.contains("connection to the lock service drops"));
     assert!(line.is_some_and(|l| l.contains("Client A's connection")), "{log}");
-    assert!(!log.contains("finds its connection"), "{log}");
+    assert!(!log.contains("notices that its connection"), "{log}");
     // B waits in the service's queue. A crash of the resource does not affect that request.
     let run = case("at 700ms kill resource; at 800ms restart resource").run();
     let asked = |who| run.record.events.iter().filter(move |e| e.node == ProcId(who));

@@ -79,8 +79,8 @@ fn a_lock_that_no_replica_has_is_granted_twice() {
     // Both clients were notified and switched to the new master.
     assert_eq!(arrived(&run, "+switch-master"), 2);
     let log = lockscope::narrate::log(&run);
-    assert!(log.contains("Redis B takes the place of Redis A"), "{log}");
-    assert!(log.contains("Redis B knows nothing of the grant of Client A"), "{log}");
+    assert!(log.contains("Redis B takes over from Redis A"), "{log}");
+    assert!(log.contains("Redis B has no copy of Client A's lock"), "{log}");
 }
 
 #[test]

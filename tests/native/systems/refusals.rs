@@ -59,7 +59,7 @@ fn a_release_without_a_grant_is_sent_and_the_service_or_the_key_decides() {
     }
     let told = log(&reaper("redis").run());
     assert!(told.contains(
-        "Redis refuses Reaper's release: Reaper was never granted the lock, and Worker holds it"
+        "Reaper's release request because Reaper never held the lock. The worker holds the lock"
     ));
 }
 
@@ -97,22 +97,20 @@ fn a_library_that_has_nothing_to_give_back_sends_nothing_and_says_why() {
     assert_eq!((count(&run, "renew", "reaper"), count(&run, "release", "reaper")), (0, 0));
     assert_eq!(slept(&run, "reaper"), 1);
     let told = log(&run);
-    assert!(
-        told.contains("Reaper asks for no more time: it has no place in the queue for the lock.")
-    );
-    assert!(told.contains("Reaper releases nothing: it has no place in the queue for the lock."));
+    assert!(told.contains("Reaper skips the renewal because it is not in the queue for the lock."));
+    assert!(told.contains("Reaper skips the release because it is not in the queue for the lock."));
     // node-redlock releases through a lock object, which only a successful acquire returns.
     let run = reaper("redlock").set("redlock.profile", "node-redlock").run();
     assert_eq!((count(&run, "renew", "reaper"), count(&run, "release", "reaper")), (0, 0));
     assert!(
         log(&run)
-            .contains("Reaper releases nothing: it was granted nothing that its library takes.")
+            .contains("Reaper skips the release because its library has not acquired the lock.")
     );
     let often = on("redlock").client("a", "0s", "acquire; repeat 4; renew; end; release").run();
     assert_eq!(count(&often, "renew", "a"), 3);
     let told = log(&often);
     assert!(
-        told.contains("A does not ask for more time: its library extends a lock 3 times, no more.")
+        told.contains("A cannot extend the lock because its library only does so three times.")
     );
 }
 
@@ -159,17 +157,17 @@ fn who_falls_silent_costs_a_lease_and_that_is_said() {
         assert_eq!(when(&run, "grant", "lock-service", 3), Micros(11_150_000), "{edits}");
         let told = log(&run);
         assert!(
-            told.contains("Lock service has not heard that nobody waits there any more."),
+            told.contains("The lock service does not know that Waiter has stopped waiting."),
             "{told}"
         );
-        assert!(headline(&run).rest.contains("for 10 s Lock service kept the lock for Waiter"));
+        assert!(headline(&run).rest.contains("The lock stayed assigned to Waiter for 10 s"));
     }
 }
 
 /// The log sentence and the explanation of a failed acquire.
 fn end(run: &Run) -> (String, String) {
     let told = log(run);
-    let own = |l: &&str| l.contains("Tries gives up") || l.contains("Tries waits no longer");
+    let own = |l: &&str| l.contains("Tries gives up") || l.contains("Tries times out");
     let line = told.lines().rfind(own);
     let line = line.expect("it says something").split("  ").last().unwrap_or("").trim().to_string();
     let over = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Answer(_, Ask::Acquire, how)) if *how != Outcome::Ok);
@@ -190,9 +188,9 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
         assert_eq!(slept(&run, "tries"), 1, "{system}");
         let (told, why) = end(&run);
         let right = match system {
-            "redlock" => "too few of the servers said yes to its last try",
-            "redis" => "Tries gives up: its last request for the lock was refused.",
-            _ => "Tries waits no longer for the lock: its time is over.",
+            "redlock" => "too few nodes granted its last request",
+            "redis" => "Tries gives up because its last request for the lock was refused.",
+            _ => "Tries times out waiting for the lock.",
         };
         assert!(told.contains(right), "{system}: {told}");
         assert!(!why.contains("answer"), "{system}: {why}");
@@ -211,8 +209,8 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
     let refused =
         on("lease").set("acquire.wait", "retry").client("holder", "0s", "acquire; work 5s");
     let (told, why) = end(&refused.client("tries", "1s", program).run());
-    assert_eq!(told, "Tries gives up: its last request for the lock was refused.");
-    assert!(why.contains("holds the lock: it must release it, or its lease must end."), "{why}");
+    assert_eq!(told, "Tries gives up because its last request for the lock was refused.");
+    assert!(why.contains("free when the holder releases it or the lease expires."), "{why}");
 }
 
 /// A's lease expires after ten seconds. The service then grants nothing for another fifteen.
@@ -226,12 +224,12 @@ fn delayed(wait: &str) -> Case {
 
 #[test]
 fn a_wait_for_the_delay_after_an_expiry_has_its_reason_wherever_it_is_told() {
-    let reason = "before 25.05 s, because a lease expired (lock.delay = 15s)";
+    let reason = "until 25.05 s because a lease expired (lock.delay = 15s)";
     for (wait, what) in [("queue", "queue"), ("retry", "refuse")] {
         let run = delayed(wait).run();
-        assert!(log(&run).contains(&format!("nobody is granted it {reason}")), "{}", log(&run));
+        assert!(log(&run).contains(&format!("The lock stays blocked {reason}")), "{}", log(&run));
         let why = why_text(&run, last(&run, what, "lock-service"));
-        assert!(why.contains("The lease of Client A (generation 1) expires."), "{why}");
+        assert!(why.contains("Client A's lease (token 1) expires."), "{why}");
         assert!(why.contains(reason), "{why}");
         // The reason also appears in B's wait explanation, and in the headline of a run cut off
         // meanwhile.
@@ -240,7 +238,7 @@ fn a_wait_for_the_delay_after_an_expiry_has_its_reason_wherever_it_is_told() {
         let told = waits(&run, &world, client).map(|m| m.words).unwrap_or_default();
         assert!(told.contains("on its way") || told.contains(reason), "{told}");
         let told = headline(&run).rest;
-        let waited = "Client B waited for 14.05 s because a lease had expired (lock.delay = 15s)";
+        let waited = "Client B waited for 14.05 s after a lease expired, because lock.delay is 15s";
         assert!(told.contains(waited) || wait == "retry", "{told}");
         let cut_off = delayed(wait).until("20s").run();
         assert!(headline(&cut_off).rest.contains(reason), "{}", headline(&cut_off).rest);

@@ -321,19 +321,19 @@ fn the_inspector_says_which_rule_a_belief_rests_on() {
     };
     let case = || Case::new(&[]).client("client-a", "0s", "acquire; work 5s; check; release");
     let text = said(case());
-    assert!(text.contains("only where its program says `check`"), "{text}");
+    assert!(text.contains("only when its program runs “check”"), "{text}");
     let text = said(case().set("deadline.rule", "timer"));
-    assert!(text.contains("A timer ends the belief"), "{text}");
+    assert!(text.contains("A timer tells Client A"), "{text}");
     let text = said(case().set("lease.deadline", "none"));
-    assert!(text.contains("no deadline of its own"), "{text}");
+    assert!(text.contains("no local deadline"), "{text}");
     let blind = Case::new(&[]).client("client-a", "0s", "acquire; work 5s; release");
     let text = said(blind);
-    assert!(text.contains("only a refusal or a notice ends the belief"), "{text}");
+    assert!(text.contains("never checks the deadline, so it acts as the holder"), "{text}");
     // The inspector also names the starting point of the client's deadline.
     let text = said(case());
-    assert!(text.contains("Its own deadline is 10.00 s, 10 s after it asked."), "{text}");
+    assert!(text.contains("deadline is at 10.00 s, 10 s after it asked for the lock."), "{text}");
     let text = said(case().set("lease.deadline", "receipt"));
-    assert!(text.contains("is 10.10 s, 10 s after the grant reached it."), "{text}");
+    assert!(text.contains("is at 10.10 s, 10 s after the grant arrived."), "{text}");
 }
 
 #[test]

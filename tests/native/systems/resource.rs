@@ -155,9 +155,9 @@ fn a_claim_is_needed_where_claims_are_checked_and_a_newer_one_shuts_the_older_ou
     // A claim touches no cell, so it creates no version and cannot be a lost update.
     assert_eq!(run.judgement.verdict.corruption + run.judgement.verdict.torn_sections, 0);
     let told = lockscope::narrate::log(&run);
-    assert!(told.contains("Client A claims the resource for itself, with token 41."), "{told}");
+    assert!(told.contains("Client A claims the data with token 41."), "{told}");
     assert!(
-        told.contains("Resource takes Client B's claim: whatever is lower than 42 is refused.")
+        told.contains("The resource records Client B's claim and now rejects any token below 42.")
     );
 }
 
@@ -174,7 +174,7 @@ fn where_the_last_claim_counts_a_value_need_not_be_higher_than_the_one_before() 
     assert_eq!((stale(&v), v.legit_rejected, v.harmed()), ((0, 1, 0), 0, false));
     let run = claiming(late("last-claim")).set("lease.token", "random").seed(lower).run();
     let told = lockscope::narrate::log(&run);
-    assert!(told.contains("is let in.") && told.contains(" stands."), "{told}");
+    assert!(told.contains("accepts only token") && told.contains("the current claim."), "{told}");
 }
 
 #[test]
@@ -213,7 +213,7 @@ fn a_resource_that_cannot_ask_the_service_refuses() {
     let run = case.run();
     let told = lockscope::narrate::log(&run);
     assert_eq!(stale(&run.judgement.verdict).0, 0, "{told}");
-    assert!(told.contains("Lock service does not answer"), "{told}");
+    assert!(told.contains("the lock service did not reply"), "{told}");
 }
 
 fn through(gateway: &str) -> Case {

@@ -139,10 +139,10 @@ fn it_is_told_in_words_and_a_wrong_one_is_an_error_with_its_place() {
     assert_eq!(
         told,
         [
-            "The token 42 that somebody sends by hand reaches Resource.",
-            "Resource lets token 42, sent by hand, pass. It has seen nothing higher.",
-            "The token 41 that somebody sends by hand reaches Resource.",
-            "Resource rejects token 41, sent by hand: it is lower than 42.",
+            "The resource receives token 42, which was sent by hand.",
+            "The resource accepts token 42 (sent by hand) because it has not seen a higher token.",
+            "The resource receives token 41, which was sent by hand.",
+            "The resource rejects token 41 (sent by hand) because it has already seen token 42.",
         ]
     );
     let nodes = ["client-a", "lock-service", "resource"];

@@ -65,10 +65,10 @@ fn four_words_of_a_program_do_what_acquire_does_message_by_message() {
     let b = sentences(&steps, "answer", "client-b");
     expect_test::expect![[r#"
         [
-            "Client B has its place in the queue for the lock.",
-            "Client B finds others before it in the queue for the lock.",
-            "Client B will be told when what stands before it in the queue is gone.",
-            "Client B finds nobody before it in the queue for the lock.",
+            "Client B learns that it has joined the queue for the lock.",
+            "Client B sees that it is not first in the queue for the lock.",
+            "Client B now watches the entry ahead of it in the queue.",
+            "Client B sees no entry ahead of its own in the queue for the lock.",
             "Client B learns that it was granted the lock.",
             "Client B learns that its release was accepted.",
         ]
@@ -143,11 +143,11 @@ fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
     let c = sentences(&run, "answer", "client-c");
     expect_test::expect![[r#"
         [
-            "Client C finds others before it in the queue for the lock.",
-            "Client C will be told when what stands before it in the queue is gone.",
-            "Client C finds others before it in the queue for the lock.",
-            "Client C will be told when what stands before it in the queue is gone.",
-            "Client C finds nobody before it in the queue for the lock.",
+            "Client C sees that it is not first in the queue for the lock.",
+            "Client C now watches the entry ahead of it in the queue.",
+            "Client C sees that it is not first in the queue for the lock.",
+            "Client C now watches the entry ahead of it in the queue.",
+            "Client C sees no entry ahead of its own in the queue for the lock.",
             "Client C learns that it was granted the lock.",
             "Client C learns that its release was accepted.",
         ]
@@ -277,8 +277,8 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
     assert_eq!((v.grants, v.stalled, v.overlap_us), (2, 0, 0), "{v:?}");
     expect_test::expect![[r#"
         [
-            "Client A finds its place in the queue for the lock.",
-            "Client A finds nobody before it in the queue for the lock.",
+            "Client A finds its entry in the queue for the lock.",
+            "Client A sees no entry ahead of its own in the queue for the lock.",
             "Client A learns that it was granted the lock.",
             "Client A learns that its release was accepted.",
         ]
@@ -684,7 +684,7 @@ fn a_killed_leader_costs_every_client_its_connection_and_nobody_the_session() {
     for client in ["client-a", "client-b"] {
         let session = sentences(&run, "session", client);
         assert_eq!(session.len(), 3, "{session:?}");
-        assert!(session[2].contains("goes on"), "{session:?}");
+        assert!(session[2].contains("keeps its session"), "{session:?}");
     }
     let tokens = tokens(&run);
     assert!(tokens[0] >> 32 == 1, "{tokens:?}");
@@ -783,7 +783,7 @@ fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
         [sentences(&run, "answer", "client-a"), sentences(&run, "doubt", "client-a")].concat();
     expect_test::expect![[r#"
         [
-            "Client A finds nobody before it in the queue for the lock.",
+            "Client A sees no entry ahead of its own in the queue for the lock.",
             "Client A learns that it was granted the lock.",
             "Client A learns that its renewal was accepted.",
             "Client A learns that it no longer holds the lock.",
@@ -819,7 +819,7 @@ fn a_silence_is_told_by_the_clock_that_counts_it() {
     let case = standalone().client("client-a", "0s", "acquire; work 50s; release");
     let edits = "at 1s rate zk-a 2; at 2s pause client-a for 40s";
     let log = lockscope::narrate::log(&case.edits(edits).run());
-    let line = log.lines().find(|line| line.contains("has heard nothing")).expect("it ends");
+    let line = log.lines().find(|line| line.contains("has not heard from")).expect("it ends");
     expect_test::expect![[r#"
         " 6.500 s  ZooKeeper A  ZooKeeper A has heard nothing of Client A's session for 11.75 s by its own clock, and 10 s are allowed: it wants the session to end."
     "#]].assert_debug_eq(&line);

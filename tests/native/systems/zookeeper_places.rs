@@ -63,8 +63,8 @@ fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_ser
         assert!(v.overlap_us >= 1_000_000);
         let log = lockscope::narrate::log(&run);
         assert!(log.contains("Client B takes the lock"), "{log}");
-        assert!(log.contains("nobody has granted it to Client B"), "{log}");
-        assert!(!log.contains("broke its promise"), "{log}");
+        assert!(log.contains("has not granted Client B the lock"), "{log}");
+        assert!(!log.contains("granted the lock twice"), "{log}");
     }
 }
 
@@ -148,10 +148,7 @@ fn a_client_that_waits_for_itself_says_so() {
         ]
     "#]].assert_debug_eq(&words);
     let log = lockscope::narrate::log(&run);
-    assert!(
-        log.contains("will tell Client A when an earlier place of Client A in the queue"),
-        "{log}"
-    );
+    assert!(log.contains("will notify Client A when Client A's own earlier queue entry"), "{log}");
 }
 
 #[test]

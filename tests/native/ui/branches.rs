@@ -183,11 +183,11 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         let words = comparison.words();
         assert!(
             words.starts_with(
-                "Until 13.25 s both runs are the same. Then with the fix: Resource rejects"
+                "Both runs are the same until 13.25 s. Then with the fix: The resource rejects"
             ),
             "{words}"
         );
-        assert!(words.contains(" Without the fix: Resource accepts"), "{words}");
+        assert!(words.contains(" Without the fix: The resource accepts"), "{words}");
         let tones = comparison.verdicts().expect("both run").map(|v| v.tone);
         assert_eq!(tones, [Tone::Fenced, Tone::Harm]);
         let figures: Vec<&str> = comparison.figures().iter().map(|f| f.0.key).collect();
@@ -239,10 +239,14 @@ fn a_read_that_carries_a_token_is_not_the_same_as_one_that_carries_none() {
         Comparison::of(&state, &Against::Defence(1)).expect("there is a second defence");
     let words = comparison.words();
     assert!(
-        words.contains("Then with the fix: Client A sends a read of seats with token 41."),
+        words
+            .contains("Then with the fix: Client A sends a request to read “seats” with token 41."),
         "{words}"
     );
-    assert!(words.contains("Without the fix: Client A sends a read of seats."), "{words}");
+    assert!(
+        words.contains("Without the fix: Client A sends a request to read “seats”."),
+        "{words}"
+    );
 }
 
 #[test]

@@ -335,7 +335,7 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
 fn whatever_has_a_length_has_its_edge() {
     for (variant, label) in [
         ("partition", "Length of the cut"),
-        ("delayed", "Length of the delay of message 2 from Client A to Resource"),
+        ("delayed", "Length of the delay of message 2 from Client A to the resource"),
         ("frozen", "Length of the pause of Client A"),
     ] {
         let place = Destination { variant: Some(variant.into()), ..Destination::default() };

@@ -40,7 +40,7 @@ fn the_suggested_fault_breaks_a_healthy_run() {
     assert_eq!(words, "Pause Client A just before its write, for 12 s");
     let state = edited(&healthy(), EditAction::Add(edit));
     assert!(state.show.run.judgement.verdict.harmed());
-    let added = "Added: Client A pauses for 12 s before its write.";
+    let added = "Added: Client A is paused for 12 s before its write.";
     assert_eq!(state.notices.spoken.1, Announcement::Done(added.into()));
 }
 

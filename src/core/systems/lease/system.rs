@@ -25,10 +25,9 @@ impl System for Lease {
 
     fn wording(&self, settings: &Settings) -> Wording {
         let token = match TokenRule::of(settings) {
-            TokenRule::Generation | TokenRule::ReadLate => "generation",
+            TokenRule::Generation | TokenRule::ReadLate | TokenRule::SetThenIncr => "token",
             TokenRule::Timestamp => "timestamp",
             TokenRule::Random => UNORDERED,
-            TokenRule::SetThenIncr => "counter",
         };
         Wording { token, ..Wording::default() }
     }

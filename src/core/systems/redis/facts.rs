@@ -27,10 +27,10 @@ impl Server {
     /// The fact that shows the server's role.
     fn role_fact(&self) -> Fact {
         let value = match self.upstream {
-            None => vec![Piece::Word("master")],
+            None => vec![Piece::Word("primary")],
             Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
         };
-        Fact::Row { key: vec![Piece::Word("is")], value }
+        Fact::Row { key: vec![Piece::Word("role")], value }
     }
 }
 
@@ -82,7 +82,7 @@ impl RedlockClient {
         let asked: Vec<&Round> = self.rounds.iter().filter(asks).collect();
         let told = self.last.iter().filter(|last| asked.iter().all(|round| round.lock != last.0));
         let ticks = |label, answers| Fact::Ticks { label, answers };
-        let open = asked.iter().map(|round| ticks("answers so far", round.answered().collect()));
-        open.chain(told.map(|last| ticks("last answers", last.1.clone()))).collect()
+        let open = asked.iter().map(|round| ticks("replies so far", round.answered().collect()));
+        open.chain(told.map(|last| ticks("last replies", last.1.clone()))).collect()
     }
 }

@@ -37,7 +37,7 @@ impl System for Redis {
 
     fn wording(&self, settings: &Settings) -> Wording {
         let counts = matches!(settings.word("lock.acquire"), "script" | "set-then-incr");
-        wording(if counts { "counter" } else { UNORDERED })
+        wording(if counts { "token" } else { UNORDERED })
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -133,7 +133,7 @@ impl System for Redlock {
     }
 
     fn deployment(&self, _settings: &Settings) -> Deployment {
-        Deployment::Independent(Group { name: "Redis masters", each: "Redis " })
+        Deployment::Independent(Group { name: "Redis nodes", each: "Redis " })
     }
 
     fn servers(&self, settings: &Settings, locks: usize, _first: ProcId) -> Vec<ServerSpec> {

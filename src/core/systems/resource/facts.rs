@@ -34,12 +34,12 @@ impl Gateway {
         for (_, stage) in &self.stages {
             if let GatewayState::Checked(Item { request: Request::Write(op, write, _), .. }) = stage
             {
-                facts.push(pending("checked, not passed on", op, write));
+                facts.push(pending("checked, not forwarded", op, write));
             }
         }
         let passed =
             self.stages.iter().filter(|s| matches!(s.1, GatewayState::PassedOn { .. })).count();
-        for (key, count) in [("passed on", passed), ("waiting", self.waiting.len())] {
+        for (key, count) in [("forwarded", passed), ("waiting", self.waiting.len())] {
             if count > 0 {
                 let value = vec![Piece::Number(count as i64)];
                 facts.push(Fact::Row { key: vec![Piece::Word(key)], value });
@@ -57,11 +57,11 @@ impl Guard {
             Check::Token(Tokens::Once) => "token > highest",
             Check::Token(Tokens::Racy) => "token ≥ highest, and writes later",
             Check::Token(Tokens::Volatile) => "token ≥ highest, in memory",
-            Check::Claim => "token = the one claimed",
-            Check::LastClaim => "token = the one claimed last",
-            Check::Version => "version read",
-            Check::Session => "who holds, at the service",
-            Check::Gateway => "nothing: the gateway does",
+            Check::Claim => "token = claimed token",
+            Check::LastClaim => "token = last claimed token",
+            Check::Version => "version unchanged since the read",
+            Check::Session => "the holder, with the lock service",
+            Check::Gateway => "nothing (the gateway checks)",
         };
         let word = |word| vec![Piece::Word(word)];
         facts.push(Fact::Row { key: word("checks"), value: word(checks) });
@@ -70,7 +70,7 @@ impl Guard {
         }
         let claims = matches!(self.check, Check::Claim | Check::LastClaim);
         if self.marks().is_empty() {
-            let key = if claims { "claimed" } else { "highest seen" };
+            let key = if claims { "claimed token" } else { "highest token" };
             facts.push(Fact::Row { key: word(key), value: word("none yet") });
         }
         for (lock, token) in self.marks() {

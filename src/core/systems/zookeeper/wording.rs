@@ -6,15 +6,15 @@ use crate::systems::{Body, NumberFormat, Settings, Wording};
 /// The full text of a request. `None` if its name is enough.
 pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
     let Some(Packet::Ask(request)) = body.get::<Packet>() else { return None };
-    let watching = |watch: bool| if watch { ", watching it" } else { "" };
+    let watching = |watch: bool| if watch { ", with a watch" } else { "" };
     let name = request.name();
     Some(match request.as_ref() {
         Request::Create { path, mode, .. } => {
             let how = match mode {
                 CreateMode::Persistent => "",
-                CreateMode::PersistentSequential => ", numbered",
+                CreateMode::PersistentSequential => ", sequential",
                 CreateMode::Ephemeral => ", ephemeral",
-                CreateMode::EphemeralSequential => ", ephemeral and numbered",
+                CreateMode::EphemeralSequential => ", ephemeral sequential",
                 CreateMode::Container => ", as a container",
             };
             format!("{name} {}{how}", path.as_str())

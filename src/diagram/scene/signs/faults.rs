@@ -34,7 +34,7 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
             make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), &words])
         }
         What::ResumeTask(task) => {
-            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), "goes on"])
+            make(SignKind::Notice, Role::Muted, &[&task_name(run, event.node, task), "wakes up"])
         }
         What::Set(_) => {
             let mut changes = run.compiled.edits.iter().filter_map(Edit::setting);
@@ -48,7 +48,7 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
         }
         What::Limit(limit) => {
             let why = if limit == Limit::Steps { "never waits:" } else { "too long:" };
-            make(SignKind::Notice, Role::Danger, &[why, "cut off here"])
+            make(SignKind::Notice, Role::Danger, &[why, "run stops here"])
         }
         _ => None,
     }

@@ -70,13 +70,12 @@ pub(super) fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding)
     match finding {
         Finding::Torn { event: id, section } => {
             let made =
-                Sign::new(*id, event, SignKind::Torn, Role::Danger, &["half of it", "written"]);
+                Sign::new(*id, event, SignKind::Torn, Role::Danger, &["half-finished", "update"]);
             Some(Sign { node: section.client, of_finding: true, ..made })
         }
         Finding::InvariantBroken { event: id } => {
             let home = run.names().of_kind(NodeKind::Resource).next()?;
-            let made =
-                Sign::new(*id, event, SignKind::Notice, Role::Danger, &["invariant", "broken"]);
+            let made = Sign::new(*id, event, SignKind::Notice, Role::Danger, &["wrong", "data"]);
             Some(Sign { node: home, of_finding: true, ..made })
         }
         _ => None,

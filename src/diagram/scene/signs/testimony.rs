@@ -27,7 +27,7 @@ pub(super) fn of_testimony(
             Some(Sign { message: Some(*msg), ..accepted(run, findings, id, event, op, write) })
         }
         Testimony::Serve(..) | Testimony::Learn(_) if findings.harmed.contains(&id) => {
-            make(SignKind::Corruption, Role::Danger, &["no order", "explains it"])
+            make(SignKind::Corruption, Role::Danger, &["inconsistent", "data"])
         }
         Testimony::Reject(op, write, why) => {
             let rightful = findings.rightful.contains(&id);
@@ -45,9 +45,9 @@ pub(super) fn of_testimony(
             make(SignKind::Bare, Role::Ink, &[&format!("{token}passes,"), "not written"])
                 .map(|made| Sign { needed: true, ..made })
         }
-        Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "forgotten"]),
+        Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "lost"]),
         Testimony::Hand(_, token, None) => {
-            let words = [format!("{} by hand,", figure(*token)), "passes".to_string()];
+            let words = [format!("{} by hand,", figure(*token)), "accepted".to_string()];
             make(SignKind::Accepted, Role::Hold, &[&words[0], &words[1]])
         }
         Testimony::Hand(_, token, Some(why)) => {
@@ -65,7 +65,7 @@ pub(super) fn of_testimony(
             make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
         }
         Testimony::Own(own) => of_own(run, id, event, own),
-        Testimony::Lead(_) => make(SignKind::Notice, Role::Ink, &["leads now"]),
+        Testimony::Lead(_) => make(SignKind::Notice, Role::Ink, &["takes over"]),
         Testimony::Evict(_) => make(SignKind::Notice, Role::Ink, &["evicted"]),
         Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
             if findings.regress.contains(&id) =>
@@ -77,7 +77,7 @@ pub(super) fn of_testimony(
             make(SignKind::Notice, Role::Danger, &["granted twice"])
         }
         Testimony::Grant { asked: false, .. } => {
-            make(SignKind::Notice, Role::Stale, &["set again,", "nobody asked"])
+            make(SignKind::Notice, Role::Stale, &["set again,", "unrequested"])
         }
         Testimony::Doubt(_, why) => make(SignKind::Bare, Role::Ink, no_longer(*why)?),
         _ => of_votes(run, id, event, note).or_else(|| of_consensus(run, id, event, note)),
@@ -98,7 +98,7 @@ fn of_consensus(
         Testimony::Stand(ServerRole::Leads(term)) => make(
             SignKind::Notice,
             Role::Ink,
-            &["leads,", &format!("{} {term}", run.names().wording.term)],
+            &["leader,", &format!("{} {term}", run.names().wording.term)],
         ),
         Testimony::Stand(ServerRole::Follows(_)) => make(SignKind::Notice, Role::Muted, &[]),
         Testimony::Stand(ServerRole::Seeks) => {
@@ -109,10 +109,10 @@ fn of_consensus(
             make(SignKind::Bare, Role::Ink, &["disconnected"])
         }
         Testimony::Session(SessionState::Resumed) => {
-            make(SignKind::Bare, Role::Muted, &["connected again"])
+            make(SignKind::Bare, Role::Muted, &["reconnected"])
         }
         Testimony::Session(SessionState::Over) => {
-            make(SignKind::Bare, Role::Ink, &["session over"])
+            make(SignKind::Bare, Role::Ink, &["session lost"])
         }
         _ => None,
     }
@@ -129,7 +129,7 @@ fn of_votes(run: &Run, id: EventId, event: &Event<Testimony>, note: &Testimony) 
         Testimony::Keep { of: None, ended: Some(TruthEnd::Removed(by)), .. }
             if *by != event.node =>
         {
-            make(SignKind::Notice, Role::Ink, &[&format!("{} removes it", short(run, *by))])
+            make(SignKind::Notice, Role::Ink, &[&format!("{} deletes it", short(run, *by))])
         }
         Testimony::Decline(_, _, Ask::Acquire | Ask::Renew) => {
             let message = asked(run, event)?;
@@ -151,9 +151,9 @@ fn asked(run: &Run, event: &Event<Testimony>) -> Option<MsgId> {
 /// The reason why a belief ended, unless another mark shows it.
 fn no_longer(why: BeliefEnd) -> Option<&'static [&'static str]> {
     match why {
-        BeliefEnd::Deadline => Some(&["own deadline", "passed"]),
-        BeliefEnd::GivenUp => Some(&["declares", "it lost"]),
-        BeliefEnd::Notice => Some(&["told: lock lost"]),
+        BeliefEnd::Deadline => Some(&["deadline", "passed"]),
+        BeliefEnd::GivenUp => Some(&["abandons", "the lock"]),
+        BeliefEnd::Notice => Some(&["lock lost"]),
         _ => None,
     }
 }
@@ -172,9 +172,9 @@ fn accepted(
     match (findings.stale.contains(&id), harmed) {
         (true, true) => make(SignKind::Corruption, Role::Danger, &[&late, "accepted"]),
         (false, true) if findings.lost.contains(&id) => {
-            make(SignKind::Corruption, Role::Danger, &["an update", "is lost"])
+            make(SignKind::Corruption, Role::Danger, &["lost", "update"])
         }
-        (false, true) => make(SignKind::Corruption, Role::Danger, &["no order", "explains it"]),
+        (false, true) => make(SignKind::Corruption, Role::Danger, &["inconsistent", "data"]),
         (true, false) if findings.twice.contains(&id) => {
             make(SignKind::Duplicate, Role::Stale, &[&format!("{late} accepted,"), "done twice"])
         }
@@ -220,15 +220,15 @@ fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [
     let reason = match why {
         _ if rightful => format!("holder's {token}"),
         Rejection::Lower(seen) => format!("{token} < {}", figure(seen)),
-        Rejection::Again(_) => format!("{token} again"),
+        Rejection::Again(_) => format!("{token} reused"),
         Rejection::Missing => "no token".into(),
         Rejection::Version | Rejection::Unmet(Unmet::Version) => "version changed".into(),
         Rejection::Unread => "never read".into(),
         Rejection::Unclaimed => format!("{token} unclaimed"),
-        Rejection::NotHolder => format!("{token} holds nothing"),
-        Rejection::Unasked => "nobody to ask".into(),
+        Rejection::NotHolder => format!("{token} not current"),
+        Rejection::Unasked => "cannot verify".into(),
         Rejection::Unmet(Unmet::Fresh) => "exists".into(),
-        Rejection::Unmet(Unmet::Cells) => "condition unmet".into(),
+        Rejection::Unmet(Unmet::Cells) => "condition failed".into(),
     };
     [reason, "rejected".into()]
 }
@@ -249,14 +249,14 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
         return match why {
             TruthEnd::Expired(_) => {
                 let ended = client.map(|client| lapsed(run, client, event));
-                format!("{} ends", ended.unwrap_or_default())
+                format!("{} expires", ended.unwrap_or_default())
             }
-            TruthEnd::Removed(by) => format!("{} removes {holder}’s place", short(run, by)),
+            TruthEnd::Removed(by) => format!("{} deletes {holder}’s entry", short(run, by)),
             // The client wrongly assumed a grant. Its queue entry is unchanged.
             _ if run.names().node(run.record.event(grant.0).node).kind == NodeKind::Client => {
-                "granted by nobody".into()
+                "never granted".into()
             }
-            _ => format!("{holder}’s place is gone"),
+            _ => format!("{holder}’s entry deleted"),
         };
     }
     if run.names().deployment.is_independent() {
@@ -269,8 +269,8 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     match why {
         TruthEnd::Expired(_) => format!("{name} expires"),
         TruthEnd::Released => format!("{name} released"),
-        TruthEnd::Removed(by) => format!("{} removes {token}", short(run, by)).trim_end().into(),
-        TruthEnd::Forgotten => format!("{name} forgotten"),
+        TruthEnd::Removed(by) => format!("{} deletes {token}", short(run, by)).trim_end().into(),
+        TruthEnd::Forgotten => format!("{name} lost"),
     }
 }
 

@@ -31,7 +31,7 @@ impl Plot<'_> {
                 }
                 Testimony::Told(_, Outcome::Rejected) => self.draw(self.trigger(id), refusal),
                 Testimony::Told(_, outcome) if outcome.unknown() => {
-                    self.say(id, Subject::Moment, &["gets no answer", "no answer"]);
+                    self.say(id, Subject::Moment, &["gets no reply", "no reply"]);
                 }
                 Testimony::Inquire(..) => self.draw(event.message(), Arrow::ROUTINE),
                 _ => {}

@@ -108,9 +108,9 @@ impl Ledger {
                 format!("{cell} is {is}, not\u{a0}{bound}")
             }
             (_, Expr::Binary(Binary::Add, ..), None) => match operator {
-                Binary::Equal => format!("{is} in all,\nnot {bound}"),
-                Binary::LessEqual => format!("{is} in all,\n{bound} allowed"),
-                Binary::GreaterEqual => format!("{is} in all,\n{bound} needed"),
+                Binary::Equal => format!("{is} in total,\nnot {bound}"),
+                Binary::LessEqual => format!("{is} in total,\n{bound} allowed"),
+                Binary::GreaterEqual => format!("{is} in total,\n{bound} needed"),
                 _ => return None,
             },
             _ => return None,

@@ -37,11 +37,9 @@ impl Plot<'_> {
             }
             if sign.kind == SignKind::Restart {
                 let highest = forgotten(self.run, sign.event).iter().map(|mark| mark.1).max();
-                lines.extend(
-                    highest.map(|token| {
-                        format!("forgets {}", narrate::figure(self.run.names(), token))
-                    }),
-                );
+                lines.extend(highest.map(|token| {
+                    format!("forgets token\u{a0}{}", narrate::figure(self.run.names(), token))
+                }));
             }
             let words = lines.join(between);
             let mut note = Note::new(self.run, sign.event, subject, &[&words]);
@@ -219,7 +217,7 @@ impl Plot<'_> {
         self.draw(answer, Arrow::ROUTINE);
         let [yes, _, of] = count.ballot.counts();
         let late = if count.ballot.carried() && count.left.is_none() { ",\ntoo late" } else { "" };
-        let verb = if renews { "renewed" } else { "said\u{a0}yes" };
+        let verb = if renews { "extended" } else { "granted" };
         let share = format!("{yes}\u{a0}of\u{a0}{of}");
         let wordings = [format!("{share} {verb}{late}"), format!("{share}{late}")];
         self.say(count.event, Subject::Moment, &[&wordings[0], &wordings[1]]).strong = true;

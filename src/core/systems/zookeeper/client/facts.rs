@@ -37,26 +37,26 @@ impl Handle {
             (HandleState::Closed, None) => vec![word("not opened yet")],
             // Without a connection the client could not ask to close the session.
             (HandleState::Closed, _) if self.lost.is_some() => {
-                vec![word("given up without a connection: it ends when its time is over")]
+                vec![word("abandoned while disconnected, so it will time out")]
             }
             (HandleState::Closed, _) => vec![word("closed")],
             (HandleState::Connected, _) => {
                 [Some(word("connected to")), server].into_iter().flatten().collect()
             }
-            (_, None) => [Some(word("asks for one at")), server].into_iter().flatten().collect(),
+            (_, None) => [Some(word("connecting to")), server].into_iter().flatten().collect(),
             (HandleState::Connecting(_), _) => {
-                [Some(word("disconnected, tries")), server].into_iter().flatten().collect()
+                [Some(word("disconnected, trying")), server].into_iter().flatten().collect()
             }
             _ => vec![word("disconnected")],
         };
         if let Some(lost) = self.lost.filter(|_| self.state != HandleState::Closed) {
-            state.extend([word("since"), Piece::Span(lost.until(clock.read(now)))]);
+            state.extend([word("for"), Piece::Span(lost.until(clock.read(now)))]);
         }
         let row = |key, value| Fact::Row { key: vec![Piece::Word(key)], value };
         let mut facts = vec![row("session", state)];
         if self.session.is_some() && self.state != HandleState::Closed {
             let left = clock.read(now).until(self.heard.plus(self.timeout));
-            facts.push(row("by my own count it lasts", vec![Piece::Span(left)]));
+            facts.push(row("time left by my clock", vec![Piece::Span(left)]));
         }
         facts
     }

@@ -1,0 +1,47 @@
+//! Turns a node's label into its name in a sentence: `Lock service` becomes `the lock service`.
+
+use super::format::{capital, one_line};
+
+/// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
+/// label counts as a proper name and stays as its author wrote it.
+const NOUNS: &str = "account bank bucket cache client database disk file gateway holder leader \
+    ledger newcomer outbox owner primary provider proxy queue reader replica resource scheduler \
+    server service standby storage store table worker writer";
+
+/// The words that may stand before such a noun, besides the nouns themselves.
+const MODIFIERS: &str = "email fast first job lock mail new object old payment second shared slow";
+
+/// A label as it reads in the middle of a sentence.
+pub(super) fn with_article(label: &str) -> String {
+    let lower = label.to_ascii_lowercase();
+    let is_in = |list: &str, word: &str| list.split(' ').any(|known| known == word);
+    let mut words = lower.rsplit(' ');
+    let is_common = words.next().is_some_and(|last| is_in(NOUNS, last))
+        && words.all(|word| is_in(MODIFIERS, word) || is_in(NOUNS, word));
+    match label.strip_prefix("The ") {
+        Some(rest) => format!("the {}", one_line(rest)),
+        None if is_common => format!("the {lower}"),
+        None => one_line(label),
+    }
+}
+
+/// Capitalises the start of a text, and each article that begins a later sentence.
+pub(super) fn sentence_case(text: &str) -> String {
+    capital(text).replace(". the ", ". The ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_common_noun_gets_an_article_and_a_name_stays() {
+        let common = ["Lock service", "Storage", "Slow owner", "The Vault"].map(with_article);
+        assert_eq!(common, ["the lock service", "the storage", "the slow owner", "the Vault"]);
+        for name in ["Client A", "Redis", "Redis 1", "Alice", "Stripe gateway", "Speicher", ""] {
+            assert_eq!(with_article(name), name);
+        }
+        let text = sentence_case("the client waits. the storage is down.");
+        assert_eq!(text, "The client waits. The storage is down.");
+    }
+}
