@@ -4,7 +4,7 @@ use super::format::{capital, one_line};
 
 /// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
 /// label counts as a proper name and stays as its author wrote it.
-const NOUNS: &str = "account bank bucket cache client database disk file gateway holder leader \
+const NOUNS: &str = "account bank bucket cache client database disk file gateway leader \
     ledger newcomer outbox owner primary provider proxy queue reader replica resource scheduler \
     server service standby storage store table worker writer";
 

@@ -21,6 +21,25 @@ pub fn findings(run: &Run) -> Vec<(EventId, String)> {
     said
 }
 
+/// The first cell that fails a comparison such as `balance == 130`, and the value it should have.
+/// `values` holds each cell, then `done`.
+fn expected_value(rule: &Expr, values: &[i64]) -> Option<(usize, i64)> {
+    let Expr::Binary(operator, left, right) = rule else { return None };
+    let is_cell = |index: usize| index + 1 < values.len();
+    match (operator, &**left) {
+        _ if rule.eval(values) != 0 => None,
+        (Binary::And | Binary::Or, _) => {
+            expected_value(left, values).or_else(|| expected_value(right, values))
+        }
+        (Binary::Equal, &Expr::Var(cell))
+            if is_cell(cell) && !right.first_var().is_some_and(is_cell) =>
+        {
+            Some((cell, right.eval(values)))
+        }
+        _ => None,
+    }
+}
+
 impl Narrator<'_> {
     /// The findings of the narrated events.
     pub fn findings_so_far(&self) -> impl Iterator<Item = &Finding> {
@@ -181,8 +200,11 @@ impl Narrator<'_> {
         // A promise can end before its lease: the holder sent the release, or the service's clock
         // is slow.
         let stands = self.interval(IntervalKind::Truth, grant).is_some_and(|i| i.to > at);
-        let what =
-            if self.term(grant).is_some() && !stands { "lease" } else { "right to the lock" };
+        let what = if self.term(grant).is_some() && !stands {
+            self.run.names().wording.timed_grant
+        } else {
+            "right to the lock"
+        };
         match at.since(promise.map_or(at, |i| i.to)) {
             Micros::ZERO => format!("{who}'s {what} had just ended."),
             late => format!("{who}'s {what} had ended {} earlier.", span(late)),
@@ -307,12 +329,9 @@ impl Narrator<'_> {
     /// Says what is wrong with the data at the event that broke the invariant, without the formula.
     pub fn wrong_data(&self, event: EventId) -> String {
         let (values, cells) = (self.values_at(event), &self.run.names().cells);
-        if let Some(Expr::Binary(Binary::Equal, left, right)) = &self.run.compiled.setup.invariant
-            && let Expr::Var(index) = **left
-            && let Some(cell) = cells.get(index)
-            && right.first_var().is_none_or(|other| other >= cells.len())
-        {
-            let (is, expected) = (left.eval(&values), right.eval(&values));
+        let invariant = self.run.compiled.setup.invariant.as_ref();
+        if let Some((index, expected)) = invariant.and_then(|rule| expected_value(rule, &values)) {
+            let (cell, is) = (&cells[index], values[index]);
             return format!("The value of {} was {is} instead of {expected}.", quoted(cell));
         }
         format!("The data reached an invalid state, with {}.", self.mentioned(&values))

@@ -398,7 +398,7 @@ impl Narrator<'_> {
         let it = if several { "Each lock" } else { "The lock" };
         let shared = self.judged.intervals.iter().any(|i| i.mode == Mode::Shared);
         let what = if shared {
-            format!("{it} had either one exclusive holder or only shared holders at a time.")
+            "An exclusive holder never overlapped with another holder.".into()
         } else {
             format!("{it} had at most one holder at a time.")
         };

@@ -145,7 +145,7 @@ impl Narrator<'_> {
                 match why {
                     TruthEnd::Expired(_) => {
                         let what = self.run.names().wording.timed_grant;
-                        format!("{me} sees that {who}'s {what}{token} has expired.")
+                        format!("{me} expires {who}'s {what}{token}.")
                     }
                     TruthEnd::Released => {
                         format!("{me} frees the lock because {who} has released it.")

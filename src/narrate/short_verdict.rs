@@ -75,15 +75,14 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
         return capital(&format!("{has} {}.", narrator.lock(lock)));
     }
     let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
-    let does = narrator.clause(&holding, "does", "do");
-    capital(&format!("{thinks} the lock, but {does}."))
+    let fact = if holding.is_empty() { "it is free".into() } else { has + " it" };
+    capital(&format!("{thinks} the lock, but {fact}."))
 }
 
 impl Narrator<'_> {
     /// `A has`, `A and B have`, `three clients have`.
     fn clause(&self, clients: &[ProcId], singular: &str, plural: &str) -> String {
         match *clients {
-            [] => format!("no client {singular}"),
             [one] => format!("{} {singular}", self.short_label(one)),
             [one, other] => format!("{} {plural}", and(&[one, other].map(|c| self.short_label(c)))),
             _ => format!("{} clients {plural}", count(clients.len())),

@@ -11,7 +11,7 @@ use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World};
 use crate::systems::{Fact, Locks};
 
-const UNTIL_TOLD: &str = "it acts as the holder until it is refused or notified";
+const UNTIL_TOLD: &str = "it acts as the holder until it learns otherwise";
 
 /// The explanation of an unmet condition, or of why a belief persists.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -168,16 +168,17 @@ impl Narrator<'_> {
     ) -> String {
         let resource = self.name(self.run.record.event(id).node);
         let by = because.and_then(|e| self.operation(e, self.is_stale(e)));
-        let with = by.as_ref().map_or_else(String::new, |by| format!(" in {by}"));
+        let with =
+            by.as_ref().map_or_else(String::new, |by| format!(" That token came with {by}."));
         match why {
             Rejection::Lower(seen) => format!(
                 "The request needed token {0} or higher because {resource} had seen token \
-                 {0}{with}.",
+                 {0}.{with}",
                 self.figure(seen)
             ),
             Rejection::Again(seen) => format!(
                 "The request needed a token above {0} because each token works only once. \
-                 {resource} had already seen token {0}{with}.",
+                 {resource} had already seen token {0}.{with}",
                 self.figure(seen)
             ),
             Rejection::Version => {
@@ -225,7 +226,12 @@ impl Narrator<'_> {
         };
         let by_time = by_clock.is_some() || holders.iter().any(|i| self.term(i.grant).is_some());
         let is_down = holders.iter().all(|i| self.is_down(i.client, last));
+        let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
+        let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
         let end = match (is_down, by_time) {
+            (true, false) if holders.iter().all(has_session) => {
+                "becomes free when the holder's session ends".into()
+            }
             (true, true) => format!("becomes free when {expire}{at}"),
             (true, false) => "has no TTL, so it stays taken until it is deleted".into(),
             (false, true) => format!("becomes free when {release} or {expire}{at}"),

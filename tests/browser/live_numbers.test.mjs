@@ -104,7 +104,7 @@ test("a finger finds 11 s on the time line, and the page says who holds the lock
   const [x, y] = await middle(tab.locator(".timeline-label", { hasText: /^11/ }));
   await tab.touchscreen.tap(x + 6, y - 8);
   assert.equal(await tab.locator(".timeline-head").innerText(), "11.00 s");
-  assert.equal(await result(tab), "A thinks it holds. B does.");
+  assert.equal(await result(tab), "A thinks it holds the lock, but B has it.");
   const before = await step(tab);
   await button(tab, "One event back").tap();
   assert.equal(await step(tab), before - 1);
@@ -115,7 +115,7 @@ test("a finger finds 11 s on the time line, and the page says who holds the lock
 test("the verdict opens its full sentence", page(async ({ open }) => {
   const tab = await part(open, "lost");
   await button(tab, "Lost update: 20 is gone").click();
-  await verdict(tab).getByText(/replaced Client B.s 120/).waitFor();
+  await verdict(tab).getByText(/overwrote Client B.s value 120/).waitFor();
   await accessible(tab);
 }));
 

@@ -93,7 +93,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
     assert.ok(!page.includes(word), `${word} is in ${page}`);
   }
   assert.equal(await tab.locator(".knows tbody").count(), 1);
-  await tab.locator("#log").getByText("Client A sends write balance = 90 with token 41.").waitFor();
+  await tab.locator("#log").getByText("Client A sends a write (balance = 90) with token 41.").waitFor();
   await accessible(tab);
   await shot(tab, "eyes");
   // A step goes to the next event that A sees. The announcement uses A's clock.

@@ -97,7 +97,7 @@ pub static FAULTS: &[FaultSpec] = &[
             MenuButton { slot: MenuSlot::Link, label: "Cut" },
             MenuButton { slot: MenuSlot::OneWay, label: "Cut this direction only" },
         ],
-        says: "The link from {node} to {peer} is cut",
+        says: "{node}’s link to {peer} is cut",
         noun: "the cut",
         event: None,
         docs: native_only(&[
@@ -125,7 +125,7 @@ pub static FAULTS: &[FaultSpec] = &[
         is_fault: false,
         offered_as: Some(CUT),
         buttons: &[MenuButton { slot: MenuSlot::CutLink, label: "Heal" }],
-        says: "The link from {node} to {peer} is restored",
+        says: "{node}’s link to {peer} is restored",
         noun: "the reconnection",
         event: None,
         docs: native_only(&[(

@@ -36,6 +36,9 @@ impl Narrator<'_> {
                 };
                 format!("{me} grants {who} {lock}{how}{term}{unasked}{token}.{gone}")
             }
+            Testimony::Mint(grant, token) if self.holder_name(*grant) == me => {
+                format!("{me} uses {} as its fencing token.", self.token(*token))
+            }
             Testimony::Mint(grant, token) => {
                 format!("{me} issues {} to {}.", self.token(*token), self.holder_name(*grant))
             }

@@ -167,7 +167,7 @@ fn the_head_of_a_lane_says_who_leads_at_each_moment() {
     assert_eq!(at("B", 5_000), Some(ServerRole::Leads(2)));
     // A crashed server is no longer the leader.
     assert_eq!(at("C", 5_000), Some(ServerRole::Seeks));
-    assert!(words(&picture).iter().any(|w| w.0.contains("leads")));
+    assert!(words(&picture).iter().any(|w| w.0.contains("leader,")));
 }
 
 #[test]
@@ -204,10 +204,10 @@ fn each_change_of_a_queue_shows_it_and_whom_it_wakes_is_counted() {
     lengths.dedup();
     assert_eq!(lengths, (0..=10).rev().collect::<Vec<_>>());
     let said = words(&picture);
-    let counts = said.iter().filter_map(|w| w.0.strip_suffix(" woken")?.parse().ok());
+    let counts = said.iter().filter_map(|w| w.0.strip_suffix(" notified")?.parse().ok());
     let counts: Vec<u64> = counts.collect();
     assert!(counts.ends_with(&[9, 8, 7, 6, 5, 4, 3, 2, 1]), "{counts:?}");
-    let all = said.iter().filter_map(|w| w.0.strip_suffix(" in all")?.parse::<u64>().ok()).max();
+    let all = said.iter().filter_map(|w| w.0.strip_suffix(" total")?.parse::<u64>().ok()).max();
     assert_eq!(all, Some(run.judgement.metrics.wakeups));
     let fired = picture.marks.iter().filter_map(|mark| match &mark.shape {
         Shape::Watch { ends, fired: true } => Some(ends.len() as u64),
@@ -322,7 +322,7 @@ fn many_clients_are_told_by_the_place_that_their_programs_are_at() {
         told.collect::<Vec<_>>(),
         [
             "9 clients at acquire Client 02, 04, 05, 07 to 12",
-            "2 clients over Client 03, 06",
+            "2 clients finished Client 03, 06",
             "Client 01 at read x ",
         ]
     );
@@ -389,7 +389,7 @@ fn of_several_sessions_of_a_client_each_is_told_apart() {
         again && event.at > Micros::from_secs(12)
     };
     let known = knows(&run, begun).join("\n");
-    assert!(known.contains("Client A's second session ends at"), "{known}");
+    assert!(known.contains("Client A's second session expires at"), "{known}");
 }
 
 #[test]
@@ -403,7 +403,7 @@ fn what_is_given_up_without_a_connection_is_not_called_closed() {
     };
     let known = knows(&run, ended);
     assert!(known[0].contains("abandoned while disconnected"), "{}", known[0]);
-    assert!(known.iter().any(|k| k.contains("Client A's session ends at")), "{known:?}");
+    assert!(known.iter().any(|k| k.contains("Client A's session expires at")), "{known:?}");
 }
 
 #[test]
@@ -414,7 +414,7 @@ fn five_clients_and_three_servers_are_whole_beside_a_lesson_on_a_small_screen() 
     let labels: Vec<&str> =
         picture.lanes.iter().skip(3).take(5).map(|l| l.label.as_str()).collect();
     assert!(labels.iter().all(|label| !label.contains('…')), "{labels:?}");
-    let counted = words(&picture).into_iter().filter(|w| w.0.ends_with(" in all"));
+    let counted = words(&picture).into_iter().filter(|w| w.0.ends_with(" total"));
     let rights: Vec<i32> = counted.map(|w| w.1.bounds.right).collect();
     assert!(!rights.is_empty() && rights.iter().all(|right| *right <= 608), "{rights:?}");
 }
@@ -427,13 +427,13 @@ fn what_a_client_takes_for_granted_was_granted_by_nobody() {
         let picture = picture(&run, width);
         let said: Vec<&str> = words(&picture).into_iter().map(|(text, _)| text).collect();
         let said = said.join(" ");
-        assert!(said.contains("granted by") && said.contains("nobody"), "{width}: {said}");
+        assert!(said.contains("never") && said.contains("granted"), "{width}: {said}");
         assert!(!said.contains("entry deleted"), "{width}: {said}");
     }
 }
 
 #[test]
-fn a_head_says_thinks_when_another_server_than_the_one_that_granted_ended_the_grant() {
+fn a_head_says_stale_when_another_server_than_the_one_that_granted_ended_the_grant() {
     let edits = "pause client-a before write#1 for 40s; at 4s crash zk-c";
     let run = three(edits);
     let ended = run.record.events.iter().find(|event| match event.note() {
@@ -442,5 +442,5 @@ fn a_head_says_thinks_when_another_server_than_the_one_that_granted_ended_the_gr
     });
     let ended = ended.expect("another server leads when the session ends").at;
     let head = picture(&run, 800).lanes[3].status(ended).to_string();
-    assert!(head.starts_with("thinks"), "{head}");
+    assert!(head.starts_with("stale"), "{head}");
 }

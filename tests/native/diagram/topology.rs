@@ -51,19 +51,19 @@ fn a_paused_believer_a_grant_to_another_and_a_request_under_way() {
         &race().run(),
         "12.52s",
         expect![[r#"
-            Client A: thinks 41, paused to 13.20 s
-            Client B: holds 42
+            Client A: stale token 41, paused to 13.20 s
+            Client B: has token 42
             Lock service: 42 → B, to 20.35 s
             Resource: balance = 100
             muted "the lock guards this"
             stale belief
             ink "Client A"
-            stale "thinks 41"
+            stale "stale token 41"
             muted "paused to 13.20 s"
             hold belief
             hold truth
             ink "Client B"
-            hold "holds 42"
+            hold "has token 42"
             hold ring Some(783)
             ink "Lock service"
             ink "42 → B"
@@ -96,10 +96,10 @@ fn five_masters_in_a_row_each_with_what_it_has_and_the_answers_above_the_client(
             Redis C: 5736 → A, to 10.051 s
             Redis D: down
             Redis E: 5736 → A, to 10.051 s
-            Client A: holds 5736
+            Client A: has token 5736
             Client B: waits
             Resource: x = 0
-            ink "Redis masters"
+            ink "Redis nodes"
             muted "the lock guards this"
             ink "A"
             hold has it as client 0's
@@ -124,7 +124,7 @@ fn five_masters_in_a_row_each_with_what_it_has_and_the_answers_above_the_client(
             hold belief
             hold truth
             ink "Client A"
-            hold "holds 5736"
+            hold "has token 5736"
             ink [Some(false), Some(false), Some(false), None, Some(false)]
             ink "0 of 5"
             ink "Client B"
@@ -151,7 +151,7 @@ fn a_cut_a_held_message_a_queue_and_a_lost_message() {
         &run,
         "1.2s",
         expect![[r#"
-            Client A: holds 41
+            Client A: has token 41
             Client B: asks
             Lock service: 41 → A, to 10.05 s
             Resource: balance = 100
@@ -161,7 +161,7 @@ fn a_cut_a_held_message_a_queue_and_a_lost_message() {
             hold belief
             hold truth
             ink "Client A"
-            hold "holds 41"
+            hold "has token 41"
             ink "Client B"
             ink "asks"
             hold ring Some(885)
@@ -179,7 +179,7 @@ fn a_cut_a_held_message_a_queue_and_a_lost_message() {
         &queue,
         "2s",
         expect![[r#"
-            Client A: holds 41, paused to 13.20 s
+            Client A: has token 41, paused to 13.20 s
             Client B: waits
             Lock service: 41 → A, to 10.05 s, then B
             Resource: balance = 100
@@ -187,7 +187,7 @@ fn a_cut_a_held_message_a_queue_and_a_lost_message() {
             hold belief
             hold truth
             ink "Client A"
-            hold "holds 41"
+            hold "has token 41"
             muted "paused to 13.20 s"
             ink "Client B"
             ink "waits"

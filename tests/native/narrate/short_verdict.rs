@@ -100,9 +100,6 @@ fn the_holder_is_told_apart_from_who_thinks_so() {
     };
     assert_eq!(holders(&run, EventId(0), Micros::ZERO), "");
     assert_eq!(after("believe", "client-a", 1), "A has the lock.");
-    assert_eq!(
-        after("expire", "lock-service", 1),
-        "A thinks it holds the lock, but no client does."
-    );
-    assert_eq!(after("believe", "client-b", 1), "A thinks it holds the lock, but B does.");
+    assert_eq!(after("expire", "lock-service", 1), "A thinks it holds the lock, but it is free.");
+    assert_eq!(after("believe", "client-b", 1), "A thinks it holds the lock, but B has it.");
 }

@@ -56,16 +56,16 @@ fn a_refused_write_leads_back_to_the_pause_the_expiry_and_the_newer_write() {
         1,
         expect![[r#"
              0.00 s  Client A asks for the lock.
-             0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
              1.20 s  Client A is paused for 12 s.
-            10.05 s  The lease of Client A (generation 41) expires. Client A does not know.
-            10.35 s  Lock service grants the lock to Client B: generation 42, for 10 s.
-            12.55 s  Resource accepts Client B's write balance = 90 (token 42).
-            13.20 s  Client A goes on. It still believes that it holds the lock, but its lease expired 3.15 s ago.
-            13.20 s  Client A sends write balance = 90 with token 41.
-            13.25 s  Resource rejects Client A's late write balance = 90: token 41 is lower than 42.
+            10.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
+            10.35 s  The lock service grants Client B the lock for 10 s (token 42).
+            12.55 s  The resource accepts Client B's write (balance = 90, token 42).
+            13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
+            13.20 s  Client A sends a write (balance = 90) with token 41.
+            13.25 s  The resource rejects Client A's stale write (balance = 90) because token 41 is lower than token 42.
 
-            It would have passed with token 42 or a higher one: Resource had seen 42, with Client B's write balance = 90 (token 42).
+            The request needed token 42 or higher because the resource had seen token 42. That token came with Client B's write (balance = 90, token 42).
         "#]],
     );
 }
@@ -78,16 +78,16 @@ fn a_lost_update_leads_back_to_what_was_read_and_what_was_replaced() {
         "resource",
         2,
         expect![[r#"
-              0.00 s  Client A asks for the lock.
-              0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-              0.15 s  Resource answers Client A's read: balance = 100.
-              1.20 s  Client A is paused for 12 s.
-             10.05 s  The lease of Client A (generation 41) expires. Client A does not know.
-             10.35 s  Lock service grants the lock to Client B: generation 42, for 10 s.
-             12.55 s  Resource accepts Client B's write balance = 90 (token 42).
-             13.20 s  Client A goes on. It still believes that it holds the lock, but its lease expired 3.15 s ago.
-             13.20 s  Client A sends write balance = 90 with token 41.
-             13.25 s  Resource accepts Client A's late write balance = 90 (token 41). It replaces Client B's 90, which Client A never read. From here on no order of whole sections explains the resource: it is corrupted.
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+             0.15 s  The resource returns balance = 100 to Client A.
+             1.20 s  Client A is paused for 12 s.
+            10.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
+            10.35 s  The lock service grants Client B the lock for 10 s (token 42).
+            12.55 s  The resource accepts Client B's write (balance = 90, token 42).
+            13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
+            13.20 s  Client A sends a write (balance = 90) with token 41.
+            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent because critical sections have interleaved.
         "#]],
     );
 }
@@ -101,11 +101,11 @@ fn a_grant_from_the_queue_and_an_expiry_have_their_stories() {
         "lock-service",
         2,
         expect![[r#"
-              0.00 s  Client A asks for the lock.
-              0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-              1.05 s  Lock service lets Client B wait for the lock: Client A holds it (generation 41).
-             10.05 s  The lease of Client A (generation 41) expires. Client A does not know.
-             10.05 s  Lock service grants the lock to Client B, which was waiting: generation 42, for 10 s.
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+             1.05 s  The lock service puts Client B in the queue for the lock because Client A holds the lock (token 41).
+            10.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
+            10.05 s  The lock service grants Client B the lock for 10 s (token 42). Client B was next in the queue.
         "#]],
     );
     because(
@@ -114,9 +114,9 @@ fn a_grant_from_the_queue_and_an_expiry_have_their_stories() {
         "lock-service",
         1,
         expect![[r#"
-              0.00 s  Client A asks for the lock.
-              0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-             10.05 s  The lease of Client A (generation 41) expires. Client A does not know.
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+            10.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
         "#]],
     );
 }
@@ -131,13 +131,13 @@ fn a_time_out_leads_to_what_kept_the_answer_away() {
         1,
         expect![[r#"
             0.00 s  Client A asks for the lock.
-            0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-            0.10 s  Client A sends a read of balance.
-            0.12 s  The way from Client A to Resource is cut.
-            0.15 s  Client A's read (token 41) to Resource is held up where the link is cut.
-            2.10 s  Client A waits no longer for the resource's answer. Whether it was carried out is unknown.
+            0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+            0.10 s  Client A sends a request to read “balance”.
+            0.12 s  The link from Client A to the resource is cut.
+            0.15 s  Client A's message “read” (token 41) is held up because the link to the resource is cut.
+            2.10 s  Client A times out waiting for a reply. The request may or may not have taken effect.
 
-            What was missing is an answer. Client A's read (token 41) to Resource is held up where the link is cut.
+            The reply did not arrive in time. Client A's message “read” (token 41) is held up because the link to the resource is cut.
         "#]],
     );
     let lost = race().edits("drop client-a>resource#2").run();
@@ -148,14 +148,14 @@ fn a_time_out_leads_to_what_kept_the_answer_away() {
         1,
         expect![[r#"
              0.00 s  Client A asks for the lock.
-             0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
              1.20 s  Client A is paused for 12 s.
-            13.20 s  Client A goes on. It still believes that it holds the lock, but its lease expired 3.15 s ago.
-            13.20 s  Client A sends write balance = 90 with token 41.
-            13.20 s  Client A's write (token 41) to Resource is lost.
-            15.20 s  Client A waits no longer for the resource's answer. Whether it was carried out is unknown.
+            13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
+            13.20 s  Client A sends a write (balance = 90) with token 41.
+            13.20 s  Client A's message “write” (token 41) is lost on its way to the resource.
+            15.20 s  Client A times out waiting for a reply. The request may or may not have taken effect.
 
-            What was missing is an answer. Client A's write (token 41) to Resource is lost.
+            The reply did not arrive in time. Client A's message “write” (token 41) is lost on its way to the resource.
         "#]],
     );
 }
@@ -168,18 +168,18 @@ fn a_waiter_is_told_what_would_have_to_happen() {
         "client-b",
         "5s",
         expect![[r#"
-        Client B waits. Client A (generation 41) holds the lock: it must release it, or its lease must end, by the clock of Lock service at 10.05 s. Client B asks again at 7.20 s.
-        because: grant at 0.05 s; decides: acquire at 7.20 s
-    "#]],
+            Client B is waiting. Client A (token 41) holds the lock. The lock becomes free when the holder releases it or the lease expires at 10.05 s. Client B retries at 7.20 s.
+            because: grant at 0.05 s; decides: acquire at 7.20 s
+        "#]],
     );
     waits(
         &retry,
         "client-a",
         "5s",
         expect![[r#"
-        Client A stands still until 13.20 s. Until then it executes nothing, whatever reaches it.
-        because: pause at 1.20 s; decides: resume at 13.20 s
-    "#]],
+            Client A is paused until 13.20 s, so it cannot run code or handle messages.
+            because: pause at 1.20 s; decides: resume at 13.20 s
+        "#]],
     );
     waits(
         &retry,
@@ -196,18 +196,18 @@ fn a_waiter_is_told_what_would_have_to_happen() {
         "client-b",
         "5s",
         expect![[r#"
-        Client B waits. Client A (generation 41) holds the lock: it must release it, or its lease must end, by the clock of Lock service at 10.05 s.
-        because: grant at 0.05 s; decides: expire at 10.05 s
-    "#]],
+            Client B is waiting. Client A (token 41) holds the lock. The lock becomes free when the holder releases it or the lease expires at 10.05 s.
+            because: grant at 0.05 s; decides: expire at 10.05 s
+        "#]],
     );
     waits(
         &queue,
         "client-c",
         "5s",
         expect![[r#"
-        Client C waits. Client A (generation 41) holds the lock: it must release it, or its lease must end, by the clock of Lock service at 10.05 s. Client B waits before it.
-        because: grant at 0.05 s; decides: expire at 10.05 s
-    "#]],
+            Client C is waiting. Client A (token 41) holds the lock. The lock becomes free when the holder releases it or the lease expires at 10.05 s. Client B is ahead of Client C in the queue.
+            because: grant at 0.05 s; decides: expire at 10.05 s
+        "#]],
     );
 }
 
@@ -219,9 +219,9 @@ fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
         "client-b",
         "1500ms",
         expect![[r#"
-        Client B's acquire is held where the way to Lock service is cut: the way has to heal.
-        because: hold at 1.05 s; decides: nothing
-    "#]],
+            Client B's “acquire” request is held up until the link to the lock service is back up.
+            because: hold at 1.05 s; decides: nothing
+        "#]],
     );
     let still = race().edits("at 500ms pause lock-service for 20s").run();
     waits(
@@ -229,9 +229,9 @@ fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
         "client-b",
         "1500ms",
         expect![[r#"
-        Client B's acquire lies unread. Lock service stands still until 20.50 s.
-        because: pause at 0.50 s; decides: resume at 20.50 s
-    "#]],
+            The lock service has not read Client B's “acquire” request yet. The lock service is paused until 20.50 s.
+            because: pause at 0.50 s; decides: resume at 20.50 s
+        "#]],
     );
     let lost = race().edits("drop resource>client-a#1").run();
     waits(
@@ -239,9 +239,9 @@ fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
         "client-a",
         "500ms",
         expect![[r#"
-        Resource's answer to Client A was lost on its way to Client A: no answer can come of it.
-        because: lose at 0.15 s; decides: nothing
-    "#]],
+            The resource's reply was lost on its way to Client A.
+            because: lose at 0.15 s; decides: nothing
+        "#]],
     );
     let dead = race().edits("at 500ms crash client-b").run();
     waits(
@@ -249,9 +249,9 @@ fn a_client_that_is_cut_off_or_forgotten_is_told_what_keeps_the_answer_away() {
         "client-b",
         "6s",
         expect![[r#"
-        Client B is down. Only a restart makes it go on.
-        because: crash at 0.50 s; decides: nothing
-    "#]],
+            Client B is down until it is restarted.
+            because: crash at 0.50 s; decides: nothing
+        "#]],
     );
 }
 
@@ -272,8 +272,8 @@ fn a_belief_rests_on_a_grant_and_a_deadline_that_the_client_has_to_check() {
         "client-a",
         "12s",
         expect![[r#"
-        Client A believes that it holds the lock (generation 41) since its grant reached it at 0.10 s. Its own deadline has passed. Its program never looks at it: only a refusal or a notice ends the belief.
-    "#]],
+            Client A thinks it holds the lock (token 41) because it received the grant at 0.10 s. Client A's local deadline has passed. Client A never checks the deadline, so it acts as the holder until it learns otherwise.
+        "#]],
     );
     let looks = Case::new(&[("x", 0)])
         .set("lease.deadline", "receipt")
@@ -284,16 +284,16 @@ fn a_belief_rests_on_a_grant_and_a_deadline_that_the_client_has_to_check() {
         "client-a",
         "1s",
         expect![[r#"
-        Client A believes that it holds the lock (generation 41) since its grant reached it at 0.10 s. Its own deadline is 10.10 s, 10 s after the grant reached it. It looks at that deadline only where its program says `check`.
-    "#]],
+            Client A thinks it holds the lock (token 41) because it received the grant at 0.10 s. Client A's local deadline is at 10.10 s, 10 s after the grant arrived. Client A checks the deadline only when its program runs “check”.
+        "#]],
     );
     rule(
         &looks.run(),
         "client-a",
         "3500ms",
         expect![[r#"
-        Client A believes that it holds the lock (generation 41) since its grant reached it at 0.10 s. Its own deadline is 13.10 s, 10 s after its renewal was accepted. It looks at that deadline only where its program says `check`.
-    "#]],
+            Client A thinks it holds the lock (token 41) because it received the grant at 0.10 s. Client A's local deadline is at 13.10 s, 10 s after its renewal was accepted. Client A checks the deadline only when its program runs “check”.
+        "#]],
     );
 }
 
@@ -315,13 +315,13 @@ fn a_grant_after_a_renewed_lease_names_the_renewal_that_its_end_was_counted_from
         "lock-service",
         2,
         expect![[r#"
-         0.00 s  Client A asks for the lock.
-         0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-         1.05 s  Lock service lets Client B wait for the lock: Client A holds it (generation 41).
-         3.05 s  Lock service renews Client A's lease: 10 s from now.
-        13.05 s  The lease of Client A (generation 41) expires. Client A had declared it lost.
-        13.05 s  Lock service grants the lock to Client B, which was waiting: generation 42, for 10 s.
-    "#]],
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+             1.05 s  The lock service puts Client B in the queue for the lock because Client A holds the lock (token 41).
+             3.05 s  The lock service renews Client A's lease for 10 s.
+            13.05 s  Client A's lease (token 41) expires. Client A had already abandoned the lock.
+            13.05 s  The lock service grants Client B the lock for 10 s (token 42). Client B was next in the queue.
+        "#]],
     );
 }
 
@@ -340,13 +340,13 @@ fn an_expiry_that_a_changed_clock_brought_about_names_the_change() {
         "lock-service",
         2,
         expect![[r#"
-        0.00 s  Client A asks for the lock.
-        0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-        1.05 s  Lock service lets Client B wait for the lock: Client A holds it (generation 41).
-        4.00 s  The wall clock of Lock service jumps forward by 60 s.
-        4.00 s  The lease of Client A (generation 41) expires. Client A does not know. The promise to Client A is broken: it had 6.05 s to go.
-        4.00 s  Lock service grants the lock to Client B, which was waiting: generation 42, for 10 s. Yet Client A was promised it, and that promise still stands.
-    "#]],
+            0.00 s  Client A asks for the lock.
+            0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+            1.05 s  The lock service puts Client B in the queue for the lock because Client A holds the lock (token 41).
+            4.00 s  The lock service's wall clock jumps forward by 60 s.
+            4.00 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock. Client A's lease ended 6.05 s early.
+            4.00 s  The lock service grants Client B the lock for 10 s (token 42). Client B was next in the queue. Client A is still entitled to the same lock.
+        "#]],
     );
     let late = wall().edits("at 4s clock lock-service -5s").run();
     because(
@@ -355,11 +355,11 @@ fn an_expiry_that_a_changed_clock_brought_about_names_the_change() {
         "lock-service",
         1,
         expect![[r#"
-         0.00 s  Client A asks for the lock.
-         0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-         4.00 s  The wall clock of Lock service jumps back by 5 s.
-        15.05 s  The lease of Client A (generation 41) expires. Client A does not know.
-    "#]],
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+             4.00 s  The lock service's wall clock jumps back by 5 s.
+            15.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
+        "#]],
     );
     // The explanation omits a jump of a clock that the lease does not use.
     let other = wall().set("lease.clock", "mono").edits("at 4s clock lock-service +60s").run();
@@ -379,19 +379,19 @@ fn a_late_write_that_a_restarted_resource_lets_in_names_the_restart_and_the_forg
         "resource",
         2,
         expect![[r#"
-         0.00 s  Client A asks for the lock.
-         0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-         0.15 s  Resource answers Client A's read: balance = 100.
-         1.20 s  Client A is paused for 12 s.
-        10.05 s  The lease of Client A (generation 41) expires. Client A does not know.
-        10.35 s  Lock service grants the lock to Client B: generation 42, for 10 s.
-        12.55 s  Resource accepts Client B's write balance = 90 (token 42).
-        12.70 s  Resource crashes.
-        12.90 s  Resource starts again. It has forgotten the highest token, 42.
-        13.20 s  Client A goes on. It still believes that it holds the lock, but its lease expired 3.15 s ago.
-        13.20 s  Client A sends write balance = 90 with token 41.
-        13.25 s  Resource accepts Client A's late write balance = 90 (token 41). It replaces Client B's 90, which Client A never read. From here on no order of whole sections explains the resource: it is corrupted.
-    "#]],
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+             0.15 s  The resource returns balance = 100 to Client A.
+             1.20 s  Client A is paused for 12 s.
+            10.05 s  Client A's lease (token 41) expires. Client A still thinks it holds the lock.
+            10.35 s  The lock service grants Client B the lock for 10 s (token 42).
+            12.55 s  The resource accepts Client B's write (balance = 90, token 42).
+            12.70 s  The resource crashes.
+            12.90 s  The resource restarts. The resource has forgotten that its highest token was 42.
+            13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
+            13.20 s  Client A sends a write (balance = 90) with token 41.
+            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent because critical sections have interleaved.
+        "#]],
     );
     // If the resource forgot nothing, the sentence does not mention forgetting.
     let kept = race().set("resource.check", "token").edits("at 12.7s kill resource");
@@ -429,18 +429,18 @@ fn a_write_after_a_belief_names_how_the_belief_ended() {
         "resource",
         1,
         expect![[r#"
-         0.00 s  Client A asks for the lock.
-         0.05 s  Lock service grants the lock to Client A: generation 41, for 15 s.
-         3.05 s  Lock service renews Client A's lease: 15 s from now.
-         4.50 s  The way from Client A to Lock service is cut.
-         6.15 s  Client A's renew to Lock service is held up where the link is cut.
-        11.15 s  Client A's renew to Lock service is held up where the link is cut.
-        13.00 s  Client A no longer believes that it holds the lock: its own deadline is over.
-        18.05 s  The lease of Client A (generation 41) expires.
-        18.05 s  Lock service grants the lock to Client B, which was waiting: generation 42, for 15 s.
-        20.10 s  Client A sends write n = 1 with token 41, although it no longer believes that it holds the lock.
-        20.15 s  Resource accepts Client A's late write n = 1 (token 41). Client B had been granted the lock (generation 42) before it arrived.
-    "#]],
+             0.00 s  Client A asks for the lock.
+             0.05 s  The lock service grants Client A the lock for 15 s (token 41).
+             3.05 s  The lock service renews Client A's lease for 15 s.
+             4.50 s  The link from Client A to the lock service is cut.
+             6.15 s  Client A's message “renew” is held up because the link to the lock service is cut.
+            11.15 s  Client A's message “renew” is held up because the link to the lock service is cut.
+            13.00 s  Client A treats the lock as lost because its local deadline has passed.
+            18.05 s  Client A's lease (token 41) expires.
+            18.05 s  The lock service grants Client B the lock for 15 s (token 42). Client B was next in the queue.
+            20.10 s  Client A sends a write (n = 1) with token 41, although it no longer thinks it holds the lock.
+            20.15 s  The resource accepts Client A's stale write (n = 1, token 41). Client B got the lock (token 42) before the write arrived.
+        "#]],
     );
     let released = Case::new(&[("n", 0)]).client("client-a", "0s", "acquire; release; write n = 1");
     because(
@@ -449,12 +449,12 @@ fn a_write_after_a_belief_names_how_the_belief_ended() {
         "client-a",
         1,
         expect![[r#"
-        0.00 s  Client A asks for the lock.
-        0.05 s  Lock service grants the lock to Client A: generation 41, for 10 s.
-        0.10 s  Client A believes that it holds the lock (generation 41).
-        0.10 s  Client A gives the lock up.
-        0.20 s  Client A sends write n = 1 with token 41, although it has released the lock.
-    "#]],
+            0.00 s  Client A asks for the lock.
+            0.05 s  The lock service grants Client A the lock for 10 s (token 41).
+            0.10 s  Client A now thinks it holds the lock (token 41).
+            0.10 s  Client A stops using the lock.
+            0.20 s  Client A sends a write (n = 1) with token 41, although it has released the lock.
+        "#]],
     );
 }
 
@@ -499,42 +499,42 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         "10s",
         "at 1s pause client-a for 100ms; at 1500ms suspend client-a for 20s",
         expect![[r#"
-         1.50 s  Client A is suspended for 20 s. Its monotonic clock stands still.
-        12.00 s  ZooKeeper C has heard nothing of Client A's session for 10.9 s, and 10 s are allowed: it wants the session to end.
-        12.10 s  The session of Client A (czxid 1:4) expires. Client A does not know.
-    "#]],
+             1.50 s  Client A is suspended for 20 s, so its monotonic clock stops.
+            12.00 s  ZooKeeper C has not heard from Client A's session for 10.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
+            12.10 s  Client A's session (czxid 1:4) expires. Client A still thinks it holds the lock.
+        "#]],
     );
     ends(
         "10s",
         "at 5s crash client-a",
         expect![[r#"
-             5.00 s  Client A crashes. For the lock service it still holds the lock.
-            16.00 s  ZooKeeper C has heard nothing of Client A's session for 11.9 s, and 10 s are allowed: it wants the session to end.
-            16.10 s  The session of Client A (czxid 1:4) expires. Client A had crashed.
+             5.00 s  Client A crashes. The lock service still lists Client A as the holder of the lock.
+            16.00 s  ZooKeeper C has not heard from Client A's session for 11.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
+            16.10 s  Client A's session (czxid 1:4) expires. Client A had crashed while holding the lock.
         "#]],
     );
     ends(
         "10s",
         "at 1500ms cut {client-a}|{zk-a zk-b zk-c} for 20s",
         expect![[r#"
-         1.50 s  The way from Client A to ZooKeeper A is cut.
-         1.50 s  The way from Client A to ZooKeeper B is cut.
-        3.983 s  Client A's ping to ZooKeeper A is held up where the link is cut.
-        8.250 s  Client A's connect to ZooKeeper B is held up where the link is cut.
-        12.00 s  ZooKeeper C has heard nothing of Client A's session for 10.9 s, and 10 s are allowed: it wants the session to end.
-        12.10 s  The session of Client A (czxid 1:4) expires.
-    "#]],
+             1.50 s  The link from Client A to ZooKeeper A is cut.
+             1.50 s  The link from Client A to ZooKeeper B is cut.
+            3.983 s  Client A's message “ping” is held up because the link to ZooKeeper A is cut.
+            8.250 s  Client A's message “connect” is held up because the link to ZooKeeper B is cut.
+            12.00 s  ZooKeeper C has not heard from Client A's session for 10.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
+            12.10 s  Client A's session (czxid 1:4) expires.
+        "#]],
     );
     // The client's server receives its pings but cannot forward them to the leader.
     ends(
         "4s",
         "at 1500ms cut {client-a zk-a}|{zk-b zk-c} for 20s",
         expect![[r#"
-            0.00 s  ZooKeeper C leads from now on, in epoch 1.
-            1.50 s  The way from ZooKeeper C to ZooKeeper A is cut.
-            2.05 s  ZooKeeper C's ping to ZooKeeper A is held up where the link is cut.
-            6.00 s  ZooKeeper C has heard nothing of Client A's session for 4.9 s, and 4 s are allowed: it wants the session to end.
-            6.10 s  The session of Client A (czxid 1:4) expires. Client A does not know.
+            0.00 s  ZooKeeper C becomes the leader for epoch 1.
+            1.50 s  The link from ZooKeeper C to ZooKeeper A is cut.
+            2.05 s  ZooKeeper C's message “ping” is held up because the link to ZooKeeper A is cut.
+            6.00 s  ZooKeeper C has not heard from Client A's session for 4.9 s. The session timeout is 4 s, so ZooKeeper C starts to expire the session.
+            6.10 s  Client A's session (czxid 1:4) expires. Client A still thinks it holds the lock.
         "#]],
     );
 }
@@ -551,10 +551,10 @@ fn two_sessions_that_end_have_each_their_own_reason() {
         "zk-c",
         2,
         expect![[r#"
-         1.80 s  Client B is paused for 20 s.
-        14.00 s  ZooKeeper C has heard nothing of Client B's session for 11.9 s, and 10 s are allowed: it wants the session to end.
-        14.10 s  The session of Client B (czxid 1:6) expires. Client B never learned of it.
-    "#]],
+             1.80 s  Client B is paused for 20 s.
+            14.00 s  ZooKeeper C has not heard from Client B's session for 11.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
+            14.10 s  Client B's session (czxid 1:6) expires. Client B never learned that it had the lock.
+        "#]],
     );
 }
 
@@ -708,14 +708,14 @@ fn a_refusal_by_a_server_that_lags_says_so_and_what_keeps_it_back() {
         "resource",
         1,
         expect![[r#"
-        1.05 s  The way from ZooKeeper C to ZooKeeper A is cut.
-        1.06 s  ZooKeeper C's proposal (zxid 1:4) to ZooKeeper A is held up where the link is cut.
-        1.20 s  ZooKeeper C grants the lock to Client B: czxid 1:6.
-        1.30 s  Resource asks the lock service whether token 1:6 is the holder's.
-        1.34 s  Resource rejects Client B's read of x: the lock service says that token 1:6 holds nothing. Yet Client B holds the lock: ZooKeeper A lags and does not know it, so that the rightful holder is refused.
+            1.05 s  The link from ZooKeeper C to ZooKeeper A is cut.
+            1.06 s  ZooKeeper C's message “proposal” (zxid 1:4) is held up because the link to ZooKeeper A is cut.
+            1.20 s  ZooKeeper C grants Client B the lock (czxid 1:6).
+            1.30 s  The resource asks the lock service whether token 1:6 belongs to the holder.
+            1.34 s  The resource rejects Client B's read of “x” because the lock service did not confirm token 1:6 as the holder's token. Client B is rejected even though it holds the lock. ZooKeeper A lags behind, so it does not know the new holder yet.
 
-        It was refused because the lock service says that token 1:6 holds nothing. ZooKeeper A, which Resource had asked, lags: it does not know of that grant yet.
-    "#]],
+            The resource rejected the request because the lock service did not confirm token 1:6 as the holder's token. ZooKeeper A lagged behind, so it gave the resource an outdated answer.
+        "#]],
     );
 }
 
@@ -734,11 +734,11 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         "client-b",
         1,
         expect![[r#"
-            0.50 s  Client A asks for the lock: create2 /locks/lock/x-72057594039238657-lock-, ephemeral and numbered.
-            0.66 s  Client A believes that it holds the lock (czxid 1:4).
-            1.66 s  Client B takes the lock (czxid 1:6) for granted: it sorts the queue by whole names, where its own comes first. By the numbers at their ends Client A (0) stands before it (1).
-            1.66 s  By what the servers have, nobody has granted it to Client B.
-            1.66 s  Client B believes that it holds the lock (czxid 1:6). But nobody has granted it. Client A believes that of itself too: two believers, for 3.08 s.
+            0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
+            0.66 s  Client A now thinks it holds the lock (czxid 1:4).
+            1.66 s  Client B assumes that it holds the lock (czxid 1:6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
+            1.66 s  The servers do not list Client B as the holder.
+            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, the lock service has not granted Client B the lock. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
         "#]],
     );
     because(
@@ -747,13 +747,13 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         "resource",
         2,
         expect![[r#"
-            0.50 s  Client A asks for the lock: create2 /locks/lock/x-72057594039238657-lock-, ephemeral and numbered.
-            1.66 s  Client B takes the lock (czxid 1:6) for granted: it sorts the queue by whole names, where its own comes first. By the numbers at their ends Client A (0) stands before it (1).
-            1.66 s  By what the servers have, nobody has granted it to Client B.
-            1.68 s  Resource answers Client B's read: x = 0. Nobody had granted it to Client B.
-            4.72 s  Resource accepts Client A's write x = 1 (token 1:4).
-            5.70 s  Client B sends write x = 1 with token 1:6.
-            5.72 s  Resource accepts Client B's write x = 1 (token 1:6). It replaces Client A's 1, which Client B never read. From here on no order of whole sections explains the resource: it is corrupted.
+            0.50 s  Client A asks for the lock (create2 /locks/lock/x-72057594039238657-lock-, ephemeral sequential).
+            1.66 s  Client B assumes that it holds the lock (czxid 1:6). Client B sorts the queue by full name, so its own entry comes first. In fact, Client A (number 0) is ahead of Client B (number 1).
+            1.66 s  The servers do not list Client B as the holder.
+            1.68 s  The resource returns x = 0 to Client B. The lock service had not granted Client B the lock.
+            4.72 s  The resource accepts Client A's write (x = 1, token 1:4).
+            5.70 s  Client B sends a write (x = 1) with token 1:6.
+            5.72 s  The resource accepts Client B's write (x = 1, token 1:6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent because critical sections have interleaved.
         "#]],
     );
     let runs_over = ensemble()
@@ -768,12 +768,12 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
         "client-b",
         1,
         expect![[r#"
-        0.50 s  Client A asks for the lock: create2 /locks/lock/da00-lock-, ephemeral and numbered.
-        0.66 s  Client A believes that it holds the lock (czxid 1:4).
-        1.66 s  Client B takes the lock (czxid 1:6) for granted: its number, -2147483648, is lower than 2147483647 of Client A, because the counter has run over.
-        1.66 s  By what the servers have, nobody has granted it to Client B.
-        1.66 s  Client B believes that it holds the lock (czxid 1:6). But nobody has granted it. Client A believes that of itself too: two believers, for 3.08 s.
-    "#]],
+            0.50 s  Client A asks for the lock (create2 /locks/lock/da00-lock-, ephemeral sequential).
+            0.66 s  Client A now thinks it holds the lock (czxid 1:4).
+            1.66 s  Client B assumes that it holds the lock (czxid 1:6). The counter has overflowed, so Client B's number (-2147483648) is lower than Client A's (2147483647).
+            1.66 s  The servers do not list Client B as the holder.
+            1.66 s  Client B now thinks it holds the lock (czxid 1:6). In fact, the lock service has not granted Client B the lock. Client A still thinks it holds the lock too, so there are two holders at once for 3.08 s.
+        "#]],
     );
 }
 
@@ -792,14 +792,14 @@ fn an_old_look_at_the_queue_leads_back_to_the_end_of_its_session() {
         "client-a",
         1,
         expect![[r#"
-         0.12 s  Client A asks for a place in the queue for the lock: create /locks/lock/da00-lock-, ephemeral and numbered.
-         0.24 s  Client A asks who stands in the queue for the lock: getChildren /locks/lock.
-         0.25 s  Client A is paused for 20 s.
-         6.00 s  ZooKeeper C has heard nothing of Client A's session for 4.96 s, and 4 s are allowed: it wants the session to end.
-         6.04 s  The session of Client A (number 0) expires. Client A has not heard of it yet.
-        20.25 s  Client A goes on.
-        20.25 s  Client A believes that it holds the lock (number 0). But that grant has ended already.
-    "#]],
+             0.12 s  Client A asks to join the queue for the lock (create /locks/lock/da00-lock-, ephemeral sequential).
+             0.24 s  Client A asks which clients are in the queue for the lock (getChildren /locks/lock).
+             0.25 s  Client A is paused for 20 s.
+             6.00 s  ZooKeeper C has not heard from Client A's session for 4.96 s. The session timeout is 4 s, so ZooKeeper C starts to expire the session.
+             6.04 s  Client A's session (number 0) expires. Client A has not yet learned that it got the lock.
+            20.25 s  Client A wakes up.
+            20.25 s  Client A now thinks it holds the lock (number 0). In fact, Client A has already lost the lock.
+        "#]],
     );
 }
 
@@ -813,9 +813,9 @@ fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
         "client-a",
         "5s",
         expect![[r#"
-        Client A waits for a majority: 3 of the 5 Redis masters must say yes, but Redis C, Redis D and Redis E are down.
-        because: crash at 0.00 s; decides: nothing
-    "#]],
+            Client A is waiting for a majority. The lock needs 3 of the 5 Redis nodes, but Redis C, Redis D and Redis E are down.
+            because: crash at 0.00 s; decides: nothing
+        "#]],
     );
     // Each client got two of the four live masters in its first attempt, and leaves its keys there.
     let split = Case::new(&[("x", 0)]).seed(2).until("9s").system("redlock");
@@ -835,9 +835,9 @@ fn where_no_majority_of_masters_can_be_had_it_is_said_what_is_missing() {
         "client-a",
         "800ms",
         expect![[r#"
-        Client A waits. It takes 3 of the 5 Redis masters. Client A has Redis A and Redis B; Client B has Redis C and Redis D. Client A asks again at 1.20 s.
-        because: nothing; decides: acquire at 1.20 s
-    "#]],
+            Client A is waiting. A client needs 3 of the 5 Redis nodes. Client A has a key on Redis A and Redis B. Client B has a key on Redis C and Redis D. Client A retries at 1.20 s.
+            because: nothing; decides: acquire at 1.20 s
+        "#]],
     );
 }
 
@@ -852,9 +852,9 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "15s",
         expect![[r#"
-        Client B waits for a majority: nothing is decided unless 2 of the 3 servers reach one another, but ZooKeeper B and ZooKeeper C are down.
-        because: crash at 2.00 s; decides: restart at 20.00 s
-    "#]],
+            Client B is waiting for a majority. A commit needs 2 of the 3 servers to be connected, but ZooKeeper B and ZooKeeper C are down.
+            because: crash at 2.00 s; decides: restart at 20.00 s
+        "#]],
     );
     let apart = case().edits("at 2s cut {zk-a}|{zk-b zk-c}; at 2s cut zk-b zk-c").run();
     waits(
@@ -862,9 +862,9 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "15s",
         expect![[r#"
-        Client B waits for a majority: nothing is decided unless 2 of the 3 servers reach one another, but the ways between them are cut.
-        because: cut at 2.00 s; decides: nothing
-    "#]],
+            Client B is waiting for a majority. A commit needs 2 of the 3 servers to be connected, but the links between the servers are cut.
+            because: cut at 2.00 s; decides: nothing
+        "#]],
     );
     let alone = case().edits("at 2s cut {client-b}|{zk-a zk-b zk-c}").run();
     waits(
@@ -872,9 +872,9 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "15s",
         expect![[r#"
-        Client B waits until a server lets it in again. It reaches none: the way to ZooKeeper A, ZooKeeper B and ZooKeeper C is cut.
-        because: session at 7.486 s; decides: nothing
-    "#]],
+            Client B is waiting to reconnect to a server. Every attempt fails because ZooKeeper A, ZooKeeper B and ZooKeeper C are unreachable.
+            because: session at 7.486 s; decides: nothing
+        "#]],
     );
     let forgets = case().set("lock.rewatch", "forget").edits("at 2s crash zk-b").run();
     waits(
@@ -882,17 +882,17 @@ fn where_an_ensemble_cannot_go_on_it_is_said_what_is_missing() {
         "client-b",
         "10s",
         expect![[r#"
-        Client B waits to be told that Client A's place in the queue for the lock is gone. But no server has its watch any more: nobody will tell it.
-        because: session at 3.043 s; decides: nothing
-    "#]],
+            Client B is waiting for Client A's entry to leave the queue for the lock. Client B will never be notified because the servers have lost its watch.
+            because: session at 3.043 s; decides: nothing
+        "#]],
     );
     waits(
         &forgets,
         "client-b",
         "25s",
         expect![[r#"
-        Client B waits to be told that Client A's place in the queue for the lock is gone. But no server has its watch any more: nobody will tell it. It is Client B's turn already.
-        because: session at 3.043 s; decides: nothing
-    "#]],
+            Client B is waiting for Client A's entry to leave the queue for the lock. Client B will never be notified because the servers have lost its watch. It is already Client B's turn.
+            because: session at 3.043 s; decides: nothing
+        "#]],
     );
 }

@@ -40,7 +40,8 @@ fn a_generic_event_gets_its_words_and_its_mark_from_its_row() {
         assert_eq!(event::kind(event), fault.word);
 
         let fill = |template| narrate::edit_text(run.names(), &run.compiled.edits[0], template);
-        let (sentence, label) = (fill(texts.sentence), fill(texts.mark.label));
+        let (mut sentence, label) = (fill(texts.sentence), fill(texts.mark.label));
+        sentence[..1].make_ascii_uppercase();
         assert!(!sentence.contains('{') && !label.contains('{'), "{sentence} {label}");
         assert_eq!(narrate::sentence(&run, id), sentence);
         for export in [narrate::log(&run), narrate::mermaid(&run), narrate::json(&run).to_string()]

@@ -103,7 +103,9 @@ fn the_fog_hides_what_only_an_observer_knows() {
         for node in ["client-a", "client-b", "lock-service", "resource"] {
             let eyes = eyes(&run, node);
             for line in shown(&run, eyes.node, &eyes.seen).1 {
-                for word in ["does not know", "late", "too:", "expired", "paused", "corrupted"] {
+                for word in
+                    ["still thinks", "stale", "at once", "expired", "paused", "inconsistent"]
+                {
                     assert!(!line.contains(word), "{node}: {line}");
                 }
             }

@@ -212,7 +212,7 @@ fn a_master_that_was_only_cut_off_grants_what_does_not_count_and_discards_it_lat
     // the new master.
     assert_eq!((v.double_grant, v.broken_promises), (1, 1));
     assert!(v.overlap_us > 0 && v.lost_updates == 1, "{v:?}");
-    assert!(shows(&run, "redis-a", "replica of") && shows(&run, "redis-b", "master"));
+    assert!(shows(&run, "redis-a", "replica of") && shows(&run, "redis-b", "primary"));
     assert!(shows(&run, "redis-a", "no copy"));
 }
 
@@ -231,7 +231,7 @@ fn a_master_that_comes_back_follows_its_successor() {
         for replica in ["redis-a", "redis-c"] {
             assert!(shows(&run, replica, "replica of"), "{files} {replica}");
         }
-        assert!(shows(&run, "redis-b", "master"));
+        assert!(shows(&run, "redis-b", "primary"));
     }
 }
 
@@ -261,7 +261,7 @@ fn of_two_fail_overs_the_later_one_holds_however_late_its_word_is() {
         .run();
     truths_are_apart(&run);
     assert!(run.edit_events.iter().all(Option::is_some));
-    assert!(shows(&run, "redis-c", "master"));
+    assert!(shows(&run, "redis-c", "primary"));
     for replica in ["redis-a", "redis-b"] {
         assert!(shows(&run, replica, "replica of"), "{replica}");
     }

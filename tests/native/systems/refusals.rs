@@ -72,7 +72,7 @@ fn a_renewal_without_a_grant_is_sent_and_lengthens_whatever_a_careless_one_finds
     }
     // PEXPIRE extends the key for any client. The holder's promise stays the same.
     let run = reaper("redis").set("lock.extend", "pexpire").set("lock.ttl", "3s").run();
-    assert!(log(&run).contains("Redis renews Worker's lease, as Reaper asked: 3 s from now."));
+    assert!(log(&run).contains("Redis renews the worker's lease for 3 s at Reaper's request."));
     assert_eq!(slept(&run, "reaper"), 2);
     let lease = |kind| {
         let intervals = run.judgement.intervals.iter();
@@ -193,8 +193,8 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
             _ => "Tries times out waiting for the lock.",
         };
         assert!(told.contains(right), "{system}: {told}");
-        assert!(!why.contains("answer"), "{system}: {why}");
-        assert!(why.contains("holds the lock: it must release it"), "{system}: {why}");
+        assert!(!why.contains("reply"), "{system}: {why}");
+        assert!(why.contains("free when the holder releases it"), "{system}: {why}");
         // Now the request reaches no server.
         let names = run.names();
         let servers = names.of_kind(NodeKind::Service).map(|node| names.node(node).id.as_str());
@@ -203,7 +203,8 @@ fn refused_too_late_and_unanswered_are_told_apart_and_programs_read_a_time_out()
         let run = case().edits(&cut).run();
         assert_eq!(slept(&run, "tries"), 1, "{system}");
         let (told, _) = end(&run);
-        let right = if system == "redlock" { "answered its last try" } else { "is unknown" };
+        let right =
+            if system == "redlock" { "replied to its last request" } else { "may or may not" };
         assert!(told.contains(right), "{system}: {told}");
     }
     let refused =
@@ -269,5 +270,5 @@ fn a_lock_that_is_called_lock_is_not_named_twice() {
     case.scenario.locks = vec!["lock".into(), "other".into()];
     let told = log(&case.run());
     assert!(told.contains("A asks for the lock “lock”."), "{told}");
-    assert!(told.contains("A asks for the lock other."), "{told}");
+    assert!(told.contains("A asks for the lock “other”."), "{told}");
 }

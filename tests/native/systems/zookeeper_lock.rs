@@ -70,7 +70,7 @@ fn four_words_of_a_program_do_what_acquire_does_message_by_message() {
             "Client B now watches the entry ahead of it in the queue.",
             "Client B sees no entry ahead of its own in the queue for the lock.",
             "Client B learns that it was granted the lock.",
-            "Client B learns that its release was accepted.",
+            "Client B learns that its release request succeeded.",
         ]
     "#]]
     .assert_debug_eq(&b);
@@ -149,7 +149,7 @@ fn a_waiter_woken_by_a_crash_before_it_looks_again_and_is_not_yet_first() {
             "Client C now watches the entry ahead of it in the queue.",
             "Client C sees no entry ahead of its own in the queue for the lock.",
             "Client C learns that it was granted the lock.",
-            "Client C learns that its release was accepted.",
+            "Client C learns that its release request succeeded.",
         ]
     "#]]
     .assert_debug_eq(&c);
@@ -280,7 +280,7 @@ fn an_orphan_stands_in_the_way_until_its_session_ends_and_one_with_letters_is_fo
             "Client A finds its entry in the queue for the lock.",
             "Client A sees no entry ahead of its own in the queue for the lock.",
             "Client A learns that it was granted the lock.",
-            "Client A learns that its release was accepted.",
+            "Client A learns that its release request succeeded.",
         ]
     "#]]
     .assert_debug_eq(&sentences(&found, "answer", "client-a"));
@@ -748,13 +748,16 @@ fn who_waits_is_told_for_whom_it_waits() {
     ];
     expect_test::expect![[r#"
         [
-            "Client B's create2 is on its way to ZooKeeper A.",
-            "Client B waits until Client A's place in the queue for the lock is gone. Client A (czxid 0:4) holds the lock: it must release it.",
-            "Client C waits until Client B's place in the queue for the lock is gone. Client A (czxid 0:4) holds the lock: it must release it.",
-            "Client B's connect is held where the way to ZooKeeper A is cut: the way has to heal.",
-            "Client B's connect is held where the way to ZooKeeper A is cut: the way has to heal.",
+            "Client B's “create2” request is on its way to ZooKeeper A.",
+            "Client B is waiting behind Client A's entry in the queue for the lock. Client A \
+             (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
+            "Client C is waiting behind Client B's entry in the queue for the lock. Client A \
+             (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
+            "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
+            "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
         ]
-    "#]].assert_debug_eq(&words);
+    "#]]
+    .assert_debug_eq(&words);
 }
 
 #[test]
@@ -785,7 +788,7 @@ fn a_client_that_asks_whether_its_znode_is_there_learns_that_it_is_gone() {
         [
             "Client A sees no entry ahead of its own in the queue for the lock.",
             "Client A learns that it was granted the lock.",
-            "Client A learns that its renewal was accepted.",
+            "Client A learns that its renewal request succeeded.",
             "Client A learns that it no longer holds the lock.",
         ]
     "#]]
@@ -821,8 +824,10 @@ fn a_silence_is_told_by_the_clock_that_counts_it() {
     let log = lockscope::narrate::log(&case.edits(edits).run());
     let line = log.lines().find(|line| line.contains("has not heard from")).expect("it ends");
     expect_test::expect![[r#"
-        " 6.500 s  ZooKeeper A  ZooKeeper A has heard nothing of Client A's session for 11.75 s by its own clock, and 10 s are allowed: it wants the session to end."
-    "#]].assert_debug_eq(&line);
+        " 6.500 s  ZooKeeper A  ZooKeeper A has not heard from Client A's session for 11.75 s by \
+         its own clock. The session timeout is 10 s, so ZooKeeper A starts to expire the session."
+    "#]]
+    .assert_debug_eq(&line);
 }
 
 #[test]

@@ -62,7 +62,7 @@ fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_ser
         assert_eq!((v.double_grant, v.broken_promises, v.corruption), (0, 0, 1), "{v:?}");
         assert!(v.overlap_us >= 1_000_000);
         let log = lockscope::narrate::log(&run);
-        assert!(log.contains("Client B takes the lock"), "{log}");
+        assert!(log.contains("Client B assumes that it holds the lock"), "{log}");
         assert!(log.contains("has not granted Client B the lock"), "{log}");
         assert!(!log.contains("granted the lock twice"), "{log}");
     }
@@ -143,10 +143,14 @@ fn a_client_that_waits_for_itself_says_so() {
     let words = [waits(&run, "client-a", 40_000), waits(&run, "client-b", 40_000)];
     expect_test::expect![[r#"
         [
-            "Client A waits until an earlier place of its own in the queue for the lock is gone. What Client A was granted earlier (czxid 0:4) still stands: it must end.",
-            "Client B waits until Client A's place in the queue for the lock is gone. Client A (czxid 0:4) holds the lock: it must release it.",
+            "Client A is waiting behind its own earlier entry in the queue for the lock. Client A \
+             still holds the lock from an earlier request (czxid 0:4), so it must wait until that \
+             lock is freed.",
+            "Client B is waiting behind Client A's entry in the queue for the lock. Client A \
+             (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
         ]
-    "#]].assert_debug_eq(&words);
+    "#]]
+    .assert_debug_eq(&words);
     let log = lockscope::narrate::log(&run);
     assert!(log.contains("will notify Client A when Client A's own earlier queue entry"), "{log}");
 }
@@ -186,15 +190,17 @@ fn a_client_that_enters_again_after_an_unanswered_create_asks_for_the_lock_again
         [
             [],
             [
-                "Client A loses the connection on which it awaited an answer to its request for the lock. Whether it was carried out is unknown.",
-                "Client A finds its place in the queue for the lock.",
-                "Client A has its place in the queue for the lock.",
-                "Client A finds nobody before it in the queue for the lock.",
+                "Client A is disconnected before it gets a reply to its request for the lock. The \
+                 request may or may not have taken effect.",
+                "Client A finds its entry in the queue for the lock.",
+                "Client A learns that it has joined the queue for the lock.",
+                "Client A sees no entry ahead of its own in the queue for the lock.",
                 "Client A learns that it was granted the lock.",
-                "Client A learns that its release was accepted.",
+                "Client A learns that its release request succeeded.",
             ],
         ]
-    "#]].assert_debug_eq(&notes);
+    "#]]
+    .assert_debug_eq(&notes);
     let v = &run.judgement.verdict;
     assert_eq!((v.grants, v.stalled, v.orphan_us), (1, 0, 2_000_000), "{v:?}");
 }

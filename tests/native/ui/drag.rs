@@ -258,7 +258,7 @@ fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapp
     let stale = found.stale.as_ref().expect("the write is stale before it does harm");
     // B is granted the lock at 10.35 s.
     assert_eq!(stale.harmful, Micros::from_millis(9_101));
-    expect_test::expect!["One millisecond more, and Client A's write balance = 90 (token 41) arrives after Client B's read of balance instead of before it."].assert_eq(&found.turned().unwrap_or_default());
+    expect_test::expect!["If the fault lasts 1 ms longer, Client A's write (balance = 90, token 41) comes after Client B's read of “balance” instead of before it."].assert_eq(&found.turned().unwrap_or_default());
     assert_eq!(found.label, "the pause of Client A");
     assert!(found.runs < 1_500, "{}", found.runs);
     assert_eq!(found.pictures(430).map(|p| p.len()), Some(2));
