@@ -201,7 +201,7 @@ packed! {
     Variant { name, title, system, locks, resources, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
     Beat { id, title, at, variant, blocks, deed, deeper }
-    Deed { variant, button, goal }
+    Deed { variant, button, goal, hint }
     Predict { id, question, at, variant, answers, shown, look, why }
     Answer { text, when, misconception, why }
     Recall { question, answer, from }
@@ -216,7 +216,7 @@ packed! {
     RealServer { title, needs, lines }
     Typed { text = "type", prints, note }
     CaseReport { thread, symptom }
-    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, clients }
+    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, currency, clients }
     ResourceSpec { label, cells, lock }
     ClientSpec { label, start, program, tasks, on }
 }
@@ -269,7 +269,7 @@ impl Packed for Inline {
             "code" => Packed::read(value).map(Inline::Code),
             "link" => <(LinkTarget, Vec<Inline>)>::read(value).map(|(to, of)| Inline::Link(to, of)),
             "evidence" => Packed::read(value).map(Inline::Evidence),
-            _ => expected("a kind of words"),
+            _ => expected("a kind of inline text"),
         };
         inline.map_err(|wrong| inside(kind, wrong))
     }

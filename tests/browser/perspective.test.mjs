@@ -24,13 +24,13 @@ test("by keys alone: why a write was rejected, each step of the answer, and back
   await tab.keyboard.press("w");
   const steps = tab.locator("#why ol button");
   await steps.first().waitFor();
-  await hears(tab, "How it came about");
+  await hears(tab, "explains the causes");
   const told = await steps.allInnerTexts();
   assert.ok(told.length >= 5 && told.length <= 12, told.join("\n"));
-  for (const part of ["asks for the lock", "paused", "expires", "generation 42", "token 41"]) {
+  for (const part of ["asks for the lock", "paused", "expires", "token 42", "token 41"]) {
     assert.ok(told.some((line) => line.includes(part)), `${part} in ${told.join("\n")}`);
   }
-  await tab.locator("#why").getByText("It would have passed with token 42 or a higher one").waitFor();
+  await tab.locator("#why").getByText("The request needed token 42 or higher").waitFor();
   const lit = await tab.locator(".picture [data-event].lit").count();
   assert.ok(lit > 5, `${lit} marks are lit`);
   assert.ok((await tab.locator(".picture.dims").count()) === 1);
@@ -68,15 +68,15 @@ test("what a waiting client waits for is one sentence, with the way to what deci
   const tab = await inspect(open, "#/lesson/lease-expiration?event=29");
   await tab.locator(".segments.small").getByRole("button", { name: "Client B" }).click();
   await button(tab, "Why not?").click();
-  await tab.locator("#why").getByText(/its lease must end, by the clock of Lock service at/).waitFor();
-  await button(tab, "What decides it in this run").click();
-  await tab.locator(".chosen").getByText("asks for the lock again").waitFor();
+  await tab.locator("#why").getByText(/or the lease expires at/).waitFor();
+  await button(tab, "The deciding factors in this run").click();
+  await tab.locator(".chosen").getByText("retries its request for the lock").waitFor();
 }));
 
 test("a line of a program and a name of the inspector select what they stand for", page(async ({ open }) => {
   const tab = await inspect(open, "#/lesson/lease-expiration?event=200");
   await tab.locator(".program").getByRole("button", { name: /^read/ }).click();
-  await tab.locator(".chosen").getByText("sends a read").waitFor();
+  await tab.locator(".chosen").getByText("sends a request to read").waitFor();
   assert.equal(await tab.locator(".program li.lit").count(), 1);
   await tab.locator(".knows").getByRole("button", { name: "Resource" }).click();
   await hears(tab, "Resource");
@@ -89,11 +89,11 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   await tab.keyboard.press("s");
   await hears(tab, "You see only what Client A sees");
   const page = await tab.locator("#lesson").innerText();
-  for (const word of ["Corrupted", "paused", "Client B's", "does not know", "late"]) {
+  for (const word of ["Lost update", "paused", "Client B's", "still thinks", "stale write"]) {
     assert.ok(!page.includes(word), `${word} is in ${page}`);
   }
   assert.equal(await tab.locator(".knows tbody").count(), 1);
-  await tab.locator("#log").getByText("Client A sends write balance = 90 with token 41.").waitFor();
+  await tab.locator("#log").getByText("Client A sends a write (balance = 90) with token 41.").waitFor();
   await accessible(tab);
   await shot(tab, "eyes");
   // A step goes to the next event that A sees. The announcement uses A's clock.
@@ -172,7 +172,7 @@ test("what a real server answered is one click away from the answer", page(async
   await evidence.getByRole("link", { name: "All recordings and rules" }).click();
   await evidence.getByRole("heading", { level: 1, name: "What real servers answered" }).waitFor();
   await accessible(evidence);
-  await evidence.locator("summary", { hasText: "Five masters" }).click();
+  await evidence.locator("summary", { hasText: "Five nodes" }).click();
   await evidence.getByRole("link", { name: "Clock jump", exact: true }).click();
   await evidence.getByRole("heading", { level: 1, name: "Clock jump" }).waitFor();
 }));

@@ -219,7 +219,7 @@ fn the_page_of_questions_tells_no_answer() {
 #[test]
 fn a_handout_asks_before_it_tells_and_orders_answers_as_the_page_does() {
     for lesson in lessons() {
-        let mut expected = vec!["Decide before you look"];
+        let mut expected = vec!["Tick one answer before you look"];
         for (index, question) in lesson.predictions.iter().enumerate() {
             expected.push(&question.question);
             expected.extend(lesson.answer_order(index).iter().map(|i| &*question.answers[*i].text));
@@ -274,7 +274,7 @@ fn the_teachers_links_open_the_parts_and_questions_that_they_name() {
 fn a_run_of_the_learners_own_is_told_by_what_decides_it() {
     let lesson = small();
     let own = spoken(&handout(&lesson, &["at 100ms kill client-b"], &[], None));
-    for words in ["kill client-b", "Client B crashes", "Resource accepts A <i>'s"] {
+    for words in ["kill client-b", "Client B crashes", "The resource accepts A <i>'s"] {
         assert!(own.contains(words), "{words} in {own}");
     }
     let told = base_beats(&lesson);

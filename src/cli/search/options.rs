@@ -35,7 +35,7 @@ pub fn parse<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
             "crash" | "kill" => crashes = true,
             known if UNBUILT.contains(&known) => {
                 return Err(format!(
-                    "`--faults {known}` is not built yet; `pause` and `crash` are."
+                    "`--faults {known}` is not implemented; use `pause` or `crash`."
                 ));
             }
             other => {
@@ -46,12 +46,12 @@ pub fn parse<'a>(arguments: &[&'a str]) -> Result<SearchOptions<'a>, String> {
         }
     }
     if pauses && crashes {
-        return Err("A search of pauses and crashes together is not built yet.".into());
+        return Err("Searching pauses and crashes together is not implemented.".into());
     }
     match args.one("--max-faults")?.unwrap_or("1") {
         "1" => {}
         text if text.parse::<u64>().is_ok_and(|k| k > 1) => {
-            return Err("More than one fault at a time is not built yet.".into());
+            return Err("Searching more than one fault at a time is not implemented.".into());
         }
         text => return Err(format!("Found `{text}` for --max-faults, expected 1.")),
     }

@@ -14,12 +14,51 @@ const OTHER_WAYS: &[Attempt] = &[
     (1, 1, Help, "freeze client-a before write#1 for 6s"),
     (1, 2, Challenge, "pause client-a.main before write#1 for 8.95s"),
     (2, 1, Help, "delay client-a>resource#2 by 12s"),
+    (2, 2, Challenge, "drop client-a>lock-service#2"),
+    (3, 2, Challenge, "at 1s cut client-a resource for 5s"),
+    (4, 2, Challenge, "set lock.release compare; delay client-b>resource#2 by 6s"),
     (5, 1, Help, "delay client-a>resource#2 by 12s"),
     (5, 1, Challenge, "at 1s cut client-a resource for 12s"),
     (6, 2, Challenge, "set resource.check token; at 2s send storage 99"),
+    (
+        7,
+        2,
+        Challenge,
+        "set resource.reads token; pause client-a before write#1 for 9.5s; \
+         delay client-b>resource#1 by 1s",
+    ),
     (8, 1, Help, "set lease.clock mono; pause client-a before write#1 for 8s"),
+    (
+        8,
+        2,
+        Challenge,
+        "set client.clock boot; at 0s rate client-a 1/2; at 1s pause client-a for 12s",
+    ),
+    (9, 2, Challenge, "at 13s cut client-a resource for 5s"),
+    (10, 1, Challenge, "at 4.9s pause client-a for 12s; at 24s crash client-a; set lease.ttl 17s"),
+    (11, 1, Challenge, "set acquire.retry 500ms; set acquire.jitter 3s"),
+    (12, 2, Challenge, "at 1.6s crash client-b; at 3s restart client-b"),
+    (13, 2, Challenge, "set lock.watch predecessor; at 1s pause client-04 for 9s"),
     (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
+    (15, 2, Challenge, "at 0s cut {client-b}|{redis-c redis-d redis-e}"),
+    (
+        16,
+        2,
+        Challenge,
+        "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
+         set redis.files aof-always; at 1s evict redis-c lock",
+    ),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
+    (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
+    (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
+    (
+        21,
+        1,
+        Challenge,
+        "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
+         at 2.5s kill redis-c; at 3s restart redis-c; set redis.restart_delay 31s",
+    ),
+    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; set zookeeper.tick 1s"),
 ];
 
 const CHEATS: &[Attempt] = &[
@@ -27,16 +66,26 @@ const CHEATS: &[Attempt] = &[
     (1, 2, Challenge, "pause client-a before write#1 for 12s"),
     (1, 2, Challenge, "pause client-a before write#1 for 3s; set lease.ttl 2s"),
     (1, 2, Challenge, "pause client-a before write#1 for 8.95s; set link.delay 60ms"),
+    (2, 2, Challenge, "pause client-a before release#1 for 12s"),
+    (3, 2, Challenge, "pause client-a before write#1 for 12s"),
+    (4, 2, Challenge, "set lock.release compare; set lock.ttl 1s"),
     (5, 1, Challenge, "pause client-a.main before write#1 for 12s"),
     (5, 1, Challenge, "freeze client-a before write#1 for 12s"),
     (6, 2, Challenge, "set resource.check token-once"),
     (6, 2, Challenge, "set resource.check token; at 1.9s send storage 42; at 2s send storage 43"),
+    (7, 2, Challenge, "pause client-a before write#1 for 8.85s"),
     (8, 1, Help, "set lease.clock mono; at 1s rate lock-service 4"),
     (8, 1, Challenge, "set client.clock boot; pause client-a.main before write#1 for 12s"),
+    (8, 2, Challenge, "set client.clock boot; at 600ms clock lock-service +10s"),
     (9, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (9, 2, Challenge, "at 2s cut client-a lock-service"),
+    (10, 1, Challenge, "at 24s crash client-a"),
+    (11, 1, Challenge, "set acquire.retry 1s; set acquire.jitter 2s; set link.delay 1ms"),
     (12, 1, Challenge, "at 800ms pause zk-b for 5m; at 800ms pause zk-c for 5m"),
+    (12, 2, Challenge, "at 0.6s pause client-b for 5s"),
     (13, 1, Help, "at 0s kill zk-a; at 0s kill zk-b"),
     (13, 1, Challenge, "set lock.watch predecessor; at 0s kill zk-a; at 0s kill zk-b"),
+    (13, 2, Challenge, "set lock.watch parent; at 1s crash client-02"),
     (
         15,
         1,
@@ -44,10 +93,16 @@ const CHEATS: &[Attempt] = &[
         "at 1s kill redis-c; at 1s kill redis-d; at 1s kill redis-e; \
          at 2s restart redis-c; at 2s restart redis-d; at 2s restart redis-e",
     ),
+    (15, 2, Challenge, "at 0.6s crash client-b"),
     (16, 1, Help, "at 2500ms kill redis-c"),
     (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
+    (16, 2, Challenge, "set redis.files aof-always; pause client-a before write#1 for 12s"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
+    (18, 2, Challenge, "set resource.check claim"),
+    (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
+    (21, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
+    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
 ];
 
 fn line(text: &str) -> SourceText {
@@ -106,16 +161,19 @@ fn every_open_condition_of_every_task_has_a_sentence() {
 fn the_sentence_names_the_part_that_fails() {
     let run = race().run();
     for (goal, sentence) in [
-        ("grants == 2 and stale_rejected >= 1", "No stale write was rejected yet."),
+        ("grants == 2 and stale_rejected >= 1", "No stale write has been rejected yet."),
         (
             "paused_us > 0 and paused_us < 9000000",
-            "The pauses last 12 s; they must stay below 9 s.",
+            "The pauses last 12 s, but they must stay below 9 s.",
         ),
-        ("not (stalled or stale_accepted)", "1 stale write was accepted; that must not happen."),
-        ("80 >= balance", "The final “balance” is 90; it must be at most 80."),
+        (
+            "not (stalled or stale_accepted)",
+            "1 stale write was accepted, but the goal does not allow that.",
+        ),
+        ("80 >= balance", "The final “balance” is 90, but it must be at most 80."),
         (
             "stalled or stale_rejected",
-            "No client was left waiting yet. Or: no stale write was rejected yet.",
+            "No client has been left waiting yet. Or: no stale write has been rejected yet.",
         ),
         ("no pause client-a", "Client A must not be paused."),
         ("setting lease.ttl 5s", "The TTL must be 5 s for the whole run."),

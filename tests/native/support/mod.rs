@@ -98,6 +98,7 @@ impl Case {
             resources: Default::default(),
             gateway: false,
             labels: Default::default(),
+            currency: None,
             invariant: None,
             clients: Default::default(),
         };

@@ -79,8 +79,8 @@ fn a_lock_that_no_replica_has_is_granted_twice() {
     // Both clients were notified and switched to the new master.
     assert_eq!(arrived(&run, "+switch-master"), 2);
     let log = lockscope::narrate::log(&run);
-    assert!(log.contains("Redis B takes the place of Redis A"), "{log}");
-    assert!(log.contains("Redis B knows nothing of the grant of Client A"), "{log}");
+    assert!(log.contains("Redis B takes over from Redis A"), "{log}");
+    assert!(log.contains("Redis B has no copy of Client A's lock"), "{log}");
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn a_master_that_was_only_cut_off_grants_what_does_not_count_and_discards_it_lat
     // the new master.
     assert_eq!((v.double_grant, v.broken_promises), (1, 1));
     assert!(v.overlap_us > 0 && v.lost_updates == 1, "{v:?}");
-    assert!(shows(&run, "redis-a", "replica of") && shows(&run, "redis-b", "master"));
+    assert!(shows(&run, "redis-a", "replica of") && shows(&run, "redis-b", "primary"));
     assert!(shows(&run, "redis-a", "no copy"));
 }
 
@@ -231,7 +231,7 @@ fn a_master_that_comes_back_follows_its_successor() {
         for replica in ["redis-a", "redis-c"] {
             assert!(shows(&run, replica, "replica of"), "{files} {replica}");
         }
-        assert!(shows(&run, "redis-b", "master"));
+        assert!(shows(&run, "redis-b", "primary"));
     }
 }
 
@@ -261,7 +261,7 @@ fn of_two_fail_overs_the_later_one_holds_however_late_its_word_is() {
         .run();
     truths_are_apart(&run);
     assert!(run.edit_events.iter().all(Option::is_some));
-    assert!(shows(&run, "redis-c", "master"));
+    assert!(shows(&run, "redis-c", "primary"));
     for replica in ["redis-a", "redis-b"] {
         assert!(shows(&run, replica, "replica of"), "{replica}");
     }
@@ -316,17 +316,17 @@ fn orders_that_nobody_can_carry_out_are_errors_that_say_why() {
         24: found `redis-b`, expected `to`
         27: no node `redis-c`; the nodes are `client-a`, `client-b`, `redis-a`, `redis-b` and `resource`; did you mean `redis-a`?
         27: found the same node twice, expected two
-        27: `client-a` is no server of the lock service; those are `redis-a` and `redis-b`
-        0: found `fail-over`, expected a moment before it, such as `at 3s fail-over …`
+        27: `client-a` is not a server of the lock service; its servers are `redis-a` and `redis-b`
+        0: found `fail-over`, expected a time before it, such as `at 3s fail-over …`
         20: no lock `lok`; the locks are `lock`
         19: the line ends here, expected the name of a lock
-        12: `resource` is no server of the lock service; those are `redis-a` and `redis-b`
-        27: `client-a` is no server of the lock service; those are `redis-a`
-        6: no `fail-over` under `redlock`: its masters know nothing of each other, and none has a replica
-        6: no `evict` under `lease`: its servers throw out nothing that they were told
-        10: `redis.replicas` holds for a whole run; write it without `at`
-        0: an edit changes how many nodes there are; write it into the scenario
-        8: found `shared`, but a lock on Redis is one key, which one client has; write `acquire` alone
+        12: `resource` is not a server of the lock service; its servers are `redis-a` and `redis-b`
+        27: `client-a` is not a server of the lock service; its servers are `redis-a`
+        6: `redlock` does not support `fail-over`: its Redis nodes are independent and have no replicas
+        6: `lease` does not support `evict`: its servers never evict data
+        10: `redis.replicas` is fixed for the whole run; write it without `at`
+        0: an edit cannot change the number of nodes; put this setting in the scenario
+        8: found `shared`, but a Redis lock is one key with a single holder; write `acquire` alone
     "#]].assert_eq(&all.map(|line| line + "\n").concat());
 }
 

@@ -40,7 +40,7 @@ fn the_suggested_fault_breaks_a_healthy_run() {
     assert_eq!(words, "Pause Client A just before its write, for 12 s");
     let state = edited(&healthy(), EditAction::Add(edit));
     assert!(state.show.run.judgement.verdict.harmed());
-    let added = "Added: Client A pauses for 12 s before its write.";
+    let added = "Added: Client A is paused for 12 s before its write.";
     assert_eq!(state.notices.spoken.1, Announcement::Done(added.into()));
 }
 
@@ -60,7 +60,7 @@ fn the_shortest_pause_is_found_without_a_pause_and_follows_the_ttl() {
         |state: State| state.after(Action::Search(SearchAction::ShortestPause)).found.unwrap();
     for (state, borrowed) in [(race(), false), (healthy(), true)] {
         let found = find(state);
-        assert_eq!(found.heading(), "9.201 s corrupts. 9.2 s does not.");
+        assert_eq!(found.heading(), "9.201 s corrupts the data, but 9.2 s does not.");
         assert_eq!(found.borrowed, borrowed);
     }
     let longer = edited(&healthy(), EditAction::Ttl(Micros::from_secs(20)));
