@@ -216,7 +216,7 @@ packed! {
     RealServer { title, needs, lines }
     Typed { text = "type", prints, note }
     CaseReport { thread, symptom }
-    Scenario { system, until, seed, settings, locks, cells, resources, gateway, invariant, labels, currency, clients }
+    Scenario { system, until, seed, settings, locks, cells, tables, resources, gateway, invariant, labels, currency, clients }
     ResourceSpec { label, cells, lock }
     ClientSpec { label, start, program, tasks, on }
 }

@@ -49,7 +49,9 @@ fn value(names: &Names, edit: &Edit, placeholder: &str) -> Option<String> {
         ("number", EditTarget::Message(.., number), ..) => number.to_string(),
         ("value", _, EditArgument::Token(token), _) => token.to_string(),
         ("value", _, EditArgument::Lock(word) | EditArgument::Value(word), _) => word.clone(),
-        ("value", _, EditArgument::Successor(id), _) => labels(names, std::slice::from_ref(id)),
+        ("value", _, EditArgument::Successor(id) | EditArgument::Client(id), _) => {
+            labels(names, std::slice::from_ref(id))
+        }
         ("rate", _, EditArgument::Rate(rate), _) => rate.to_string(),
         ("way", _, EditArgument::Step(by), _) => if *by < 0 { "back" } else { "forward" }.into(),
         ("sign", _, EditArgument::Step(by), _) => if *by < 0 { "−" } else { "+" }.into(),

@@ -310,6 +310,7 @@ impl Narrator<'_> {
             .iter()
             .map(|piece| match piece {
                 Piece::Word(word) => (*word).to_string(),
+                Piece::Name(name) => one_line(name),
                 Piece::Lock(lock) => self.short_lock(*lock),
                 Piece::Client(client) => self.label(*client),
                 Piece::Cell(cell) => one_line(self.run.names().cell(*cell)),

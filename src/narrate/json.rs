@@ -152,6 +152,7 @@ fn own(run: &Run, note: Option<&Testimony>) -> Option<Json> {
         ("lock", own.lock.map(|lock| run.names().lock(lock)).into()),
         ("value", own.value.map(|value| value.to_string()).into()),
         ("span_us", own.span.map(|span| span.0).into()),
+        ("text", own.text.as_deref().into()),
     ]))
 }
 

@@ -21,7 +21,7 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
             parts.push(narrator.truths(world, LockId(lock as u16), last));
         }
     }
-    let resources = run.names().of_kind(NodeKind::Gateway);
+    let resources = run.names().database.into_iter().chain(run.names().of_kind(NodeKind::Gateway));
     let resources = resources.chain(run.names().of_kind(NodeKind::Resource));
     parts.extend(resources.filter_map(|node| narrator.seen(world, node)));
     if parts.is_empty() {

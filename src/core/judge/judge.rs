@@ -304,8 +304,12 @@ impl Judge {
             // The client released a grant that it never learned of, after abandoning the attempt.
             state.given_up.get_or_insert((at, seen));
         }
-        if matches!(why, TruthEnd::Expired(_)) && state.term_end.is_none() {
-            // A promise that is tied to a session ends when the session expires.
+        let scope_ended = matches!(
+            why,
+            TruthEnd::Expired(_) | TruthEnd::SessionEnded | TruthEnd::TransactionEnded
+        );
+        if scope_ended && state.term_end.is_none() {
+            // A promise that is tied to a session or a transaction ends with it.
             state.given_up.get_or_insert((at, seen));
         }
         let broken = state.end_truth(at, said, seen);
@@ -313,6 +317,12 @@ impl Judge {
         if broken {
             self.out.verdict.broken_promises += 1;
             self.out.findings.push(Finding::Broken { event: seen, grant });
+        }
+        if why == TruthEnd::TransactionEnded
+            && let Some(belief) = self.belief_spans.get(&grant).and_then(|spans| spans.last())
+        {
+            // The commit was in flight since the belief ended, so the grant was not orphaned.
+            self.request_spans.entry((lock, client)).or_default().push((belief.1, at));
         }
         if let TruthEnd::Removed(by) = why {
             self.out.verdict.foreign_release += u64::from(by != client);

@@ -4,6 +4,8 @@
 //! assertions and the diagram all read that declaration. The judge ignores these events. If an event
 //! also begins or ends a grant, the system reports that in a second statement.
 
+use std::rc::Rc;
+
 use super::ids::{LockId, Token};
 use super::terms::Weight;
 use crate::sim::{Micros, ProcId};
@@ -20,9 +22,9 @@ pub struct EventSpec {
     pub weight: Weight,
     /// The sentence: `{node} rolls back the transaction of {client}.`
     ///
-    /// `{node}` is the reporting node. `{client}`, `{other}`, `{lock}`, `{token}`, `{value}` and
-    /// `{span}` are the fields of [`OwnEvent`]. The node's own perspective shows this sentence too,
-    /// so it must say only what the node knows.
+    /// `{node}` is the reporting node. `{client}`, `{other}`, `{lock}`, `{token}`, `{value}`,
+    /// `{span}` and `{text}` are the fields of [`OwnEvent`]. The node's own perspective shows this
+    /// sentence too, so it must say only what the node knows.
     pub says: &'static str,
     /// The mark on the node's lane in the diagram.
     pub mark: Option<EventMark>,
@@ -39,12 +41,13 @@ impl EventSpec {
             token: None,
             value: None,
             span: None,
+            text: None,
         }
     }
 }
 
 /// One occurrence of a system's own event. Set every field that its sentence or its mark names.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OwnEvent {
     /// The event's kind.
     pub spec: &'static EventSpec,
@@ -60,6 +63,8 @@ pub struct OwnEvent {
     pub value: Option<i64>,
     /// A duration.
     pub span: Option<Micros>,
+    /// A text from the scenario, such as a table's name or a program line.
+    pub text: Option<Rc<str>>,
 }
 
 /// How the diagram marks an event.

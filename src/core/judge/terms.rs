@@ -114,6 +114,17 @@ pub enum TruthEnd {
     Removed(ProcId),
     /// The service lost the grant in a restart, failover or eviction.
     Forgotten,
+    /// The session that held the lock was closed.
+    SessionEnded,
+    /// The transaction that held the lock committed or rolled back.
+    TransactionEnded,
+}
+
+impl TruthEnd {
+    /// Whether a lock ends this way when nothing goes wrong.
+    pub const fn is_routine(self) -> bool {
+        matches!(self, TruthEnd::Released | TruthEnd::TransactionEnded)
+    }
 }
 
 /// Why a client library no longer holds a lock. The client's belief ends too, except for
@@ -168,6 +179,8 @@ pub enum SectionEnd {
     Refused,
     /// The client lost its lock and undid its writes as far as it could.
     Undone,
+    /// The client sent the commit of its transaction.
+    Committed,
 }
 
 /// An operation at the resource, with its section, grant and token.
@@ -221,6 +234,8 @@ pub enum Rejection {
     NotHolder,
     /// The lock service did not answer the resource's inquiry.
     Unasked,
+    /// The database has ended the writer's session.
+    NoSession,
     /// The write's own condition does not hold.
     Unmet(Unmet),
 }

@@ -163,7 +163,7 @@ impl Testimony {
             Testimony::Wake(..) => "wake-up",
             Testimony::Free(_, why) => match why {
                 TruthEnd::Expired(_) => "expire",
-                TruthEnd::Released => "free",
+                TruthEnd::Released | TruthEnd::SessionEnded | TruthEnd::TransactionEnded => "free",
                 TruthEnd::Removed(_) => "remove",
                 TruthEnd::Forgotten => "forget",
             },
@@ -323,7 +323,7 @@ impl Testimony {
             | Testimony::Evict(_)
             | Testimony::Session(SessionState::Unsure | SessionState::Over)
             | Testimony::Refuse(_, _, Ask::Renew, _) => Weight::Decision,
-            Testimony::Free(_, why) if *why != TruthEnd::Released => Weight::Decision,
+            Testimony::Free(_, why) if !why.is_routine() => Weight::Decision,
             Testimony::Doubt(_, why) => match why {
                 BeliefEnd::Released | BeliefEnd::Exited | BeliefEnd::Crashed => Weight::Detail,
                 _ => Weight::Decision,

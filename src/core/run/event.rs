@@ -52,7 +52,10 @@ const KINDS: &[(&str, &str)] = &[
     ("queue", "The lock service adds a client to its queue."),
     ("wake-up", "The lock service notifies a waiting client of a change."),
     ("expire", "A lock expires."),
-    ("free", "The lock service frees a lock because its holder released it."),
+    (
+        "free",
+        "The lock service frees a lock at its release, or when its transaction or session ends.",
+    ),
     ("remove", "The lock service frees a lock at the request of a client that does not hold it."),
     ("forget", "The lock service loses its record of a lock."),
     ("stand", "A server becomes the leader, becomes a follower or starts to look for a leader."),
@@ -81,10 +84,7 @@ const KINDS: &[(&str, &str)] = &[
     ("mark", "The resource or its gateway accepts a claim. No cell changes."),
     ("admit", "A write passes the check of a resource or gateway, but is not applied yet."),
     ("forward", "A gateway forwards an operation to its resource."),
-    (
-        "void",
-        "A write is lost because the resource or gateway crashed before the write was applied.",
-    ),
+    ("void", "A write is never applied, because of a crash or a rollback."),
     (
         "inquire",
         "The resource asks the lock service whether a token belongs to the current holder.",

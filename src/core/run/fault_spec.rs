@@ -74,6 +74,8 @@ pub enum EditForm {
     FailOver,
     /// `at TIME WORD SERVER LOCK`
     Evict,
+    /// `at TIME WORD SERVER CLIENT`
+    Terminate,
     /// `[at TIME] WORD SETTING VALUE`
     Setting,
     /// `[at TIME] WORD RESOURCE TOKEN`

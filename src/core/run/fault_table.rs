@@ -367,6 +367,21 @@ pub static FAULTS: &[FaultSpec] = &[
             ),
         ]),
     },
+    FaultSpec {
+        word: "terminate",
+        form: EditForm::Terminate,
+        is_fault: true,
+        offered_as: None,
+        buttons: &[],
+        says: "{node} ends {value}’s session",
+        noun: "the end of {value}’s session",
+        event: None,
+        docs: native_only(&[(
+            "at TIME terminate SERVER CLIENT",
+            "at 4s terminate postgres client-a",
+            "An administrator ends the client’s session. The client finds out at its next request.",
+        )]),
+    },
 ];
 
 /// Leaves the reference out of the browser's download. The page never shows it.

@@ -51,7 +51,9 @@ pub struct Names {
     pub cells: Vec<String>,
     /// The lock that guards each cell.
     pub guards: Vec<LockId>,
-    /// The resource that holds each cell.
+    /// The server that keeps the scenario's `cells`, if no resource does.
+    pub database: Option<ProcId>,
+    /// The resource or server that holds each cell.
     pub homes: Vec<ProcId>,
     /// Jobs.
     pub jobs: Vec<String>,
@@ -100,6 +102,11 @@ impl Names {
     /// The name of a lock.
     pub fn lock(&self, lock: LockId) -> &str {
         self.locks.get(usize::from(lock.0)).map_or("?", String::as_str)
+    }
+
+    /// Whether a server keeps this cell, so that its writes belong to transactions.
+    pub fn is_in_database(&self, cell: CellId) -> bool {
+        self.homes.get(usize::from(cell.0)).is_some_and(|home| Some(*home) == self.database)
     }
 
     /// The name of a cell.

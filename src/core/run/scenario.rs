@@ -27,6 +27,9 @@ pub struct Scenario {
     /// The cells of the resource `resource`, guarded by the first lock.
     #[serde(default)]
     pub cells: Table<String, i64>,
+    /// The tables of a database, each with its columns after the key `id`.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub tables: Table<String, Vec<String>>,
     /// More resources, or resources guarded by other locks.
     #[serde(default)]
     pub resources: Table<String, ResourceSpec>,

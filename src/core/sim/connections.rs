@@ -142,6 +142,13 @@ impl<B: Clone> Network<B> {
         self.current[self.pair(opener, peer)]
     }
 
+    /// Whether a connection is still in use and carries messages in both directions.
+    pub fn is_intact(&self, conn: ConnId) -> bool {
+        let Conn { opener, peer, broken, .. } = self.conns[conn.0 as usize];
+        let cut = self.is_cut(opener, peer) || self.is_cut(peer, opener);
+        self.current(opener, peer) == Some(conn) && broken == [false; 2] && !cut
+    }
+
     /// The process that opened a connection.
     pub fn opener(&self, conn: ConnId) -> ProcId {
         self.conns[conn.0 as usize].opener

@@ -3,7 +3,7 @@
 
 use super::actor::Cx;
 use super::connections::{Arrival, Departure, InFlight, Slot};
-use super::domain::{ConnId, Domain, EventId, MsgId, ProcId};
+use super::domain::{ConnId, Domain, EventId, Halt, MsgId, ProcId};
 use super::kernel::{Due, Kernel};
 use super::plan::MessageFault;
 use super::process::InboxEntry;
@@ -16,9 +16,23 @@ impl<D: Domain> Cx<'_, D> {
     /// Sends a request to `to`, opening a connection if needed. `note` describes the purpose of the
     /// request.
     pub fn ask(&mut self, to: ProcId, body: D::Body, note: Option<D::Note>) -> MsgId {
-        let lives = [self.life(self.me), self.life(to)];
-        let conn = self.kernel.network.conn(self.me, to, lives);
+        let conn = self.connect(to);
         self.send(conn, body, note)
+    }
+
+    /// This process's connection to `to`, opened if there is none.
+    pub fn connect(&mut self, to: ProcId) -> ConnId {
+        let lives = [self.life(self.me), self.life(to)];
+        self.kernel.network.conn(self.me, to, lives)
+    }
+
+    /// Whether the peer's machine would acknowledge a TCP keepalive probe now. The machine of a
+    /// paused process does. The probe takes no time and leaves no event.
+    pub fn peer_answers(&self, conn: ConnId) -> bool {
+        let network = &self.kernel.network;
+        let peer = &self.kernel.procs[usize::from(network.other_end(conn, self.me).0)];
+        let machine_runs = peer.halt().is_none_or(|(how, _)| how == Halt::Pause);
+        peer.alive && !peer.exited && machine_runs && network.is_intact(conn)
     }
 
     /// Sends on a connection that a request came on.

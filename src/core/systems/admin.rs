@@ -22,14 +22,20 @@ pub enum AdminCommand {
     },
     /// Evicts the server's record of this lock.
     Evict(LockId),
+    /// Ends this client's sessions.
+    Terminate(ProcId),
 }
 
 impl AdminCommand {
+    /// The reason to give for a command that a system's model leaves out.
+    pub const NOT_MODELLED: &str = "the model of this system has no such command";
+
     /// The command's keyword in edits.
     pub const fn word(self) -> &'static str {
         match self {
             AdminCommand::Lead { .. } => "fail-over",
             AdminCommand::Evict(_) => "evict",
+            AdminCommand::Terminate(_) => "terminate",
         }
     }
 

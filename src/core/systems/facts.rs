@@ -10,6 +10,8 @@ use crate::sim::{Micros, ProcId};
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Piece {
     Word(&'static str),
+    /// A name from the scenario, such as that of a table.
+    Name(Rc<str>),
     Lock(LockId),
     Client(ProcId),
     Cell(CellId),

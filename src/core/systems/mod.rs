@@ -35,6 +35,7 @@ pub mod redis;
 mod resource;
 mod rules;
 mod settings;
+mod stored;
 mod system;
 mod vocabulary;
 mod wording;
@@ -42,8 +43,8 @@ pub mod zookeeper;
 
 pub use admin::AdminCommand;
 pub use client::{
-    Client, ClientCx, ClientState, LockCall, LockClient, LockStep, Op, Requests, asks,
-    link_origins, link_writes, parse_word,
+    CellAccess, CellCall, Client, ClientCx, ClientState, LockCall, LockClient, LockStep, Op,
+    Requests, asks, link_origins, link_writes, parse_word,
 };
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
@@ -53,6 +54,7 @@ pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};
+pub use stored::{KEY_COLUMN, Stored, TableSpec};
 pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;
 pub use wording::{NumberFormat, UNORDERED, Wording};
@@ -67,7 +69,13 @@ impl Registry {
     /// All built-in systems. Append new ones, because the schema lists them in this order.
     pub fn standard() -> Registry {
         Registry {
-            systems: vec![&lease::Lease, &redis::Redis, &redis::Redlock, &zookeeper::ZooKeeper],
+            systems: vec![
+                &lease::Lease,
+                &redis::Redis,
+                &redis::Redlock,
+                &zookeeper::ZooKeeper,
+                &postgres::Postgres,
+            ],
         }
     }
 

@@ -1,7 +1,9 @@
 //! Scenario settings: keys, value types, defaults, presets and parsing.
 
 use std::fmt;
+use std::rc::Rc;
 
+use super::stored::Stored;
 use crate::sim::{ClockKind, Micros, Table, instead, list, meant};
 
 /// The value type of a setting.
@@ -229,6 +231,7 @@ pub struct Settings {
     /// The scenario's locks, and numbers that are set for one of them.
     locks: Vec<String>,
     of_locks: Table<(&'static str, usize), u64>,
+    stored: Rc<Stored>,
 }
 
 impl Settings {
@@ -255,6 +258,17 @@ impl Settings {
     #[must_use]
     pub fn with_locks(self, locks: &[String]) -> Settings {
         Settings { locks: locks.to_vec(), ..self }
+    }
+
+    /// Sets the scenario's cells and tables.
+    #[must_use]
+    pub fn with_stored(self, stored: Stored) -> Settings {
+        Settings { stored: Rc::new(stored), ..self }
+    }
+
+    /// The scenario's cells and tables, for servers that store data.
+    pub fn stored(&self) -> &Rc<Stored> {
+        &self.stored
     }
 
     /// Splits `KEY.LOCK` into the numeric setting and the lock name.

@@ -48,6 +48,11 @@ pub trait System: Sync {
     fn examples(&self) -> &'static [Example] {
         &[]
     }
+    /// Whether the first server keeps the scenario's `cells` ([`Settings::stored`]) in place of the
+    /// node `resource`. Reads and writes then go through [`LockClient::access`].
+    fn keeps_cells(&self, _settings: &Settings) -> bool {
+        false
+    }
     /// The reason why the system has no shared locks, or `None` if it has them.
     fn exclusive(&self) -> Option<&'static str> {
         None
@@ -61,6 +66,7 @@ pub trait System: Sync {
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         Some(match order {
             AdminCommand::Lead { .. } => "it has no replica that could take over",
+            AdminCommand::Terminate(_) => AdminCommand::NOT_MODELLED,
             AdminCommand::Evict(_) => "its servers never evict data",
         })
     }

@@ -1,5 +1,8 @@
 //! The names of a scenario's locks, cells and jobs, for the parser of programs.
 
+use std::rc::Rc;
+
+use super::stored::Stored;
 use crate::judge::{CellId, LockId};
 use crate::sim::{LineError, ProcId, Scanner, Set, instead};
 
@@ -20,6 +23,10 @@ pub struct Vocabulary {
     pub stepless: Option<&'static str>,
     /// The gateway in front of all resources, if any.
     pub gateway: Option<ProcId>,
+    /// The server that keeps the scenario's `cells`, if no resource does.
+    pub database: Option<ProcId>,
+    /// The data for a system's own servers.
+    pub stored: Rc<Stored>,
     /// Job names, collected while parsing programs.
     pub jobs: Vec<String>,
     /// Cells that programs access under a lock other than their guard. Collected while parsing
@@ -41,6 +48,19 @@ impl Vocabulary {
         let guards = self.guards.iter().enumerate();
         let guards = guards.map(|(cell, lock)| (*lock, CellId(cell as u16)));
         guards.chain(self.under.iter().copied()).collect()
+    }
+
+    /// Parses a table name, and returns the table's index.
+    ///
+    /// # Errors
+    /// The name is unknown. The message suggests known names.
+    pub fn table(&self, s: &mut Scanner<'_>) -> Result<usize, LineError> {
+        let names: Vec<String> =
+            self.stored.tables.iter().map(|t| String::from(&*t.name)).collect();
+        if names.is_empty() {
+            return Err(s.expected("a table; declare one in the scenario’s `tables`"));
+        }
+        lookup(s, &names, "table")
     }
 
     /// Parses a cell name.

@@ -1,7 +1,7 @@
 //! Finds the bars beside a client's lifeline: belief, truth and promise.
 
 use super::model::Bar;
-use crate::judge::{Finding, Grant, IntervalKind, Testimony, TruthEnd};
+use crate::judge::{Finding, Grant, IntervalKind, Testimony};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, ProcId, Table};
 
@@ -42,8 +42,7 @@ pub(crate) fn bars(run: &Run) -> Vec<Bar> {
             IntervalKind::Truth => {
                 let by_time = |id: &EventId| {
                     let note = run.record.event(*id).note();
-                    let released = TruthEnd::Released;
-                    matches!(note, Some(Testimony::Free(_, why)) if *why != released)
+                    matches!(note, Some(Testimony::Free(_, why)) if !why.is_routine())
                 };
                 bars.push(Bar { cap: interval.ended.filter(by_time), ..bar });
             }

@@ -68,6 +68,12 @@ pub const KEYS: &[Key] = &[
     ),
     key("scenario.currency", "text", Some("none"), "The sign before a lost amount, such as `$`."),
     key(
+        "scenario.tables",
+        "table of lists of names",
+        Some("{}"),
+        "The tables of a database, each with its columns after the key `id`.",
+    ),
+    key(
         "scenario.gateway",
         "true or false",
         Some("false"),

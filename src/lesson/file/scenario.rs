@@ -18,6 +18,7 @@ impl FrontMatterReader<'_, '_> {
         let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
         let locks = self.optional(&mut f, "locks", Self::names);
         let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
+        let tables = self.optional(&mut f, "tables", Self::tables).unwrap_or_default();
         let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
         let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
         let invariant = self.optional(&mut f, "invariant", Self::words);
@@ -32,6 +33,7 @@ impl FrontMatterReader<'_, '_> {
             settings,
             locks: locks.unwrap_or_else(|| vec!["lock".into()]),
             cells,
+            tables,
             resources,
             gateway,
             invariant,
@@ -103,6 +105,14 @@ impl FrontMatterReader<'_, '_> {
             labels.insert(id, self.words(value).unwrap_or_default());
         }
         Some(labels)
+    }
+
+    fn tables(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
+        let mut tables = Table::new();
+        for (name, _, value) in self.entries(value)? {
+            tables.insert(name, self.names(value).unwrap_or_default());
+        }
+        Some(tables)
     }
 
     pub(super) fn resources(

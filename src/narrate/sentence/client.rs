@@ -147,6 +147,7 @@ pub(super) fn close(me: &str, number: u32, why: SectionEnd) -> String {
     let how = match why {
         SectionEnd::Crashed => return format!("{me} has crashed inside {section}."),
         SectionEnd::Aborted => return format!("{me} aborts {section}."),
+        SectionEnd::Committed => "to commit its transaction",
         SectionEnd::Released => "to release the lock",
         SectionEnd::Dropped => "because it no longer thinks it holds the lock",
         SectionEnd::StartedOver => "to start a new one",

@@ -89,6 +89,9 @@ impl Narrator<'_> {
                 let after = names.find(from).map_or_else(|| from.into(), |p| self.name(p));
                 format!("{me} receives the failover command to take over from {after}.")
             }
+            Some((_, EditArgument::Client(_))) => {
+                format!("An administrator tells {me} to end a session.")
+            }
             Some((_, EditArgument::Lock(lock))) => {
                 let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
                 let lock = self.lock(LockId(lock as u16));

@@ -1,7 +1,7 @@
 //! Fills in the sentence and the label of an event that a system defines for itself.
 
 use crate::judge::OwnEvent;
-use crate::narrate::format::{fill_template, span};
+use crate::narrate::format::{fill_template, one_line, span};
 use crate::narrate::narrator::Narrator;
 use crate::run::Run;
 use crate::sim::ProcId;
@@ -17,6 +17,7 @@ pub fn fill(run: &Run, node: ProcId, event: &OwnEvent, template: &str) -> String
             "lock" => narrator.lock(event.lock?),
             "token" => narrator.figure(event.token?),
             "value" => event.value?.to_string(),
+            "text" => one_line(event.text.as_ref()?),
             "span" => span(event.span?),
             _ => return None,
         })

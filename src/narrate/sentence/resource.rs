@@ -40,6 +40,10 @@ impl Narrator<'_> {
                 };
                 format!("{me} forwards {what}.")
             }
+            Testimony::Void(op, write, _) if self.run.names().is_in_database(op.cell) => {
+                let write = self.write(op, write, false);
+                format!("{me} discards {write} because it was not committed.")
+            }
             Testimony::Void(op, write, _) => {
                 let write = self.write(op, write, false);
                 format!("{me} loses {write} before it is applied.")
@@ -193,6 +197,7 @@ impl Narrator<'_> {
             Rejection::NotHolder => {
                 format!("{} did not confirm token {token} as the holder's token", self.service())
             }
+            Rejection::NoSession => "the client's session had ended".into(),
             Rejection::Unasked => format!("{} did not reply", self.service()),
             Rejection::Unmet(Unmet::Fresh) => format!("{cell} already existed"),
             Rejection::Unmet(Unmet::Cells) => "the write's condition failed".into(),

@@ -97,6 +97,11 @@ impl Narrator<'_> {
         let of_lock = if several { format!(" on {}", self.lock(lock)) } else { String::new() };
         let held = format!("{who}'s {}{token}", self.lock(lock).trim_start_matches("the "));
         let what = match why {
+            TruthEnd::SessionEnded | TruthEnd::TransactionEnded => {
+                let scope = if why == TruthEnd::SessionEnded { "session" } else { "transaction" };
+                let (lock, whose) = (self.lock(lock), self.whose(client));
+                return format!("{me} frees {lock} because {whose} {scope} has ended.");
+            }
             TruthEnd::Released => {
                 return format!("{me} frees {} because {who} has released it.", self.lock(lock));
             }

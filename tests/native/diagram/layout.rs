@@ -28,6 +28,7 @@ fn scenario(settings: &[(&str, &str)], clients: &[(&str, &str, &[&str])]) -> Sce
         locks: vec!["lock".into()],
         cells: Table::from([("balance".into(), 100)]),
         resources: Table::new(),
+        tables: Default::default(),
         gateway: false,
         labels: Default::default(),
         currency: None,

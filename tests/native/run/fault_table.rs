@@ -8,7 +8,8 @@ use crate::support::race;
 
 #[test]
 fn every_row_has_examples_that_select_it() {
-    let nodes = ["client-a", "client-b", "lock-service", "resource", "redis-a", "redis-b"];
+    let nodes =
+        ["client-a", "client-b", "lock-service", "resource", "redis-a", "redis-b", "postgres"];
     let run = race().run();
     for fault in FAULTS {
         assert!(

@@ -146,7 +146,10 @@ fn an_edit_knows_the_first_event_that_it_brought_about() {
                     }
                 }
                 (form, _) if form.names_message() => matches!(event.what, What::Send(..)),
-                (EditForm::Token | EditForm::FailOver | EditForm::Evict, _) => is(&["hand"]),
+                (
+                    EditForm::Token | EditForm::FailOver | EditForm::Evict | EditForm::Terminate,
+                    _,
+                ) => is(&["hand"]),
                 (_, "rate") => is(&["clock"]),
                 (_, "kill" | "power-off" | "shut-down") => is(&["crash"]),
                 (_, "restart") => is(&["restart", "start"]),

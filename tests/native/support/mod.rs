@@ -96,6 +96,7 @@ impl Case {
             locks: vec!["lock".into()],
             cells: cells.iter().map(|(n, v)| (n.to_string(), *v)).collect(),
             resources: Default::default(),
+            tables: Default::default(),
             gateway: false,
             labels: Default::default(),
             currency: None,
@@ -462,7 +463,9 @@ pub fn random_edit(draws: &mut Draws) -> String {
             format!("{timed} gateway.bypass {}", draws.pick(&["none", "client-a"]))
         }
         // The lock service of a busy scenario takes no admin commands.
-        (EditForm::FailOver | EditForm::Evict, _) => return random_edit(draws),
+        (EditForm::FailOver | EditForm::Evict | EditForm::Terminate, _) => {
+            return random_edit(draws);
+        }
     };
     match form.duration_word().filter(|_| form.needs_duration() || draws.up_to(2) > 0) {
         Some(word) => format!("{head} {word} {span}ms"),

@@ -66,6 +66,7 @@ fn own_events_have_whole_sentences_short_labels_and_known_placeholders() {
             token: Some(Token(1)),
             value: Some(1),
             span: Some(Micros(1)),
+            text: Some("text".into()),
         };
         assert_filled(&run, &event);
     }

@@ -198,8 +198,9 @@ impl Judge {
             self.out.findings.push(Finding::StaleRejected { event: id });
         }
         let own = op.grant.and_then(|g| self.grants.get(g));
-        // A failed write condition is a rejection that the writer asked for.
-        let wanted = matches!(why, Rejection::Unmet(_));
+        // A failed write condition is a rejection that the writer asked for. So is the end of
+        // its work with its session.
+        let wanted = matches!(why, Rejection::Unmet(_) | Rejection::NoSession);
         if !stale && !wanted && own.is_some_and(|g| g.truth_end.is_none()) {
             self.out.verdict.legit_rejected += 1;
             self.out.findings.push(Finding::LegitRejected { event: id });

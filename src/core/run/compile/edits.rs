@@ -70,6 +70,9 @@ impl Builder<'_> {
             ));
         }
         match &edit.argument {
+            EditArgument::Client(id) if !self.scenario.clients.contains_key(id) => {
+                Err((place_of(text, id), format!("found `{id}`, expected a client")))
+            }
             EditArgument::Lock(lock) if !names.locks.contains(lock) => {
                 let locks = list(names.locks.iter().map(String::as_str));
                 Err((place_of(text, lock), format!("no lock `{lock}`; the locks are {locks}")))
@@ -179,7 +182,7 @@ fn scheduled_fault(edits: &[Edit], index: usize, names: &Names) -> Option<Fault<
             let lock = cell.and_then(|c| names.guards.get(c)).copied().unwrap_or(LockId(0));
             Fault::Outside(node, by_hand(lock, Token(*token)))
         }
-        (EditForm::FailOver | EditForm::Evict, ..) => {
+        (EditForm::FailOver | EditForm::Evict | EditForm::Terminate, ..) => {
             let (command, [_, recipient]) = admin_command(edit, names, rank(edits, index))?;
             Fault::Outside(lane(names, recipient), command.body())
         }
@@ -199,6 +202,7 @@ fn admin_command<'e>(
         EditArgument::Successor(to) => {
             Some((AdminCommand::Lead { after: lane(names, node), number }, [node, to]))
         }
+        EditArgument::Client(id) => Some((AdminCommand::Terminate(lane(names, id)), [node, node])),
         EditArgument::Lock(lock) => {
             let lock = names.locks.iter().position(|l| l == lock).unwrap_or(0);
             Some((AdminCommand::Evict(LockId(lock as u16)), [node, node]))

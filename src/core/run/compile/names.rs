@@ -56,7 +56,8 @@ impl Builder<'_> {
             let (id, label) = ("gateway".to_string(), "Gateway".to_string());
             names.nodes.push(Node { id, label, kind: NodeKind::Gateway });
         }
-        if !s.cells.is_empty() || s.resources.is_empty() {
+        names.database = system.keeps_cells(settings).then_some(first);
+        if names.database.is_none() && (!s.cells.is_empty() || s.resources.is_empty()) {
             let (id, label) = ("resource".to_string(), "Resource".to_string());
             names.nodes.push(Node { id, label, kind: NodeKind::Resource });
         }
@@ -68,13 +69,22 @@ impl Builder<'_> {
         self.relabel(&mut names.nodes);
         tell_apart(&mut names.nodes);
         self.check_locks();
+        self.check_tables(settings);
         names.locks.clone_from(&s.locks);
         let gateway = names.of_kind(NodeKind::Gateway).next();
         let locks = s.locks.clone();
         let exclusive = system.exclusive();
         let stepless = system.stepless();
-        let vocabulary =
-            Vocabulary { locks, gateway, exclusive, stepless, ..Vocabulary::default() };
+        let (database, stored) = (names.database, settings.stored().clone());
+        let vocabulary = Vocabulary {
+            locks,
+            gateway,
+            exclusive,
+            stepless,
+            database,
+            stored,
+            ..Vocabulary::default()
+        };
         (names, vocabulary)
     }
 
@@ -102,6 +112,30 @@ impl Builder<'_> {
             if self.scenario.locks[..index].contains(lock) {
                 self.wrong(&path, 0, format!("two locks are called `{lock}`"));
             }
+        }
+    }
+
+    fn check_tables(&mut self, settings: &Settings) {
+        for table in &settings.stored().tables {
+            let path = ["tables", &table.name];
+            self.check_identifier(&path, &table.name);
+            for (index, column) in table.columns.iter().enumerate() {
+                self.check_identifier(&path, column);
+                if table.columns[..index].contains(column) {
+                    self.wrong(&path, 0, format!("the table already has a column `{column}`"));
+                }
+            }
+        }
+    }
+
+    fn check_identifier(&mut self, path: &[&str], name: &str) {
+        let good = |c: char| c.is_alphanumeric() || c == '_';
+        if !name.chars().all(good) || !name.starts_with(char::is_alphabetic) {
+            self.wrong(
+                path,
+                0,
+                format!("found `{name}`, expected a name of letters, digits and `_`"),
+            );
         }
     }
 
@@ -134,15 +168,16 @@ impl Builder<'_> {
     ) -> Vec<(CellId, i64)> {
         let s = self.scenario;
         let mut initial = Vec::new();
-        let mut add = |home: &str, cell: &str, value: i64, guard: LockId, names: &mut Names| {
-            let Some(home) = names.find(home) else { return };
-            initial.push((CellId(names.cells.len() as u16), value));
-            names.cells.push(cell.to_string());
-            names.guards.push(guard);
-            names.homes.push(home);
-        };
+        let mut add =
+            |home: Option<ProcId>, cell: &str, value: i64, guard: LockId, names: &mut Names| {
+                let Some(home) = home else { return };
+                initial.push((CellId(names.cells.len() as u16), value));
+                names.cells.push(cell.to_string());
+                names.guards.push(guard);
+                names.homes.push(home);
+            };
         for (cell, value) in &s.cells {
-            add("resource", cell, *value, LockId(0), names);
+            add(names.database.or(names.find("resource")), cell, *value, LockId(0), names);
         }
         let mut unknown = Vec::new();
         for (id, resource) in &s.resources {
@@ -155,7 +190,7 @@ impl Builder<'_> {
                 0
             });
             for (cell, value) in &resource.cells {
-                add(id, cell, *value, LockId(guard as u16), names);
+                add(names.find(id), cell, *value, LockId(guard as u16), names);
             }
         }
         for id in unknown {
@@ -183,11 +218,7 @@ impl Builder<'_> {
                 let by = if word { "a keyword of programs or assertions" } else { "another cell" };
                 self.wrong(&["cells", cell], 0, format!("the name `{cell}` is taken by {by}"));
             }
-            let good = |c: char| c.is_alphanumeric() || c == '_';
-            if !cell.chars().all(good) || !cell.starts_with(char::is_alphabetic) {
-                let message = format!("found `{cell}`, expected a name of letters, digits and `_`");
-                self.wrong(&["cells", cell], 0, message);
-            }
+            self.check_identifier(&["cells", cell], cell);
         }
     }
 }

@@ -5,11 +5,22 @@ use crate::run::edit::Edit;
 use crate::run::names::{Names, NodeKind};
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, ProcId, list, sort_by_key};
-use crate::systems::{SettingKind, Settings, SettingsError, System};
+use crate::systems::{KEY_COLUMN, SettingKind, Settings, SettingsError, Stored, System, TableSpec};
 
 /// The default settings of a scenario.
 pub(super) fn defaults(system: &dyn System, scenario: &Scenario) -> Settings {
-    Settings::defaults(system.settings(), system.presets()).with_locks(&scenario.locks)
+    let mut stored = Stored::default();
+    for (name, value) in &scenario.cells {
+        stored.cells.push((name.as_str().into(), *value));
+    }
+    for (name, others) in &scenario.tables {
+        let mut columns = vec![KEY_COLUMN.to_string()];
+        columns.extend_from_slice(others);
+        stored.tables.push(TableSpec { name: name.as_str().into(), columns });
+    }
+    Settings::defaults(system.settings(), system.presets())
+        .with_locks(&scenario.locks)
+        .with_stored(stored)
 }
 
 impl Builder<'_> {
@@ -17,7 +28,9 @@ impl Builder<'_> {
     pub(super) fn same_nodes(&mut self, system: &dyn System, settings: &Settings, names: &Names) {
         let first = ProcId(self.scenario.clients.len() as u16);
         let servers = system.servers(settings, self.scenario.locks.len(), first).len();
-        if servers != names.of_kind(NodeKind::Service).count() {
+        if servers != names.of_kind(NodeKind::Service).count()
+            || system.keeps_cells(settings) != names.database.is_some()
+        {
             let message =
                 "an edit cannot change the number of nodes; put this setting in the scenario";
             self.wrong(&["edits"], 0, message);

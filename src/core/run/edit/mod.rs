@@ -70,6 +70,8 @@ pub enum EditArgument {
     Token(i64),
     /// The server that replaces the target.
     Successor(String),
+    /// The client whose session ends.
+    Client(String),
     /// The name of a lock.
     Lock(String),
     /// The value of a setting.

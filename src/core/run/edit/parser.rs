@@ -99,6 +99,7 @@ impl EditParser<'_> {
             (EditForm::NodeStep(_), _) => EditArgument::Step(self.step()?),
             (EditForm::NodeRate(_), _) => EditArgument::Rate(self.rate()?),
             (EditForm::FailOver, _) => EditArgument::Successor(self.successor(target.node())?),
+            (EditForm::Terminate, _) => EditArgument::Client(self.node()?),
             (EditForm::Evict, _) => EditArgument::Lock(self.word("the name of a lock")?),
             (EditForm::Token, _) => EditArgument::Token(self.s.whole("a token, a whole number")?),
             (_, EditTarget::Setting(key)) => EditArgument::Value(self.value(key)?),

@@ -20,7 +20,9 @@ impl fmt::Display for Edit {
             EditArgument::Rate(rate) => write!(f, " {rate}")?,
             EditArgument::Token(token) => write!(f, " {token}")?,
             EditArgument::Successor(node) => write!(f, " to {node}")?,
-            EditArgument::Lock(text) | EditArgument::Value(text) => write!(f, " {text}")?,
+            EditArgument::Client(text) | EditArgument::Lock(text) | EditArgument::Value(text) => {
+                write!(f, " {text}")?
+            }
         }
         if let When::Before(word, number) = &self.when {
             write!(f, " before {word}#{number}")?;

@@ -3,13 +3,13 @@
 use std::ops::{Deref, DerefMut};
 
 use super::beliefs::ClientState;
-use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, Testimony, Token};
+use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, SectionEnd, Testimony, Token};
 use crate::sim::{Cx, Local, Micros, Outcome};
 use crate::systems::Locks;
 
 /// The context of a client library. It dereferences to the simulator's [`Cx`].
 pub struct ClientCx<'a, 'w> {
-    sim: &'a mut Cx<'w, Locks>,
+    pub(super) sim: &'a mut Cx<'w, Locks>,
     /// The client's beliefs and request numbers.
     pub state: &'a mut ClientState,
 }
@@ -58,6 +58,17 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     /// Ends the client's belief in a lock.
     pub fn doubt(&mut self, lock: LockId, why: BeliefEnd) {
         self.state.doubt(self.sim, lock, why);
+    }
+
+    /// Begins a section that continues through grants and repeated reads.
+    pub fn begin_transaction(&mut self, task: usize) {
+        self.state.work.begin_transaction(self.sim, task);
+    }
+
+    /// Ends a task's section. The same task releases the locks that end with it.
+    pub fn end_transaction(&mut self, task: usize, why: SectionEnd) {
+        self.state.work.releases(self.sim, task);
+        self.state.work.end(self.sim, task, why);
     }
 
     /// Ends a call: reports its outcome and resumes the task.

@@ -1,5 +1,6 @@
 //! The interface that a system's client library implements.
 
+use super::cell_calls::CellAccess;
 use super::context::ClientCx;
 use super::operations::LockStep;
 use crate::judge::{LockId, Mode};
@@ -46,6 +47,10 @@ pub trait LockClient {
     /// A task executes one of the system's [own words](crate::systems::System::words).
     fn call(&mut self, _cx: &mut ClientCx, _task: usize, _op: &OwnOp) -> Flow {
         Flow::Done(Outcome::Refused)
+    }
+    /// A task reads or writes a cell that the [servers keep](crate::systems::System::keeps_cells).
+    fn access(&mut self, _cx: &mut ClientCx, _access: CellAccess) -> Flow {
+        Flow::Done(Outcome::Rejected)
     }
     /// The process starts or restarts. A library with a persistent connection opens it here.
     fn on_start(&mut self, _cx: &mut ClientCx) {}

@@ -4,6 +4,7 @@
 //! operations are the same for all systems.
 
 mod beliefs;
+mod cell_calls;
 mod context;
 mod data_flow;
 mod facts;
@@ -14,10 +15,12 @@ mod requests;
 mod sections;
 
 pub use beliefs::ClientState;
+pub use cell_calls::{CellAccess, CellCall};
 pub use context::ClientCx;
 pub(super) use context::DeadlineStart;
 pub use data_flow::link_origins;
 pub use library::{LockCall, LockClient};
 pub use operations::{LockStep, Op, link_writes, parse_word};
+pub(super) use operations::{mode, optional_lock, within};
 pub use process::Client;
 pub use requests::{Requests, asks};

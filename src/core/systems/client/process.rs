@@ -3,13 +3,12 @@
 use std::rc::Rc;
 
 use super::beliefs::ClientState;
+use super::cell_calls::{CallKind, CellAccess, CellCall};
 use super::context::ClientCx;
 use super::library::{LockCall, LockClient};
 use super::operations::Op;
 use super::sections::OperationKind;
-use crate::judge::{
-    BeliefEnd, CellId, Cells, LockId, Mode, Rejection, Section, SectionEnd, Testimony, Write,
-};
+use crate::judge::{BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Testimony, Write};
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Expr, Flow, Micros, Outcome, ProcId, TimerId,
     Waiting,
@@ -29,22 +28,12 @@ enum ResourceOp {
 }
 
 #[derive(Clone, Copy, Debug)]
-enum ResourceCall {
-    Read { cell: CellId, place: usize },
-    Write { cell: CellId, number: u32 },
-    Claim { cell: CellId, within: Option<Micros> },
-}
-
-#[derive(Clone, Copy, Debug)]
 struct OpenCall {
     number: u64,
-    task: usize,
-    section: Section,
-    lock: LockId,
     home: ProcId,
     /// The connection that carried the request.
     conn: Option<ConnId>,
-    call: ResourceCall,
+    call: CellCall,
     timer: TimerId,
 }
 
@@ -57,6 +46,8 @@ pub struct Client {
     /// The cells that each lock covers.
     under: Vec<(LockId, CellId)>,
     homes: Vec<ProcId>,
+    /// The server that keeps cells. The library sends the operations on those.
+    database: Option<ProcId>,
     /// The gateway in front of the resources. This client may bypass it.
     gateway: Option<ProcId>,
     bypasses: bool,
@@ -78,6 +69,7 @@ impl Client {
             open: Vec::new(),
             under: vocabulary.locked(),
             homes: vocabulary.homes.clone(),
+            database: vocabulary.database,
             gateway: vocabulary.gateway,
             bypasses: settings.name("gateway.bypass") == id,
             id: id.into(),
@@ -111,12 +103,10 @@ impl Client {
             ResourceOp::Claim => OperationKind::Other,
         };
         let mut op = self.state.operation(cx, task, (cell, lock), kind);
-        let number = self.state.request();
         let site = (task, cx.pc(task));
-        let (name, request, note, call) = match action {
+        let (name, request, note, kind) = match action {
             ResourceOp::Read { place } => {
-                let call = ResourceCall::Read { cell, place };
-                ("read", Request::Read(op), Testimony::Read(op), call)
+                ("read", Request::Read(op), Testimony::Read(op), CallKind::Read { place })
             }
             ResourceOp::Write(mut write, condition) => {
                 let work = &mut self.state.work;
@@ -124,24 +114,28 @@ impl Client {
                 let known = work.known(op.section, cell);
                 let fresh = condition.as_deref() == Some(&Condition::Fresh);
                 let request = Request::Write(op, write, Terms { known, condition });
-                let call = ResourceCall::Write { cell, number: write.number };
+                let kind = CallKind::Write { number: write.number };
                 let name = if fresh { "insert" } else { "write" };
-                (name, request, Testimony::Write(op, write), call)
+                (name, request, Testimony::Write(op, write), kind)
             }
             ResourceOp::Claim => {
                 op.claims = true;
-                let call = ResourceCall::Claim { cell, within };
-                ("claim", Request::Claim(op), Testimony::Claim(op), call)
+                ("claim", Request::Claim(op), Testimony::Claim(op), CallKind::Claim)
             }
         };
+        let call = CellCall { task, op, within, kind };
+        if Some(home) == self.database {
+            let access = CellAccess { call, name, request, note };
+            return self.library.access(&mut ClientCx::new(cx, &mut self.state), access);
+        }
+        let number = self.state.request();
         let body = Body::new(name, number, request).with_token(op.token);
         let home = self.gateway.filter(|_| !self.bypasses).unwrap_or(home);
         cx.ask(home, body, Some(note));
         let conn = cx.connection(home);
         let until = cx.clock(ClockKind::Mono).plus(within.unwrap_or(self.timeout));
         let timer = cx.timer(ClockKind::Mono, until, number << 1 | 1);
-        let section = op.section;
-        self.open.push(OpenCall { number, task, section, lock, home, conn, call, timer });
+        self.open.push(OpenCall { number, home, conn, call, timer });
         Flow::Wait(Waiting { verb: name, on: home, until: Some(until) })
     }
 
@@ -150,6 +144,7 @@ impl Client {
         let home = |cell: usize| self.homes.get(cell).copied();
         let past = after.and_then(|cell| home(usize::from(cell.0)));
         let cells = self.under.iter().filter(|u| u.0 == lock).map(|u| u.1);
+        let cells = cells.filter(|c| home(usize::from(c.0)) != self.database);
         // Visit the resources in order, each once.
         let behind = cells.filter(|c| past.is_none() || home(usize::from(c.0)) > past);
         behind.min_by_key(|c| (home(usize::from(c.0)), *c))
@@ -186,62 +181,23 @@ impl Client {
         Some(call)
     }
 
-    fn answered(&mut self, cx: &mut Cx<'_, Locks>, call: OpenCall, reply: Reply) {
-        let outcome = match reply {
-            Reply::Value(value, version, served) => {
-                cx.note(Testimony::Learn(served));
-                if let ResourceCall::Read { cell, place } = call.call {
-                    cx.set_local(place, value);
-                    self.state.work.know(call.section, cell, version, true);
-                }
-                Outcome::Ok
-            }
-            Reply::Accepted(version) => {
-                cx.note(Testimony::Told(call.section, Outcome::Ok));
-                if let ResourceCall::Write { cell, .. } = call.call {
-                    self.state.work.know(call.section, cell, version, false);
-                }
-                Outcome::Ok
-            }
-            Reply::Claimed => {
-                cx.note(Testimony::Told(call.section, Outcome::Ok));
-                if let ResourceCall::Claim { cell, within } = call.call
-                    && let Some(next) = self.next_home(call.lock, Some(cell))
-                {
-                    self.at_resource(cx, call.task, (next, call.lock), within, ResourceOp::Claim);
-                    return;
-                }
-                Outcome::Ok
-            }
-            Reply::Rejected(why) => {
-                cx.note(Testimony::Told(call.section, Outcome::Rejected));
-                self.refused(cx, &call, why);
-                Outcome::Rejected
-            }
-        };
-        cx.finish(call.task, outcome);
-    }
-
-    fn refused(&mut self, cx: &mut Cx<'_, Locks>, call: &OpenCall, why: Rejection) {
-        if let ResourceCall::Write { number, .. } = call.call {
-            let outdated = matches!(why, Rejection::Version | Rejection::Unmet(_));
-            self.state.work.refused(cx, call.section, number, outdated);
-        }
-        // Another client has been granted the lock since, or the lock service denies this holder.
-        if matches!(why, Rejection::Lower(_) | Rejection::NotHolder) {
-            self.state.doubt(cx, call.lock, BeliefEnd::Refused);
+    fn answered(&mut self, cx: &mut Cx<'_, Locks>, call: CellCall, reply: Reply) {
+        let CellCall { task, op, within, .. } = call;
+        if matches!(reply, Reply::Claimed)
+            && let Some(next) = self.next_home(op.lock, Some(op.cell))
+        {
+            cx.note(Testimony::Told(op.section, Outcome::Ok));
+            self.at_resource(cx, task, (next, op.lock), within, ResourceOp::Claim);
+        } else {
+            ClientCx::new(cx, &mut self.state).cell_answered(call, reply);
         }
     }
 
-    fn unanswered(&mut self, cx: &mut Cx<'_, Locks>, call: OpenCall, outcome: Outcome) {
-        if let ResourceCall::Write { number, .. } = call.call {
-            self.state.work.unanswered(call.section, number);
-        }
-        cx.note(Testimony::Told(call.section, outcome));
+    fn unanswered(&mut self, cx: &mut Cx<'_, Locks>, open: OpenCall, outcome: Outcome) {
+        ClientCx::new(cx, &mut self.state).cell_failed(open.call, outcome);
         // A client that stops waiting abandons the connection. The next request opens a new one.
         // Messages on the old connection may still arrive after that request.
-        cx.hang_up(call.home, call.conn);
-        cx.finish(call.task, outcome);
+        cx.hang_up(open.home, open.conn);
     }
 }
 
@@ -257,8 +213,8 @@ impl Actor<Locks> for Client {
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
         match body.get::<Reply>() {
             Some(reply) => {
-                if let Some(call) = self.take(cx, body.request) {
-                    self.answered(cx, call, *reply);
+                if let Some(open) = self.take(cx, body.request) {
+                    self.answered(cx, open.call, *reply);
                 }
             }
             None => {
@@ -330,7 +286,7 @@ impl Actor<Locks> for Client {
                 Flow::Done(Outcome::Ok)
             }
             Op::Abort => {
-                state.work.abort(cx, task);
+                state.work.end(cx, task, SectionEnd::Aborted);
                 Flow::Done(Outcome::Ok)
             }
             Op::Job { name, writes } => {
@@ -378,7 +334,7 @@ impl Actor<Locks> for Client {
 
 impl Client {
     fn task_of_request(&self, number: u64) -> Option<usize> {
-        let call = self.open.iter().find(|c| c.number == number).map(|c| c.task);
+        let call = self.open.iter().find(|c| c.number == number).map(|c| c.call.task);
         call.or_else(|| self.library.task_of(number))
     }
 

@@ -51,6 +51,11 @@ impl<T> Requests<T> {
         self.open.iter().find(|r| r.0 == number).map(|r| &r.1)
     }
 
+    /// Whether no request is pending.
+    pub fn is_empty(&self) -> bool {
+        self.open.is_empty()
+    }
+
     /// Forgets all requests. Their timers die with the process.
     pub fn clear(&mut self) {
         self.open.clear();

@@ -26,6 +26,8 @@ struct OpenSection {
     locked: bool,
     /// The cells that the section read before it held a lock.
     read: Vec<CellId>,
+    /// The section is a transaction, so neither a grant nor a repeated read starts a new one.
+    transaction: bool,
 }
 
 /// The kind of an operation. It decides whether the operation continues the previous section.
@@ -86,14 +88,23 @@ impl Work {
         let name = Section { client: cx.me(), number, task: work.task };
         let (written, read) = (Vec::new(), Vec::new());
         let locked = !work.locks.is_empty();
-        work.section = Some(OpenSection { name, closed: None, written, locked, read });
+        work.section =
+            Some(OpenSection { name, closed: None, written, locked, read, transaction: false });
         cx.note(Testimony::Begin(name));
         name
     }
 
-    /// A task aborts its section.
-    pub(super) fn abort(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
-        self.of(cx, task).close(cx, SectionEnd::Aborted, false);
+    /// A task begins a section that is a transaction.
+    pub(super) fn begin_transaction(&mut self, cx: &mut Cx<'_, Locks>, task: usize) {
+        let name = self.begin(cx, task);
+        if let Some(section) = self.named(name) {
+            section.transaction = true;
+        }
+    }
+
+    /// A task ends its section.
+    pub(super) fn end(&mut self, cx: &mut Cx<'_, Locks>, task: usize, why: SectionEnd) {
+        self.of(cx, task).close(cx, why, false);
     }
 
     /// All sections end with their process.
@@ -110,7 +121,9 @@ impl Work {
         let alone = work.locks.iter().all(|l| *l == lock);
         work.locks.retain(|l| *l != lock);
         work.locks.push(lock);
-        let begun = |s: &&mut OpenSection| s.closed.is_none() && !s.locked && !s.read.is_empty();
+        let begun = |s: &&mut OpenSection| {
+            s.closed.is_none() && (s.transaction || !s.locked && !s.read.is_empty())
+        };
         match work.section.as_mut().filter(begun) {
             Some(section) => section.locked = true,
             None if alone => _ = self.begin(cx, task),
@@ -161,6 +174,7 @@ impl Work {
         kind: OperationKind,
     ) -> Section {
         let goes_on = |s: &&OpenSection| match s.closed {
+            None if s.transaction => true,
             None => !matches!(kind, OperationKind::Read(cell) if s.read.contains(&cell)),
             Some(SectionEnd::Dropped) => true,
             Some(SectionEnd::Released) => kind == OperationKind::Write,

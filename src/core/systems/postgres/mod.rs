@@ -1,3 +1,35 @@
-//! PostgreSQL: advisory locks, rows and transactions.
+//! PostgreSQL: advisory locks, rows and transactions, with an optional pool and a standby.
+//!
+//! The [`engine`] decides everything about locks and rows. The server around it adds time, the
+//! network and testimony:
+//!
+//! | file | content |
+//! |---|---|
+//! | `commands` | turns a client's command into a statement, and its result into a reply |
+//! | `grants`, `cells`, `rows` | do that for advisory locks, the scenario's cells and its tables |
+//! | `sessions` | the pool, timeouts and the ways in which a session ends |
+//! | `failover` | replication and promotion |
+//!
+//! The client is `client` (calls and their results) on top of `link` (its one connection).
 
+mod cells;
+mod client;
+mod commands;
 pub mod engine;
+mod events;
+mod facts;
+mod failover;
+mod grants;
+mod link;
+mod observer;
+mod protocol;
+mod rows;
+mod rules;
+mod server;
+mod sessions;
+mod settings;
+mod state;
+mod system;
+mod words;
+
+pub use system::Postgres;

@@ -37,6 +37,7 @@ impl Server {
         match order {
             // Only a replica of that master can take its place.
             AdminCommand::Lead { after, .. } => self.upstream.is_some_and(|u| u.master == *after),
+            AdminCommand::Terminate(_) => false,
             AdminCommand::Evict(lock) => {
                 let wall = clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
                 let key = LockKeys::of(*lock).lock;
@@ -50,6 +51,7 @@ impl Server {
         match order {
             AdminCommand::Lead { after, number } => self.take_over(cx, after, number),
             AdminCommand::Evict(lock) => self.throw_out(cx, lock),
+            AdminCommand::Terminate(_) => {}
         }
     }
 

@@ -62,8 +62,13 @@ impl System for Redis {
 
     fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
         let alone = settings.word("redis.replicas") == "0";
-        let lead = matches!(order, AdminCommand::Lead { .. });
-        (lead && alone).then_some("there is no replica; add one with `redis.replicas`")
+        match order {
+            AdminCommand::Lead { .. } => {
+                alone.then_some("there is no replica; add one with `redis.replicas`")
+            }
+            AdminCommand::Evict(_) => None,
+            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
+        }
     }
 
     fn servers(&self, settings: &Settings, locks: usize, first: ProcId) -> Vec<ServerSpec> {
@@ -128,8 +133,13 @@ impl System for Redlock {
     }
 
     fn cannot(&self, _settings: &Settings, order: AdminCommand) -> Option<&'static str> {
-        let lead = matches!(order, AdminCommand::Lead { .. });
-        lead.then_some("its Redis nodes are independent and have no replicas")
+        match order {
+            AdminCommand::Lead { .. } => {
+                Some("its Redis nodes are independent and have no replicas")
+            }
+            AdminCommand::Evict(_) => None,
+            AdminCommand::Terminate(_) => Some(AdminCommand::NOT_MODELLED),
+        }
     }
 
     fn deployment(&self, _settings: &Settings) -> Deployment {

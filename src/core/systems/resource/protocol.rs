@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::judge::{CellId, Cells, LockId, Operation, Rejection, Token, Write};
+use crate::judge::{CellId, Cells, LockId, Operation, Rejection, Token, Unmet, Write};
 use crate::sim::{EventId, Expr};
 use crate::systems::Body;
 
@@ -26,6 +26,30 @@ pub struct Terms {
     pub known: Option<u32>,
     /// The resource refuses the write unless this condition holds.
     pub condition: Option<Rc<Condition>>,
+}
+
+impl Terms {
+    /// Tests the terms against the cell's version and the values of all cells. With `by_version`,
+    /// every write must know the present version.
+    pub fn test(
+        &self,
+        version: u32,
+        by_version: bool,
+        values: &dyn Fn() -> Vec<i64>,
+    ) -> Result<(), Rejection> {
+        if by_version && self.known.ok_or(Rejection::Unread)? != version {
+            return Err(Rejection::Version);
+        }
+        let (holds, unmet) = match self.condition.as_deref() {
+            None => return Ok(()),
+            Some(Condition::Version) => {
+                (self.known.ok_or(Rejection::Unread)? == version, Unmet::Version)
+            }
+            Some(Condition::Fresh) => (version == 0, Unmet::Fresh),
+            Some(Condition::Cells(expr)) => (expr.eval(&values()) != 0, Unmet::Cells),
+        };
+        if holds { Ok(()) } else { Err(Rejection::Unmet(unmet)) }
+    }
 }
 
 /// A condition of a write, evaluated in the same step as the write.
@@ -69,13 +93,17 @@ pub enum Reply {
 impl Reply {
     /// Wraps this reply in a message.
     pub(super) fn body(self, request: u64, token: Option<Token>) -> Body {
-        let name = match self {
+        Body::new(self.name(), request, self).with_token(token)
+    }
+
+    /// The name of the reply's message.
+    pub fn name(self) -> &'static str {
+        match self {
             Reply::Value(..) => "value",
             Reply::Accepted(_) => "accepted",
             Reply::Claimed => "claimed",
             Reply::Rejected(_) => "rejected",
-        };
-        Body::new(name, request, self).with_token(token)
+        }
     }
 }
 

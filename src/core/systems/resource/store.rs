@@ -1,8 +1,8 @@
 //! The resource server: stores versioned cells and tracks operations between check and apply.
 
 use super::fencing::{Check, CheckedBy, Guard, Tokens};
-use super::protocol::{Condition, Reply, Request, Terms, Touch};
-use crate::judge::{CellId, Operation, Rejection, Testimony, Unmet, Write};
+use super::protocol::{Reply, Request, Terms, Touch};
+use crate::judge::{CellId, Operation, Rejection, Testimony, Write};
 use crate::sim::{
     Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Disk, Micros, MsgId, ProcId, Table,
 };
@@ -202,29 +202,14 @@ impl Resource {
 
     /// Checks a write's version and condition against the current cells.
     fn terms_hold(&self, op: &Operation, terms: &Terms) -> Result<(), Rejection> {
-        let version = self.cell(op.cell).version;
-        if self.guard.check == Check::Version {
-            match terms.known {
-                Some(known) if known == version => {}
-                Some(_) => return Err(Rejection::Version),
-                None => return Err(Rejection::Unread),
+        terms.test(self.cell(op.cell).version, self.guard.check == Check::Version, &|| {
+            let last = self.data.read().keys().map(|c| usize::from(c.0)).max().unwrap_or(0);
+            let mut values = vec![0; last + 1];
+            for (id, cell) in self.data.read() {
+                values[usize::from(id.0)] = cell.value;
             }
-        }
-        let unmet = match terms.condition.as_deref() {
-            None => return Ok(()),
-            Some(Condition::Version) if terms.known.is_none() => return Err(Rejection::Unread),
-            Some(Condition::Version) => (terms.known != Some(version)).then_some(Unmet::Version),
-            Some(Condition::Fresh) => (version > 0).then_some(Unmet::Fresh),
-            Some(Condition::Cells(expr)) => {
-                let last = self.data.read().keys().map(|c| usize::from(c.0)).max().unwrap_or(0);
-                let mut values = vec![0; last + 1];
-                for (id, cell) in self.data.read() {
-                    values[usize::from(id.0)] = cell.value;
-                }
-                (expr.eval(&values) == 0).then_some(Unmet::Cells)
-            }
-        };
-        unmet.map_or(Ok(()), |unmet| Err(Rejection::Unmet(unmet)))
+            values
+        })
     }
 
     /// Checks the preconditions and writes, atomically.

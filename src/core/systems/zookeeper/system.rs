@@ -67,6 +67,7 @@ impl System for ZooKeeper {
             AdminCommand::Lead { .. } => {
                 "its servers elect their own leader; crash the leader or cut it off"
             }
+            AdminCommand::Terminate(_) => AdminCommand::NOT_MODELLED,
             AdminCommand::Evict(_) => "its servers never evict data",
         })
     }

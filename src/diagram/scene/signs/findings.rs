@@ -74,7 +74,7 @@ pub(super) fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding)
             Some(Sign { node: section.client, of_finding: true, ..made })
         }
         Finding::InvariantBroken { event: id } => {
-            let home = run.names().of_kind(NodeKind::Resource).next()?;
+            let home = run.names().of_kind(NodeKind::Resource).next().or(run.names().database)?;
             let made = Sign::new(*id, event, SignKind::Notice, Role::Danger, &["wrong", "data"]);
             Some(Sign { node: home, of_finding: true, ..made })
         }

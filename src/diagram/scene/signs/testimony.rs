@@ -45,6 +45,9 @@ pub(super) fn of_testimony(
             make(SignKind::Bare, Role::Ink, &[&format!("{token}passes,"), "not written"])
                 .map(|made| Sign { needed: true, ..made })
         }
+        Testimony::Void(op, ..) if run.names().is_in_database(op.cell) => {
+            make(SignKind::Bare, Role::Fenced, &["write", "discarded"])
+        }
         Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "lost"]),
         Testimony::Hand(_, token, None) => {
             let words = [format!("{} by hand,", figure(*token)), "accepted".to_string()];
@@ -60,7 +63,10 @@ pub(super) fn of_testimony(
             // A paused service reports the expiry only on resume. The truth ended at the deadline.
             Some(Sign { at: *at, strong: true, ..made })
         }
-        Testimony::Free(grant, why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten)) => {
+        Testimony::Free(
+            grant,
+            why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten | TruthEnd::SessionEnded),
+        ) => {
             let role = if findings.broken.contains(&id) { Role::Danger } else { Role::Ink };
             make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
         }
@@ -226,6 +232,7 @@ fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [
         Rejection::Unread => "never read".into(),
         Rejection::Unclaimed => format!("{token} unclaimed"),
         Rejection::NotHolder => format!("{token} not current"),
+        Rejection::NoSession => "no session".into(),
         Rejection::Unasked => "cannot verify".into(),
         Rejection::Unmet(Unmet::Fresh) => "exists".into(),
         Rejection::Unmet(Unmet::Cells) => "condition failed".into(),
@@ -268,7 +275,8 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     }
     match why {
         TruthEnd::Expired(_) => format!("{name} expires"),
-        TruthEnd::Released => format!("{name} released"),
+        TruthEnd::SessionEnded => "session ends".into(),
+        TruthEnd::Released | TruthEnd::TransactionEnded => format!("{name} released"),
         TruthEnd::Removed(by) => format!("{} deletes {token}", short(run, by)).trim_end().into(),
         TruthEnd::Forgotten => format!("{name} lost"),
     }

@@ -83,7 +83,12 @@ impl Plot<'_> {
                 if self.has_room_for(id) || !found.is_empty() {
                     self.draw(Some(*message), Arrow { token: op.token, ..Arrow::NEWS });
                     let note = self.result(id, op, write, harm, found);
-                    self.notes.push(Note { message: Some(*message), node: event.node, ..note });
+                    // A transaction's write takes effect when its commit arrives.
+                    let message = match run.names().is_in_database(op.cell) {
+                        true => self.request(id, op.section.client),
+                        false => Some(*message),
+                    };
+                    self.notes.push(Note { message, node: event.node, ..note });
                 }
             } else if let Some(harm) = harm {
                 match explained.filter(|_| follows) {

@@ -49,6 +49,11 @@ impl Plot<'_> {
                 // Red is for what a client loses.
                 Some(Testimony::Grant { .. } | Testimony::Mint(..)) => note.role = Role::Stale,
                 Some(Testimony::Free(grant, why)) => self.word_end(&mut note, *grant, *why),
+                Some(Testimony::Own(own)) if own.span.is_none() => {
+                    // An event with a duration comes from a timer, not from a request.
+                    let request = own.client.and_then(|client| self.request(sign.event, client));
+                    self.draw(request, Arrow::ROUTINE);
+                }
                 Some(Testimony::Reject(_, None, _) | Testimony::Mark(_)) => {
                     note.message = self.trigger(sign.event);
                 }

@@ -53,6 +53,7 @@ impl<'r> Plot<'r> {
             let (role, wordings) = match kind {
                 _ if state.down == nodes.len() => (Role::Muted, vec!["down".into()]),
                 NodeKind::Resource => self.stored(node, &state),
+                NodeKind::Service if run.names().homes.contains(&node) => self.stored(node, &state),
                 NodeKind::Service => (Role::Muted, self.holders(&state)),
                 NodeKind::Client | NodeKind::Gateway => state.thought(),
             };

@@ -48,6 +48,9 @@ impl Plot<'_> {
         }
         let client = client.map(|client| short(run, client)).unwrap_or_default();
         let words = match event.note() {
+            Some(Testimony::Own(_)) => event
+                .message()
+                .map(|message| format!("sends {}", run.record.message(message).body.name)),
             Some(note) => statement(run, note, &client),
             None => self.happening(event),
         };

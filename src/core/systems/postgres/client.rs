@@ -1,0 +1,376 @@
+//! The client library: sends a program's statements, and tracks its transaction and its locks.
+
+use std::rc::Rc;
+
+use super::engine::{Scope, SqlState, TransactionStatus};
+use super::events::{NO_ANSWER, NOT_SENT, PING, STATEMENT};
+use super::link::{Link, LinkState};
+use super::protocol::{Command, Hold, Packet, Patience, Reply, Request, Response, spell};
+use super::rows::int;
+use super::words::Instruction;
+use crate::judge::{Ask, BeliefEnd, LockId, Mode, OwnEvent, SectionEnd, Testimony};
+use crate::sim::{ClockKind, ConnId, Flow, Local, Micros, Outcome, ProcId, Waiting};
+use crate::systems::{
+    Body, CellAccess, CellCall, ClientCx, LockCall, LockClient, OwnOp, Requests, Settings, asks,
+};
+
+/// An instruction that a task waits for.
+#[derive(Clone)]
+struct Call {
+    task: usize,
+    verb: &'static str,
+    command: Command,
+    /// The testimony for sending the command.
+    note: Option<Testimony>,
+    within: Option<Micros>,
+    kind: CallKind,
+}
+
+#[derive(Clone, Copy)]
+enum CallKind {
+    Once,
+    /// An `acquire`, which retries until its deadline.
+    Acquire(Option<Local>),
+    Cell(CellCall),
+}
+
+#[derive(Clone)]
+pub(super) struct PostgresClient {
+    settings: Rc<Settings>,
+    link: Link,
+    /// The calls that wait for a connection, for a reply, and for their retry.
+    unsent: Vec<Call>,
+    sent: Requests<Call>,
+    resting: Requests<Call>,
+    holds: Vec<Hold>,
+    /// The program is between `begin` and `commit` or `rollback`.
+    in_transaction: bool,
+    /// The session was lost with a transaction or a lock. The rest of that work must not run on a
+    /// new session, where nothing would protect it.
+    interrupted: bool,
+}
+
+impl PostgresClient {
+    pub(super) fn new(settings: &Settings, servers: &[ProcId]) -> PostgresClient {
+        PostgresClient {
+            settings: Rc::new(settings.clone()),
+            link: Link::new(servers),
+            unsent: Vec::new(),
+            sent: Requests::default(),
+            resting: Requests::default(),
+            holds: Vec::new(),
+            in_transaction: false,
+            interrupted: false,
+        }
+    }
+
+    fn timeout(&self) -> Micros {
+        self.settings.span("request.timeout")
+    }
+
+    fn lock(
+        &mut self,
+        cx: &mut ClientCx,
+        call: LockCall,
+        patience: Patience,
+        kind: CallKind,
+    ) -> Flow {
+        let LockCall { task, lock, mode, within } = call;
+        let scoped = self.in_transaction && self.settings.word("lock.scope") == "auto";
+        let scope = if scoped { Scope::Transaction } else { Scope::Session };
+        let command = Command::Lock(Hold { lock, mode, scope }, patience);
+        let note = asks(lock, Ask::Acquire, true, within);
+        self.submit(cx, Call { task, verb: "acquire", command, note, within: None, kind })
+    }
+
+    fn submit(&mut self, cx: &mut ClientCx, call: Call) -> Flow {
+        let reset = self.link.state == LinkState::Reset;
+        let starts_over = match call.command {
+            Command::Begin => true,
+            Command::Lock(..) => !self.in_transaction,
+            _ => false,
+        };
+        self.interrupted &= !starts_over;
+        let fails = reset || self.interrupted;
+        if fails {
+            cx.note(Testimony::Own(NOT_SENT.event()));
+        }
+        if reset {
+            self.lose_session(cx, Outcome::Closed);
+        }
+        self.track(cx, &call, fails);
+        if fails {
+            return Flow::Done(Outcome::Closed);
+        }
+        let until = match call.kind {
+            CallKind::Acquire(until) => until,
+            _ => Some(cx.clock(ClockKind::Mono).plus(call.within.unwrap_or(self.timeout()))),
+        };
+        let verb = call.verb;
+        self.send(cx, call);
+        Flow::Wait(Waiting { verb, on: self.link.host(), until })
+    }
+
+    /// Begins or ends the transaction, section and beliefs that a call begins or ends.
+    fn track(&mut self, cx: &mut ClientCx, call: &Call, fails: bool) {
+        match call.command {
+            Command::Begin => {
+                self.in_transaction = true;
+                cx.begin_transaction(call.task);
+            }
+            Command::Commit | Command::Rollback => {
+                (self.in_transaction, self.interrupted) = (false, false);
+                let commits = matches!(call.command, Command::Commit) && !fails;
+                let end = if commits { SectionEnd::Committed } else { SectionEnd::Aborted };
+                cx.end_transaction(call.task, end);
+                self.drop_holds(cx, Scope::Transaction, BeliefEnd::Released);
+            }
+            Command::Unlock(lock, _) => {
+                self.interrupted &= self.in_transaction;
+                if let Some(index) = self.session_hold(lock) {
+                    self.drop_hold(cx, index, BeliefEnd::Released);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn session_hold(&self, lock: LockId) -> Option<usize> {
+        self.holds.iter().rposition(|hold| hold.lock == lock && hold.scope == Scope::Session)
+    }
+
+    fn drop_hold(&mut self, cx: &mut ClientCx, index: usize, why: BeliefEnd) {
+        let lock = self.holds.remove(index).lock;
+        if self.holds.iter().all(|hold| hold.lock != lock) {
+            cx.doubt(lock, why);
+        }
+    }
+
+    fn drop_holds(&mut self, cx: &mut ClientCx, scope: Scope, why: BeliefEnd) {
+        while let Some(index) = self.holds.iter().position(|hold| hold.scope == scope) {
+            self.drop_hold(cx, index, why);
+        }
+    }
+
+    fn send(&mut self, cx: &mut ClientCx, mut call: Call) {
+        if self.link.state == LinkState::Closed {
+            self.link.open(cx, self.timeout());
+        }
+        let LinkState::Open(conn) = self.link.state else { return self.unsent.push(call) };
+        let (mut within, mut token) = (Some(call.within.unwrap_or(self.timeout())), None);
+        match (&mut call.command, call.kind) {
+            // The server enforces the limit, so that the session survives it.
+            (Command::Lock(_, Patience::Wait(limit)), CallKind::Acquire(until)) => {
+                *limit = until.map(|until| cx.clock(ClockKind::Mono).until(until));
+                within = limit.map(|limit| limit.plus(self.timeout()));
+            }
+            (_, CallKind::Cell(cell)) => token = cell.op.token,
+            _ => {}
+        }
+        let (number, packet) =
+            (cx.state.request(), Packet(conn, Request::Run(call.command.clone())));
+        let body = Body::new(call.verb, number, packet).with_token(token).spelled(spell);
+        cx.send(conn, body, call.note.clone());
+        if let Some(Testimony::Ask { first, .. }) = &mut call.note {
+            *first = false;
+        }
+        self.sent.add(cx, number, within, call);
+    }
+
+    fn answered(&mut self, cx: &mut ClientCx, call: Call, reply: &Reply) {
+        match (reply, &call.command, call.kind) {
+            (Reply::Granted(grant, token), Command::Lock(hold, _), _) if cx.waits(call.task) => {
+                self.holds.push(*hold);
+                cx.acquired((call.task, hold.lock), hold.mode, *grant, *token, None);
+            }
+            // The task was stopped, so no client code consumes the grant.
+            (Reply::Granted(..), ..) => self.end(cx, call, Outcome::Lost),
+            (Reply::Error(SqlState::LOCK_NOT_AVAILABLE), Command::Lock(hold, _), _) => {
+                cx.too_late(call.task, hold.lock, Outcome::Timeout);
+            }
+            (Reply::Cell(reply), _, CallKind::Cell(cell)) => cx.cell_answered(cell, *reply),
+            (Reply::Row(row), Command::Rows(statement, _), _) => {
+                for (column, local) in &statement.outputs {
+                    cx.set_local(*local, int(&row[*column]));
+                }
+                cx.finish(call.task, Outcome::Ok);
+            }
+            (Reply::False | Reply::NoRow, ..) => self.end(cx, call, Outcome::Refused),
+            (Reply::Error(_) | Reply::RolledBack, ..) => self.end(cx, call, Outcome::Rejected),
+            _ => self.end(cx, call, Outcome::Ok),
+        }
+    }
+
+    /// Ends a call, or schedules the retry of an `acquire`.
+    fn end(&mut self, cx: &mut ClientCx, call: Call, outcome: Outcome) {
+        let retries = outcome == Outcome::Refused || outcome.unknown() && !self.interrupted;
+        match (&call.command, call.kind) {
+            (Command::Lock(hold, _), CallKind::Acquire(until)) if retries => {
+                let pause = self.settings.span("acquire.retry");
+                if until.is_some_and(|until| cx.clock(ClockKind::Mono).plus(pause) >= until) {
+                    return cx.too_late(call.task, hold.lock, outcome);
+                }
+                let number = cx.state.request();
+                self.resting.add(cx, number, Some(pause), call);
+            }
+            (Command::Lock(hold, _), _) => cx.answer(call.task, hold.lock, Ask::Acquire, outcome),
+            (Command::Unlock(lock, _), _) => cx.answer(call.task, *lock, Ask::Release, outcome),
+            (_, CallKind::Cell(cell)) => cx.cell_failed(cell, outcome),
+            _ => cx.finish(call.task, outcome),
+        }
+    }
+
+    fn has_work_in_session(&self) -> bool {
+        self.in_transaction || !self.holds.is_empty()
+    }
+
+    /// Ends everything that depends on the connection.
+    fn lose_session(&mut self, cx: &mut ClientCx, outcome: Outcome) {
+        self.interrupted = self.has_work_in_session();
+        let mut calls = std::mem::take(&mut self.unsent);
+        calls.append(&mut self.sent.take_where(cx, |_| true));
+        if !calls.is_empty() {
+            let was_open = matches!(self.link.state, LinkState::Open(_));
+            cx.note(Testimony::Own(if was_open { NO_ANSWER.event() } else { NOT_SENT.event() }));
+        }
+        if self.interrupted {
+            calls.append(&mut self.resting.take_where(cx, |_| true));
+        }
+        for call in calls {
+            self.end(cx, call, outcome);
+        }
+        let timed_out = outcome == Outcome::Timeout;
+        let why = if timed_out { BeliefEnd::Refused } else { BeliefEnd::Notice };
+        self.drop_holds(cx, Scope::Transaction, why);
+        self.drop_holds(cx, Scope::Session, why);
+        if timed_out { self.link.close(cx) } else { self.link.abandon(cx) }
+    }
+
+    fn dial_next(&mut self, cx: &mut ClientCx) {
+        if !self.link.dial_next(cx, self.timeout()) {
+            self.lose_session(cx, Outcome::Closed);
+        }
+    }
+}
+
+impl LockClient for PostgresClient {
+    fn boxed(&self) -> Box<dyn LockClient> {
+        Box::new(self.clone())
+    }
+
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let queues = self.settings.word("acquire.wait") == "queue";
+        let patience = if queues { Patience::Wait(call.within) } else { Patience::Try };
+        self.lock(cx, call, patience, CallKind::Acquire(call.deadline(cx)))
+    }
+
+    /// An advisory lock has no TTL, so a heartbeat can only test the session.
+    fn renew(&mut self, cx: &mut ClientCx, LockCall { task, within, .. }: LockCall) -> Flow {
+        let (command, note) = (Command::Ping, Some(Testimony::Own(PING.event())));
+        self.submit(cx, Call { task, verb: "ping", command, note, within, kind: CallKind::Once })
+    }
+
+    fn release(
+        &mut self,
+        cx: &mut ClientCx,
+        LockCall { task, lock, within, .. }: LockCall,
+    ) -> Flow {
+        let mode = self.session_hold(lock).map_or(Mode::Exclusive, |index| self.holds[index].mode);
+        let command = Command::Unlock(lock, mode);
+        let note = asks(lock, Ask::Release, true, Some(self.timeout()));
+        self.submit(cx, Call { task, verb: "release", command, note, within, kind: CallKind::Once })
+    }
+
+    fn call(&mut self, cx: &mut ClientCx, task: usize, op: &OwnOp) -> Flow {
+        let kind = CallKind::Once;
+        match op.get() {
+            Some(&Instruction::TryAcquire(lock, mode)) => {
+                self.lock(cx, LockCall { task, lock, mode, within: None }, Patience::Try, kind)
+            }
+            Some(Instruction::Send { verb, command, line, within }) => {
+                let mut command = command.clone();
+                if let Command::Rows(_, locals) = &mut command {
+                    *locals = cx.locals().to_vec();
+                }
+                let event = OwnEvent { text: Some(line.clone()), ..STATEMENT.event() };
+                let note = Some(Testimony::Own(event));
+                self.submit(cx, Call { task, verb, command, note, within: *within, kind })
+            }
+            None => Flow::Done(Outcome::Refused),
+        }
+    }
+
+    fn access(&mut self, cx: &mut ClientCx, access: CellAccess) -> Flow {
+        let CellAccess { call: cell @ CellCall { task, within, .. }, name: verb, .. } = access;
+        let (command, note) = (Command::Cell(access.request), Some(access.note));
+        self.submit(cx, Call { task, verb, command, note, within, kind: CallKind::Cell(cell) })
+    }
+
+    fn on_message(&mut self, cx: &mut ClientCx, (_, conn): (ProcId, ConnId), body: &Body) {
+        let Some(Response(reply, status)) = body.get() else { return };
+        match (self.link.state, reply) {
+            _ if self.link.conn() != Some(conn) => {}
+            (LinkState::Dialing(..), Reply::Closed) => self.dial_next(cx),
+            (LinkState::Dialing(.., timer), _) => {
+                cx.cancel(timer);
+                self.link.state = LinkState::Open(conn);
+                for call in std::mem::take(&mut self.unsent) {
+                    self.send(cx, call);
+                }
+            }
+            (_, Reply::Closed) => self.lose_session(cx, Outcome::Closed),
+            _ => {
+                let Some(call) = self.sent.take(cx, body.request) else { return };
+                self.answered(cx, call, reply);
+                if *status != TransactionStatus::InTransaction {
+                    self.drop_holds(cx, Scope::Transaction, BeliefEnd::Notice);
+                }
+            }
+        }
+    }
+
+    fn on_timer(&mut self, cx: &mut ClientCx, request: u64) {
+        if matches!(self.link.state, LinkState::Dialing(_, number, _) if number == request) {
+            self.dial_next(cx);
+        } else if self.sent.get(request).is_some() {
+            self.lose_session(cx, Outcome::Timeout);
+        } else if let Some(call) = self.resting.take(cx, request) {
+            self.send(cx, call);
+            if self.link.state == LinkState::Reset {
+                self.lose_session(cx, Outcome::Closed);
+            }
+        }
+    }
+
+    fn on_closed(&mut self, cx: &mut ClientCx, _peer: ProcId, conn: ConnId) {
+        match self.link.state {
+            _ if self.link.conn() != Some(conn) => {}
+            LinkState::Dialing(..) => self.dial_next(cx),
+            _ if self.sent.is_empty() && self.has_work_in_session() => {
+                self.link.state = LinkState::Reset;
+            }
+            _ => self.lose_session(cx, Outcome::Closed),
+        }
+    }
+
+    fn on_exit(&mut self, cx: &mut ClientCx) {
+        self.link.close(cx);
+    }
+
+    fn task_of(&self, request: u64) -> Option<usize> {
+        self.sent.get(request).or(self.resting.get(request)).map(|call| call.task)
+    }
+
+    fn on_crash(&mut self) {
+        self.link.state = LinkState::Closed;
+        self.unsent.clear();
+        self.sent.clear();
+        self.resting.clear();
+        self.holds.clear();
+        (self.in_transaction, self.interrupted) = (false, false);
+    }
+
+    fn on_settings(&mut self, settings: &Settings) {
+        self.settings = Rc::new(settings.clone());
+    }
+}

@@ -1,0 +1,187 @@
+//! Turns a client's command into a statement, and the engine's answer into testimony and a reply.
+
+use std::rc::Rc;
+
+use super::engine::{
+    Answer, Isolation, Progress, Query, Row, Scope, SessionId, SqlState, Statement,
+    TransactionStatus,
+};
+use super::events::{self, report};
+use super::protocol::{Command, Patience, Reply, Response};
+use super::rows::{RowStatement, RowVerb, int};
+use super::state::{Alarm, Holder, Received, Server};
+use crate::judge::{OwnEvent, Testimony, TruthEnd};
+use crate::sim::{ClockKind, Cx, ProcId};
+use crate::systems::Locks;
+
+impl Server {
+    /// The statement for a connection's first command.
+    pub(super) fn statement(&self, cx: &Cx<'_, Locks>, index: usize) -> Statement {
+        Statement::Query(Rc::new(match &self.connections[index].inbox[0].command {
+            Command::Begin => return Statement::Begin(Isolation::ReadCommitted),
+            Command::Commit => return Statement::Commit,
+            Command::Rollback => return Statement::Rollback,
+            Command::Ping => Query::Values(Vec::new()),
+            Command::Lock(hold, patience) => self.lock_query(*hold, *patience),
+            Command::Unlock(lock, mode) => self.unlock_query(*lock, *mode),
+            Command::Cell(request) => self.cell_query(index, request),
+            Command::LockRow(cell) => self.lock_row_query(*cell),
+            Command::Rows(statement, locals) => {
+                statement.query(cx.clock(ClockKind::Wall).0 / 1_000, locals)
+            }
+        }))
+    }
+
+    /// Acts on the progress of a session's statement.
+    pub(super) fn advance(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        session: SessionId,
+        progress: Progress,
+    ) {
+        let Some(index) = self.user_of(session) else { return };
+        let result = match progress {
+            Progress::Waiting => return self.wait(cx, index, session),
+            Progress::Done(answer) => Ok(answer),
+            Progress::Failed(error) => Err(error),
+        };
+        let received = self.connections[index].inbox.remove(0);
+        let undone = result.as_ref().map_or(true, |answer| answer.rolled_back);
+        let reply = match result {
+            Ok(answer) => self.succeeded(cx, (index, session), &received, answer),
+            Err(error) => self.failed(cx, self.connections[index].client, &received, error),
+        };
+        let status = self.db.status(session).unwrap_or_default();
+        let stays_open = status == TransactionStatus::InTransaction;
+        if !stays_open {
+            match undone {
+                true => self.roll_back(cx, index),
+                false => self.commit(cx, index),
+            }
+            let ends = |h: &Holder| h.session == session && h.hold.scope == Scope::Transaction;
+            self.end_holds(cx, &ends, TruthEnd::TransactionEnded);
+        }
+        let connection = &mut self.connections[index];
+        (connection.waits, connection.in_transaction) = (false, stays_open);
+        cx.send(connection.id, Response(reply, status).body(received.number), None);
+        self.rest(cx, index, session);
+    }
+
+    fn wait(&mut self, cx: &mut Cx<'_, Locks>, index: usize, session: SessionId) {
+        self.cancel_session_timers(cx, session);
+        self.connections[index].waits = true;
+        let client = self.connections[index].client;
+        if let Command::Lock(hold, patience) = self.connections[index].inbox[0].command {
+            let why = self.obstacle(cx, (client, session), hold.lock);
+            cx.note(Testimony::Queue(hold.lock, client, why));
+            if let Patience::Wait(Some(limit)) = patience {
+                self.set_timer(cx, Alarm::LockTimeout(session), limit);
+            }
+        } else {
+            let blocker = self.db.blockers(session).first().and_then(|other| self.user_of(*other));
+            let other = blocker.map(|index| self.connections[index].client);
+            report(cx, client, OwnEvent { other, ..events::ROW_WAIT.event() });
+        }
+        let delay = self.settings.span("postgres.deadlock_timeout");
+        self.set_timer(cx, Alarm::Deadlock(session), delay);
+    }
+
+    fn succeeded(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        (index, session): (usize, SessionId),
+        received: &Received,
+        Answer { rows, rolled_back, .. }: Answer,
+    ) -> Reply {
+        let (client, waited) = (self.connections[index].client, self.connections[index].waits);
+        match &received.command {
+            Command::Commit if rolled_back => Reply::RolledBack,
+            Command::Begin | Command::Commit | Command::Rollback | Command::Ping => Reply::Done,
+            Command::Lock(hold, _) => {
+                self.locked(cx, (client, session), *hold, &rows[0][0], waited)
+            }
+            Command::Unlock(lock, mode) => {
+                self.unlocked(cx, (client, session), (*lock, *mode), &rows[0][0])
+            }
+            Command::Cell(request) => {
+                self.cell_done(cx, index, request, received.msg, rows.first())
+            }
+            Command::LockRow(cell) => {
+                let text = self.cell_name(*cell);
+                report(cx, client, OwnEvent { text, ..events::LOCK_ROW.event() });
+                Reply::Done
+            }
+            Command::Rows(statement, _) => self.rows_done(cx, client, statement, &rows),
+        }
+    }
+
+    fn table_name(&self, statement: &RowStatement) -> Option<Rc<str>> {
+        self.settings.stored().tables.get(statement.table).map(|table| table.name.clone())
+    }
+
+    fn rows_done(
+        &self,
+        cx: &mut Cx<'_, Locks>,
+        client: ProcId,
+        statement: &RowStatement,
+        rows: &[Row],
+    ) -> Reply {
+        let (each, none) = match &statement.verb {
+            RowVerb::Select(_) => (&events::SELECT, &events::NO_ROW),
+            RowVerb::Insert(_, Some(set)) if !set.is_empty() => {
+                (&events::UPDATE, &events::CONFLICT)
+            }
+            RowVerb::Insert(..) => (&events::INSERT, &events::CONFLICT),
+            RowVerb::Update(_) => (&events::UPDATE, &events::NO_ROW),
+            RowVerb::Delete => (&events::DELETE, &events::NO_ROW),
+        };
+        let text = self.table_name(statement);
+        let Some(first) = rows.first() else {
+            report(cx, client, OwnEvent { text, ..none.event() });
+            return Reply::NoRow;
+        };
+        for row in rows {
+            let (text, value) = (text.clone(), Some(int(&row[0])));
+            report(cx, client, OwnEvent { text, value, ..each.event() });
+        }
+        Reply::Row(first.clone())
+    }
+
+    fn failed(
+        &self,
+        cx: &mut Cx<'_, Locks>,
+        client: ProcId,
+        received: &Received,
+        error: SqlState,
+    ) -> Reply {
+        let event = match (error, &received.command) {
+            (SqlState::UNIQUE_VIOLATION, Command::Rows(statement, _)) => {
+                OwnEvent { text: self.table_name(statement), ..events::CONFLICT.event() }
+            }
+            (SqlState::DEADLOCK_DETECTED, _) => events::DEADLOCK.event(),
+            (SqlState::LOCK_NOT_AVAILABLE, _) => events::LOCK_TIMEOUT.event(),
+            // A program's statements can raise only one other error.
+            _ => events::ABORTED.event(),
+        };
+        report(cx, client, event);
+        if let Some((op, write, msg)) = received.write() {
+            cx.note(Testimony::Void(op, write, msg));
+        }
+        Reply::Error(error)
+    }
+
+    fn commit(&mut self, cx: &mut Cx<'_, Locks>, index: usize) {
+        if self.connections[index].in_transaction {
+            report(cx, self.connections[index].client, events::COMMIT.event());
+        }
+        self.accept_uncommitted(cx, index);
+    }
+
+    pub(super) fn roll_back(&mut self, cx: &mut Cx<'_, Locks>, index: usize) {
+        let connection = &mut self.connections[index];
+        if connection.in_transaction {
+            report(cx, connection.client, events::ROLLBACK.event());
+        }
+        connection.void_uncommitted(cx);
+    }
+}

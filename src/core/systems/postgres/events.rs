@@ -1,0 +1,296 @@
+//! PostgreSQL's own events, with their sentences and marks.
+
+use crate::judge::Weight::{Decision, Step};
+use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent, Testimony};
+use crate::sim::{Cx, ProcId};
+use crate::systems::Locks;
+
+/// Reports an event that concerns a client.
+pub(super) fn report(cx: &mut Cx<'_, Locks>, client: ProcId, event: OwnEvent) {
+    cx.note(Testimony::Own(OwnEvent { client: Some(client), ..event }));
+}
+
+const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
+    Some(EventMark { icon, tone, label })
+}
+
+/// Leaves a reference text out of the browser's download. The page never shows it.
+const fn native(about: &'static str) -> &'static str {
+    if cfg!(target_arch = "wasm32") { "" } else { about }
+}
+
+pub(super) const STATEMENT: EventSpec = EventSpec {
+    kind: "statement",
+    about: native("A client sends a statement."),
+    weight: Step,
+    says: "{node} sends “{text}”.",
+    mark: None,
+};
+
+pub(super) const PING: EventSpec = EventSpec {
+    kind: "ping",
+    about: native("A client tests its session."),
+    weight: Step,
+    says: "{node} sends “SELECT 1” to test its session.",
+    mark: None,
+};
+
+pub(super) const NO_ANSWER: EventSpec = EventSpec {
+    kind: "no-answer",
+    about: native("A statement gets no result."),
+    weight: Decision,
+    says: "{node} gets no result for its statement, and drops the connection.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
+};
+
+pub(super) const NOT_SENT: EventSpec = EventSpec {
+    kind: "not-sent",
+    about: native("A client has no connection for a statement."),
+    weight: Step,
+    says: "{node} cannot send its statement because it has no connection.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no connection"),
+};
+
+pub(super) const COMMIT: EventSpec = EventSpec {
+    kind: "commit",
+    about: native("A transaction commits."),
+    weight: Decision,
+    says: "{node} commits {client}’s transaction.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
+};
+
+pub(super) const ROLLBACK: EventSpec = EventSpec {
+    kind: "rollback",
+    about: native("A transaction is rolled back."),
+    weight: Decision,
+    says: "{node} rolls back {client}’s transaction.",
+    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
+};
+
+pub(super) const ABORTED: EventSpec = EventSpec {
+    kind: "aborted",
+    about: native("A statement arrives in a failed transaction."),
+    weight: Step,
+    says: "{node} refuses {client}’s statement because the transaction has already failed.",
+    mark: None,
+};
+
+pub(super) const UNCOMMITTED: EventSpec = EventSpec {
+    kind: "uncommitted",
+    about: native("A transaction writes a cell."),
+    weight: Step,
+    says: "{node} sets {text} to {value} inside {client}’s transaction. Other clients cannot see \
+           that yet.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{value} uncommitted"),
+};
+
+pub(super) const LOCK_ROW: EventSpec = EventSpec {
+    kind: "lock-row",
+    about: native("A transaction locks the row of a cell."),
+    weight: Step,
+    says: "{node} locks the {text} row for {client}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
+};
+
+pub(super) const SELECT: EventSpec = EventSpec {
+    kind: "select",
+    about: native("A select finds the row whose id is `value`."),
+    weight: Step,
+    says: "{node} returns row {value} of the {text} table to {client}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
+};
+
+pub(super) const INSERT: EventSpec = EventSpec {
+    kind: "insert",
+    about: native("A statement inserts the row whose id is `value`."),
+    weight: Decision,
+    says: "{node} inserts row {value} into the {text} table for {client}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "{text} row {value}"),
+};
+
+pub(super) const UPDATE: EventSpec = EventSpec {
+    kind: "update",
+    about: native("An update or upsert writes the row whose id is `value`."),
+    weight: Step,
+    says: "{node} writes row {value} of the {text} table for {client}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "writes row {value}"),
+};
+
+pub(super) const DELETE: EventSpec = EventSpec {
+    kind: "delete",
+    about: native("A statement deletes the row whose id is `value`."),
+    weight: Step,
+    says: "{node} deletes row {value} of the {text} table for {client}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "deletes row {value}"),
+};
+
+pub(super) const NO_ROW: EventSpec = EventSpec {
+    kind: "no-row",
+    about: native("A statement matches no row."),
+    weight: Step,
+    says: "{node} finds no matching row in the {text} table for {client}.",
+    mark: None,
+};
+
+pub(super) const CONFLICT: EventSpec = EventSpec {
+    kind: "conflict",
+    about: native("A row’s key already exists."),
+    weight: Decision,
+    says: "{node} rejects {client}’s row because its key is already in the {text} table.",
+    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
+};
+
+pub(super) const ROW_WAIT: EventSpec = EventSpec {
+    kind: "row-wait",
+    about: native("A statement waits for another transaction."),
+    weight: Step,
+    says: "{node} makes {client} wait because {other}’s transaction is using the same row.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
+};
+
+pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
+    kind: "lock-timeout",
+    about: native("A statement may not wait any longer for a lock."),
+    weight: Decision,
+    says: "{node} cancels {client}’s statement because a lock is still taken.",
+    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
+};
+
+pub(super) const DEADLOCK: EventSpec = EventSpec {
+    kind: "deadlock",
+    about: native("The server cancels the victim of a deadlock."),
+    weight: Decision,
+    says: "{node} detects a deadlock and cancels {client}’s statement.",
+    mark: mark(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
+};
+
+pub(super) const STACK: EventSpec = EventSpec {
+    kind: "stack",
+    about: native("A session locks or unlocks, and then holds the lock `value` times."),
+    weight: Step,
+    says: "{node} sets {client}’s hold count for {lock} to {value}.",
+    mark: None,
+};
+
+pub(super) const SAME_KEY: EventSpec = EventSpec {
+    kind: "same-key",
+    about: native("Two locks collide on one key."),
+    weight: Step,
+    says: "{node} cannot grant {client} {lock} because {other} holds another lock with the same \
+           key.",
+    mark: mark(MarkIcon::Notice, MarkTone::Stale, "same key"),
+};
+
+pub(super) const ASSIGN: EventSpec = EventSpec {
+    kind: "assign",
+    about: native("The pool gives a client the session numbered `value`."),
+    weight: Step,
+    says: "The connection pool gives {client} session {value}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "session {value}"),
+};
+
+pub(super) const POOL_WAIT: EventSpec = EventSpec {
+    kind: "pool-wait",
+    about: native("A client waits for the pool."),
+    weight: Step,
+    says: "{client} waits because all sessions of the connection pool are in use.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "pool full"),
+};
+
+pub(super) const POOL_CLOSE: EventSpec = EventSpec {
+    kind: "pool-close",
+    about: native("The pool closes an unused session."),
+    weight: Decision,
+    says: "The connection pool closes session {value} because it was unused for {span}.",
+    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "session {value} closed"),
+};
+
+pub(super) const DISCONNECT: EventSpec = EventSpec {
+    kind: "disconnect",
+    about: native("A session ends with its connection."),
+    weight: Step,
+    says: "{node} ends {client}’s session because the connection is closed.",
+    mark: None,
+};
+
+pub(super) const KEEPALIVE: EventSpec = EventSpec {
+    kind: "keepalive",
+    about: native("TCP keepalive finds a connection dead."),
+    weight: Decision,
+    says: "{node} closes {client}’s connection because the client’s machine has not answered for \
+           {span}.",
+    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "keepalive fails"),
+};
+
+pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
+    kind: "idle-timeout",
+    about: native("The server ends an idle session."),
+    weight: Decision,
+    says: "{node} ends {client}’s session because it was idle for {span}.",
+    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
+};
+
+pub(super) const TERMINATE: EventSpec = EventSpec {
+    kind: "terminate",
+    about: native("An administrator ends a session."),
+    weight: Decision,
+    says: "{node} ends {client}’s session at an administrator’s request.",
+    mark: mark(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
+};
+
+pub(super) const NO_SESSION: EventSpec = EventSpec {
+    kind: "no-session",
+    about: native("A request arrives without a session."),
+    weight: Step,
+    says: "{node} refuses {client}’s request because the connection has no session.",
+    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "no session"),
+};
+
+pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
+    kind: "not-primary",
+    about: native("A server that is not the primary refuses a client."),
+    weight: Step,
+    says: "{node} refuses {client}’s request because it is not the primary.",
+    mark: None,
+};
+
+pub(super) const STEP_DOWN: EventSpec = EventSpec {
+    kind: "step-down",
+    about: native("The old primary learns of a failover."),
+    weight: Decision,
+    says: "{node} learns of the failover and ends all its sessions.",
+    mark: mark(MarkIcon::Notice, MarkTone::Neutral, "steps down"),
+};
+
+pub(super) const EVENTS: &[EventSpec] = &[
+    STATEMENT,
+    PING,
+    NO_ANSWER,
+    NOT_SENT,
+    COMMIT,
+    ROLLBACK,
+    ABORTED,
+    UNCOMMITTED,
+    LOCK_ROW,
+    SELECT,
+    INSERT,
+    UPDATE,
+    DELETE,
+    NO_ROW,
+    CONFLICT,
+    ROW_WAIT,
+    LOCK_TIMEOUT,
+    DEADLOCK,
+    STACK,
+    SAME_KEY,
+    ASSIGN,
+    POOL_WAIT,
+    POOL_CLOSE,
+    DISCONNECT,
+    KEEPALIVE,
+    IDLE_TIMEOUT,
+    TERMINATE,
+    NO_SESSION,
+    NOT_PRIMARY,
+    STEP_DOWN,
+];

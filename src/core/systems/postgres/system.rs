@@ -1,0 +1,95 @@
+//! PostgreSQL's `System` implementation.
+
+use super::client::PostgresClient;
+use super::events::EVENTS;
+use super::rules::RULES;
+use super::settings::{SETTINGS, keeps_cells};
+use super::state::{Role, Server};
+use super::words::WORDS;
+use crate::judge::EventSpec;
+use crate::sim::ProcId;
+use crate::systems::{
+    AdminCommand, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System,
+};
+
+/// PostgreSQL as a system.
+#[derive(Clone, Copy, Debug)]
+pub struct Postgres;
+
+fn has_standby(settings: &Settings) -> bool {
+    settings.word("postgres.standby") == "yes"
+}
+
+impl System for Postgres {
+    fn name(&self) -> &'static str {
+        "postgres"
+    }
+
+    fn about(&self) -> &'static str {
+        "A PostgreSQL server with advisory locks, rows and transactions, as node `postgres`."
+    }
+
+    fn settings(&self) -> &'static [Setting] {
+        SETTINGS
+    }
+
+    fn rules(&self) -> &'static [Rules] {
+        &[RULES]
+    }
+
+    fn events(&self) -> &'static [EventSpec] {
+        EVENTS
+    }
+
+    fn words(&self) -> &'static [OwnWord] {
+        WORDS
+    }
+
+    fn examples(&self) -> &'static [Example] {
+        &[
+            Example {
+                settings: &[],
+                program: &["begin", "acquire", "read x", "write x = x + 1", "work 3s", "commit"],
+                edits: &["at 1s kill client-a"],
+            },
+            Example {
+                settings: &[("postgres.cells", "outside"), ("postgres.standby", "yes")],
+                edits: &["at 1s fail-over postgres to standby"],
+                ..Example::COUNTER
+            },
+        ]
+    }
+
+    fn keeps_cells(&self, settings: &Settings) -> bool {
+        keeps_cells(settings)
+    }
+
+    fn cannot(&self, settings: &Settings, order: AdminCommand) -> Option<&'static str> {
+        match order {
+            AdminCommand::Lead { .. } if !has_standby(settings) => {
+                Some("there is no standby; add one with `postgres.standby`")
+            }
+            AdminCommand::Evict(_) => Some("its servers never evict data"),
+            AdminCommand::Lead { .. } | AdminCommand::Terminate(_) => None,
+        }
+    }
+
+    fn servers(&self, settings: &Settings, _locks: usize, first: ProcId) -> Vec<ServerSpec> {
+        let server = |role, peer| Box::new(Server::new(settings, role, peer));
+        let standby = has_standby(settings).then_some(ProcId(first.0 + 1));
+        let mut servers =
+            vec![ServerSpec::new("postgres", "PostgreSQL", server(Role::Primary, standby))];
+        if standby.is_some() {
+            servers.push(ServerSpec::new("standby", "Standby", server(Role::Standby, Some(first))));
+        }
+        servers
+    }
+
+    fn witnesses(&self, servers: &[ProcId]) -> Vec<ProcId> {
+        servers.to_vec()
+    }
+
+    fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
+        Box::new(PostgresClient::new(settings, servers))
+    }
+}
