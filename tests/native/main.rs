@@ -15,6 +15,9 @@ mod systems {
     mod consensus_orders;
     mod evidence;
     mod interface;
+    mod postgres;
+    mod postgres_designs;
+    mod postgres_engine;
     mod pretend_system;
     mod redis;
     mod redis_failover;

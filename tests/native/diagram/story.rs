@@ -1,6 +1,8 @@
 //! Tests of the story's picture: it fits its width, its words are readable, and it has the news.
 
-use crate::support::{Case, cases, lessons, nth_event, random_case, released, replay_hint, seeds};
+use crate::support::{
+    Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
+};
 use lockscope::diagram::{
     Area, Layout, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
     question_mark,
@@ -199,5 +201,21 @@ fn neither_picture_says_no_harm_beside_a_double_charge() {
     let run = Run::of(lesson.compile("payment", &[]).expect("the variant compiles"));
     for picture in [story(&run, SIZES[0], &[]), layout(&run, &Layout::default())] {
         assert!(picture.marks.iter().filter_map(text).all(|words| !words.contains("no harm")));
+    }
+}
+
+#[test]
+fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
+    let program = "begin; acquire; read balance; work 1s; write balance = balance + $; commit";
+    for (edit, end) in [(PAUSE, "commit"), ("kill client-a before commit#1", "rollback")] {
+        let run = postgres::deposits(program).edits(edit).run();
+        for size in SIZES {
+            let picture = story(&run, size, &[]);
+            assert_readable(&picture, edit);
+            for kind in ["uncommitted", end] {
+                let words = words_at(&picture, nth_event(&run, kind, "postgres", 1));
+                assert!(words.contains(kind), "{size:?}: {words}");
+            }
+        }
     }
 }

@@ -51,9 +51,27 @@ const PIECES: &[&str] = &[
     "repeat 3; acquire; work 50ms; release; end",
 ];
 
-fn program(draws: &mut Draws) -> String {
+/// Further building blocks on PostgreSQL.
+const STATEMENTS: &[&str] = &[
+    "begin",
+    "begin; acquire",
+    "commit",
+    "rollback",
+    "try-acquire other shared",
+    "lock-row x",
+    "insert into jobs",
+    "insert into jobs set id = 1 on conflict do update set state = state + 1",
+    "select id as seen from jobs for update skip locked",
+    "update jobs set id = id + 1 where state == 0",
+    "delete from jobs returning state as seen",
+];
+
+fn program(draws: &mut Draws, system: &str) -> String {
     let mut lines = vec!["let x = 0; let z = 0; let seen = 0"];
     for _ in 0..2 + draws.up_to(7) {
+        if system == "postgres" {
+            lines.push(draws.pick(STATEMENTS));
+        }
         lines.push(draws.pick(PIECES));
     }
     lines.push("out:");
@@ -86,7 +104,7 @@ fn specs(system: &str) -> Vec<Setting> {
 
 /// The system of a script.
 fn system(seed: u64) -> &'static str {
-    ["lease", "redis", "zookeeper", "redlock"][(seed % 4) as usize]
+    ["lease", "redis", "zookeeper", "redlock", "postgres"][(seed % 5) as usize]
 }
 
 /// The steps of `acquire` on ZooKeeper.
@@ -112,6 +130,10 @@ fn put_on(case: &mut Case, system: &str) {
         if !known.iter().any(|spec| spec.key == key) {
             case.scenario.settings.remove(&key);
         }
+    }
+    if system == "postgres" {
+        case.scenario.tables.insert("jobs".into(), vec!["state".into()]);
+        return;
     }
     if system == "lease" {
         return;
@@ -139,7 +161,7 @@ fn script(seed: u64) -> Case {
     put_on(&mut case, system(seed));
     for id in ["client-a", "client-b", "client-c"] {
         if draws.up_to(2) > 0 {
-            let program = program(&mut draws);
+            let program = program(&mut draws, system(seed));
             let spec = case.scenario.clients.get_mut(id).expect("it is there");
             let before = std::mem::replace(&mut spec.program, support::lines(&program));
             if compile(&case.scenario, &[], &Registry::standard()).is_err() {
@@ -154,6 +176,11 @@ fn script(seed: u64) -> Case {
             case = case.set(spec.key, &value);
         }
     }
+    if case.scenario.settings.get("postgres.cells").is_some_and(|cells| cells == "outside") {
+        for client in case.scenario.clients.values_mut() {
+            client.program.retain(|line| !line.starts_with("lock-row"));
+        }
+    }
     for _ in 0..draws.up_to(9) {
         let edit = random_line(&mut draws, &case, &all);
         add(&mut case, edit);
@@ -161,21 +188,24 @@ fn script(seed: u64) -> Case {
     case
 }
 
-/// A random admin command: an eviction or a failover.
+/// A random admin command: an eviction, the end of a session or a failover.
 fn order(draws: &mut Draws, servers: &[String]) -> String {
     let server =
         |draws: &mut Draws| servers[draws.up_to(servers.len() as u64 - 1) as usize].clone();
     let (at, from, to) = (draws.up_to(8_000), server(draws), server(draws));
     match draws.up_to(2) {
+        0 if servers[0] == "postgres" => format!("at {at}ms terminate {from} client-a"),
         0 => format!("at {at}ms evict {from} {}", draws.pick(&["lock", "other"])),
-        1 => format!("at {at}ms fail-over redis-a to {to}"),
+        1 => format!("at {at}ms fail-over {} to {to}", servers[0]),
         _ => format!("at {at}ms fail-over {from} to {to}"),
     }
 }
 
 fn random_line(draws: &mut Draws, case: &Case, all: &[Setting]) -> String {
     let nodes = node_ids(&case.scenario, &Registry::standard());
-    let servers: Vec<String> = nodes.into_iter().filter(|id| id.starts_with("redis-")).collect();
+    let takes_orders =
+        |id: &String| id.starts_with("redis-") || id == "postgres" || id == "standby";
+    let servers: Vec<String> = nodes.into_iter().filter(takes_orders).collect();
     if !servers.is_empty() && draws.up_to(4) == 0 {
         return order(draws, &servers);
     }

@@ -1,6 +1,7 @@
 //! Shared test helpers: a scenario builder, lesson loaders and random generators.
 
 pub mod ensemble;
+pub mod postgres;
 pub mod redis;
 pub mod storage;
 pub mod zookeeper;

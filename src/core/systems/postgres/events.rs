@@ -55,7 +55,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
     about: native("A transaction commits."),
     weight: Decision,
-    says: "{node} commits {client}’s transaction.",
+    says: "{node} commits {client}'s transaction.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
 };
 
@@ -63,7 +63,7 @@ pub(super) const ROLLBACK: EventSpec = EventSpec {
     kind: "rollback",
     about: native("A transaction is rolled back."),
     weight: Decision,
-    says: "{node} rolls back {client}’s transaction.",
+    says: "{node} rolls back {client}'s transaction.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
 };
 
@@ -71,7 +71,7 @@ pub(super) const ABORTED: EventSpec = EventSpec {
     kind: "aborted",
     about: native("A statement arrives in a failed transaction."),
     weight: Step,
-    says: "{node} refuses {client}’s statement because the transaction has already failed.",
+    says: "{node} refuses {client}'s statement because the transaction has already failed.",
     mark: None,
 };
 
@@ -79,7 +79,7 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
     about: native("A transaction writes a cell."),
     weight: Step,
-    says: "{node} sets {text} to {value} inside {client}’s transaction. Other clients cannot see \
+    says: "{node} sets {text} to {value} inside {client}'s transaction. Other clients cannot see \
            that yet.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{value} uncommitted"),
 };
@@ -136,7 +136,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
     kind: "conflict",
     about: native("A row’s key already exists."),
     weight: Decision,
-    says: "{node} rejects {client}’s row because its key is already in the {text} table.",
+    says: "{node} rejects {client}'s row because its key is already in the {text} table.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
 };
 
@@ -144,7 +144,7 @@ pub(super) const ROW_WAIT: EventSpec = EventSpec {
     kind: "row-wait",
     about: native("A statement waits for another transaction."),
     weight: Step,
-    says: "{node} makes {client} wait because {other}’s transaction is using the same row.",
+    says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
 };
 
@@ -152,7 +152,7 @@ pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
     kind: "lock-timeout",
     about: native("A statement may not wait any longer for a lock."),
     weight: Decision,
-    says: "{node} cancels {client}’s statement because a lock is still taken.",
+    says: "{node} cancels {client}'s statement because a lock is still taken.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
 };
 
@@ -160,7 +160,7 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
     kind: "deadlock",
     about: native("The server cancels the victim of a deadlock."),
     weight: Decision,
-    says: "{node} detects a deadlock and cancels {client}’s statement.",
+    says: "{node} detects a deadlock and cancels {client}'s statement.",
     mark: mark(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
 };
 
@@ -168,7 +168,7 @@ pub(super) const STACK: EventSpec = EventSpec {
     kind: "stack",
     about: native("A session locks or unlocks, and then holds the lock `value` times."),
     weight: Step,
-    says: "{node} sets {client}’s hold count for {lock} to {value}.",
+    says: "{node} sets {client}'s hold count for {lock} to {value}.",
     mark: None,
 };
 
@@ -209,7 +209,7 @@ pub(super) const DISCONNECT: EventSpec = EventSpec {
     kind: "disconnect",
     about: native("A session ends with its connection."),
     weight: Step,
-    says: "{node} ends {client}’s session because the connection is closed.",
+    says: "{node} ends {client}'s session because the connection is closed.",
     mark: None,
 };
 
@@ -217,7 +217,7 @@ pub(super) const KEEPALIVE: EventSpec = EventSpec {
     kind: "keepalive",
     about: native("TCP keepalive finds a connection dead."),
     weight: Decision,
-    says: "{node} closes {client}’s connection because the client’s machine has not answered for \
+    says: "{node} closes {client}'s connection because the client's machine has not answered for \
            {span}.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "keepalive fails"),
 };
@@ -226,7 +226,7 @@ pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
     kind: "idle-timeout",
     about: native("The server ends an idle session."),
     weight: Decision,
-    says: "{node} ends {client}’s session because it was idle for {span}.",
+    says: "{node} ends {client}'s session because it was idle for {span}.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
 };
 
@@ -234,7 +234,7 @@ pub(super) const TERMINATE: EventSpec = EventSpec {
     kind: "terminate",
     about: native("An administrator ends a session."),
     weight: Decision,
-    says: "{node} ends {client}’s session at an administrator’s request.",
+    says: "{node} ends {client}'s session at an administrator's request.",
     mark: mark(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
 };
 
@@ -242,7 +242,7 @@ pub(super) const NO_SESSION: EventSpec = EventSpec {
     kind: "no-session",
     about: native("A request arrives without a session."),
     weight: Step,
-    says: "{node} refuses {client}’s request because the connection has no session.",
+    says: "{node} refuses {client}'s request because the connection has no session.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "no session"),
 };
 
@@ -250,7 +250,7 @@ pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
     kind: "not-primary",
     about: native("A server that is not the primary refuses a client."),
     weight: Step,
-    says: "{node} refuses {client}’s request because it is not the primary.",
+    says: "{node} refuses {client}'s request because it is not the primary.",
     mark: None,
 };
 
