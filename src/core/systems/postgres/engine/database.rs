@@ -7,8 +7,8 @@ use super::heap::{Heap, Storage, TableDef, Version, VersionState};
 use super::lock_manager::{Edges, LockEntry, LockManager};
 use super::session::{Running, Session, Snapshot, Tick, Transaction, TransactionStatus};
 use super::statement::{
-    Answer, Context, Interrupt, Progress, Query, Row, Scope, SequenceId, SessionId, SqlState,
-    Statement, TableId,
+    Answer, Context, Interrupt, Isolation, Progress, Query, Row, Scope, SequenceId, SessionId,
+    SqlState, Statement, TableId,
 };
 
 /// One database with its sessions.
@@ -107,6 +107,22 @@ impl Database {
         Progress::Done(answer)
     }
 
+    /// Changes the isolation level of a session's transaction block, if it has one.
+    ///
+    /// # Errors
+    /// The transaction has already run a query, or has a savepoint.
+    pub fn set_isolation(&mut self, session: SessionId, level: Isolation) -> Result<(), SqlState> {
+        let index = self.index(session).ok_or(SqlState::CONNECTION_DOES_NOT_EXIST)?;
+        let transaction = &mut self.sessions[index].transaction;
+        if transaction.isolation.is_some_and(|present| present != level) {
+            if transaction.has_queried || !transaction.savepoints.is_empty() {
+                return Err(SqlState::ACTIVE_TRANSACTION);
+            }
+            transaction.isolation = Some(level);
+        }
+        Ok(())
+    }
+
     /// Continues the first waiting statement whose lock is free. It may have to wait again.
     pub fn wake(&mut self) -> Option<(SessionId, Progress)> {
         let session = self.locks.queue.iter().find(|waiter| self.locks.is_free(waiter))?.session;
@@ -186,6 +202,7 @@ impl Database {
         let transaction = &mut self.sessions[index].transaction;
         let snapshot = transaction.snapshot.unwrap_or(Snapshot { taken: self.now, xmin });
         transaction.snapshot = transaction.keeps_snapshot().then_some(snapshot);
+        transaction.has_queried = true;
         let (calls, warnings) = (Vec::new(), Vec::new());
         self.run(index, Running { query, command: self.now, snapshot, calls, warnings })
     }

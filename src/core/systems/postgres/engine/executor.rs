@@ -45,6 +45,7 @@ impl Context for Executor<'_> {
         let mut rows = Vec::new();
         match query {
             Query::Scan(scan) => return self.scan(scan),
+            Query::Computed(compute) => return compute(self),
             Query::Values(lists) => {
                 for list in lists {
                     rows.push(self.project(list, &[])?);

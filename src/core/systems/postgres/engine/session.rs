@@ -35,6 +35,7 @@ pub(super) struct Transaction {
     /// A transaction gets its id when it first writes or locks a row.
     pub id: Option<i64>,
     pub snapshot: Option<Snapshot>,
+    pub has_queried: bool,
     pub savepoints: Vec<(Rc<str>, Tick)>,
 }
 

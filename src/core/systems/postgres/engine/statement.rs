@@ -173,7 +173,11 @@ pub enum Query {
     Scan(Scan),
     /// Inserts the rows of another query, which supplies every column.
     Insert(TableId, Rc<Query>, Option<OnConflict>),
+    /// Rows that the caller computes from other queries, such as a join.
+    Computed(Computation),
 }
+
+type Computation = Rc<dyn Fn(&mut dyn Context) -> Result<Vec<Row>, Interrupt>>;
 
 /// Which commits of other transactions a statement sees.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
