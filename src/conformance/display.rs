@@ -3,8 +3,13 @@
 use serde_json::Value;
 
 use super::registry::find;
-use super::transcript::Step;
+use super::transcript::{Step, Transcript};
 use super::value_text::{pairs, plain, quoted, rest, words};
+
+/// The recorded server's name and version.
+pub fn version_text(Transcript { system, version, .. }: &Transcript) -> String {
+    find(system).map_or_else(|| version.clone(), |found| (found.version_text)(version))
+}
 
 /// The heading for a folder of recordings.
 pub fn heading(system: &str, version: &str) -> String {

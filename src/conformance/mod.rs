@@ -4,7 +4,7 @@
 //! step in a simulation. It compares every reply, push message and relation between values. It
 //! reports unmodelled features by name.
 //!
-//! Errors are compared by their first word. The time between two recorded steps counts as zero,
+//! Errors are compared by their code. The time between two recorded steps counts as zero,
 //! because it affected no outcome.
 //!
 //! Each system has a folder here, and one entry in `registry.rs`.
@@ -14,6 +14,7 @@ mod compare;
 mod display;
 mod environment;
 mod fields;
+mod postgres;
 mod protocol;
 mod redis;
 mod registry;
@@ -26,7 +27,7 @@ mod transcript;
 mod value_text;
 mod zookeeper;
 
-pub use display::{event_text, heading, reply_text, request_text};
+pub use display::{event_text, heading, reply_text, request_text, version_text};
 pub use registry::{deviations, replay, run_shell};
 pub use replay::Replayed;
 pub use transcript::{Malformed, Step, Transcript, read};

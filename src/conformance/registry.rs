@@ -5,7 +5,8 @@ use super::system::{RecordedSystem, ShellOutput};
 use super::transcript::Transcript;
 
 /// The systems, in the order of the evidence page.
-const SYSTEMS: &[RecordedSystem] = &[super::redis::SYSTEM, super::zookeeper::SYSTEM];
+const SYSTEMS: &[RecordedSystem] =
+    &[super::redis::SYSTEM, super::zookeeper::SYSTEM, super::postgres::SYSTEM];
 
 /// The system that transcripts call by this name.
 pub fn find(name: &str) -> Option<&'static RecordedSystem> {

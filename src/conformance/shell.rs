@@ -9,6 +9,24 @@ use crate::sim::Micros;
 /// The words of one command.
 pub type Argv = Vec<String>;
 
+/// The maximum number of terminals in a lesson.
+pub const MOST_TERMINALS: usize = 4;
+
+/// The name of the terminal with this index.
+pub fn terminal_name(index: usize) -> String {
+    format!("terminal {}", index + 1)
+}
+
+/// The index of a terminal, from words such as `terminal 2`.
+///
+/// # Errors
+/// No terminal has that name.
+pub fn terminal_named(words: &str) -> Result<usize, NotModelled> {
+    let index = (0..MOST_TERMINALS).find(|index| terminal_name(*index) == words);
+
+    index.ok_or_else(|| format!("`# {words}`; the supported form is `# terminal 1`"))
+}
+
 /// Expands a line into commands.
 ///
 /// # Errors

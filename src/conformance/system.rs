@@ -20,6 +20,8 @@ pub struct RecordedSystem {
     pub shell_client: &'static str,
     /// Runs a lesson's shell lines in order.
     pub run_shell: fn(&[&str]) -> Vec<ShellOutput>,
+    /// Spells a transcript's server version for readers.
+    pub version_text: fn(&str) -> String,
     /// The heading for a folder of recordings, from the system's name and the server version.
     pub heading: fn(&str, &str) -> String,
     /// Formats a client's request. `None` selects the shared format.

@@ -6,6 +6,7 @@ use super::prose::{plain, said, tag};
 use super::static_page::{Shell, page};
 use crate::conformance::{
     self, Replayed, Step, Transcript, deviations, event_text, replay, reply_text, request_text,
+    version_text,
 };
 use crate::diagram::Element;
 use crate::run::RuleRef;
@@ -65,7 +66,7 @@ pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
         "main",
         "handout site",
         [
-            said("p", "kicker", evidence_kicker(&capital(&transcript.version))),
+            said("p", "kicker", evidence_kicker(&capital(&version_text(transcript)))),
             said("h1", "", recording.title()),
             said("p", "hook", sentence(&transcript.establishes)),
             said("p", "", setup_note(&transcript.server)),
@@ -144,7 +145,7 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
     names.sort_by_key(|name| (*name == BY_HAND, name.starts_with(MORE)));
     let section = |name: &&str| {
         let of_folder = || recordings.iter().filter(|r| r.folder() == *name);
-        let versions = of_folder().next().map_or("", |r| r.transcript.version.as_str());
+        let versions = of_folder().next().map(|r| version_text(&r.transcript)).unwrap_or_default();
         let items = of_folder().map(|recording| {
             let to = format!("{}.html", recording.name);
             let link = said("a", "", recording.title()).with("href", to);
@@ -155,7 +156,7 @@ fn folders(recordings: &[Recording]) -> Vec<Element> {
         let folded = tag(
             "details",
             "",
-            [said("summary", "", folder_heading(name, system, &capital(versions)))],
+            [said("summary", "", folder_heading(name, system, &capital(&versions)))],
         );
         folded.holding([tag("ul", "", items)])
     };

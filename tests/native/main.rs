@@ -66,6 +66,7 @@ mod lesson {
     mod tasks;
 }
 mod conformance {
+    mod postgres;
     mod real_server;
     mod redis;
     mod zookeeper;

@@ -22,6 +22,7 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
     replay: replay_with::<protocol::RedisProtocol>,
     shell_client: "redis-cli",
     run_shell: redis_cli::run_shell,
+    version_text: str::to_string,
     heading: display::heading,
     request_text: |_| None,
     reply_text: display::reply_text,

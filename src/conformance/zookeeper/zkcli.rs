@@ -9,7 +9,9 @@
 use std::rc::Rc;
 
 use super::servers;
-use crate::conformance::shell::{Argv, commands, head, seconds};
+use crate::conformance::shell::{
+    Argv, MOST_TERMINALS, commands, head, seconds, terminal_name, terminal_named,
+};
 use crate::conformance::testbed::{Received, Testbed};
 use crate::conformance::transcript::NotModelled;
 use crate::sim::{Micros, ProcId};
@@ -26,8 +28,6 @@ const TIMEOUT: Micros = Micros::from_secs(30);
 const PING: Micros = Micros::from_secs(10);
 /// The timeout for a reply.
 const PATIENCE: Micros = Micros::from_secs(60);
-/// The maximum number of terminals in a lesson.
-const MOST_TERMINALS: usize = 4;
 
 /// Runs lines in order. Returns each line's output without the final line break.
 pub fn run_shell(lines: &[&str]) -> Vec<Result<String, NotModelled>> {
@@ -52,14 +52,10 @@ struct LocalSetup {
     front: usize,
 }
 
-fn called(place: usize) -> String {
-    format!("terminal {}", place + 1)
-}
-
 impl LocalSetup {
     fn new() -> Result<LocalSetup, NotModelled> {
         let (servers, _) = servers::servers(&servers::described(SERVER)?);
-        let clients = (0..MOST_TERMINALS).map(called).collect();
+        let clients = (0..MOST_TERMINALS).map(terminal_name).collect();
         let testbed = Testbed::new(servers, clients, Vec::new());
         Ok(LocalSetup { testbed, terminals: vec![Terminal::default(); MOST_TERMINALS], front: 0 })
     }
@@ -90,9 +86,7 @@ impl LocalSetup {
 
     /// Switches to the named terminal, such as `terminal 2`.
     fn turn_to(&mut self, words: &str) -> Result<String, NotModelled> {
-        let place = (0..MOST_TERMINALS).find(|place| called(*place) == words);
-        self.front =
-            place.ok_or_else(|| format!("`# {words}`; the supported form is `# terminal 1`"))?;
+        self.front = terminal_named(words)?;
         self.listen(self.front, u64::MAX);
         Ok(std::mem::take(&mut self.terminals[self.front].news).join("\n"))
     }
@@ -121,7 +115,7 @@ impl LocalSetup {
     }
 
     fn client(&self, place: usize) -> Result<ProcId, NotModelled> {
-        self.testbed.find(&called(place)).ok_or_else(|| called(place))
+        self.testbed.find(&terminal_name(place)).ok_or_else(|| terminal_name(place))
     }
 
     /// Sends a request, and waits for its answer.
@@ -149,7 +143,7 @@ impl LocalSetup {
     fn listen(&mut self, place: usize, number: u64) -> Option<Rc<Reply>> {
         let mut answer = None;
         while let Some((client, received)) = self.testbed.receive() {
-            let at = (0..MOST_TERMINALS).find(|p| self.testbed.name(client) == called(*p));
+            let at = (0..MOST_TERMINALS).find(|p| self.testbed.name(client) == terminal_name(*p));
             let (Some(at), Received::Message(_, body)) = (at, received) else { continue };
             match body.get::<Packet>() {
                 Some(Packet::Answer(reply, _)) if at == place && body.request == number => {

@@ -1,0 +1,182 @@
+//! Runs `CREATE TABLE` and `CREATE SEQUENCE`.
+
+use std::rc::Rc;
+
+use sqlparser::ast::helpers::stmt_create_table::CreateTableBuilder;
+use sqlparser::ast::{self, ColumnOption, TableConstraint};
+
+use super::catalog::{Catalog, ColumnDefault, Table};
+use super::planner::{Environment, Planner};
+use super::rejection::{CHECK_VIOLATION, DUPLICATE_TABLE, NOT_NULL_VIOLATION, Planned, unmodelled};
+use super::syntax::{folded, literal_number, unqualified};
+use super::typed::evaluate;
+use super::types::{Column, Type};
+use crate::systems::postgres::engine::{Database, Expr, Interrupt, TableDef, Value};
+
+/// Adds a table or a sequence, and returns the command tag.
+pub fn define(
+    statement: &ast::Statement,
+    catalog: &mut Catalog,
+    database: &mut Database,
+    environment: &Environment,
+) -> Planned<&'static str> {
+    match statement {
+        ast::Statement::CreateTable(create) => {
+            let draft = Draft::of(new_name(catalog, &create.name, create.if_not_exists)?, create)?;
+            let check = Some(draft.check(Planner::new(catalog, database, environment))?);
+            for default in &draft.table.defaults {
+                if let ColumnDefault::Sequence(name) = default {
+                    catalog.sequences.insert(name.clone(), Some(database.create_sequence(1)));
+                }
+            }
+            let unique = draft.table.keys.iter().map(|key| key.1.clone()).collect();
+            let id = database.create_table(TableDef { unique, check }, Vec::new());
+            catalog.tables.insert(draft.name, (id, draft.table));
+            Ok("CREATE TABLE")
+        }
+        ast::Statement::CreateSequence {
+            temporary: false,
+            if_not_exists,
+            name,
+            sequence_options,
+        } => {
+            let start = match &sequence_options[..] {
+                [] => 1,
+                [ast::SequenceOptions::StartWith(start, _)] => literal_number(start)?,
+                _ => return unmodelled("the options of", statement),
+            };
+            let name = new_name(catalog, name, *if_not_exists)?;
+            catalog.sequences.insert(name, Some(database.create_sequence(start)));
+            Ok("CREATE SEQUENCE")
+        }
+        _ => unmodelled("the statement", statement),
+    }
+}
+
+fn new_name(catalog: &Catalog, name: &ast::ObjectName, if_not_exists: bool) -> Planned<String> {
+    match unqualified(name)? {
+        name if !catalog.has(&name) => Ok(name),
+        name if if_not_exists => unmodelled("`IF NOT EXISTS` for the existing", name),
+        _ => Err(DUPLICATE_TABLE.into()),
+    }
+}
+
+/// A table whose definition is being read.
+#[derive(Default)]
+struct Draft<'a> {
+    name: String,
+    table: Table,
+    not_null: Vec<usize>,
+    checks: Vec<&'a ast::Expr>,
+}
+
+impl<'a> Draft<'a> {
+    fn of(name: String, create: &'a ast::CreateTable) -> Planned<Draft<'a>> {
+        // The statement has dozens of options. It prints like the plain one only if it uses none.
+        let plain = CreateTableBuilder::new(create.name.clone())
+            .if_not_exists(create.if_not_exists)
+            .columns(create.columns.clone())
+            .constraints(create.constraints.clone());
+        if plain.build().to_string() != create.to_string() {
+            return unmodelled("the options of", create);
+        }
+        let mut draft = Draft { name, ..Draft::default() };
+        for column in &create.columns {
+            draft.add_column(column)?;
+        }
+        for constraint in &create.constraints {
+            match constraint {
+                TableConstraint::PrimaryKey(key) if key.characteristics.is_none() => {
+                    draft.add_key(key.name.as_ref(), &key_columns(&key.columns)?, true)?;
+                }
+                TableConstraint::Unique(key) if is_plain(key) => {
+                    draft.add_key(key.name.as_ref(), &key_columns(&key.columns)?, false)?;
+                }
+                TableConstraint::Check(check) if check.enforced.is_none() => {
+                    draft.checks.push(&check.expr)
+                }
+                _ => return unmodelled("the constraint", constraint),
+            }
+        }
+        Ok(draft)
+    }
+
+    fn add_column(&mut self, column: &'a ast::ColumnDef) -> Planned<()> {
+        let (name, index) = (folded(&column.name), self.table.columns.len());
+        let serial = || ColumnDefault::Sequence(format!("{}_{name}_seq", self.name));
+        let (ty, mut default) = match column.data_type.to_string().to_lowercase().as_str() {
+            "serial" => (Type::Int4, serial()),
+            "bigserial" => (Type::Int8, serial()),
+            _ => (Type::of(&column.data_type)?, ColumnDefault::Null),
+        };
+        if matches!(default, ColumnDefault::Sequence(_)) {
+            self.not_null.push(index);
+        }
+        self.table.columns.push(Column { name: name.clone(), ty });
+        let alone = [name];
+        for ast::ColumnOptionDef { name, option } in &column.options {
+            match option {
+                ColumnOption::Null => {}
+                ColumnOption::NotNull => self.not_null.push(index),
+                ColumnOption::Default(expr) => default = ColumnDefault::Expr(expr.clone().into()),
+                ColumnOption::Check(check) if check.enforced.is_none() => {
+                    self.checks.push(&check.expr)
+                }
+                ColumnOption::PrimaryKey(key) if key.characteristics.is_none() => {
+                    self.add_key(name.as_ref(), &alone, true)?;
+                }
+                ColumnOption::Unique(key) if is_plain(key) => {
+                    self.add_key(name.as_ref(), &alone, false)?
+                }
+                _ => return unmodelled("the column option", option),
+            }
+        }
+        self.table.defaults.push(default);
+        Ok(())
+    }
+
+    fn add_key(
+        &mut self,
+        name: Option<&ast::Ident>,
+        columns: &[String],
+        is_primary: bool,
+    ) -> Planned<()> {
+        let key = self.table.key(columns)?;
+        if is_primary {
+            self.not_null.extend(&key);
+        }
+        let name = match name {
+            Some(name) => folded(name),
+            None if is_primary => format!("{}_pkey", self.name),
+            None => format!("{}_{}_key", self.name, columns.join("_")),
+        };
+        self.table.keys.push((name, key));
+        Ok(())
+    }
+
+    /// An expression that fails for a row that violates `NOT NULL` or `CHECK`.
+    fn check(&self, mut planner: Planner<'_>) -> Planned<Expr> {
+        planner.bind(&self.name, &self.table.columns, false);
+        let (checks, not_null) =
+            (planner.exprs(self.checks.iter().copied())?, self.not_null.clone());
+        Ok(Rc::new(move |cx, row| {
+            if not_null.iter().any(|column| row[*column] == Value::Null) {
+                return Err(Interrupt::Error(NOT_NULL_VIOLATION));
+            }
+            let is_violated = evaluate(&checks, cx, row)?.contains(&Value::Bool(false));
+            if is_violated { Err(Interrupt::Error(CHECK_VIOLATION)) } else { Ok(Value::Null) }
+        }))
+    }
+}
+
+fn is_plain(key: &ast::UniqueConstraint) -> bool {
+    key.characteristics.is_none() && key.nulls_distinct != ast::NullsDistinctOption::NotDistinct
+}
+
+fn key_columns(columns: &[ast::IndexColumn]) -> Planned<Vec<String>> {
+    let name = |column: &ast::IndexColumn| match &column.column.expr {
+        ast::Expr::Identifier(name) => Ok(folded(name)),
+        other => unmodelled("a key on", other),
+    };
+    columns.iter().map(name).collect()
+}
