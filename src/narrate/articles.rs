@@ -4,9 +4,9 @@ use super::format::{capital, one_line};
 
 /// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
 /// label counts as a proper name and stays as its author wrote it.
-const NOUNS: &str = "account bank bucket cache client database disk file gateway leader \
-    ledger newcomer outbox owner primary provider proxy queue reader replica resource scheduler \
-    server service standby storage store table worker writer";
+const NOUNS: &str = "account bank broker bucket cache client consumer coordinator database disk \
+    file gateway leader     ledger newcomer outbox owner primary producer provider proxy queue reader \
+    replica resource scheduler server service standby storage store table worker writer";
 
 /// The words that may stand before such a noun, besides the nouns themselves.
 const MODIFIERS: &str = "email fast first job lock mail new object old payment second shared slow";

@@ -124,13 +124,14 @@ impl Narrator<'_> {
 
     /// A finding as a sentence that stands on its own.
     fn finding(&self, finding: &Finding) -> String {
+        let noun = self.run.names().wording.lock;
         let event = finding.event();
         let (me, operation) = (self.actor(event), self.named(event));
         match finding {
             Finding::StaleAccepted { .. } => format!("{me} accepted {operation}."),
             Finding::StaleRejected { .. } => format!("{me} rejected {operation}."),
             Finding::LegitRejected { .. } => {
-                format!("{me} rejected {operation} although that client held the lock.")
+                format!("{me} rejected {operation} although that client held the {noun}.")
             }
             Finding::Outlived { grant, .. } => {
                 format!("{operation} arrived too late. {}", self.outlived(*grant, event))
@@ -356,6 +357,7 @@ impl Narrator<'_> {
     }
 
     fn broken(&self, grant: Grant, event: EventId) -> String {
+        let noun = self.run.names().wording.lock;
         let who = self.holder_name(grant);
         let at = self.run.record.event(event).at;
         let term = self.events_to(event).find_map(|e| match e.note() {
@@ -373,7 +375,7 @@ impl Narrator<'_> {
                 let left = span(from.plus(term).since(at));
                 format!("{who}'s lease ended {left} early.")
             }
-            None => format!("{who} lost the lock without releasing it."),
+            None => format!("{who} lost the {noun} without releasing it."),
         }
     }
 

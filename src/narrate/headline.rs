@@ -66,10 +66,10 @@ pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) ->
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let (tone, word, rest) = Narrator { run, judged, events, now }.outcome();
     let word = match word {
-        NO_HOLDER => "No client has the lock yet.",
-        word => so_far(word),
+        NO_HOLDER => format!("No client has the {} yet.", run.names().wording.lock),
+        word => so_far(word).into(),
     };
-    Headline { tone, word: word.into(), rest }
+    Headline { tone, word, rest }
 }
 
 /// The provisional wording of a verdict that can still get worse.
@@ -321,6 +321,7 @@ impl Narrator<'_> {
     }
 
     fn near_without_overlap(&self) -> Option<String> {
+        let noun = self.run.names().wording.lock;
         self.find(|f| match f {
             Finding::DoubleGrant { event } => {
                 let (server, who) = (self.actor(*event), self.name(self.client(*event)?));
@@ -334,7 +335,7 @@ impl Narrator<'_> {
             Finding::Outlived { event, grant } => {
                 let (operation, why) = (self.named(*event), self.outlived(*grant, *event));
                 Some(format!(
-                    "{operation} arrived too late, but no other client had the lock. {why}"
+                    "{operation} arrived too late, but no other client had the {noun}. {why}"
                 ))
             }
             _ => None,
@@ -395,12 +396,13 @@ impl Narrator<'_> {
             );
         }
         let several = self.run.names().locks.len() > 1;
-        let it = if several { "Each lock" } else { "The lock" };
+        let it = if several { "Each" } else { "The" };
+        let noun = self.run.names().wording.lock;
         let shared = self.judged.intervals.iter().any(|i| i.mode == Mode::Shared);
         let what = if shared {
             "An exclusive holder never overlapped with another holder.".into()
         } else {
-            format!("{it} had at most one holder at a time.")
+            format!("{it} {noun} had at most one holder at a time.")
         };
         (Tone::Calm, "Safe.", paragraph(&[Some(what), self.kept(), self.delay()]))
     }

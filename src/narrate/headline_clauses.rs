@@ -16,10 +16,11 @@ pub(super) fn in_total(n: u64, what: &str) -> Option<String> {
 impl Narrator<'_> {
     /// `Client A's lease ended early`: a broken promise in the learner's words.
     pub fn ended_too_soon(&self, grant: Grant) -> String {
+        let noun = self.run.names().wording.lock;
         let who = self.holder_name(grant);
         match self.term(grant) {
             Some(_) => format!("{who}'s lease ended early"),
-            None => format!("{who} lost the lock without releasing it"),
+            None => format!("{who} lost the {noun} without releasing it"),
         }
     }
 

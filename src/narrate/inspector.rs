@@ -346,8 +346,9 @@ impl Narrator<'_> {
 
     /// A lock as a row key: its name, or `the lock` if there is only one.
     fn short_lock(&self, lock: LockId) -> String {
+        let noun = self.run.names().wording.lock;
         if self.run.names().locks.len() < 2 {
-            return "the lock".into();
+            return format!("the {noun}");
         }
         one_line(self.run.names().lock(lock))
     }

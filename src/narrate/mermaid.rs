@@ -310,7 +310,7 @@ impl<'r> MermaidWriter<'r> {
     fn chatter(&self, msg: MsgId, lost: bool) -> bool {
         let (run, info) = (self.narrator.run, self.narrator.run.record.message(msg));
         let deployment = &run.names().deployment;
-        if !deployment.is_consensus() {
+        if deployment.beats().is_empty() {
             return false;
         }
         let events = &run.record.events;

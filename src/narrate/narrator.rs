@@ -58,10 +58,11 @@ impl<'r> Narrator<'r> {
     /// `the lock`, with its name if there are several locks.
     pub fn lock(&self, lock: LockId) -> String {
         let names = self.run.names();
+        let noun = names.wording.lock;
         if names.locks.len() < 2 {
-            return "the lock".into();
+            return format!("the {noun}");
         }
-        format!("the lock {}", quoted(names.lock(lock)))
+        format!("the {noun} {}", quoted(names.lock(lock)))
     }
 
     /// The cell of an operation: `“balance”`.

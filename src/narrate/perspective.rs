@@ -111,6 +111,7 @@ fn as_it_was(
 impl Narrator<'_> {
     /// A sentence limited to the node's own statement or action.
     fn own(&self, id: EventId, node: ProcId) -> String {
+        let noun = self.run.names().wording.lock;
         let (event, me) = (self.run.record.event(id), self.name(node));
         let Some(note) = event.note() else {
             return match &event.what {
@@ -148,7 +149,7 @@ impl Narrator<'_> {
                         format!("{me} expires {who}'s {what}{token}.")
                     }
                     TruthEnd::Released => {
-                        format!("{me} frees the lock because {who} has released it.")
+                        format!("{me} frees the {noun} because {who} has released it.")
                     }
                     _ => format!("{me} drops {who}'s lock{token}."),
                 }
@@ -185,6 +186,7 @@ impl Narrator<'_> {
     }
 
     fn glance(&self, id: EventId) -> Option<String> {
+        let noun = self.run.names().wording.lock;
         let event = self.run.record.event(id);
         let figures = |token: Option<Token>| token.map_or("the lock".into(), |t| self.token(t));
         let Some(note) = event.note() else {
@@ -197,9 +199,9 @@ impl Narrator<'_> {
         };
         Some(match note {
             Testimony::Own(own) => fill(self.run, event.node, own, own.spec.mark?.label),
-            Testimony::Believe(..) => "thinks it holds the lock".into(),
+            Testimony::Believe(..) => format!("thinks it holds the {noun}"),
             Testimony::Doubt(_, BeliefEnd::Refused | BeliefEnd::Ignored) => {
-                "learns it lost the lock".into()
+                format!("learns it lost the {noun}")
             }
             Testimony::Doubt(_, BeliefEnd::Deadline) => "deadline passed".into(),
             Testimony::Doubt(_, BeliefEnd::GivenUp) => "abandons the lock".into(),

@@ -62,11 +62,12 @@ fn first_from(run: &Run, at: Micros) -> EventId {
 impl Narrator<'_> {
     /// The phase title after an event.
     fn phase(&self, id: EventId) -> String {
+        let noun = self.run.names().wording.lock;
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
         let parts: Vec<String> = locks.filter_map(|lock| self.standing(lock, id)).collect();
         match parts.len() {
             0 if self.run.names().locks.len() > 1 => "All locks are free".into(),
-            0 => "The lock is free".into(),
+            0 => format!("The {noun} is free"),
             _ => capital(&parts.join("; ")),
         }
     }

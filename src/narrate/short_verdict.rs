@@ -50,6 +50,7 @@ fn is_short(words: &str) -> bool {
 
 /// Who holds a lock after the event `last`, and who only thinks so. Empty before the first grant.
 pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
+    let noun = run.names().wording.lock;
     let narrator = Narrator::of(run);
     let begun = || run.judgement.intervals.iter().filter(|i| i.began <= last);
     let lasts = |i: &Interval| i.ended.map_or(i.open || now < i.to, |end| last < end);
@@ -59,7 +60,11 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
     let stale: Vec<_> = open(IntervalKind::Belief).filter(is_stale).collect();
     // Of several locks, tell of the one that is in dispute or was taken last.
     let Some(lock) = stale.last().or(truths.last()).map(|i| i.lock) else {
-        let free = if run.names().locks.len() > 1 { "All locks are" } else { "The lock is" };
+        let free = if run.names().locks.len() > 1 {
+            format!("All {noun}s are")
+        } else {
+            format!("The {noun} is")
+        };
         return begun().next().map_or_else(String::new, |_| format!("{free} free."));
     };
     let clients = |intervals: &[&Interval]| {
@@ -76,7 +81,7 @@ pub fn holders(run: &Run, last: EventId, now: Micros) -> String {
     }
     let thinks = narrator.clause(&mistaken, "thinks it holds", "think they hold");
     let fact = if holding.is_empty() { "it is free".into() } else { has + " it" };
-    capital(&format!("{thinks} the lock, but {fact}."))
+    capital(&format!("{thinks} the {noun}, but {fact}."))
 }
 
 impl Narrator<'_> {

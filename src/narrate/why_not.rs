@@ -204,6 +204,7 @@ impl Narrator<'_> {
         last: EventId,
         by_clock: Option<Micros>,
     ) -> Option<String> {
+        let noun = self.run.names().wording.lock;
         let holders = self.holders(lock, last);
         let others = holders.iter().filter(|i| i.client != client);
         let who: Vec<String> = others
@@ -238,7 +239,7 @@ impl Narrator<'_> {
             (false, false) => format!("becomes free when {release}"),
         };
         let but = if is_down { format!(" but {is} down") } else { String::new() };
-        Some(format!("{} {hold} {name}{but}. The lock {end}.", and(&who)))
+        Some(format!("{} {hold} {name}{but}. The {noun} {end}.", and(&who)))
     }
 
     /// Explains the wait of a disconnected client, which must reconnect first.

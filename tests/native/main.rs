@@ -11,10 +11,12 @@ mod judge {
     mod verdicts;
 }
 mod systems {
+    mod conditional_writes;
     mod consensus;
     mod consensus_orders;
     mod evidence;
     mod interface;
+    mod kafka;
     mod postgres;
     mod postgres_designs;
     mod postgres_engine;
@@ -26,6 +28,7 @@ mod systems {
     mod refusals;
     mod renewal;
     mod resource;
+    mod saga;
     mod sent_tokens;
     mod zookeeper;
     mod zookeeper_lock;

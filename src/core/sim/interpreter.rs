@@ -138,6 +138,8 @@ impl<D: Domain> World<D> {
         let now = &mut self.kernel.procs[usize::from(p.0)].tasks[task];
         match flow {
             Flow::Done(outcome) => now.outcome = outcome,
+            // The call itself has stopped the program.
+            Flow::Wait(_) if now.state == TaskState::Ended => {}
             Flow::Wait(waiting) => now.state = TaskState::Waiting(waiting),
         }
         causes

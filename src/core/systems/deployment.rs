@@ -6,6 +6,11 @@ pub enum Deployment {
     /// One server decides. It may have replicas.
     #[default]
     Primary,
+    /// One server decides, and its clients keep their sessions alive.
+    Coordinator {
+        /// The names of heartbeat messages.
+        beats: &'static [&'static str],
+    },
     /// The servers agree on one log through a leader. Each server answers for the whole group.
     Consensus {
         /// The servers' common name.
@@ -34,7 +39,7 @@ impl Deployment {
     /// The group that the servers form.
     pub fn group(&self) -> Option<Group> {
         match self {
-            Deployment::Primary => None,
+            Deployment::Primary | Deployment::Coordinator { .. } => None,
             Deployment::Consensus { group, .. } | Deployment::Independent(group) => Some(*group),
         }
     }
@@ -42,7 +47,7 @@ impl Deployment {
     /// The names of heartbeat messages.
     pub fn beats(&self) -> &'static [&'static str] {
         match self {
-            Deployment::Consensus { beats, .. } => beats,
+            Deployment::Consensus { beats, .. } | Deployment::Coordinator { beats } => beats,
             _ => &[],
         }
     }

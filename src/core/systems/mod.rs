@@ -26,6 +26,7 @@ pub mod consensus;
 mod deployment;
 mod domain;
 mod facts;
+mod kafka;
 mod lease;
 mod message;
 mod observer;
@@ -75,6 +76,7 @@ impl Registry {
                 &redis::Redlock,
                 &zookeeper::ZooKeeper,
                 &postgres::Postgres,
+                &kafka::Kafka,
             ],
         }
     }

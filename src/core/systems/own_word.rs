@@ -56,12 +56,14 @@ pub struct OwnOp {
     pub sets: Vec<usize>,
     /// Whether later writes belong to another section.
     pub ends_section: bool,
+    /// Whether the instruction can get a grant with a token.
+    pub acquires: bool,
 }
 
 impl OwnOp {
     /// An instruction that sets no local and stays in its section.
     pub fn new(content: impl Content) -> OwnOp {
-        OwnOp { content: Rc::new(content), sets: Vec::new(), ends_section: false }
+        OwnOp { content: Rc::new(content), sets: Vec::new(), ends_section: false, acquires: false }
     }
 
     /// The instruction, if it is of this type.

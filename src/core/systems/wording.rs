@@ -3,6 +3,8 @@
 /// The words that sentences and pictures use for a system. Start from [`Wording::default`].
 #[derive(Clone, Copy, Debug)]
 pub struct Wording {
+    /// What a client holds: `lock`, `partition`.
+    pub lock: &'static str,
     /// The token's name: `token`, `czxid`, `revision`, or [`UNORDERED`].
     pub token: &'static str,
     /// The display format of tokens.
@@ -22,6 +24,7 @@ pub struct Wording {
 impl Default for Wording {
     fn default() -> Wording {
         Wording {
+            lock: "lock",
             token: "token",
             token_format: NumberFormat::Decimal,
             timed_grant: "lease",

@@ -45,9 +45,10 @@ impl Narrator<'_> {
 
     /// Corrects a client that relies on a grant that has ended or never existed.
     fn in_fact(&self, me: &str, grant: Grant) -> String {
+        let noun = self.run.names().wording.lock;
         match self.is_only_assumed(grant) {
             true => format!(" In fact, the lock service has not granted {me} the lock."),
-            false => format!(" In fact, {me} has already lost the lock."),
+            false => format!(" In fact, {me} has already lost the {noun}."),
         }
     }
 

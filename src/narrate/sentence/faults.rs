@@ -118,7 +118,11 @@ impl Narrator<'_> {
             let by_time = lapsed && self.term(i.grant).is_some();
             Some((
                 self.lock(i.lock),
-                if by_time { "its lease expired" } else { "it lost the lock" },
+                if by_time {
+                    "its lease expired".into()
+                } else {
+                    format!("it lost the {}", self.run.names().wording.lock)
+                },
                 truth.to,
             ))
         });

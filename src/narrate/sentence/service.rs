@@ -144,27 +144,28 @@ impl Narrator<'_> {
 
     /// Says whether the client knows that its grant has just ended.
     fn what_its_client_knows(&self, id: EventId, grant: Grant, client: ProcId) -> String {
+        let noun = self.run.names().wording.lock;
         let (who, whose) = (self.name(client), self.whose(client));
         if self.believes(grant, id) {
-            return format!(" {who} still thinks it holds the lock.");
+            return format!(" {who} still thinks it holds the {noun}.");
         }
         let belief = match self.interval(IntervalKind::Belief, grant) {
-            None => return format!(" {who} never learned that it had the lock."),
+            None => return format!(" {who} never learned that it had the {noun}."),
             Some(belief) if belief.began > id => {
-                return format!(" {who} has not yet learned that it got the lock.");
+                return format!(" {who} has not yet learned that it got the {noun}.");
             }
             Some(belief) => belief,
         };
         let ended = belief.ended.and_then(|e| self.run.record.event(e).note());
         match ended {
             Some(Testimony::Doubt(_, BeliefEnd::Released)) => {
-                format!(" {whose} release request had not freed the lock.")
+                format!(" {whose} release request had not freed the {noun}.")
             }
             Some(Testimony::Doubt(_, BeliefEnd::Crashed)) => {
-                format!(" {who} had crashed while holding the lock.")
+                format!(" {who} had crashed while holding the {noun}.")
             }
             Some(Testimony::Doubt(_, BeliefEnd::GivenUp)) => {
-                format!(" {who} had already abandoned the lock.")
+                format!(" {who} had already abandoned the {noun}.")
             }
             _ => String::new(),
         }

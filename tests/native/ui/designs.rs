@@ -39,6 +39,14 @@ resources.bank.cells = { balance = 100 }
 clients.teller.program = ["acquire account", "read balance", "write balance = balance + 30"]
 expect = ["balance == 130", "1 of 6 crashes do harm"]
 invariant = "balance <= 130"
+[variants.queue]
+system = "kafka"
+clients.teller.program = ["produce 30", "poll n", "read balance", "write balance = balance + n"]
+expect = ["balance == 130"]
+[variants.database]
+system = "postgres"
+cells = { balance = 100 }
+expect = ["balance == 130"]
 [[defence]]
 title = "A longer TTL"
 edit = "set lease.ttl 20s"

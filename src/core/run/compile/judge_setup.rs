@@ -5,7 +5,7 @@ use super::programs::Programs;
 use crate::judge::{CellId, Setup};
 use crate::run::names::Names;
 use crate::sim::{Expr, Instr, ProcId, Scanner, Task};
-use crate::systems::{Op, Vocabulary};
+use crate::systems::{Op, OwnOp, Vocabulary};
 
 impl Builder<'_> {
     pub(super) fn invariant(&mut self, names: &Names) -> Option<Expr> {
@@ -46,7 +46,7 @@ fn any(programs: &Programs, is: impl Fn(&Op) -> bool) -> bool {
 }
 
 fn takes(op: &Op) -> bool {
-    matches!(op, Op::Acquire { .. } | Op::Step { .. })
+    matches!(op, Op::Acquire { .. } | Op::Step { .. } | Op::Own(_, OwnOp { acquires: true, .. }))
 }
 
 /// The clients in which exactly one task acquires locks.

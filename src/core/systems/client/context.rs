@@ -60,6 +60,11 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         self.state.doubt(self.sim, lock, why);
     }
 
+    /// Ends a task's section. Its next operation begins another under the same grants.
+    pub fn end_section(&mut self, task: usize) {
+        self.state.work.end(self.sim, task, SectionEnd::StartedOver);
+    }
+
     /// Begins a section that continues through grants and repeated reads.
     pub fn begin_transaction(&mut self, task: usize) {
         self.state.work.begin_transaction(self.sim, task);

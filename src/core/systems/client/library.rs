@@ -34,16 +34,22 @@ pub trait LockClient {
     /// A copy for a keyframe or a fork.
     fn boxed(&self) -> Box<dyn LockClient>;
     /// A task asks for a lock.
-    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow;
+    fn acquire(&mut self, _cx: &mut ClientCx, _call: LockCall) -> Flow {
+        Flow::Done(Outcome::Refused)
+    }
     /// A task runs a single step of acquiring a lock. Programs contain such steps only if
     /// [`crate::systems::System::stepless`] returns `None`.
     fn step(&mut self, _cx: &mut ClientCx, _call: LockCall, _step: LockStep) -> Flow {
         Flow::Done(Outcome::Refused)
     }
     /// A task renews its lock.
-    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow;
+    fn renew(&mut self, _cx: &mut ClientCx, _call: LockCall) -> Flow {
+        Flow::Done(Outcome::Refused)
+    }
     /// A task releases its lock.
-    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow;
+    fn release(&mut self, _cx: &mut ClientCx, _call: LockCall) -> Flow {
+        Flow::Done(Outcome::Refused)
+    }
     /// A task executes one of the system's [own words](crate::systems::System::words).
     fn call(&mut self, _cx: &mut ClientCx, _task: usize, _op: &OwnOp) -> Flow {
         Flow::Done(Outcome::Refused)

@@ -85,7 +85,8 @@ impl Plot<'_> {
             let words: &[&str] = if truth.ordinal == 1 { &["has the\u{a0}lock"] } else { &[] };
             self.bar(ClientBar { to: known, ..held(truth) }, words);
         } else if known.since(truth.from) > slow {
-            let words = ["has the lock,\nbut does not know", "has it, unaware"];
+            let in_full = format!("has the {},\nbut does not know", self.run.names().wording.lock);
+            let words = [in_full.as_str(), "has it, unaware"];
             self.bar(ClientBar { to: known, ..held(truth) }, &words);
         }
         if let Some((_, last)) = beliefs.filter(|(_, last)| last.to.plus(slow) < truth.to) {

@@ -7,7 +7,7 @@ use crate::diagram::scene::broadcasts::broadcasts;
 use crate::diagram::scene::names::short;
 use crate::diagram::scene::signs::{Sign, SignKind, signs};
 use crate::diagram::scene::votes::{VoteCount, vote_counts};
-use crate::judge::{Ask, Grant, ServerRole, SessionState, Testimony, TruthEnd};
+use crate::judge::{Ask, Grant, OwnEvent, ServerRole, SessionState, Testimony, TruthEnd};
 use crate::narrate;
 use crate::run::event;
 use crate::run::why::forgotten;
@@ -104,6 +104,9 @@ impl Plot<'_> {
             }
             _ if deployment.is_consensus() => return,
             _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
+            TruthEnd::Expired(_) if !deployment.beats().is_empty() => {
+                vec![format!("{holder}’s session expires"), "session expires".into()]
+            }
             TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
                 let ttl = narrate::span(at.since(granted.at));
                 vec![format!("after {ttl}\nthe lock expires"), "lock expires".into()]
@@ -147,6 +150,10 @@ impl Plot<'_> {
                     if refused.insert((client, ask)) =>
                 {
                     self.mention(id);
+                }
+                // The arrow shows what led to the system's own mark.
+                Testimony::Own(OwnEvent { client: Some(_), .. }) if self.has_note(id) => {
+                    self.draw(self.trigger(id), Arrow::ROUTINE);
                 }
                 Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
                     self.mention(id)

@@ -55,7 +55,7 @@ impl<'r> Plot<'r> {
                 NodeKind::Resource => self.stored(node, &state),
                 NodeKind::Service if run.names().homes.contains(&node) => self.stored(node, &state),
                 NodeKind::Service => (Role::Muted, self.holders(&state)),
-                NodeKind::Client | NodeKind::Gateway => state.thought(),
+                NodeKind::Client | NodeKind::Gateway => state.thought(run.names().wording.lock),
             };
             Status { from, event, role, wordings }
         };
@@ -181,14 +181,15 @@ impl<'r> State<'r> {
         }
     }
 
-    fn thought(&self) -> (Role, Vec<String>) {
+    fn thought(&self, noun: &str) -> (Role, Vec<String>) {
         let grants = |kind| self.open.iter().filter(move |i| i.kind == kind).map(|i| i.grant);
         if grants(IntervalKind::Belief).next().is_none() {
             return (Role::Muted, vec![self.idle.into()]);
         }
         let right =
             grants(IntervalKind::Belief).all(|b| grants(IntervalKind::Truth).any(|t| t == b));
-        let wordings = ["“I have the lock”", "“I have it”", "“mine”", "mine"].map(String::from);
+        let in_full = format!("“I have the {noun}”");
+        let wordings = [in_full.as_str(), "“I have it”", "“mine”", "mine"].map(String::from);
         (if right { Role::Hold } else { Role::Stale }, wordings.to_vec())
     }
 }

@@ -1,0 +1,84 @@
+//! The queue's own events, with their sentences and marks.
+
+use crate::judge::{EventMark, EventSpec, LockId, MarkIcon, MarkTone, OwnEvent, Testimony, Weight};
+use crate::sim::ProcId;
+
+pub(super) const EVENTS: &[EventSpec] =
+    &[APPEND, CONSUME, REDELIVER, COMMIT, REFUSE_COMMIT, REBALANCE, OVERDUE];
+
+const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
+    Some(EventMark { icon, tone, label })
+}
+
+/// An event about a message or an offset in one partition.
+pub(super) fn in_partition(
+    spec: &'static EventSpec,
+    client: ProcId,
+    partition: LockId,
+    value: i64,
+) -> Testimony {
+    Testimony::Own(OwnEvent {
+        client: Some(client),
+        lock: Some(partition),
+        value: Some(value),
+        ..spec.event()
+    })
+}
+
+pub(super) const APPEND: EventSpec = EventSpec {
+    kind: "append",
+    about: "The broker appends a message to a partition.",
+    weight: Weight::Step,
+    says: "{node} appends the message “{value}” from {client} to {lock}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "queues “{value}”"),
+};
+
+pub(super) const CONSUME: EventSpec = EventSpec {
+    kind: "consume",
+    about: "A poll returns a message.",
+    weight: Weight::Step,
+    says: "{node} receives the message “{value}” from {lock}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "gets “{value}”"),
+};
+
+pub(super) const REDELIVER: EventSpec = EventSpec {
+    kind: "redeliver",
+    about: "The broker sends a message that it has sent before.",
+    weight: Weight::Decision,
+    says: "{node} redelivers the message “{value}” to {client}.",
+    mark: mark(MarkIcon::Notice, MarkTone::Stale, "redelivers “{value}”"),
+};
+
+pub(super) const COMMIT: EventSpec = EventSpec {
+    kind: "commit",
+    about: "The broker stores a new committed offset.",
+    weight: Weight::Step,
+    says: "{node} accepts the commit from {client}, so the next consumer of {lock} will start at \
+           offset {value}.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "offset {value}"),
+};
+
+pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
+    kind: "refuse-commit",
+    about: "The broker refuses the commit of a consumer whose assignment has ended.",
+    weight: Weight::Decision,
+    says: "{node} refuses the commit from {client} because the assignment with token {token} has \
+           ended.",
+    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "commit refused"),
+};
+
+pub(super) const REBALANCE: EventSpec = EventSpec {
+    kind: "rebalance",
+    about: "The broker starts to wait for the consumers to rejoin.",
+    weight: Weight::Step,
+    says: "{node} starts a rebalance and waits for every consumer to rejoin the group.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "rebalance"),
+};
+
+pub(super) const OVERDUE: EventSpec = EventSpec {
+    kind: "overdue",
+    about: "A consumer leaves the group because its program polls too late.",
+    weight: Weight::Decision,
+    says: "{node} leaves the consumer group because its program has not polled for {span}.",
+    mark: mark(MarkIcon::Hourglass, MarkTone::Stale, "poll overdue"),
+};

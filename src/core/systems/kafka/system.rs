@@ -1,0 +1,85 @@
+//! Kafka's `System` implementation.
+
+use super::client::KafkaClient;
+use super::events::EVENTS;
+use super::protocol::HEARTBEAT;
+use super::rules::RULES;
+use super::server::Broker;
+use super::settings::SETTINGS;
+use super::words::WORDS;
+use crate::judge::EventSpec;
+use crate::sim::ProcId;
+use crate::systems::{
+    Deployment, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System, Wording,
+};
+
+/// The partitioned queue as a system.
+#[derive(Clone, Copy, Debug)]
+pub struct Kafka;
+
+const CONSUMERS: Example = Example {
+    settings: &[("session.timeout", "10s")],
+    program: &[
+        "produce 1",
+        "loop",
+        "poll step within 15s",
+        "if not ok goto idle",
+        "read x",
+        "write x = x + step",
+        "commit",
+        "end",
+        "idle:",
+    ],
+    edits: &[],
+};
+
+impl System for Kafka {
+    fn name(&self) -> &'static str {
+        "kafka"
+    }
+
+    fn about(&self) -> &'static str {
+        "One Kafka broker keeps a partitioned queue and assigns each partition to one consumer. \
+         Its node is `broker`, and `locks` names the partitions."
+    }
+
+    fn wording(&self, _: &Settings) -> Wording {
+        Wording { lock: "partition", ..Wording::default() }
+    }
+
+    fn deployment(&self, _: &Settings) -> Deployment {
+        Deployment::Coordinator { beats: &[HEARTBEAT] }
+    }
+
+    fn settings(&self) -> &'static [Setting] {
+        SETTINGS
+    }
+
+    fn rules(&self) -> &'static [Rules] {
+        &[RULES]
+    }
+
+    fn events(&self) -> &'static [EventSpec] {
+        EVENTS
+    }
+
+    fn words(&self) -> &'static [OwnWord] {
+        WORDS
+    }
+
+    fn examples(&self) -> &'static [Example] {
+        &[
+            CONSUMERS,
+            Example { edits: &["pause client-a before write#1 for 12s"], ..CONSUMERS },
+            Example { edits: &["kill client-a before commit#1"], ..CONSUMERS },
+        ]
+    }
+
+    fn servers(&self, settings: &Settings, partitions: usize, _: ProcId) -> Vec<ServerSpec> {
+        vec![ServerSpec::new("broker", "Broker", Box::new(Broker::new(settings, partitions)))]
+    }
+
+    fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
+        Box::new(KafkaClient::new(settings, servers[0]))
+    }
+}
