@@ -197,6 +197,9 @@ pub struct Variant {
     /// Resources that replace all of the scenario's resources, unless this is empty.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub resources: Table<String, ResourceSpec>,
+    /// Tables that replace all of the scenario's tables, unless this is empty.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub tables: Table<String, Vec<String>>,
     /// Overrides of the scenario's settings, for those that no edit can change.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub settings: Table<String, String>,
@@ -364,6 +367,7 @@ impl Variant {
             system: None,
             locks: Vec::new(),
             resources: Table::new(),
+            tables: Table::new(),
             settings: Table::new(),
             clients: Table::new(),
             cells: Table::new(),
@@ -382,8 +386,8 @@ impl Variant {
         (&self.settings, &self.clients, &self.cells, &self.invariant, self.gateway)
             == (&other.settings, &other.clients, &other.cells, &other.invariant, other.gateway)
             && self.labels == other.labels
-            && (&self.system, &self.locks, &self.resources)
-                == (&other.system, &other.locks, &other.resources)
+            && (&self.system, &self.locks, &self.resources, &self.tables)
+                == (&other.system, &other.locks, &other.resources, &other.tables)
     }
 
     /// Whether the variant overrides the part of the scenario at this path.
@@ -394,6 +398,7 @@ impl Variant {
             Some(&"locks") => !self.locks.is_empty(),
             Some(&"resources") => !self.resources.is_empty(),
             Some(&"clients") => path.get(1).is_some_and(|id| self.clients.contains_key(*id)),
+            Some(&"tables") => !self.tables.is_empty(),
             Some(&"cells") => !self.cells.is_empty(),
             Some(&"invariant") => self.invariant.is_some(),
             _ => false,
@@ -454,19 +459,23 @@ impl Lesson {
 
     /// The lesson's scenario with the variant's overrides applied.
     ///
-    /// A variant with a system inherits no settings and no gateway. It inherits the clients only if
-    /// it has none, and the data only if it has neither cells nor resources.
+    /// A variant with a system inherits no settings, tables or gateway. It inherits the clients only
+    /// if it has none, and the data only if it has neither cells nor resources.
     pub fn scenario_of(&self, variant: &Variant) -> Scenario {
         let mut scenario = self.scenario.clone();
         if let Some(system) = &variant.system {
             scenario.system.clone_from(system);
             (scenario.settings, scenario.gateway) = (Table::new(), false);
+            scenario.tables = Table::new();
             if !variant.clients.is_empty() {
                 scenario.clients = Table::new();
             }
             if !variant.cells.is_empty() || !variant.resources.is_empty() {
                 (scenario.cells, scenario.resources) = (Table::new(), Table::new());
             }
+        }
+        if !variant.tables.is_empty() {
+            scenario.tables = variant.tables.clone();
         }
         if !variant.locks.is_empty() {
             scenario.locks = variant.locks.clone();

@@ -198,7 +198,7 @@ packed! {
         edition: FIRST_EDITION, newest_edition, next, ask, remember,
     }
     NextLesson { id, title }
-    Variant { name, title, system, locks, resources, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
+    Variant { name, title, system, locks, resources, tables, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
     Beat { id, title, at, variant, blocks, deed, deeper }
     Deed { variant, button, goal, hint }

@@ -164,6 +164,12 @@ pub const KEYS: &[Key] = &[
         "Locks that replace all those of the scenario.",
     ),
     key(
+        "variants.NAME.tables",
+        "table of lists of names",
+        Some("none"),
+        "Tables that replace all those of the scenario.",
+    ),
+    key(
         "variants.NAME.resources",
         "resources by id",
         Some("none"),

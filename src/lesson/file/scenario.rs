@@ -107,7 +107,7 @@ impl FrontMatterReader<'_, '_> {
         Some(labels)
     }
 
-    fn tables(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
+    pub(super) fn tables(&mut self, value: &TomlValue<'_>) -> Option<Table<String, Vec<String>>> {
         let mut tables = Table::new();
         for (name, _, value) in self.entries(value)? {
             tables.insert(name, self.names(value).unwrap_or_default());

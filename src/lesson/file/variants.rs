@@ -38,6 +38,7 @@ impl FrontMatterReader<'_, '_> {
         let system = self.optional(&mut f, "system", Self::words);
         let locks = self.optional(&mut f, "locks", Self::names).unwrap_or_default();
         let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
+        let tables = self.optional(&mut f, "tables", Self::tables).unwrap_or_default();
         let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
         let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
         let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
@@ -56,6 +57,7 @@ impl FrontMatterReader<'_, '_> {
             system,
             locks,
             resources,
+            tables,
             settings,
             clients,
             cells,

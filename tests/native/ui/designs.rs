@@ -46,7 +46,9 @@ expect = ["balance == 130"]
 [variants.database]
 system = "postgres"
 cells = { balance = 100 }
-expect = ["balance == 130"]
+tables = { deposits = ["amount"] }
+clients.teller.program = ["insert into deposits set amount = 30", "write balance = 130"]
+expect = ["insert teller", "balance == 130"]
 [[defence]]
 title = "A longer TTL"
 edit = "set lease.ttl 20s"
