@@ -4,15 +4,16 @@ use super::format::{capital, one_line};
 
 /// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
 /// label counts as a proper name and stays as its author wrote it.
-const NOUNS: &str = "account bank bucket cache client database disk file gateway leader \
+const NOUNS: &str = "account bank bucket cache client cluster database disk file gateway leader \
     ledger newcomer outbox owner primary provider proxy queue reader replica resource scheduler \
-    server service standby storage store table worker writer";
+    server service standby storage store supplier table worker writer";
 
 /// The words that may stand before such a noun, besides the nouns themselves.
-const MODIFIERS: &str = "email fast first job lock mail new object old payment second shared slow";
+const MODIFIERS: &str =
+    "card email fast first job lock mail new object old payment second shared slow";
 
 /// A label as it reads in the middle of a sentence.
-pub(super) fn with_article(label: &str) -> String {
+pub fn with_article(label: &str) -> String {
     let lower = label.to_ascii_lowercase();
     let is_in = |list: &str, word: &str| list.split(' ').any(|known| known == word);
     let mut words = lower.rsplit(' ');

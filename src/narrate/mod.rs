@@ -29,6 +29,7 @@ mod why;
 mod why_not;
 mod why_not_servers;
 
+pub use articles::with_article;
 pub use comparison::{differing, divergence};
 pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};

@@ -79,10 +79,11 @@ fn phrase(run: &Run, event: &EventRef) -> (String, String) {
         let nth = narrate::ordinal(event.number.try_into().unwrap_or(u16::MAX));
         verb += &format!(" for the {nth} time");
     }
+    let name = narrate::with_article(&node.label);
     let subject = match thing {
-        "" => node.label.clone(),
-        _ if node.kind == NodeKind::Client => format!("{}’s {thing}", node.label),
-        _ => format!("a {thing} at {}", node.label),
+        "" => name,
+        _ if node.kind == NodeKind::Client => format!("{name}’s {thing}"),
+        _ => format!("a {thing} at {name}"),
     };
     (subject, verb)
 }

@@ -17,25 +17,23 @@ impl Narrator<'_> {
         }
     }
 
-    /// A message in full, or else its name with ` (token 41)`. Replication messages use ` (zxid
-    /// 41)` instead.
+    /// `“granted” reply (token 41)`, or the message in full if the system can print it.
     fn written(&self, msg: MsgId) -> String {
-        let body = &self.run.record.message(msg).body;
-        let names = self.run.names();
+        let (body, names) = (&self.run.record.message(msg).body, self.run.names());
+        let noun = if self.is_answer(msg) { "reply" } else { "message" };
+        if let Some(full) = body.in_full(&names.locks) {
+            return format!("{noun} ({full})");
+        }
         let changes = names.deployment.replicates(body.name);
         let word = if changes { names.wording.change } else { self.number_word() };
-        body.in_full(&names.locks).map(|full| format!("({full})")).unwrap_or_else(|| match carried(
-            names, body,
-        ) {
-            Some(token) => format!("“{}” ({word} {token})", body.name),
-            None => quoted(body.name),
-        })
+        let number = carried(names, body).map(|number| format!(" ({word} {number})"));
+        format!("{} {noun}{}", quoted(body.name), number.unwrap_or_default())
     }
 
     fn sends(&self, msg: MsgId) -> String {
         let info = self.run.record.message(msg);
         let (from, to, name) = (self.name(info.from), self.name(info.to), self.written(msg));
-        format!("{from} sends the {} {name} to {to}.", self.message_noun(msg))
+        format!("{from} sends its {name} to {to}.")
     }
 
     pub fn arrives(&self, msg: MsgId) -> String {
@@ -43,16 +41,11 @@ impl Narrator<'_> {
         format!("{to} receives {}.", self.message(msg))
     }
 
-    fn message_noun(&self, msg: MsgId) -> &'static str {
-        if self.is_answer(msg) { "reply" } else { "message" }
-    }
-
-    /// `Client A's message “renew”`, or a copy of it.
+    /// `Client A's “renew” message`, or a copy of it.
     fn message(&self, msg: MsgId) -> String {
         let info = self.run.record.message(msg);
         let copy = if info.copy_of.is_some() { "a copy of " } else { "" };
-        let (whose, noun) = (self.whose(info.from), self.message_noun(msg));
-        format!("{copy}{whose} {noun} {}", self.written(msg))
+        format!("{copy}{} {}", self.whose(info.from), self.written(msg))
     }
 
     /// Whether a message is a reply: it has a request number and no testimony. Clients never send

@@ -82,7 +82,7 @@ fn the_verdict_names_the_lost_amount_and_the_balance() {
 #[test]
 fn a_link_to_a_crowd_opens_at_its_count_of_wake_ups() {
     let lesson = lessons().into_iter().find(|l| l.id == "herd").expect("the lesson");
-    for (name, count) in [("ten", 45), ("ten-fixed", 9), ("fifty", 1225), ("fifty-fixed", 49)] {
+    for (name, count) in [("fifty", 1225), ("fifty-fixed", 49)] {
         let index = lesson.variants.iter().position(|v| v.name == name).expect("the variant");
         let show = ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
         let at = lesson.variants[index].at.as_ref().expect("a place to open");

@@ -134,10 +134,10 @@ fn a_time_out_leads_to_what_kept_the_answer_away() {
             0.05 s  The lock service grants Client A the lock for 10 s (token 41).
             0.10 s  Client A sends a request to read “balance”.
             0.12 s  The link from Client A to the resource is cut.
-            0.15 s  Client A's message “read” (token 41) is held up because the link to the resource is cut.
+            0.15 s  Client A's “read” message (token 41) is held up because the link to the resource is cut.
             2.10 s  Client A times out waiting for a reply. The request may or may not have taken effect.
 
-            The reply did not arrive in time. Client A's message “read” (token 41) is held up because the link to the resource is cut.
+            The reply did not arrive in time. Client A's “read” message (token 41) is held up because the link to the resource is cut.
         "#]],
     );
     let lost = race().edits("drop client-a>resource#2").run();
@@ -152,10 +152,10 @@ fn a_time_out_leads_to_what_kept_the_answer_away() {
              1.20 s  Client A is paused for 12 s.
             13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
             13.20 s  Client A sends a write (balance = 90) with token 41.
-            13.20 s  Client A's message “write” (token 41) is lost on its way to the resource.
+            13.20 s  Client A's “write” message (token 41) is lost on its way to the resource.
             15.20 s  Client A times out waiting for a reply. The request may or may not have taken effect.
 
-            The reply did not arrive in time. Client A's message “write” (token 41) is lost on its way to the resource.
+            The reply did not arrive in time. Client A's “write” message (token 41) is lost on its way to the resource.
         "#]],
     );
 }
@@ -433,8 +433,8 @@ fn a_write_after_a_belief_names_how_the_belief_ended() {
              0.05 s  The lock service grants Client A the lock for 15 s (token 41).
              3.05 s  The lock service renews Client A's lease for 15 s.
              4.50 s  The link from Client A to the lock service is cut.
-             6.15 s  Client A's message “renew” is held up because the link to the lock service is cut.
-            11.15 s  Client A's message “renew” is held up because the link to the lock service is cut.
+             6.15 s  Client A's “renew” message is held up because the link to the lock service is cut.
+            11.15 s  Client A's “renew” message is held up because the link to the lock service is cut.
             13.00 s  Client A treats the lock as lost because its local deadline has passed.
             18.05 s  Client A's lease (token 41) expires.
             18.05 s  The lock service grants Client B the lock for 15 s (token 42). Client B was next in the queue.
@@ -519,8 +519,8 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         expect![[r#"
              1.50 s  The link from Client A to ZooKeeper A is cut.
              1.50 s  The link from Client A to ZooKeeper B is cut.
-            3.983 s  Client A's message “ping” is held up because the link to ZooKeeper A is cut.
-            8.250 s  Client A's message “connect” is held up because the link to ZooKeeper B is cut.
+            3.983 s  Client A's “ping” message is held up because the link to ZooKeeper A is cut.
+            8.250 s  Client A's “connect” message is held up because the link to ZooKeeper B is cut.
             12.00 s  ZooKeeper C has not heard from Client A's session for 10.9 s. The session timeout is 10 s, so ZooKeeper C starts to expire the session.
             12.10 s  Client A's session (czxid 1:4) expires.
         "#]],
@@ -532,7 +532,7 @@ fn the_end_of_a_session_leads_back_to_what_kept_its_client_silent() {
         expect![[r#"
             0.00 s  ZooKeeper C becomes the leader for epoch 1.
             1.50 s  The link from ZooKeeper C to ZooKeeper A is cut.
-            2.05 s  ZooKeeper C's message “ping” is held up because the link to ZooKeeper A is cut.
+            2.05 s  ZooKeeper C's “ping” message is held up because the link to ZooKeeper A is cut.
             6.00 s  ZooKeeper C has not heard from Client A's session for 4.9 s. The session timeout is 4 s, so ZooKeeper C starts to expire the session.
             6.10 s  Client A's session (czxid 1:4) expires. Client A still thinks it holds the lock.
         "#]],
@@ -709,7 +709,7 @@ fn a_refusal_by_a_server_that_lags_says_so_and_what_keeps_it_back() {
         1,
         expect![[r#"
             1.05 s  The link from ZooKeeper C to ZooKeeper A is cut.
-            1.06 s  ZooKeeper C's message “proposal” (zxid 1:4) is held up because the link to ZooKeeper A is cut.
+            1.06 s  ZooKeeper C's “proposal” message (zxid 1:4) is held up because the link to ZooKeeper A is cut.
             1.20 s  ZooKeeper C grants Client B the lock (czxid 1:6).
             1.30 s  The resource asks the lock service whether token 1:6 belongs to the holder.
             1.34 s  The resource rejects Client B's read of “x” because the lock service did not confirm token 1:6 as the holder's token. Client B is rejected even though it holds the lock. ZooKeeper A lags behind, so it does not know the new holder yet.

@@ -41,7 +41,7 @@ fn shows(run: &Run, node: &str, words: &str) -> bool {
     let node = run.names().find(node).expect("it is there");
     run.world_at(last).facts(node).iter().any(|fact| match fact {
         Fact::Row { value, .. } => value.contains(&Piece::Word(match words {
-            "master" => "master",
+            "primary" => "primary",
             "replica of" => "replica of",
             "no copy" => "no copy",
             other => panic!("{other}"),

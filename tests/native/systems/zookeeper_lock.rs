@@ -749,10 +749,8 @@ fn who_waits_is_told_for_whom_it_waits() {
     expect_test::expect![[r#"
         [
             "Client B's “create2” request is on its way to ZooKeeper A.",
-            "Client B is waiting behind Client A's entry in the queue for the lock. Client A \
-             (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
-            "Client C is waiting behind Client B's entry in the queue for the lock. Client A \
-             (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
+            "Client B is waiting behind Client A's entry in the queue for the lock. Client A (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
+            "Client C is waiting behind Client B's entry in the queue for the lock. Client A (czxid 0:4) holds the lock. The lock becomes free when the holder releases it.",
             "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
             "Client B's “connect” request is held up until the link to ZooKeeper A is back up.",
         ]
@@ -824,8 +822,7 @@ fn a_silence_is_told_by_the_clock_that_counts_it() {
     let log = lockscope::narrate::log(&case.edits(edits).run());
     let line = log.lines().find(|line| line.contains("has not heard from")).expect("it ends");
     expect_test::expect![[r#"
-        " 6.500 s  ZooKeeper A  ZooKeeper A has not heard from Client A's session for 11.75 s by \
-         its own clock. The session timeout is 10 s, so ZooKeeper A starts to expire the session."
+        " 6.500 s  ZooKeeper A  ZooKeeper A has not heard from Client A's session for 11.75 s by its own clock. The session timeout is 10 s, so ZooKeeper A starts to expire the session."
     "#]]
     .assert_debug_eq(&line);
 }
