@@ -85,31 +85,26 @@ fn the_diagram_of_the_lease_race_contains_the_messages_of_the_texts_own_diagram(
     }
 }
 
+/// Asserts the tone, the result and a part of the explanation of each run.
+fn assert_headlines(cases: Vec<(Case, Tone, &str, &str)>) {
+    for (case, tone, word, part) in cases {
+        let said = narrate::headline(&case.run());
+        assert_eq!((said.tone, said.word.as_str()), (tone, word), "{}", said.rest);
+        assert!(said.rest.contains(part), "{} {}", said.word, said.rest);
+    }
+}
+
 #[test]
-fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
+fn the_headline_tells_harm_from_luck_from_a_fence() {
     let looked = race().client("client-b", "1s", "acquire; read balance; release");
     let checks = "acquire; read balance; work 1s; check; if lost goto out; write balance = 1; out:";
     let careful = without_edits(race())
         .client("client-a", "0s", checks)
         .edits("at 500ms pause client-a for 14s");
-    let waits = without_edits(race()).set("lease.ttl", "70s").client(
-        "client-a",
-        "0s",
-        "acquire; sleep 100s",
-    );
-    // A dead service never replies, and no other event is pending.
-    let stuck =
-        without_edits(race()).set("acquire.wait", "queue").edits("at 0s power-off lock-service");
-    let runs_on = without_edits(race()).client("client-a", "0s", "loop; let n = 1; end");
-    let orphan = without_edits(race())
-        .client("client-a", "0s", "acquire; work 1s; release")
-        .client("client-b", "30s", "acquire; release")
-        .edits("drop client-a>lock-service#2");
-    let idle = without_edits(race()).client("client-a", "0s", "").client("client-b", "0s", "");
     let job = "acquire; job nightly; write balance = 1; release";
     let twice = without_edits(race()).client("client-a", "0s", job).client("client-b", "3s", job);
     let inevitable = without_edits(race()).edits("pause client-a before write#1 for 10500ms");
-    let cases = [
+    assert_headlines(vec![
         (
             race(),
             Tone::Harm,
@@ -150,6 +145,26 @@ fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
         ),
         (careful, Tone::Near, "Near miss.", "two holders at once for 2.2 s"),
         (race().until("13s"), Tone::Near, "Near miss.", "The invariant was never checked"),
+    ]);
+}
+
+#[test]
+fn a_calm_headline_says_what_is_still_open() {
+    let waits = without_edits(race()).set("lease.ttl", "70s").client(
+        "client-a",
+        "0s",
+        "acquire; sleep 100s",
+    );
+    // A dead service never replies, and no other event is pending.
+    let stuck =
+        without_edits(race()).set("acquire.wait", "queue").edits("at 0s power-off lock-service");
+    let runs_on = without_edits(race()).client("client-a", "0s", "loop; let n = 1; end");
+    let orphan = without_edits(race())
+        .client("client-a", "0s", "acquire; work 1s; release")
+        .client("client-b", "30s", "acquire; release")
+        .edits("drop client-a>lock-service#2");
+    let idle = without_edits(race()).client("client-a", "0s", "").client("client-b", "0s", "");
+    assert_headlines(vec![
         (waits, Tone::Calm, "Safe so far.", "Client B was still waiting"),
         (stuck, Tone::Calm, "Safe, but stuck.", "got stuck before Client A and Client B"),
         (runs_on, Tone::Calm, "Safe so far.", "Client A executed 10,000 lines in a row"),
@@ -161,12 +176,7 @@ fn the_headline_tells_harm_from_luck_from_a_fence_from_nothing() {
         ),
         (idle, Tone::Calm, "Safe so far.", "never checked because no client entered"),
         (without_edits(race()), Tone::Calm, "Safe.", "at most one holder"),
-    ];
-    for (case, tone, word, part) in cases {
-        let said = narrate::headline(&case.run());
-        assert_eq!((said.tone, said.word.as_str()), (tone, word), "{}", said.rest);
-        assert!(said.rest.contains(part), "{} {}", said.word, said.rest);
-    }
+    ]);
 }
 
 #[test]
