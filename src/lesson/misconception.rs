@@ -1,7 +1,7 @@
 //! Common misconceptions about locks. Wrong answers to predictions refer to them.
 
 /// The misconceptions from `M1` on, each phrased as a learner would state it.
-pub const MISCONCEPTIONS: [&str; 22] = [
+pub const MISCONCEPTIONS: [&str; 30] = [
     "A distributed lock gives the same guarantees as a mutex.",
     "Doing the work twice does no harm.",
     "A client is safe if it checks its lease right before it writes.",
@@ -24,6 +24,14 @@ pub const MISCONCEPTIONS: [&str; 22] = [
     "More workers always get more done.",
     "A process’s clock stops while the process is paused.",
     "A message that is sent in time also arrives in time.",
+    "The storage knows which client holds the lock.",
+    "A client is told at once when it loses its lock.",
+    "A lock lasts exactly as long as its holder is connected.",
+    "Unfinished work is undone or completed automatically.",
+    "The load on a lock service grows no faster than the number of clients.",
+    "Only the average wait matters, so a random wait cannot help.",
+    "A lock always has a TTL, even if the client sets none.",
+    "Reading a value reserves it for the reader.",
 ];
 
 /// The text of the misconception with this id.

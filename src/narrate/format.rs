@@ -1,7 +1,7 @@
 //! Formats tokens, times, numbers and lists for display.
 
 use crate::judge::Token;
-use crate::run::Names;
+use crate::run::{Names, Run};
 use crate::sim::{Halt, Micros};
 use crate::systems::{Body, NumberFormat};
 
@@ -94,6 +94,17 @@ pub fn span(d: Micros) -> String {
 }
 
 const HOUR: u64 = 3_600_000_000;
+
+/// An amount in the scenario's currency: `$20`, `−5`.
+pub fn amount(run: &Run, amount: i64) -> String {
+    let currency = one_line(run.compiled.scenario.currency.as_deref().unwrap_or_default());
+    format!("{}{currency}{}", if amount < 0 { "−" } else { "" }, amount.unsigned_abs())
+}
+
+/// `1 request`, `1,350 requests`.
+pub fn tally(count: u32, noun: &str) -> String {
+    format!("{} {noun}{}", thousands(count), if count == 1 { "" } else { "s" })
+}
 
 /// `10,000`.
 pub(super) fn thousands(n: u32) -> String {

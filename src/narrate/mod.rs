@@ -34,7 +34,9 @@ pub use comparison::{differing, divergence};
 pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::findings;
-pub use format::{carried, change, figure, isolated, moment, ordinal, span, stopped};
+pub use format::{
+    amount, carried, change, figure, isolated, moment, ordinal, span, stopped, tally,
+};
 pub use headline::{Headline, Tone, headline, headline_at};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
@@ -49,7 +51,7 @@ pub use sentence::{fill, sentence, sentence_then};
 pub use short_verdict::{holders, short_verdict};
 pub use summary::summary;
 pub use terminal_log::{folded_log, log};
-pub use threshold::turned;
+pub use threshold::{lease_used, turned};
 pub use verdict_counts::{Count, counts};
 pub use why::{Why, why, why_text};
 pub use why_not::{Missing, beliefs, missing, waits};

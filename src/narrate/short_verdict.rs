@@ -1,15 +1,17 @@
 //! The verdict in at most six words, and who holds the lock while there is no verdict yet.
 
-use super::format::{and, capital, count, one_line, span, times};
+use super::format::{amount, and, capital, count, one_line, span, tally, times};
 use super::headline::{DUPLICATE_WORK, Headline, Tone};
 use super::narrator::Narrator;
-use crate::judge::{Finding, Interval, IntervalKind, Operation, Testimony};
+use crate::judge::{Ask, Finding, Interval, IntervalKind, Operation, Testimony};
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, sort};
 
 const MOST_WORDS: usize = 6;
-/// From this many clients on, the wake-ups say more about a calm run than its data does.
+/// From this many clients on, the load on the service says more about a calm run than its data does.
 const CROWD: usize = 5;
+/// A lock that outlasts its use by less than this is not worth the verdict.
+const NOTABLE_WAIT: Micros = Micros::from_secs(1);
 
 /// The result of the events up to `last`: `Lost update: 20 is gone`. `headline` is the verdict on
 /// the same events, and `is_final` says that nothing can change it any more.
@@ -30,13 +32,13 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
             (false, false) => ("Stale write rejected", None),
         },
         Tone::Near => (word, narrator.short_risk().map(String::from)),
-        Tone::Calm if is_final && run.judgement.verdict.orphan_us > 0 => {
-            let stuck = span(Micros(run.judgement.verdict.orphan_us));
-            let timed = format!("lock stuck for {stuck}");
+        Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
+            let unused = span(Micros(run.judgement.verdict.orphan_us));
+            let timed = format!("lock unused for {unused}");
             let fits = is_short(&format!("{word}: {timed}"));
-            (word, Some(if fits { timed } else { "lock stuck".into() }))
+            (word, Some(if fits { timed } else { "lock unused".into() }))
         }
-        Tone::Calm if is_over => (word, narrator.wake_ups().or_else(|| narrator.only_value())),
+        Tone::Calm if is_over => (word, narrator.load().or_else(|| narrator.only_value())),
         Tone::Calm => (word, None),
     };
     // A long name can leave no room for the detail.
@@ -124,7 +126,7 @@ impl Narrator<'_> {
         };
         let read = self.value_read(old, lost).and(self.value_read(new, event));
         Some(match read.and_then(|read| write.value.checked_sub(read)) {
-            Some(amount @ 2..) => format!("{amount} is gone"),
+            Some(lost @ 2..) => format!("{} is gone", amount(self.run, lost)),
             _ => format!("{}’s write is gone", self.short_label(old.section.client)),
         })
     }
@@ -154,12 +156,18 @@ impl Narrator<'_> {
         })
     }
 
-    /// `45 wake-ups`, if the clients are a crowd.
-    fn wake_ups(&self) -> Option<String> {
-        let is_crowd = self.run.names().of_kind(NodeKind::Client).count() >= CROWD;
-        let woken = self.events.iter().filter(|e| matches!(e.note(), Some(Testimony::Wake(..))));
-        let count = woken.count();
-        (is_crowd && count > 1).then(|| format!("{count} wake-ups"))
+    /// `45 notifications` or `325 lock requests`, if the clients are a crowd.
+    fn load(&self) -> Option<String> {
+        let clients = self.run.names().of_kind(NodeKind::Client).count();
+        let notes = || self.events.iter().filter_map(|event| event.note());
+        let notified = notes().filter(|note| matches!(note, Testimony::Wake(..))).count();
+        let asked =
+            notes().filter(|n| matches!(n, Testimony::Ask { ask: Ask::Acquire, .. })).count();
+        match notified {
+            _ if clients < CROWD => None,
+            2.. => Some(tally(notified as u32, "notification")),
+            _ => (asked > clients).then(|| tally(asked as u32, "lock request")),
+        }
     }
 
     /// Whether the client whose stale write was rejected last has written since.

@@ -1,10 +1,11 @@
 //! Describes a threshold: the two events that swap order when a fault lasts one millisecond longer.
 
+use super::format::span;
 use super::narrator::Narrator;
-use crate::judge::Testimony;
+use crate::judge::{IntervalKind, Testimony, TruthEnd};
 use crate::run::Run;
 use crate::search::Threshold;
-use crate::sim::EventId;
+use crate::sim::{EventId, Halt, What};
 
 /// Names the two events that swap order at the threshold.
 pub fn turned(edge: &Threshold) -> Option<String> {
@@ -13,6 +14,22 @@ pub fn turned(edge: &Threshold) -> Option<String> {
     let second = thing(&edge.safe_run, swap.second.0)?;
     Some(format!(
         "If the fault lasts 1 ms longer, {first} comes after {second} instead of before it."
+    ))
+}
+
+/// Says why a pause that is shorter than the TTL is enough.
+pub fn lease_used(edge: &Threshold) -> Option<String> {
+    let (run, events) = (&edge.harmful_run, &edge.harmful_run.record.events);
+    let pause = events.iter().find(|e| e.what == What::Halt(Halt::Pause, edge.harmful))?;
+    let lease = run.judgement.intervals.iter().find(|i| {
+        (i.kind, i.client) == (IntervalKind::Truth, pause.node)
+            && (i.from..i.to).contains(&pause.at)
+    })?;
+    let expires =
+        matches!(run.record.event(lease.ended?).note()?, Testimony::Free(_, TruthEnd::Expired(_)));
+    expires.then(|| format!(
+        "When the pause begins, {} has already held the lock for {}. Its lease expires {} later.",
+        Narrator::of(run).name(pause.node), span(pause.at.since(lease.from)), span(lease.to.since(pause.at)),
     ))
 }
 

@@ -56,6 +56,7 @@ mod diagram {
 }
 mod lesson {
     mod claims;
+    mod course;
     mod files;
     mod manual;
     mod story;

@@ -142,6 +142,12 @@ impl LaneSpans {
                 }
                 _ => {}
             }
+            // The judge closes a finished task's section only when the whole process ends.
+            if let What::End(task @ 1..) = event.what {
+                let own = open.keys().find(|s| (s.client, usize::from(s.task)) == (node, task));
+                let index = own.copied().and_then(|section| open.remove(&section));
+                close(&mut self.sections, index, event.at, id);
+            }
         }
         self.sections.retain(|s| s.from < s.to);
     }

@@ -7,9 +7,9 @@ use crate::diagram::palette::Role;
 use crate::diagram::picture::{Anchor, Area, Fate, Mark, Point, Shape, Words};
 use crate::diagram::scene::model::{End, Flight};
 use crate::diagram::text_width::{FIGURES, width};
-use crate::judge::Token;
+use crate::judge::{Ask, Testimony, Token};
 use crate::narrate;
-use crate::sim::ProcId;
+use crate::sim::{EventId, ProcId, Table};
 
 impl Canvas<'_> {
     /// Draws a message. `sign` is the centre and radius of the sign that it causes.
@@ -123,6 +123,23 @@ impl Canvas<'_> {
                 Shape::Guide { from, to: Point { x: area.right, y } },
             );
             self.put(row.event, Role::Ink, row.at, dots);
+        }
+    }
+
+    /// One dot for each refused request of a crowd. Dots of one height share a mark.
+    pub(super) fn refusals(&mut self) {
+        let events = (0..).map(EventId).zip(&self.plot.run.record.events);
+        let mut rows: Table<i32, (EventId, Vec<i32>)> = Table::new();
+        for (id, event) in events.take_while(|_| self.plot.crowd) {
+            if let Some(Testimony::Refuse(_, client, Ask::Acquire, _)) = event.note() {
+                let row = rows.entry(self.y(event.at)).or_insert((id, Vec::new()));
+                row.0 = id;
+                row.1.push(self.x(*client));
+            }
+        }
+        for (y, (last, xs)) in rows {
+            let at = self.plot.run.record.event(last).at;
+            self.put(last, Role::Stale, at, Shape::Dots { xs, y, radius: 2 });
         }
     }
 

@@ -73,8 +73,15 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
     let (run, names) = (plot.run, plot.run.names());
     let mut order = lane_order(run);
     let acts = |node| run.record.events.iter().any(|e| e.node == node && e.what != What::Start);
-    order.retain(|node| {
-        names.node(*node).kind != NodeKind::Resource || !names.cells.is_empty() || acts(*node)
+    let uses_service = names.of_kind(NodeKind::Service).any(|node| {
+        let in_story = plot.notes.iter().any(|note| note.node == node)
+            || plot.spans.cuts.iter().any(|cut| cut.from == node || cut.to == node);
+        in_story || acts(node) || run.record.messages.iter().any(|message| message.to == node)
+    });
+    order.retain(|node| match names.node(*node).kind {
+        NodeKind::Resource => !names.cells.is_empty() || acts(*node),
+        NodeKind::Service => uses_service,
+        NodeKind::Client | NodeKind::Gateway => true,
     });
     let cramped = order.len() as i32 * (COLUMN[0] + 10) > room;
     let mut columns: Vec<Column> = Vec::new();
@@ -95,7 +102,7 @@ fn columns(plot: &Plot, room: i32) -> Vec<Column> {
         }
     }
     let others = 2 * COLUMN[0] * columns.len() as i32;
-    if let Some(servers) = columns.first_mut().filter(|_| names.group.is_some()) {
+    if let Some(servers) = columns.first_mut().filter(|_| names.group.is_some() && uses_service) {
         let fits = room >= WIDE.max(others + SERVER * servers.nodes.len() as i32);
         servers.unfolded =
             fits && (names.deployment.is_independent() || singles_out_a_server(plot));

@@ -83,6 +83,7 @@ fn compose(canvas: &mut Canvas, flights: &[Flight], heights: &[i32], reach: i32)
     canvas.cuts();
     canvas.breaks();
     canvas.wake_ups();
+    canvas.refusals();
     let signs = signs(canvas, &notes);
     canvas.server_bars();
     for flight in flights {

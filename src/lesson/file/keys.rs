@@ -196,7 +196,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "predict[].answers[].misconception",
-        "M1 to M22",
+        "M1 to M30",
         Some("none"),
         "The misconception behind this answer. Every wrong answer needs one.",
     ),
@@ -247,7 +247,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "card[].misconception",
-        "M1 to M22",
+        "M1 to M30",
         None,
         "The misconception behind choosing the other tray.",
     ),

@@ -443,11 +443,11 @@ impl MarkdownReader<'_, '_> {
 
     fn check_sections(&mut self) {
         if let Some(byte) = self.body.remember_byte
-            && !matches!(self.body.remember.as_slice(), [Block::List(lines)] if (3..=5).contains(&lines.len()))
+            && !matches!(self.body.remember.as_slice(), [Block::List(lines) | Block::Steps(lines)] if (3..=5).contains(&lines.len()))
         {
             let found = match self.body.remember.as_slice() {
                 [] => "nothing".into(),
-                [Block::List(lines)] => format!("a list of {}", lines.len()),
+                [Block::List(lines) | Block::Steps(lines)] => format!("a list of {}", lines.len()),
                 _ => "other text".into(),
             };
             let expected = "expected only a list of 3 to 5 lines that begin with `- `";

@@ -3,7 +3,7 @@
 use super::model::{Fit, Stride};
 use super::script::{Content, first_harm, variant_index};
 use super::{State, own_edits};
-use crate::lesson::{Defence, unmet};
+use crate::lesson::{Defence, live, unmet};
 use crate::run::{Edit, Run, When};
 
 /// A line of the paused client's program, before which the learner can put the pause.
@@ -34,9 +34,19 @@ impl State {
         Some(deed.hint.iter().fold(missing, |missing, hint| format!("{missing} {hint}")))
     }
 
+    /// Whether words about a variant can use the run on screen. Other numbers stay only if the
+    /// learner chose them: two of the lesson's own runs may also differ in just a live number.
+    pub(super) fn can_stay_for(&self, variant: usize) -> bool {
+        match self.fit(variant) {
+            Fit::Exact => true,
+            Fit::Retimed => self.story.fit != Fit::Exact,
+            Fit::Other => false,
+        }
+    }
+
     /// Puts a variant on screen. Changed live numbers stay if the words still hold with them.
     pub(super) fn change_variant(&mut self, variant: usize) {
-        if self.fit(variant) != Fit::Other {
+        if self.can_stay_for(variant) {
             return;
         }
         if self.story.fit == Fit::Retimed {
@@ -116,16 +126,18 @@ impl State {
         self.fit_words_to_run(&before);
     }
 
-    /// Whether the words offer the search for the shortest pause. They do in a lesson about the
-    /// length of a pause, once the learner has changed that length or has answered a question.
+    /// Whether the words offer the search for the shortest pause. They do in a lesson that opens by
+    /// adding a pause, once the learner has changed the run or has answered a question.
     pub fn offers_shortest_pause(&self) -> bool {
         let mut so_far = self.story.script.slides[..=self.story.slide].iter();
         let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
         let has_room =
             !self.workbench && !self.presenter.present && self.slide().content != Content::End;
-        has_room
-            && self.lesson.live_names().contains(&"pause")
-            && (answered || self.story.fit != Fit::Exact)
+        let pauses = [0, 1].map(|index| {
+            let variant = self.story.script.slides.get(index)?.variant;
+            live::value(self.written[variant].as_ref()?, "pause")
+        });
+        has_room && matches!(pauses, [None, Some(_)]) && (answered || self.story.fit != Fit::Exact)
     }
 
     /// The one switch of the story view, with its index. It appears once there is harm to prevent.

@@ -162,7 +162,7 @@ impl State {
         }
         let next = self.slide_after(index);
         let variant = self.slide_at(next).variant;
-        if self.fit(variant) == Fit::Other {
+        if !self.can_stay_for(variant) {
             // The words on screen do not describe the next run, so it is not played under them.
             self.load_variant(variant);
             return self.arrive_at(next);

@@ -1,7 +1,7 @@
 //! Tests of lesson claims that span several runs. An assertion in a lesson file covers only one
 //! run.
 
-use crate::support::released;
+use crate::support::{lessons, released};
 use lockscope::judge::Testimony;
 use lockscope::lesson::{Class, Lesson};
 use lockscope::run::{Run, compile, event};
@@ -208,4 +208,12 @@ fn whichever_three_masters_two_clients_reach_only_one_of_them_holds_the_lock() {
         assert_eq!((verdict.double_grant, verdict.broken_promises), (0, 0), "{edits:?}");
         assert!(verdict.grants >= 2, "each gets its turn: {edits:?}");
     }
+}
+
+#[test]
+fn in_todays_mutex_lesson_b_sees_the_same_whether_a_is_slow_or_dead() {
+    let lesson = lessons().into_iter().find(|lesson| lesson.id == mutex().id).expect("it is there");
+    let [slow, dead] = ["slow", "fixed"].map(|name| seen_by(&run(&lesson, name), "client-b"));
+    assert!(slow.iter().any(|line| line.contains(" end ")), "{slow:?}");
+    assert_eq!(slow, dead);
 }

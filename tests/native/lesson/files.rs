@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use super::manual::examples;
 use crate::support::{cases, earlier, lessons, released};
 use lockscope::judge::Testimony;
-use lockscope::lesson::{self, BASE, Block, Lesson};
+use lockscope::lesson::{self, BASE, Lesson};
 use lockscope::run::Run;
 
 /// The number of mutated lessons to try.
@@ -55,27 +55,6 @@ fn the_fix_of_a_lesson_does_no_harm() {
     for lesson in lessons().iter().filter(|lesson| lesson.variant("fixed").is_some()) {
         assert!(!run(lesson, "fixed").judgement.verdict.harmed(), "{}", lesson.id);
     }
-}
-
-/// Learners stop at each beat, answer before they see, and recall at the end.
-#[test]
-fn every_lesson_has_its_beats_its_predictions_and_something_to_break() {
-    for lesson in lessons() {
-        assert!((6..=14).contains(&lesson.beats.len()), "{}", lesson.id);
-        assert!((1..=3).contains(&lesson.predictions.len()), "{}", lesson.id);
-        assert_eq!(lesson.recall.len(), 2, "{}", lesson.id);
-        assert!(!lesson.faults.is_empty(), "{}", lesson.id);
-        assert!(!lesson.evidence.is_empty(), "{}", lesson.id);
-        for beat in &lesson.beats {
-            let words = count(&beat.blocks);
-            assert!((10..=66).contains(&words), "{} #{}: {words} words", lesson.id, beat.id);
-        }
-    }
-}
-
-fn count(blocks: &[Block]) -> usize {
-    let prose = blocks.iter().filter(|block| !matches!(block, Block::Code(_)));
-    prose.map(|block| block.plain_text().split_whitespace().count()).sum()
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Tests of the forms of a story: deeds, live numbers, sections, editions and shuffled answers.
 
-use crate::support::{lessons, race, released};
+use crate::support::{race, released};
+use lockscope::lesson;
 use lockscope::lesson::live::{self, LiveValue};
-use lockscope::lesson::{self, Lesson};
 use lockscope::sim::Micros;
 
 const STORY: &str = r#"+++
@@ -166,20 +166,4 @@ fn a_live_number_replaces_its_edit_or_appends_a_setting() {
     for name in ["delay", "resource.check", "send"] {
         assert_eq!(live::with_value(&case.run(), &case.edits, name, seconds(1)), None);
     }
-}
-
-#[test]
-fn the_place_of_an_answer_does_not_tell_whether_it_is_right() {
-    let places = |lesson: &Lesson| -> Vec<usize> {
-        let right = lesson.predictions.iter().enumerate().filter_map(|(index, question)| {
-            let order = lesson.answer_order(index);
-            assert!((0..question.answers.len()).all(|answer| order.contains(&answer)));
-            order.iter().position(|answer| question.answers[*answer].misconception.is_none())
-        });
-        right.collect()
-    };
-    let all: Vec<usize> = lessons().iter().flat_map(places).collect();
-    let shares =
-        [0, 1, 2].map(|place| all.iter().filter(|p| **p == place).count() * 100 / all.len());
-    assert!(shares.iter().all(|percent| (20..=45).contains(percent)), "{shares:?} of {all:?}");
 }

@@ -72,7 +72,7 @@ fn the_verdict_names_the_lost_amount_and_the_balance() {
     assert_eq!(told(&[]), ["Safe: balance is 130"]);
     assert_eq!(told(&[pause]), ["Lost update: 20 is gone"]);
     assert_eq!(told(&["pause client-a before write#1 for 9.5s"]), ["Lost update: 10 is gone"]);
-    assert_eq!(told(&["at 1740ms kill client-b"]), ["Safe: lock stuck for 9.61 s"]);
+    assert_eq!(told(&["at 1740ms kill client-b"]), ["Safe: lock unused for 9.61 s"]);
     assert_eq!(
         told(&[pause, "set resource.check token"]),
         ["Stale write rejected", "Retry accepted: balance is 130", "Safe: balance is 130"]
@@ -87,7 +87,11 @@ fn a_link_to_a_crowd_opens_at_its_count_of_wake_ups() {
         let show = ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
         let at = lesson.variants[index].at.as_ref().expect("a place to open");
         let opens = anchor(&show.run, &at.text).expect("the event");
-        assert_eq!(verdict_at(&show, opens.0), Some(format!("Safe: {count} wake-ups")), "{name}");
+        assert_eq!(
+            verdict_at(&show, opens.0),
+            Some(format!("Safe: {count} notifications")),
+            "{name}"
+        );
     }
 }
 

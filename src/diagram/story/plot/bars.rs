@@ -4,6 +4,7 @@ use super::draft::Plot;
 use super::model::{ClientBar, Standing, Subject};
 use crate::diagram::palette::Role;
 use crate::diagram::scene::messages::slow;
+use crate::diagram::scene::names::short;
 use crate::judge::{Interval, IntervalKind, Mode, Testimony, TruthEnd};
 use crate::narrate;
 use crate::sim::{Micros, Table};
@@ -18,8 +19,9 @@ impl Plot<'_> {
         for belief in of_kind(IntervalKind::Belief) {
             believed.entry(belief.grant).or_insert((belief, belief)).1 = belief;
             // The first bar explains the others. A second holder at the same time is news.
-            let worded = !self.crowd && busy_until.is_none_or(|until| belief.from < until)
-                || self.run.names().locks.len() > 1
+            let worded = !self.crowd
+                && (busy_until.is_none_or(|until| belief.from < until)
+                    || self.run.names().locks.len() > 1)
                 || self.told.contains(&belief.began);
             self.belief(belief, truths.get(&belief.grant).copied(), worded);
             busy_until = busy_until.max(Some(belief.to));
@@ -30,8 +32,7 @@ impl Plot<'_> {
         }
         for (index, section) in self.spans.sections.clone().into_iter().enumerate() {
             let (client, event, from, to) = (section.node, section.event, section.from, section.to);
-            let words: &[&str] =
-                if index == 0 { &["works without a\u{a0}lock", "no lock"] } else { &[] };
+            let words: &[&str] = if index == 0 { &["works"] } else { &[] };
             self.bar(ClientBar { client, event, standing: Standing::Unlocked, from, to }, words);
         }
     }
@@ -53,13 +54,15 @@ impl Plot<'_> {
             let ended = truth.ended.filter(|_| turn > belief.from);
             let (event, still) = ended.map_or((belief.began, ""), |event| (event, "still "));
             let bar = ClientBar { event, standing: Standing::Stale, from: turn, ..held(belief) };
+            // Short wordings stand close to those of other lanes, so they name the client.
+            let who = short(self.run, belief.client);
             let full = format!("{still}thinks it\nhas {lock}");
             self.bar(
                 bar,
                 &[
                     &full,
-                    &format!("{still}thinks it has\u{a0}{it}"),
-                    &format!("thinks it\u{a0}has {it}"),
+                    &format!("{who} {still}thinks it has\u{a0}{it}"),
+                    &format!("{who} thinks it\u{a0}has {it}"),
                 ],
             );
         }

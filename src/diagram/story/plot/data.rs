@@ -6,6 +6,7 @@ use crate::diagram::palette::Role;
 use crate::diagram::scene::names::{short, value};
 use crate::diagram::scene::signs::SignKind;
 use crate::judge::{CellId, Finding, Operation, Testimony, Write};
+use crate::narrate;
 use crate::run::NodeKind;
 use crate::sim::{EventId, Outcome};
 
@@ -45,14 +46,28 @@ impl Plot<'_> {
         if names.cells.len() > 1 { format!("{}: ", names.cell(cell)) } else { String::new() }
     }
 
-    /// Only the answer to a read has news, so the request is left out.
+    /// Only the answer to a read has news, so the request is left out unless its token matters.
     fn read(&mut self, id: EventId, served: EventId) {
         let answer = self.run.record.event(served);
         let Some(Testimony::Serve(op, _, read)) = answer.note() else { return };
+        if op.token.is_some() && self.fences_a_write(served) {
+            self.draw(self.trigger(served), Arrow { token: op.token, ..Arrow::ROUTINE });
+        }
         self.draw(self.reply(served), Arrow::ROUTINE);
         self.draw(self.trigger(id), Arrow::ROUTINE);
         let full = format!("reads\u{a0}{}{read}", self.cell_prefix(op.cell));
         self.say(id, Subject::Arrow(answer.node), &[&full, &format!("reads\u{a0}{read}")]);
+    }
+
+    /// Whether the first write after this read is rejected because of the read's token.
+    fn fences_a_write(&self, served: EventId) -> bool {
+        let events = &self.run.record.events[served.0 as usize..];
+        let mut notes = events.iter().filter_map(|event| event.note());
+        let token = notes.next().and_then(Testimony::token);
+        let next = notes.find(|note| {
+            matches!(note, Testimony::Accept(..) | Testimony::Reject(..) | Testimony::Serve(..))
+        });
+        matches!(next, Some(Testimony::Reject(op, Some(_), _)) if op.token < token)
     }
 
     fn write(&mut self, id: EventId, op: &Operation, write: &Write) {
@@ -129,8 +144,15 @@ impl Plot<'_> {
                     return None;
                 };
                 let change = self.ledger.change(op, write).filter(|change| *change != 0);
-                let what = change.map_or("write".into(), |n| n.to_string().replace('-', "−"));
-                let full = format!("{}’s\u{a0}{what} is\u{a0}gone", short(run, op.section.client));
+                let what = change.map_or("write".into(), |n| narrate::amount(run, n));
+                let client = op.section.client;
+                // The short name of a client in a crowd is a number, which would read as an amount.
+                let who = if self.crowd {
+                    run.names().node(client).label.clone()
+                } else {
+                    short(run, client)
+                };
+                let full = format!("{who}’s\u{a0}{what} is\u{a0}gone");
                 (0, sign(SignKind::Corruption, &[&full]))
             }
             Finding::Corruption { .. } => {

@@ -4,6 +4,7 @@ use super::draft::Plot;
 use crate::diagram::palette::Role;
 use crate::diagram::scene::names::{short, value};
 use crate::judge::{Ask, CellId, Interval, IntervalKind, Testimony};
+use crate::narrate;
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, What, sort_by_key};
 
@@ -44,7 +45,11 @@ impl<'r> Plot<'r> {
         let (run, node) = (self.run, nodes[0]);
         let kind = run.names().node(node).kind;
         if self.crowd && kind == NodeKind::Client {
-            return self.wake_up_counts();
+            return if self.woken.is_empty() {
+                self.request_counts()
+            } else {
+                self.wake_up_counts()
+            };
         }
         let cells = run.compiled.setup.cells.iter().map(|value| (*value, None)).collect();
         let mut state = State { cells, ..State::default() };
@@ -63,10 +68,27 @@ impl<'r> Plot<'r> {
 
     fn wake_up_counts(&self) -> Vec<Status> {
         let counts = self.woken.iter().map(|row| {
-            let words = format!("{} wake-up{}", row.all, if row.all == 1 { "" } else { "s" });
+            let words = narrate::tally(row.all, "notification");
             Status { from: row.at, event: row.event, role: Role::Ink, wordings: vec![words] }
         });
         counts.collect()
+    }
+
+    /// The requests so far. They can be thousands, so the count changes only with the story's events.
+    fn request_counts(&self) -> Vec<Status> {
+        let (mut count, mut statuses) = (0, Vec::new());
+        for (id, event) in (0..).map(EventId).zip(&self.run.record.events) {
+            count +=
+                u32::from(matches!(event.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. })));
+            let is_turn =
+                matches!(event.note(), Some(Testimony::Grant { .. })) || event.what == What::End(0);
+            let is_last = id.0 as usize + 1 == self.run.record.events.len();
+            if count > 0 && (is_turn || is_last || self.told.contains(&id)) {
+                let wordings = vec![narrate::tally(count, "request")];
+                statuses.push(Status { from: event.at, event: id, role: Role::Ink, wordings });
+            }
+        }
+        statuses
     }
 
     fn changes(&self, nodes: &[ProcId], kind: NodeKind) -> Vec<(Micros, EventId, Change<'r>)> {
@@ -75,7 +97,7 @@ impl<'r> Plot<'r> {
         let grants = run.names().of_kind(NodeKind::Service).next() == Some(nodes[0]);
         let first = if grants {
             "free"
-        } else if client {
+        } else if client && run.judgement.metrics.attempts > 0 {
             "no lock"
         } else {
             ""

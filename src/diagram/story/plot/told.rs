@@ -46,6 +46,10 @@ impl Plot<'_> {
             }
             _ => self.draw(event.message(), Arrow::ROUTINE),
         }
+        // The service's lane often has an expiry in the same instant.
+        if let Some(Testimony::Grant { client, .. }) = event.note() {
+            node = *client;
+        }
         let client = client.map(|client| short(run, client)).unwrap_or_default();
         let words = match event.note() {
             Some(note) => statement(run, note, &client),

@@ -65,6 +65,7 @@ fn ThresholdDialog(props: &Props) -> Html {
         });
         html! {
             <>
+                if let Some(words) = narrate::lease_used(edge) { <p>{ words }</p> }
                 <div class="edge">{ for sides }</div>
                 if let Some(words) = found.turned() { <p class="turned">{ words }</p> }
             </>

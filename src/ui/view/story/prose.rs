@@ -61,7 +61,7 @@ pub fn mark(id: &str, StateProps { state, to }: &StateProps) -> Html {
 
 fn inlines(line: &[Inline], props: &StateProps) -> Html {
     let inline = |inline: &Inline| match inline {
-        Inline::Text(text) => html! { text },
+        Inline::Text(text) => html! { with_units_bound(text) },
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner, props) }</em> },
         Inline::Strong(inner) => html! { <strong>{ inlines(inner, props) }</strong> },
         Inline::Code(text) => html! { <code>{ text }</code> },
@@ -91,4 +91,15 @@ fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
         LinkTarget::Level(level) => Action::Task(TaskAction::Level(Some(*level))),
     };
     html! { <button type="button" class="link" aria-pressed={pressed} onclick={on_click(&props.to, action)}>{ words }</button> }
+}
+
+/// Keeps `12 s` on one line.
+fn with_units_bound(text: &str) -> String {
+    let mut bound = String::new();
+    for (index, word) in text.split(' ').enumerate() {
+        let is_unit = matches!(word.trim_end_matches(['.', ',', '?']), "s" | "ms");
+        bound.extend((index > 0).then_some(if is_unit { '\u{a0}' } else { ' ' }));
+        bound.push_str(word);
+    }
+    bound
 }

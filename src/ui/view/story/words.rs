@@ -11,7 +11,7 @@ use super::own_run::own_run;
 use super::prediction::prediction;
 use super::prose::{blocks, evidence};
 use crate::documents::reported;
-use crate::lesson::{Beat, Block};
+use crate::lesson::{Beat, Block, LinkTarget};
 use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::svg_nodes::node;
@@ -107,7 +107,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
                     </button>
                 </p>
             }</>
-            <>if has_goal { { goal(props) } }</>
+            <>if has_goal { { goal(beat, props) } }</>
             <>if linked.is_some() {
                 <p><button type="button" class="link" onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}>
                     { strings::RESUME_STORY }
@@ -118,19 +118,23 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
 }
 
 /// The means to reach a part's goal, and how the last attempt went.
-fn goal(StateProps { state, to }: &StateProps) -> Html {
+fn goal(beat: &Beat, StateProps { state, to }: &StateProps) -> Html {
     let places = state.pause_places();
     let buttons = places.iter().map(|place| {
         let onclick = on_click(to, Action::Story(StoryAction::MovePause(place.instruction.clone())));
         html! { <button type="button" class="link" aria-pressed={place.chosen.to_string()} {onclick}>{ &place.instruction }</button> }
     });
     let add_fault = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
+    // A live number in the words is already the means.
+    let mut links = beat.blocks.iter().flat_map(Block::links);
+    let needs_means = !links.any(|(target, _)| matches!(target, LinkTarget::Live(_)));
     let met = state.deed_is_done().then(|| strings::GOAL_MET.to_string());
     html! {
         <>
-            if places.is_empty() {
+            if needs_means && places.is_empty() {
                 <p><button type="button" class="plain" aria-haspopup="dialog" onclick={add_fault}>{ strings::CHANGE_THE_RUN }</button></p>
-            } else {
+            }
+            if needs_means && !places.is_empty() {
                 <fieldset class="pause-places">
                     <legend>{ strings::PAUSE_BEFORE }</legend>
                     <div class="run-row">{ for buttons }</div>

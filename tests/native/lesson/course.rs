@@ -1,0 +1,134 @@
+//! Tests of the course as a whole: the shape of its lessons, what it covers, and how long it takes.
+
+use std::collections::BTreeSet;
+
+use lockscope::lesson::{Block, Lesson};
+use lockscope::ui::state::action::StoryAction;
+use lockscope::ui::state::progress::Progress;
+use lockscope::ui::state::script::{Content, plain_text};
+use lockscope::ui::state::{Action, Destination, State};
+
+use crate::support::{RELEASED, cases, lessons, lessons_in};
+
+const WORDS_A_MINUTE: f64 = 180.0;
+const FRAME_MS: f64 = 100.0;
+
+fn words(text: &str) -> usize {
+    text.split_whitespace().count()
+}
+
+#[test]
+fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
+    // A debate has points in the place of a story.
+    for lesson in lessons().iter().filter(|lesson| lesson.debate.is_empty()) {
+        let (id, story) = (&lesson.id, lesson.story());
+        assert!((6..=8).contains(&story.len()), "{id}");
+        assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
+        assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
+        assert!((1..=2).contains(&lesson.predictions.len()), "{id}");
+        assert!(lesson.ask.is_some() && !lesson.remember.is_empty(), "{id}");
+        assert_eq!(lesson.recall.len(), 2, "{id}");
+        assert!(!lesson.faults.is_empty() && !lesson.evidence.is_empty(), "{id}");
+        for answer in lesson.predictions.iter().flat_map(|question| &question.answers) {
+            assert!(
+                answer.misconception.is_none() || answer.why.is_some(),
+                "{id}: {}",
+                answer.text
+            );
+        }
+    }
+}
+
+#[test]
+fn every_part_has_10_to_45_words() {
+    for lesson in [lessons(), cases()].concat() {
+        for part in &lesson.beats {
+            let prose = part.blocks.iter().filter(|block| !matches!(block, Block::Code(_)));
+            let count: usize = prose.map(|block| words(&block.plain_text())).sum();
+            assert!((10..=45).contains(&count), "{} #{}: {count} words", lesson.id, part.id);
+        }
+    }
+}
+
+#[test]
+fn the_place_of_an_answer_does_not_tell_whether_it_is_right() {
+    let mut right = [0; 3];
+    for lesson in lessons() {
+        for (index, question) in lesson.predictions.iter().enumerate() {
+            let order = lesson.answer_order(index);
+            assert_eq!(BTreeSet::from_iter(order.clone()), [0, 1, 2].into(), "{}", lesson.id);
+            let place = order.iter().position(|a| question.answers[*a].misconception.is_none());
+            right[place.expect("one answer is right")] += 1;
+        }
+    }
+    let all: usize = right.iter().sum();
+    println!("right answers by place: {right:?}");
+    assert!(right.iter().all(|count| (20 * all..=45 * all).contains(&(100 * count))));
+}
+
+fn covered(lessons: Vec<Lesson>) -> BTreeSet<String> {
+    lessons.into_iter().flat_map(|lesson| lesson.covers).collect()
+}
+
+#[test]
+fn what_the_released_course_covered_stays_covered() {
+    for (folder, today) in [("lessons", lessons()), ("lessons/cases", cases())] {
+        let lost = &covered(lessons_in(&format!("{RELEASED}/{folder}"))) - &covered(today);
+        assert!(lost.is_empty(), "{folder}: {lost:?}");
+    }
+}
+
+#[test]
+fn every_covered_key_is_a_topic_of_the_curriculum() {
+    let curriculum = include_str!("../../../docs/curriculum.md");
+    for key in covered([lessons(), cases()].concat()) {
+        let topic = key.split('.').next().unwrap_or_default();
+        assert!(curriculum.contains(&format!("| {topic} |")), "{key}");
+    }
+}
+
+/// The words that a slide shows beside those that it announces.
+fn further_words(lesson: &Lesson, content: Content) -> usize {
+    match content {
+        Content::Card(card) => words(&lesson.cards[card].why),
+        Content::Point(point) => {
+            lesson.debate[point].runs.iter().map(|run| words(&run.shows)).sum()
+        }
+        Content::End => words(&lesson.say) + words(&plain_text(&lesson.remember)),
+        _ => 0,
+    }
+}
+
+/// Plays a story frame by frame. Returns its words and its seconds of animation.
+fn measure(lesson: &Lesson) -> (usize, f64) {
+    let mut state = State::open(lesson.clone(), &Destination::default()).expect("it runs");
+    let has_intro_slide = state.story.script.position(Content::Intro).is_some();
+    let mut count = if has_intro_slide { 0 } else { words(&plain_text(&lesson.intro)) };
+    let mut played_ms = 0.0;
+    loop {
+        count += words(&state.slide_text()) + further_words(lesson, state.slide().content);
+        if state.slide().content == Content::End {
+            return (count, played_ms / 1000.0);
+        }
+        state = state.after(Action::Story(StoryAction::Next));
+        let mut progress = Progress::new(&state);
+        while state.is_travelling() {
+            played_ms += FRAME_MS;
+            if let Some(action) = progress.advance(&state, FRAME_MS, false) {
+                state = state.after(Action::Playback(action));
+            }
+        }
+    }
+}
+
+#[test]
+fn stated_minutes_are_reading_and_playing_time_rounded_up() {
+    let mut wrong = Vec::new();
+    for lesson in [lessons(), cases()].concat() {
+        let (count, seconds) = measure(&lesson);
+        let minutes = (count as f64 / WORDS_A_MINUTE + seconds / 60.0).ceil() as u32;
+        println!("{}: {count} words and {seconds} s take {minutes} min", lesson.id);
+        wrong.extend((lesson.minutes != minutes).then_some((lesson.id, minutes)));
+    }
+    assert_eq!(wrong, [], "these lessons need other `minutes`");
+}
