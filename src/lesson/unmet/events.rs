@@ -19,6 +19,9 @@ const PHRASES: &[(&str, &str, &str)] = &[
     ("learn", "", "finish a read"),
     ("write", "", "send a write"),
     ("end", "", "finish"),
+    ("wake-up", "", "be notified"),
+    ("stand", "", "change its role"),
+    ("keep", "key", "change on a server"),
     ("grant", "lock", "be granted"),
     ("mint", "token", "be handed out"),
     ("extend", "lock", "be renewed"),
@@ -55,7 +58,7 @@ pub fn missed(run: &Run, events: &[(EventRef, Vec<EventFact>)]) -> String {
     let (subject, verb) = phrase(run, event);
     if index > 0 && happen(&events[index..=index], run).is_ok() {
         let (earlier, first) = phrase(run, &events[index - 1].0);
-        return format!("{earlier} must {first} first; only then may {subject} {verb}");
+        return format!("{earlier} must {first} before {subject} may {verb}");
     }
     let facts: String = facts.iter().map(|fact| detail(run, event, *fact)).collect();
     let must = if event.find(run).is_some() { "must" } else { "has yet to" };

@@ -190,7 +190,7 @@ fn a_crowd_has_one_dot_for_each_wake_up() {
     let picture = story(&run, SIZES[1], &[]);
     let dots = |mark: &Mark| if let Shape::Dots { xs, .. } = &mark.shape { xs.len() } else { 0 };
     assert_eq!(picture.marks.iter().map(dots).sum::<usize>(), 1225);
-    assert_eq!(picture.groups[0].status(run.end).map(|s| &*s.text), Some("1225 wake-ups"));
+    assert_eq!(picture.groups[0].status(run.end).map(|s| &*s.text), Some("1,225 notifications"));
 }
 
 #[test]
@@ -200,4 +200,17 @@ fn neither_picture_says_no_harm_beside_a_double_charge() {
     for picture in [story(&run, SIZES[0], &[]), layout(&run, &Layout::default())] {
         assert!(picture.marks.iter().filter_map(text).all(|words| !words.contains("no harm")));
     }
+}
+
+#[test]
+fn a_polling_crowd_has_one_dot_for_each_refusal() {
+    let lesson = lessons().into_iter().find(|l| l.id == "contention").expect("it is there");
+    let run = Run::of(lesson.compile("base", &[]).expect("it compiles"));
+    let picture = story(&run, SIZES[0], &[]);
+    let dots = picture.marks.iter().map(|mark| match &mark.shape {
+        Shape::Dots { xs, .. } => xs.len() as u64,
+        _ => 0,
+    });
+    assert!(run.judgement.metrics.failed_attempts > 100);
+    assert_eq!(dots.sum::<u64>(), run.judgement.metrics.failed_attempts);
 }

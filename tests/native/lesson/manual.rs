@@ -1,4 +1,4 @@
-//! Writes the tables of `lessons/README.md` from the schema, and runs the manual's examples.
+//! Writes the tables of `docs/lesson-format.md` from the schema, and runs the manual's examples.
 //!
 //! `UPDATE_EXPECT=1 cargo test manual` rewrites the tables.
 
@@ -6,7 +6,7 @@ use expect_test::expect_file;
 use lockscope::lesson;
 use serde_json::Value;
 
-const MANUAL: &str = include_str!("../../../lessons/README.md");
+const MANUAL: &str = include_str!("../../../docs/lesson-format.md");
 const BEGIN: &str = "<!-- generated: ";
 const END: &str = "<!-- end -->";
 
@@ -25,7 +25,7 @@ fn the_tables_of_the_manual_match_the_schema() {
         let (_, after) = rest.split_once(END).expect(END);
         text = format!("{before}{begin}\n\n{table}\n{END}{after}");
     }
-    expect_file!["../../../lessons/README.md"].assert_eq(&text);
+    expect_file!["../../../docs/lesson-format.md"].assert_eq(&text);
 }
 
 #[test]
@@ -37,6 +37,15 @@ fn the_examples_of_the_manual_are_lessons_that_hold() {
         assert_eq!(checked.failed, [], "{}", lesson.id);
         assert!(checked.passed > 5, "{}", lesson.id);
     }
+}
+
+#[test]
+fn the_template_is_a_lesson_that_holds() {
+    let guide = include_str!("../../../lessons/README.md");
+    let template = guide.split("````").nth(1).and_then(|block| block.strip_prefix("markdown\n"));
+    let lesson = lesson::parse(template.expect("it is there")).expect("the template parses");
+    let checked = lesson::check(&lesson);
+    assert_eq!((checked.failed, checked.notes), (vec![], vec![]));
 }
 
 fn tables(schema: &Value) -> Vec<(&'static str, String)> {

@@ -70,8 +70,8 @@ fn the_verdict_names_the_lost_amount_and_the_balance() {
     };
     let pause = "pause client-a before write#1 for 12s";
     assert_eq!(told(&[]), ["Safe: balance is 130"]);
-    assert_eq!(told(&[pause]), ["Lost update: 20 is gone"]);
-    assert_eq!(told(&["pause client-a before write#1 for 9.5s"]), ["Lost update: 10 is gone"]);
+    assert_eq!(told(&[pause]), ["Lost update: $20 is gone"]);
+    assert_eq!(told(&["pause client-a before write#1 for 9.5s"]), ["Lost update: $10 is gone"]);
     assert_eq!(told(&["at 1740ms kill client-b"]), ["Safe: lock unused for 9.61 s"]);
     assert_eq!(
         told(&[pause, "set resource.check token"]),
@@ -82,7 +82,7 @@ fn the_verdict_names_the_lost_amount_and_the_balance() {
 #[test]
 fn a_link_to_a_crowd_opens_at_its_count_of_wake_ups() {
     let lesson = lessons().into_iter().find(|l| l.id == "herd").expect("the lesson");
-    for (name, count) in [("fifty", 1225), ("fifty-fixed", 49)] {
+    for (name, count) in [("fifty", "1,225"), ("fifty-fixed", "49")] {
         let index = lesson.variants.iter().position(|v| v.name == name).expect("the variant");
         let show = ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
         let at = lesson.variants[index].at.as_ref().expect("a place to open");
