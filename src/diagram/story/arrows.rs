@@ -139,7 +139,10 @@ impl Canvas<'_> {
         }
         for (y, (last, xs)) in rows {
             let at = self.plot.run.record.event(last).at;
-            self.put(last, Role::Stale, at, Shape::Dots { xs, y, radius: 2 });
+            let dots = Shape::Dots { xs, y, radius: 2 };
+            let area = dots.bounds();
+            self.space.draw(Point { x: area.left, y }, Point { x: area.right, y });
+            self.put(last, Role::Stale, at, dots);
         }
     }
 

@@ -15,6 +15,8 @@ use crate::sim::{Micros, Table, sort};
 pub(super) const IDLE: Micros = Micros::from_millis(4_000);
 /// Shorter gaps get less than the usual room, and longer ones more.
 const USUAL: [Micros; 2] = [Micros::from_millis(10), Micros::from_millis(500)];
+/// A polling client's turn of this length gets all the room of a turn.
+const LONGEST_TURN: Micros = Micros::from_millis(1_300);
 /// The visible height holds two clients' turns and one fault. They take this many usual rows, and
 /// a fixed height for signs, a break and the margins.
 const VISIBLE_ROWS: i32 = 16;
@@ -92,6 +94,7 @@ pub(super) fn rows(
     } else {
         step
     };
+    let polls = plot.crowd && plot.run.judgement.metrics.failed_attempts > 0;
     let mut rows = Rows { knots: Vec::new(), notes: Vec::new() };
     let mut free: Table<i32, i32> = Table::new();
     let mut y = frame.header_height + 12;
@@ -108,6 +111,10 @@ pub(super) fn rows(
             None if notes.iter().any(|note| note.strong) => step,
             None => 0,
             Some(gap) if gap >= IDLE => step + 36,
+            // Rows in proportion to time keep the dots of polling clients apart.
+            Some(gap) if polls && notes.is_empty() => {
+                (gap.0.min(LONGEST_TURN.0) * 3 * thin as u64 / LONGEST_TURN.0).max(1) as i32
+            }
             Some(gap) if gap >= USUAL[1] => usual * 5 / 4,
             Some(gap) if notes.is_empty() && (gap < USUAL[0] || at == plot.run.end) => {
                 usual / 3 + 1

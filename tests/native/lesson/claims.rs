@@ -127,12 +127,12 @@ fn the_command_in_the_words_of_the_lesson_on_redis_is_the_one_in_the_log() {
     let lesson = released("04-one-redis");
     let log = lockscope::narrate::log(&run(&lesson, "base"));
     for command in ["SET lock:cron 5352 NX PX 10000", "DEL lock:cron"] {
-        assert!(log.contains(&format!(": {command}.")), "{command}: {log}");
+        assert!(log.contains(&format!("({command})")), "{command}: {log}");
         let said = lesson.beats.iter().any(|beat| format!("{beat:?}").contains(command));
         assert!(said, "{command}");
     }
     let log = lockscope::narrate::log(&run(&lesson, "two-steps"));
-    assert!(log.contains(": SETNX lock:cron 5352."), "{log}");
+    assert!(log.contains("(SETNX lock:cron 5352)"), "{log}");
 }
 
 fn redlock() -> Lesson {
