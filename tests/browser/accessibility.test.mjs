@@ -160,7 +160,7 @@ const CHECKS = {
   },
 
   async "every dialog and popover of the story"(visit) {
-    const debate = await visit("#/lesson/redlock-under-fire?part=point.1");
+    const debate = await visit("#/lesson/redlock-debate?part=point.1");
     for (const name of ["Share", /All parts$/, /^All claims/, /where this comes from$/]) await checkOverlay(debate, button(debate, name));
     await checkOverlay(debate, verdict(debate).getByRole("button"));
     const search = await visit(at("every-pause", "fencing-tokens"));
