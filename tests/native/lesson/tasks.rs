@@ -48,8 +48,10 @@ const OTHER_WAYS: &[Attempt] = &[
         "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
          set redis.files aof-always; at 1s evict redis-c lock",
     ),
+    (17, 1, Challenge, "at 1.42s cut client-a postgres for 3s"),
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
     (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
+    (19, 1, Challenge, "drop relay>postgres#2"),
     (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
     (
         21,
@@ -98,8 +100,10 @@ const CHEATS: &[Attempt] = &[
     (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),
     (16, 2, Challenge, "set redis.files aof-always; pause client-a before write#1 for 12s"),
+    (17, 1, Challenge, "at 1.48s kill client-a; at 2s restart client-a"),
     (18, 1, Help, "delay client-b>resource#1 by 1.5s"),
     (18, 2, Challenge, "set resource.check claim"),
+    (19, 1, Challenge, "kill relay before update#1; at 3s restart relay"),
     (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
     (21, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
     (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
