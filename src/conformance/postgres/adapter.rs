@@ -14,20 +14,21 @@ use crate::conformance::testbed::{Testbed, clients};
 use crate::conformance::transcript::{NotModelled, Step, Transcript};
 use crate::sim::{ProcId, Set};
 use crate::systems::Body;
-
-/// The major versions from the oldest to the newest that has recordings.
-const VERSIONS: std::ops::RangeInclusive<u32> = 15..=18;
+use crate::systems::postgres::engine::TryRule;
 
 impl Adapter for PostgresProtocol {
     fn open(transcript: &Transcript, _: usize) -> Result<(Self, Testbed), NotModelled> {
         let number = transcript.version.strip_prefix("postgresql ");
-        let major = number.and_then(|number| number.split('.').next()?.parse().ok());
-        if !major.is_some_and(|major| VERSIONS.contains(&major)) {
-            return Err(format!("the version `{}`", transcript.version));
-        }
+        let try_rule = match number.and_then(|number| number.split('.').next()) {
+            Some("15" | "16") => TryRule::YieldsToWaiters,
+            Some("17" | "18") => TryRule::PassesWaiters,
+            _ => return Err(format!("the version `{}`", transcript.version)),
+        };
         let clients = clients(transcript, &[]);
-        let server =
-            ServerProcess::new(Server::new(settings(&transcript.server)?), clients.clone());
+        let server = ServerProcess::new(
+            Server::new(settings(&transcript.server)?, try_rule),
+            clients.clone(),
+        );
         let testbed =
             Testbed::new(vec![("the server".into(), Box::new(server))], clients, Vec::new());
         Ok((PostgresProtocol { connected: Set::new(), is_recovering: false }, testbed))

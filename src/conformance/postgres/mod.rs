@@ -42,6 +42,6 @@ const DEVIATIONS: &[&str] = &[
     "The simulated PostgreSQL scans whole tables and evaluates conditions from left to right. A real \
      server may use an index, so a lock function in a WHERE clause may lock different rows.",
     "The simulated PostgreSQL serves the sessions that wait for a row in arrival order. On a real \
-     server, those sessions can race after the row changes.",
+     server, those sessions can race when the row becomes free.",
     "After a crash, a real PostgreSQL sequence may skip values. A simulated sequence skips none.",
 ];

@@ -14,13 +14,14 @@ use crate::conformance::shell::{
 use crate::conformance::system::ShellOutput;
 use crate::conformance::transcript::NotModelled;
 use crate::sim::Micros;
+use crate::systems::postgres::engine::TryRule;
 
 /// The time between two lines. It only makes `now()` grow.
 const TYPING: Micros = Micros(1);
 
 /// Runs lines in order. Returns each line's output without the final line break.
 pub fn run_shell(lines: &[&str]) -> Vec<ShellOutput> {
-    let server = Server::new(Timeouts::standard());
+    let server = Server::new(Timeouts::standard(), TryRule::default());
     let mut setup =
         LocalSetup { server, terminals: Default::default(), front: 0, unread: Vec::new() };
     lines.iter().map(|line| setup.line(line.trim())).collect()

@@ -12,7 +12,7 @@ use super::session_state::Timeouts;
 use super::sql::{Catalog, Column, Effect, Rejection, Type};
 use crate::sim::Micros;
 use crate::systems::postgres::engine::{
-    Answer, Database, Progress, SessionId, SqlState, TransactionStatus, Value,
+    Answer, Database, Progress, SessionId, SqlState, TransactionStatus, TryRule, Value,
 };
 
 const IDLE_IN_TRANSACTION_TIMEOUT: SqlState = SqlState("25P03");
@@ -35,8 +35,8 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn new(defaults: Timeouts) -> Server {
-        Server { defaults, ..Server::default() }
+    pub fn new(defaults: Timeouts, try_rule: TryRule) -> Server {
+        Server { defaults, database: Database::with_try_rule(try_rule), ..Server::default() }
     }
 
     /// Runs a client's statement. The client's first statement opens its connection.

@@ -67,6 +67,7 @@ fn sql_beyond_the_model_is_named_and_no_later_step_passes() {
         ("create table u(id int references t)", "REFERENCES"),
         ("create table u(id int unique deferrable)", "DEFERRABLE"),
         ("create temporary table u(id int)", "TEMPORARY"),
+        ("create unique index on t(id) where id > 0", "WHERE"),
         ("create sequence s increment 2", "INCREMENT"),
         ("set synchronous_commit = off", "`synchronous_commit`"),
         ("select 1; select 2", "2 statements"),

@@ -6,7 +6,7 @@ use sqlparser::ast;
 
 use super::rejection::{Planned, UNDEFINED_COLUMN, UNDEFINED_TABLE, unmodelled};
 use super::types::Column;
-use crate::systems::postgres::engine::{SequenceId, TableId};
+use crate::systems::postgres::engine::{Database, Expr, SequenceId, TableDef, TableId};
 
 /// What the engine's table and sequence numbers stand for.
 #[derive(Clone, Default)]
@@ -20,8 +20,10 @@ pub struct Catalog {
 pub struct Table {
     pub columns: Vec<Column>,
     pub defaults: Vec<ColumnDefault>,
-    /// The unique keys in the engine's order: the constraint's name, and the sorted columns.
-    pub keys: Vec<(String, Vec<usize>)>,
+    /// The unique keys in the engine's order: any constraint's name, and the sorted columns.
+    pub keys: Vec<(Option<String>, Vec<usize>)>,
+    /// `NOT NULL` and `CHECK`.
+    pub check: Option<Expr>,
 }
 
 #[derive(Clone)]
@@ -35,6 +37,13 @@ impl Catalog {
     /// After a crash, a real sequence skips values. How many depends on the last checkpoint.
     pub fn crash(&mut self) {
         self.sequences.values_mut().for_each(|sequence| *sequence = None);
+    }
+
+    /// Gives a name to a new, empty table. A table that had the name becomes unreachable.
+    pub(super) fn install(&mut self, database: &mut Database, name: String, table: Table) {
+        let unique = table.keys.iter().map(|key| key.1.clone()).collect();
+        let id = database.create_table(TableDef { unique, check: table.check.clone() }, Vec::new());
+        self.tables.insert(name, (id, table));
     }
 
     pub(super) fn has(&self, name: &str) -> bool {

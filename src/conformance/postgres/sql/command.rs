@@ -53,7 +53,10 @@ impl Command {
         Ok(match sql {
             Sql::Query(query) => sleep(query).map_or(Command::Query, Command::Sleep),
             Sql::Insert(_) | Sql::Update(_) | Sql::Delete(_) => Command::Query,
-            Sql::CreateTable(_) | Sql::CreateSequence { .. } => Command::Define,
+            Sql::CreateTable(_)
+            | Sql::CreateIndex(_)
+            | Sql::Truncate(_)
+            | Sql::CreateSequence { .. } => Command::Define,
             Sql::StartTransaction { modes, begin, .. } => {
                 let tag = if *begin { "BEGIN" } else { "START TRANSACTION" };
                 Control(tag, Statement::Begin(isolation(modes)?))

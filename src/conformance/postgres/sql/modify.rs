@@ -175,7 +175,7 @@ impl<'a> Planner<'a> {
             }
             Some(ConflictTarget::OnConstraint(name)) => {
                 let name = unqualified(name)?;
-                let key = table.keys.iter().position(|key| key.0 == name);
+                let key = table.keys.iter().position(|key| key.0.as_ref() == Some(&name));
                 Some(key.map_or_else(|| unmodelled("the constraint", name), Ok)?)
             }
         };

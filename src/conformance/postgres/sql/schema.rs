@@ -1,4 +1,4 @@
-//! Runs `CREATE TABLE` and `CREATE SEQUENCE`.
+//! Runs the statements that create tables, indexes and sequences, and `TRUNCATE`.
 
 use std::rc::Rc;
 
@@ -11,9 +11,9 @@ use super::rejection::{CHECK_VIOLATION, DUPLICATE_TABLE, NOT_NULL_VIOLATION, Pla
 use super::syntax::{folded, literal_number, unqualified};
 use super::typed::evaluate;
 use super::types::{Column, Type};
-use crate::systems::postgres::engine::{Database, Expr, Interrupt, TableDef, Value};
+use crate::systems::postgres::engine::{Database, Expr, Interrupt, TransactionStatus, Value};
 
-/// Adds a table or a sequence, and returns the command tag.
+/// Changes the schema, and returns the command tag.
 pub fn define(
     statement: &ast::Statement,
     catalog: &mut Catalog,
@@ -22,16 +22,15 @@ pub fn define(
 ) -> Planned<&'static str> {
     match statement {
         ast::Statement::CreateTable(create) => {
-            let draft = Draft::of(new_name(catalog, &create.name, create.if_not_exists)?, create)?;
-            let check = Some(draft.check(Planner::new(catalog, database, environment))?);
+            let mut draft =
+                Draft::of(new_name(catalog, &create.name, create.if_not_exists)?, create)?;
+            draft.table.check = Some(draft.check(Planner::new(catalog, database, environment))?);
             for default in &draft.table.defaults {
                 if let ColumnDefault::Sequence(name) = default {
                     catalog.sequences.insert(name.clone(), Some(database.create_sequence(1)));
                 }
             }
-            let unique = draft.table.keys.iter().map(|key| key.1.clone()).collect();
-            let id = database.create_table(TableDef { unique, check }, Vec::new());
-            catalog.tables.insert(draft.name, (id, draft.table));
+            catalog.install(database, draft.name, draft.table);
             Ok("CREATE TABLE")
         }
         ast::Statement::CreateSequence {
@@ -49,8 +48,52 @@ pub fn define(
             catalog.sequences.insert(name, Some(database.create_sequence(start)));
             Ok("CREATE SEQUENCE")
         }
+        _ if !is_alone(database, environment) => unmodelled("the table lock of", statement),
+        ast::Statement::CreateIndex(index) => {
+            create_index(index, catalog, database).map(|()| "CREATE INDEX")
+        }
+        ast::Statement::Truncate(ast::Truncate { table_names, identity: None, .. }) => {
+            let mut emptied = catalog.clone();
+            for target in table_names {
+                let name = unqualified(&target.name)?;
+                let table = catalog.table(&name)?.1.clone();
+                emptied.install(database, name, table);
+            }
+            *catalog = emptied;
+            Ok("TRUNCATE TABLE")
+        }
         _ => unmodelled("the statement", statement),
     }
+}
+
+/// Whether all other sessions are idle, so that none holds a table lock.
+fn is_alone(database: &Database, environment: &Environment) -> bool {
+    let mut others = environment.sessions.iter().filter(|it| it.session != environment.session);
+    others.all(|it| !it.is_active && database.status(it.session) == Some(TransactionStatus::Idle))
+}
+
+/// The engine scans whole tables, so only a unique index has an effect.
+fn create_index(
+    index: &ast::CreateIndex,
+    catalog: &mut Catalog,
+    database: &mut Database,
+) -> Planned<()> {
+    let name = unqualified(&index.table_name)?;
+    let (id, table) = catalog.table(&name)?;
+    let key = table.key(&key_columns(&index.columns)?)?;
+    if !index.unique {
+        return Ok(());
+    }
+    if index.predicate.is_some() || index.nulls_distinct.is_some() {
+        return unmodelled("the options of", index);
+    }
+    if database.committed_rows(id).next().is_some() {
+        return unmodelled("a unique index on existing rows of", name);
+    }
+    let mut table = table.clone();
+    table.keys.push((None, key));
+    catalog.install(database, name, table);
+    Ok(())
 }
 
 fn new_name(catalog: &Catalog, name: &ast::ObjectName, if_not_exists: bool) -> Planned<String> {
@@ -150,7 +193,7 @@ impl<'a> Draft<'a> {
             None if is_primary => format!("{}_pkey", self.name),
             None => format!("{}_{}_key", self.name, columns.join("_")),
         };
-        self.table.keys.push((name, key));
+        self.table.keys.push((Some(name), key));
         Ok(())
     }
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::executor::Executor;
 use super::heap::{Heap, Storage, TableDef, Version, VersionState};
-use super::lock_manager::{Edges, LockEntry, LockManager};
+use super::lock_manager::{Edges, LockEntry, LockManager, TryRule};
 use super::session::{Running, Session, Snapshot, Tick, Transaction, TransactionStatus};
 use super::statement::{
     Answer, Context, Interrupt, Isolation, Progress, Query, Row, Scope, SequenceId, SessionId,
@@ -22,6 +22,14 @@ pub struct Database {
 }
 
 impl Database {
+    /// An empty database that follows this rule.
+    pub fn with_try_rule(try_rule: TryRule) -> Database {
+        Database {
+            locks: LockManager { try_rule, ..LockManager::default() },
+            ..Database::default()
+        }
+    }
+
     /// Creates a table with these rows, outside any transaction.
     pub fn create_table(&mut self, def: TableDef, rows: Vec<Row>) -> TableId {
         let mut slots = Vec::new();

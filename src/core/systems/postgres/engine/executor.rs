@@ -73,7 +73,7 @@ impl Executor<'_> {
                 Value::Bool(self.lock(LockTag::Advisory(key), mode, scope, WaitPolicy::Wait)?)
             }
             Function::TryLock(key, mode, scope) => {
-                Value::Bool(self.locks.try_take(self.entry(LockTag::Advisory(key), mode, scope)))
+                Value::Bool(self.locks.try_lock(self.entry(LockTag::Advisory(key), mode, scope)))
             }
             Function::Unlock(key, mode) => {
                 let held = self.locks.unlock(self.session, LockTag::Advisory(key), mode);
@@ -174,15 +174,19 @@ impl Executor<'_> {
             RowAction::Lock(mode, policy) => (mode, policy),
             RowAction::Update(_) | RowAction::Delete => (Mode::Exclusive, WaitPolicy::Wait),
         };
-        if !self.lock(LockTag::Row(scan.table, slot), mode, Scope::Transaction, policy)? {
+        // A serialization failure needs no wait, and a deleted row needs no lock.
+        let change = self.change_since_snapshot(scan.table, slot)?.map(|it| it.row.clone());
+        if matches!(change, Some(None))
+            || !self.lock(LockTag::Row(scan.table, slot), mode, Scope::Transaction, policy)?
+        {
             return Ok(None);
         }
         self.transaction_id();
-        if self.changed_since_snapshot(scan.table, slot)? {
-            match self.newest(scan.table, slot).and_then(|version| version.row.clone()) {
-                Some(newest) if self.passes(scan.filter.as_ref(), &newest)? => row = newest,
-                _ => return Ok(None),
+        if let Some(newest) = change.flatten() {
+            if !self.passes(scan.filter.as_ref(), &newest)? {
+                return Ok(None);
             }
+            row = newest;
         }
         match &scan.action {
             RowAction::Update(set) => row = self.update(scan.table, slot, set, &row, row.len())?,
@@ -196,14 +200,14 @@ impl Executor<'_> {
         self.storage.tables[table.0].slots[slot].last()
     }
 
-    /// Whether a commit has changed a row since the snapshot. `REPEATABLE READ` then fails.
-    fn changed_since_snapshot(&self, table: TableId, slot: usize) -> Step<bool> {
-        let unseen = |v: &Version| v.is_committed() && !v.is_visible(self.session, self.running);
-        let changed = self.newest(table, slot).is_some_and(unseen);
-        if changed && self.transaction.keeps_snapshot() {
+    /// A row's last committed version, if the snapshot is older. `REPEATABLE READ` then fails.
+    fn change_since_snapshot(&self, table: TableId, slot: usize) -> Step<Option<&Version>> {
+        let committed = self.storage.tables[table.0].slots[slot].iter().rfind(|v| v.is_committed());
+        let change = committed.filter(|version| !version.is_visible(self.session, self.running));
+        if change.is_some() && self.transaction.keeps_snapshot() {
             return Err(Interrupt::Error(SqlState::SERIALIZATION_FAILURE));
         }
-        Ok(changed)
+        Ok(change)
     }
 
     /// Updates a locked row. The first `width` values of `input` are the row's present ones.
@@ -246,7 +250,7 @@ impl Executor<'_> {
         mut excluded: Row,
         clause: &OnConflict,
     ) -> Step<Option<Row>> {
-        self.changed_since_snapshot(table, slot)?;
+        self.change_since_snapshot(table, slot)?;
         if clause.set.is_empty() {
             return Ok(None);
         }

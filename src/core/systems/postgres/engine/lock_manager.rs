@@ -32,6 +32,16 @@ impl LockEntry {
     }
 }
 
+/// What happens when a holder tries its lock in another mode while other sessions wait for it.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum TryRule {
+    /// The holder goes ahead of them, as in PostgreSQL 17 and later.
+    #[default]
+    PassesWaiters,
+    /// The attempt fails, as in earlier versions.
+    YieldsToWaiters,
+}
+
 /// Which waits count as edges of the wait-for graph.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Edges {
@@ -44,6 +54,7 @@ pub(super) struct LockManager {
     pub held: Vec<LockEntry>,
     /// The requests in arrival order, at most one for each session.
     pub queue: Vec<LockEntry>,
+    pub try_rule: TryRule,
 }
 
 impl LockManager {
@@ -51,7 +62,9 @@ impl LockManager {
     pub fn blockers(&self, request: &LockEntry, edges: Edges) -> Vec<SessionId> {
         let holders = self.held.iter().filter(|held| held.conflicts(request));
         let mut blockers: Vec<SessionId> = holders.map(|held| held.session).collect();
-        if edges == Edges::Holders {
+        // A shared row lock ignores the queue, so readers can keep a writer waiting.
+        let shares_row = matches!(request.tag, LockTag::Row(..)) && request.mode == Mode::Shared;
+        if edges == Edges::Holders || shares_row {
             return blockers;
         }
         for waiter in self.queue.iter().filter(|waiter| waiter.tag == request.tag) {
@@ -82,6 +95,15 @@ impl LockManager {
             self.held.push(request);
         }
         free
+    }
+
+    /// Answers a request that will not wait.
+    pub fn try_lock(&mut self, request: LockEntry) -> bool {
+        let wanted = (request.session, request.tag, request.mode);
+        let yields = self.try_rule == TryRule::YieldsToWaiters
+            && !self.held.iter().any(|held| (held.session, held.tag, held.mode) == wanted)
+            && self.queue.iter().any(|waiter| waiter.conflicts(&request));
+        !yields && self.try_take(request)
     }
 
     pub fn enqueue(&mut self, request: LockEntry) {

@@ -17,7 +17,7 @@ mod statement;
 
 pub use database::Database;
 pub use heap::TableDef;
-pub use lock_manager::{LockEntry, LockTag};
+pub use lock_manager::{LockEntry, LockTag, TryRule};
 pub use session::TransactionStatus;
 pub use statement::{
     AdvisoryKey, Answer, Context, Expr, Function, Interrupt, Isolation, OnConflict, Order,
