@@ -10,7 +10,7 @@ const DEBATE_NOTE: &str = "The claims are paraphrased, and the runs below each c
     Each run counts the leases that ended early and the leases that a client overran. “Granted \
     twice” counts the grants made while another client’s lease should still have been valid.";
 const NO_ANSWER: &str = "This claim got no direct answer.";
-const NO_CLAIM: &str = "This point answers no particular claim.";
+const NO_CLAIM: &str = "This is a general point rather than a reply.";
 const GAVE_UP: &str = "What he conceded:";
 const RULINGS: &str = "Conclusions";
 const RULINGS_HEAD: [&str; 4] =

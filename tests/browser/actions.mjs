@@ -542,7 +542,7 @@ const IN_THE_STORY = [
     await device.press(button(verdict(tab), /^Lost update/));
     await tab.getByRole("region", { name: "The verdict in full" }).waitFor();
     await device.press(button(verdict(tab), /^Lost update/));
-    await device.toggle(tab.getByRole("switch", { name: "The storage compares tokens" }));
+    await device.toggle(tab.getByRole("switch", { name: "Reject stale writes" }));
     await reaches(tab, "rejected");
   }],
 
@@ -592,19 +592,19 @@ const IN_THE_STORY = [
     await device.press(button(words(tab), "Correctness: wrong"));
     await words(tab).getByText(/^You said “wrong”/).waitFor();
     await device.press(main(tab));
-    await words(tab).getByText("Card 2 of 12").waitFor();
+    await words(tab).getByText("Card 2 of 6").waitFor();
   }],
 
-  ["a point of the debate is heard, and all claims are seen side by side", "redlock-under-fire?part=point.1", async (device) => {
+  ["a point of the debate is heard, and all claims are seen side by side", "redlock-debate?part=point.1", async (device) => {
     const { tab } = device;
     const title = (name) => words(tab).getByRole("heading", { name });
     await device.press(button(tab, "All claims side by side, with the conclusions"));
-    await device.press(button(dialog(tab), "It wrote before it answered"));
+    await device.press(button(dialog(tab), "A node restarts with its keys"));
     await title("K5").waitFor();
     const other = await words(tab).locator(".shown [aria-pressed=false]").first().innerText();
     await device.press(button(words(tab), other));
     await words(tab).getByRole("button", { name: other, pressed: true }).waitFor();
-    await device.press(button(tab, "R5: A delayed restart"));
+    await device.press(button(tab, "R5: A node can delay its restart"));
     await title("R5").waitFor();
   }],
 
@@ -625,7 +625,7 @@ const IN_THE_STORY = [
     const { tab } = device;
     await device.press(tab.getByRole("link", { name: "Lockscope" }));
     await device.press(tab.getByRole("link", { name: "Reported" }));
-    await device.press(tab.getByRole("link", { name: /^The stale lock was removed/ }));
+    await device.press(tab.getByRole("link", { name: /^A slow client loses its lock/ }));
     await device.press(button(tab, "Play"));
     await words(tab).getByRole("link", { name: "bman654/clodex#8" }).waitFor();
   }],

@@ -6,7 +6,7 @@ pub const PROVE_STOP: &str = "Stop";
 pub const PROVE_AGAIN: &str = "Try every pause again";
 pub const PROVE_ON: &str = "Go on";
 /// The notice after opening a harmful schedule.
-pub const HARM_OPENED: &str = "The picture shows a harmful pause at the moment of the harm. Undo brings the previous run \
+pub const HARM_OPENED: &str = "The picture shows the moment when one of these pauses does harm. Undo brings the previous run \
      back.";
 pub const PROVE_BOUNDS: &str = "What was tried";
 pub const PROVE_CAPTION: &str = "Pauses that do harm under each check";

@@ -7,7 +7,7 @@ pub const STEPS_AND_HINTS: &str = "Steps and hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
 pub const SOLUTION_SHOWN: &str =
-    "A solution is on screen, ready to play. Undo brings your own run back.";
+    "A solution is on screen and ready to play. Undo brings your own run back.";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
 pub const LEAVE_TASK: &str = "Back to the story";
