@@ -83,6 +83,8 @@ pub enum Reason {
     Delay(Option<Micros>),
     /// The server refuses with this error message.
     Error(&'static str),
+    /// The system explains the refusal with this clause.
+    Because(&'static str),
     /// The client library has nothing to renew or release, so it sends nothing.
     Nothing,
     /// The client library has reached this limit on extensions, so it sends nothing.

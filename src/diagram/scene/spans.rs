@@ -131,7 +131,7 @@ impl LaneSpans {
                             && b.client == node
                             && (b.from..=b.to).contains(&event.at)
                     };
-                    if !bars.iter().any(covers) {
+                    if !bars.iter().any(covers) && !locks_first(&run.record.events[index..], node) {
                         open.insert(*section, self.sections.len());
                         let (from, to) = (event.at, run.end);
                         self.sections.push(Stretch { node, event: id, from, to, ended: None });
@@ -158,4 +158,16 @@ fn close(stretches: &mut [Stretch], index: Option<usize>, at: Micros, id: EventI
         stretch.to = at;
         stretch.ended = Some(id);
     }
+}
+
+/// Whether a section asks for a lock before it does any work, as a transaction does. `events` start
+/// at the section's beginning.
+fn locks_first(events: &[Event<Testimony>], client: ProcId) -> bool {
+    for note in events.iter().filter(|event| event.node == client).filter_map(Event::note) {
+        match note {
+            Testimony::Begin(_) | Testimony::Own(_) => {}
+            _ => return matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }),
+        }
+    }
+    false
 }

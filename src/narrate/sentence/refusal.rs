@@ -46,7 +46,9 @@ impl Narrator<'_> {
                     format!(" {} holds {name}{}.", self.name(i.client), self.bracket(i.grant, id))
                 });
                 let why = match why {
-                    Reason::Error(_) => self.because(id, lock, client, why) + ".",
+                    Reason::Error(_) | Reason::Because(_) => {
+                        self.because(id, lock, client, why) + "."
+                    }
                     // The client is cleaning up after an unanswered attempt.
                     _ if self.holds_at(client, lock, id) => {
                         format!(" because {who} got {name} through a different attempt.")
@@ -181,6 +183,7 @@ impl Narrator<'_> {
     pub fn because(&self, id: EventId, lock: LockId, client: ProcId, why: Reason) -> String {
         match why {
             Reason::Delay(until) => format!(". {}", self.delayed(id, until)),
+            Reason::Because(clause) => format!(" because {clause}"),
             Reason::Error(words) => format!(" with the error “{}”", words.trim_end_matches('.')),
             _ => match (self.held_by_other(lock, client, id), why) {
                 (told, _) if !told.is_empty() => told,

@@ -212,6 +212,7 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
         for size in SIZES {
             let picture = story(&run, size, &[]);
             assert_readable(&picture, edit);
+            assert_eq!(words_at(&picture, nth_event(&run, "begin", "client-a", 1)), "");
             for kind in ["uncommitted", end] {
                 let words = words_at(&picture, nth_event(&run, kind, "postgres", 1));
                 assert!(words.contains(kind), "{size:?}: {words}");

@@ -77,6 +77,15 @@ fn an_ended_session_fences_the_cells_inside_the_database_but_not_those_outside()
 }
 
 #[test]
+fn a_row_rejects_a_lower_token() {
+    deposits("acquire; read balance; release; write balance = balance + $")
+        .set("lock.token", "sequence")
+        .set("resource.check", "token")
+        .edits(PAUSE)
+        .shows("accept client-b token 2 before reject client-a token 1; balance == 120");
+}
+
+#[test]
 fn the_rest_of_an_interrupted_transaction_does_not_run_on_a_new_session() {
     pair("begin; work 1s; write balance = 1; write balance = 2; commit; write balance = 3", "")
         .edits("at 500ms terminate postgres client-a")

@@ -111,8 +111,10 @@ impl Server {
             let why = match self.holders.iter().find(|h| h.hold.lock == lock) {
                 None => Reason::Free,
                 Some(other) if other.client != client => Reason::Held(other.client),
-                Some(own) if own.session != session => Reason::Error("another session holds it"),
-                Some(_) => Reason::Error("the lock lasts until the transaction ends"),
+                Some(own) if own.session != session => {
+                    Reason::Because("the lock belongs to another session")
+                }
+                Some(_) => Reason::Because("the lock lasts until the transaction ends"),
             };
             cx.note(Testimony::Refuse(lock, client, Ask::Release, why));
             return Reply::False;

@@ -86,16 +86,16 @@ impl Response {
 }
 
 /// The SQL function behind a request for a lock or its release.
-pub(super) fn spell(body: &Body, locks: &[String]) -> Option<String> {
+pub(super) fn spell(body: &Body, _locks: &[String]) -> Option<String> {
     let Packet(_, Request::Run(command)) = body.get()? else { return None };
-    let (tries, verb, lock, mode) = match *command {
-        Command::Lock(Hold { lock, mode, scope }, patience) => {
+    let (tries, verb, mode) = match *command {
+        Command::Lock(Hold { mode, scope, .. }, patience) => {
             let tries = if patience == Patience::Try { "try_" } else { "" };
-            (tries, if scope == Scope::Session { "lock" } else { "xact_lock" }, lock, mode)
+            (tries, if scope == Scope::Session { "lock" } else { "xact_lock" }, mode)
         }
-        Command::Unlock(lock, mode) => ("", "unlock", lock, mode),
+        Command::Unlock(_, mode) => ("", "unlock", mode),
         _ => return None,
     };
     let shared = if mode == Mode::Shared { "_shared" } else { "" };
-    Some(format!("pg_{tries}advisory_{verb}{shared}({})", locks.get(usize::from(lock.0))?))
+    Some(format!("pg_{tries}advisory_{verb}{shared}"))
 }
