@@ -4,14 +4,14 @@ use super::format::{capital, one_line};
 
 /// The common nouns that labels end in. Spelling cannot tell `Storage` from `Redis`, so any other
 /// label counts as a proper name and stays as its author wrote it.
-const NOUNS: &str = "account bank broker bucket cache client cluster consumer coordinator database \
-    disk file gateway leader ledger newcomer outbox owner pool primary producer provider proxy queue \
-    reader relay replica resource scheduler server service standby storage store supplier table \
-    worker writer";
+const NOUNS: &str = "account auditor bank broker bucket cache client cluster consumer coordinator \
+    database disk file gateway leader ledger log newcomer outbox owner pool primary producer provider \
+    proxy queue reader relay replica resource scheduler server service standby storage store supplier \
+    table worker writer";
 
 /// The words that may stand before such a noun, besides the nouns themselves.
 const MODIFIERS: &str =
-    "card email fast first job lock mail new object old payment second shared slow";
+    "card email fast first job lock mail new object old payment saga second shared slow";
 
 /// A label as it reads in the middle of a sentence.
 pub fn with_article(label: &str) -> String {

@@ -204,7 +204,7 @@ impl Narrator<'_> {
         let what = if self.term(grant).is_some() && !stands {
             self.run.names().wording.timed_grant
         } else {
-            "right to the lock"
+            &format!("right to the {}", self.run.names().wording.lock)
         };
         match at.since(promise.map_or(at, |i| i.to)) {
             Micros::ZERO => format!("{who}'s {what} had just ended."),

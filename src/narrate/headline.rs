@@ -4,7 +4,9 @@ use super::articles::sentence_case;
 use super::format::{and, count, span, times};
 use super::headline_clauses::in_total;
 use super::narrator::Narrator;
-use crate::judge::{Finding, IntervalKind, Judgement, Mode, Section, Stall, Testimony, Verdict};
+use crate::judge::{
+    Finding, IntervalKind, Judgement, MarkTone, Mode, Section, Stall, Testimony, Verdict, Weight,
+};
 use crate::run::{NodeKind, Run};
 use crate::sim::{Event, EventId, Micros, ProcId, sort};
 
@@ -83,6 +85,8 @@ fn so_far(word: &'static str) -> &'static str {
 
 pub(super) const DUPLICATE_WORK: &str = "Duplicate work.";
 const NO_HOLDER: &str = "No client got the lock.";
+/// A client counts as locked out after this many failures in a row.
+const LOCKED_OUT: usize = 3;
 
 type HeadlineParts = (Tone, &'static str, String);
 
@@ -94,7 +98,7 @@ fn paragraph(sentences: &[Option<String>]) -> String {
 impl Narrator<'_> {
     /// The result and its explanation, causes first.
     fn outcome(&self) -> HeadlineParts {
-        let found = self.harm().or_else(|| self.in_vain());
+        let found = self.harm().or_else(|| self.in_vain()).or_else(|| self.locked_out());
         let (tone, word, what) = found.unwrap_or_else(|| self.no_harm(&self.judged.verdict));
         let said = [self.service_fault(), self.stranger(), self.overlap(), Some(what)];
         (tone, word, sentence_case(&paragraph(&said)))
@@ -146,7 +150,7 @@ impl Narrator<'_> {
         let lock = match locks[..] {
             [] => return None,
             [one] => self.lock(one),
-            _ => "A lock".into(),
+            _ => format!("A {}", self.run.names().wording.lock),
         };
         let total = span(Micros(self.judged.verdict.overlap_us));
         let together = if spans > 1 { " in total" } else { "" };
@@ -368,6 +372,40 @@ impl Narrator<'_> {
         Some((Tone::Near, word, paragraph(&[Some(what), self.kept(), self.what_keeps()])))
     }
 
+    /// The headline of a run whose remaining clients all retry a statement that keeps failing. The
+    /// judge sees no stall there, because they ask for no lock.
+    fn locked_out(&self) -> Option<HeadlineParts> {
+        let left = &self.run.cut_off;
+        let fewest = left.iter().map(|client| self.failures_in_a_row(*client)).min()?;
+        (self.tells_all() && !self.uses_locks() && fewest >= LOCKED_OUT).then(|| {
+            let who: Vec<String> = left.iter().map(|client| self.name(*client)).collect();
+            let what = format!(
+                "The data was not harmed, but {} failed {} in a row. No other client was still \
+                 running.",
+                and(&who),
+                times(fewest)
+            );
+            (Tone::Near, "No progress.", what)
+        })
+    }
+
+    /// How many of the system's latest decisions about a client were the same rejection.
+    fn failures_in_a_row(&self, client: ProcId) -> usize {
+        let mut kinds = Vec::new();
+        for note in self.events.iter().rev().filter_map(Event::note) {
+            match note {
+                Testimony::Accept(op, ..) if op.section.client == client => break,
+                Testimony::Own(own) if own.client == Some(client) => match own.spec.mark {
+                    Some(mark) if mark.tone == MarkTone::Fenced => kinds.push(own.spec.kind),
+                    _ if own.spec.weight == Weight::Decision => break,
+                    _ => {}
+                },
+                _ => {}
+            }
+        }
+        kinds.iter().filter(|kind| Some(*kind) == kinds.first()).count()
+    }
+
     fn calm(&self, v: &Verdict) -> HeadlineParts {
         if v.stalled > 0 {
             let stalled = &self.judged.stalled;
@@ -387,6 +425,9 @@ impl Narrator<'_> {
                 "Safe so far."
             };
             return (Tone::Calm, word, what);
+        }
+        if !self.uses_locks() {
+            return (Tone::Calm, "Safe.", "The data was not harmed.".into());
         }
         if v.grants == 0 {
             return (

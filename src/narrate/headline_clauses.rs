@@ -8,6 +8,9 @@ use crate::judge::{
 };
 use crate::sim::{EventId, Micros, What};
 
+/// An unused lock that delays no client is worth a sentence only if it lasts longer than this.
+const BRIEF: Micros = Micros::from_millis(100);
+
 /// `In total, five stale writes were accepted.`, if there are several.
 pub(super) fn in_total(n: u64, what: &str) -> Option<String> {
     (n > 1).then(|| format!("In total, {} {what}.", count(n as usize)))
@@ -132,12 +135,17 @@ impl Narrator<'_> {
     pub fn kept(&self) -> Option<String> {
         let orphaned = &self.judged.orphaned;
         let most = orphaned.iter().max_by_key(|o| o.us)?;
+        if orphaned.iter().all(|o| o.us <= BRIEF.0 && o.waited.is_empty()) {
+            return None;
+        }
+        let noun = self.run.names().wording.lock;
         let (service, total) = (self.service(), self.judged.verdict.orphan_us);
         let lock = self.lock(most.lock);
         let [one] = &orphaned[..] else {
             let total = span(Micros(total));
             return Some(format!(
-                "{service} kept unused locks for {total} in total. {} lock was stuck longest.",
+                "{service} kept unused {noun}s for {total} in total. {} {noun} was \
+                 stuck longest.",
                 self.whose(most.client)
             ));
         };

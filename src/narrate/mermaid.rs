@@ -242,7 +242,13 @@ impl<'r> MermaidWriter<'r> {
             | Testimony::Session(SessionState::Unsure | SessionState::Over) => {
                 self.plain(id, &[node]);
             }
-            Testimony::Doubt(_, BeliefEnd::Refused | BeliefEnd::Notice | BeliefEnd::Ignored) => {
+            Testimony::Doubt(
+                _,
+                BeliefEnd::Refused
+                | BeliefEnd::Notice
+                | BeliefEnd::Disconnected
+                | BeliefEnd::Ignored,
+            ) => {
                 self.note(&[node], "Learns that it no longer holds the lock");
             }
             Testimony::Doubt(_, BeliefEnd::Deadline) => {

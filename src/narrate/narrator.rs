@@ -34,6 +34,11 @@ impl<'r> Narrator<'r> {
         self.events.len() == self.run.record.events.len()
     }
 
+    /// Whether any client asks for a lock or gets one, in the whole run.
+    pub fn uses_locks(&self) -> bool {
+        self.run.judgement.metrics.attempts > 0 || self.run.judgement.verdict.grants > 0
+    }
+
     /// A node's label, for tables and titles: `Lock service`.
     pub fn label(&self, node: ProcId) -> String {
         let nodes = &self.run.names().nodes;

@@ -6,7 +6,7 @@ use super::format::{carried, moment, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
 use super::sentence::{fill, request};
-use crate::judge::{Ask, BeliefEnd, Operation, Rejection, Testimony, Token, TruthEnd};
+use crate::judge::{Ask, BeliefEnd, Operation, Reason, Rejection, Testimony, Token, TruthEnd};
 use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
@@ -132,6 +132,13 @@ impl Narrator<'_> {
                     (self.lock(*lock), if *holds { "still holds" } else { "does not hold" });
                 format!("{me} checks its clock and concludes that it {not} {lock}.")
             }
+            // These sentences use only the server's own records.
+            Testimony::Refuse(.., Reason::Warning(_)) => self.testimony(id, node, note),
+            Testimony::Free(_, why)
+                if why.is_routine() && self.run.names().wording.held_by_session =>
+            {
+                self.testimony(id, node, note)
+            }
             Testimony::Refuse(lock, client, ask, _) => format!(
                 "{me} refuses {} {}.",
                 self.whose(*client),
@@ -151,7 +158,7 @@ impl Narrator<'_> {
                     TruthEnd::Released => {
                         format!("{me} frees the {noun} because {who} has released it.")
                     }
-                    _ => format!("{me} drops {who}'s lock{token}."),
+                    _ => format!("{me} drops {who}'s {noun}{token}."),
                 }
             }
             // Only an observer knows when the record expires in true time.

@@ -66,7 +66,9 @@ impl Narrator<'_> {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
         let parts: Vec<String> = locks.filter_map(|lock| self.standing(lock, id)).collect();
         match parts.len() {
-            0 if self.run.names().locks.len() > 1 => "All locks are free".into(),
+            0 if self.run.names().locks.len() > 1 => {
+                format!("All {}s are free", self.run.names().wording.lock)
+            }
             0 => format!("The {noun} is free"),
             _ => capital(&parts.join("; ")),
         }

@@ -4,6 +4,7 @@ use super::format::{amount, and, capital, count, one_line, span, tally, times};
 use super::headline::{DUPLICATE_WORK, Headline, Tone};
 use super::narrator::Narrator;
 use crate::judge::{Ask, Finding, Interval, IntervalKind, Operation, Testimony};
+use crate::run::event::first_redelivery;
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Micros, ProcId, sort};
 
@@ -34,9 +35,10 @@ pub fn short_verdict(run: &Run, headline: &Headline, last: EventId, is_final: bo
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if is_final && run.judgement.verdict.orphan_us >= NOTABLE_WAIT.0 => {
             let unused = span(Micros(run.judgement.verdict.orphan_us));
-            let timed = format!("lock unused for {unused}");
+            let noun = run.names().wording.lock;
+            let timed = format!("{noun} unused for {unused}");
             let fits = is_short(&format!("{word}: {timed}"));
-            (word, Some(if fits { timed } else { "lock unused".into() }))
+            (word, Some(if fits { timed } else { format!("{noun} unused") }))
         }
         Tone::Calm if is_over => (word, narrator.load().or_else(|| narrator.only_value())),
         Tone::Calm => (word, None),
@@ -99,8 +101,10 @@ impl Narrator<'_> {
     /// `A` for `Client A`. A bare number would read as a count, so `Client 1` stays.
     fn short_label(&self, client: ProcId) -> String {
         let label = self.name(client);
-        let short =
-            label.strip_prefix("Client ").filter(|rest| rest.starts_with(char::is_alphabetic));
+        let short = ["Client ", "Consumer "]
+            .iter()
+            .find_map(|role| label.strip_prefix(role))
+            .filter(|rest| rest.starts_with(char::is_alphabetic));
         short.unwrap_or(&label).into()
     }
 
@@ -130,6 +134,7 @@ impl Narrator<'_> {
             return None;
         };
         let read = self.value_read(old, lost).and(self.value_read(new, event));
+        let read = read.filter(|_| first_redelivery(self.events).is_none_or(|first| lost < first));
         Some(match read.and_then(|read| write.value.checked_sub(read)) {
             Some(lost @ 2..) => format!("{} is gone", amount(self.run, lost)),
             _ => format!("{}’s write is gone", self.short_label(old.section.client)),

@@ -179,9 +179,15 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
     let exact = intervals.iter().all(|i| fits_two_decimals(i.from) && fits_two_decimals(i.to));
     let decimals = if exact { 2 } else { 3 };
     let mut rows = vec![
-        ["", "", "holds the lock", "may rely on it", "thinks it holds it"]
-            .map(String::from)
-            .to_vec(),
+        [
+            "",
+            "",
+            &format!("holds the {}", run.names().wording.lock),
+            "may rely on it",
+            "thinks it holds it",
+        ]
+        .map(String::from)
+        .to_vec(),
     ];
     for truth in truths {
         let mut who = narrator.label(truth.client);

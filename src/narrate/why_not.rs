@@ -229,7 +229,16 @@ impl Narrator<'_> {
         let is_down = holders.iter().all(|i| self.is_down(i.client, last));
         let is_session = |what: &What<Testimony>| matches!(what, What::Note(Testimony::Session(_)));
         let has_session = |i: &&Interval| self.previous(i.client, last, is_session).is_some();
+        let has_exited =
+            |i: &&Interval| self.previous(i.client, last, |w| *w == What::End(0)).is_some();
+        let by_session = self.run.names().wording.held_by_session;
         let end = match (is_down, by_time) {
+            (_, false) if by_session && (is_down || holders.iter().all(has_exited)) => {
+                "stays taken until the session that holds it ends".into()
+            }
+            (_, false) if by_session => {
+                format!("becomes free when {release} or the holder's session ends")
+            }
             (true, false) if holders.iter().all(has_session) => {
                 "becomes free when the holder's session ends".into()
             }

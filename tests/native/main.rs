@@ -51,6 +51,7 @@ mod narrate {
     mod headline;
     mod phases;
     mod sentences;
+    mod sessions;
     mod short_verdict;
     mod why;
 }

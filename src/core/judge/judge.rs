@@ -306,7 +306,10 @@ impl Judge {
         }
         let scope_ended = matches!(
             why,
-            TruthEnd::Expired(_) | TruthEnd::SessionEnded | TruthEnd::TransactionEnded
+            TruthEnd::Expired(_)
+                | TruthEnd::SessionEnded
+                | TruthEnd::TransactionEnded
+                | TruthEnd::LeftGroup
         );
         if scope_ended && state.term_end.is_none() {
             // A promise that is tied to a session or a transaction ends with it.

@@ -31,6 +31,9 @@ pub struct EventSpec {
 }
 
 impl EventSpec {
+    /// The kind with which a system reports that it hands out the same work again.
+    pub const REDELIVERY: &str = "redeliver";
+
     /// An event of this kind with no fields set: `OwnEvent { client, ..ROLLBACK.event() }`.
     pub const fn event(&'static self) -> OwnEvent {
         OwnEvent {
@@ -76,6 +79,8 @@ pub struct EventMark {
     pub tone: MarkTone,
     /// At most three words, with the same placeholders as the event's sentence.
     pub label: &'static str,
+    /// A longer label, which the story's picture prefers if it has room.
+    pub long_label: Option<&'static str>,
 }
 
 /// The icons that a system or a fault can choose from.

@@ -85,6 +85,8 @@ pub enum Reason {
     Error(&'static str),
     /// The system explains the refusal with this clause.
     Because(&'static str),
+    /// The request is no error, but returns false with a warning. This clause says why.
+    Warning(&'static str),
     /// The client library has nothing to renew or release, so it sends nothing.
     Nothing,
     /// The client library has reached this limit on extensions, so it sends nothing.
@@ -120,6 +122,8 @@ pub enum TruthEnd {
     SessionEnded,
     /// The transaction that held the lock committed or rolled back.
     TransactionEnded,
+    /// The holder's library left its group while the program was still at work.
+    LeftGroup,
 }
 
 impl TruthEnd {
@@ -139,6 +143,8 @@ pub enum BeliefEnd {
     Refused,
     /// The client consumed a notice that the lock is lost.
     Notice,
+    /// The client closed the connection on which its lock depends.
+    Disconnected,
     /// A renewal was refused, but the program still acts as the holder.
     Ignored,
     /// The client found that its own deadline had passed.
@@ -156,7 +162,11 @@ impl BeliefEnd {
     pub const fn is_loss(self) -> bool {
         matches!(
             self,
-            BeliefEnd::Refused | BeliefEnd::Notice | BeliefEnd::Ignored | BeliefEnd::Deadline
+            BeliefEnd::Refused
+                | BeliefEnd::Notice
+                | BeliefEnd::Disconnected
+                | BeliefEnd::Ignored
+                | BeliefEnd::Deadline
         )
     }
 }

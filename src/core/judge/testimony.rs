@@ -163,7 +163,10 @@ impl Testimony {
             Testimony::Wake(..) => "wake-up",
             Testimony::Free(_, why) => match why {
                 TruthEnd::Expired(_) => "expire",
-                TruthEnd::Released | TruthEnd::SessionEnded | TruthEnd::TransactionEnded => "free",
+                TruthEnd::Released
+                | TruthEnd::SessionEnded
+                | TruthEnd::TransactionEnded
+                | TruthEnd::LeftGroup => "free",
                 TruthEnd::Removed(_) => "remove",
                 TruthEnd::Forgotten => "forget",
             },

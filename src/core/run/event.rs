@@ -266,3 +266,10 @@ pub(super) fn source<'r>(record: &'r Record<Locks>, note: &'r Testimony) -> &'r 
 fn note_at(record: &Record<Locks>, id: EventId) -> Option<&Testimony> {
     record.events.get(id.0 as usize)?.note()
 }
+
+/// The first event that hands out the same work again. From there on, two writes may stand for one
+/// update, so their amounts cannot be added up.
+pub fn first_redelivery(events: &[Event<Testimony>]) -> Option<EventId> {
+    let index = events.iter().position(|event| kind(event) == EventSpec::REDELIVERY)?;
+    Some(EventId(index as u32))
+}

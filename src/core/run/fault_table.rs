@@ -221,6 +221,7 @@ pub static FAULTS: &[FaultSpec] = &[
                 icon: MarkIcon::Clock,
                 tone: MarkTone::Stale,
                 label: "wall clock {sign}{span}",
+                long_label: None,
             },
         }),
         docs: native_only(&[(

@@ -5,6 +5,8 @@
 pub struct Wording {
     /// What a client holds: `lock`, `partition`.
     pub lock: &'static str,
+    /// Whether sentences speak of a session as the owner of a grant.
+    pub held_by_session: bool,
     /// The token's name: `token`, `czxid`, `revision`, or [`UNORDERED`].
     pub token: &'static str,
     /// The display format of tokens.
@@ -25,6 +27,7 @@ impl Default for Wording {
     fn default() -> Wording {
         Wording {
             lock: "lock",
+            held_by_session: false,
             token: "token",
             token_format: NumberFormat::Decimal,
             timed_grant: "lease",

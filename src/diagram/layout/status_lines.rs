@@ -67,7 +67,7 @@ impl LaneStatuses<'_> {
     fn begin(&mut self) {
         let names = self.run.names();
         for node in names.of_kind(NodeKind::Client) {
-            self.set(EventId(0), node, "no lock".into());
+            self.set(EventId(0), node, format!("no {}", self.run.names().wording.lock));
         }
         for node in names.of_kind(NodeKind::Service) {
             self.set(EventId(0), node, "free".into());
@@ -128,7 +128,7 @@ impl LaneStatuses<'_> {
             }
             Testimony::Doubt(..) => {
                 self.believed.remove(&node);
-                self.set(id, node, "no lock".into());
+                self.set(id, node, format!("no {}", self.run.names().wording.lock));
             }
             Testimony::Free(grant, _) => self.freed(id, node, *grant),
             Testimony::Accept(op, write, ..) => {

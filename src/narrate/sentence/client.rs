@@ -86,6 +86,9 @@ impl Narrator<'_> {
             }
             BeliefEnd::Refused => format!("{me} learns that it no longer holds {lock}."),
             BeliefEnd::Notice => format!("{me} is notified that it has lost {lock}."),
+            BeliefEnd::Disconnected => {
+                format!("{me} stops using {lock} because it has closed its connection.")
+            }
             BeliefEnd::Ignored => {
                 format!("{me} learns that it has lost {lock}, but keeps working anyway.")
             }
@@ -143,14 +146,14 @@ pub(in crate::narrate) fn request(ask: Ask, lock: &str) -> String {
     }
 }
 
-pub(super) fn close(me: &str, number: u32, why: SectionEnd) -> String {
+pub(super) fn close(me: &str, number: u32, why: SectionEnd, noun: &str) -> String {
     let section = format!("its {} critical section", ordinal(number));
     let how = match why {
         SectionEnd::Crashed => return format!("{me} has crashed inside {section}."),
         SectionEnd::Aborted => return format!("{me} aborts {section}."),
         SectionEnd::Committed => "to commit its transaction",
-        SectionEnd::Released => "to release the lock",
-        SectionEnd::Dropped => "because it no longer thinks it holds the lock",
+        SectionEnd::Released => &format!("to release the {noun}"),
+        SectionEnd::Dropped => &format!("because it no longer thinks it holds the {noun}"),
         SectionEnd::StartedOver => "to start a new one",
         SectionEnd::Exited => "because its program has ended",
         SectionEnd::Undone => "after rolling back as much as it could",

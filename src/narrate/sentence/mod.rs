@@ -93,7 +93,9 @@ impl Narrator<'_> {
                 format!("{me} enters its {} critical section.", ordinal(section.number))
             }
             Testimony::Job { job, .. } => format!("{me} starts {}.", self.job(*job)),
-            Testimony::Close(section, why) => close(&me, section.number, *why),
+            Testimony::Close(section, why) => {
+                close(&me, section.number, *why, self.run.names().wording.lock)
+            }
             Testimony::Own(own) => fill(self.run, node, own, own.spec.says),
             _ => self.at_resource(id, &me, note),
         }

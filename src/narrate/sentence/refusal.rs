@@ -28,6 +28,10 @@ impl Narrator<'_> {
                 let times = times(most as usize);
                 format!("{who} cannot extend {name} because its library only does so {times}.")
             }
+            (_, Reason::Warning(clause)) => {
+                let what = request(ask, &name);
+                format!("{me} answers {whose} {what} with “false” and a warning because {clause}.")
+            }
             (_, Reason::Nothing) => {
                 let what =
                     if ask == Ask::Renew { "skips the renewal" } else { "skips the release" };

@@ -80,8 +80,9 @@ impl Narrator<'_> {
     /// Describes the sending of a write: its token, and whether the client's belief has ended.
     fn sends_write(&self, id: EventId, me: &str, op: &Operation, value: i64) -> String {
         let token = match op.token {
-            Some(token) => format!("with {} {}", self.number_word(), self.figure(token)),
-            None => "without a token".into(),
+            Some(token) => format!(" with {} {}", self.number_word(), self.figure(token)),
+            None if self.expects_token(op, id) => " without a token".into(),
+            None => String::new(),
         };
         let lock = self.lock(op.lock);
         let but = match self.lost_before(op, id) {
@@ -92,7 +93,14 @@ impl Narrator<'_> {
         };
         let word = self.word(id);
         let a = if word.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
-        format!("{me} sends {a} {word} ({}) {token}{but}.", self.assignment(op, value))
+        format!("{me} sends {a} {word} ({}){token}{but}.", self.assignment(op, value))
+    }
+
+    /// Whether a missing token is worth a mention: the resource checks writes, or the lock lives
+    /// in another service than the data.
+    fn expects_token(&self, op: &Operation, id: EventId) -> bool {
+        self.setting("resource.check", id) != "none"
+            || self.uses_locks() && !self.run.names().is_in_database(op.cell)
     }
 
     fn reject(
@@ -197,7 +205,7 @@ impl Narrator<'_> {
             Rejection::NotHolder => {
                 format!("{} did not confirm token {token} as the holder's token", self.service())
             }
-            Rejection::NoSession => "the client's session had ended".into(),
+            Rejection::NoSession => format!("{} session had ended", self.whose(op.section.client)),
             Rejection::Unasked => format!("{} did not reply", self.service()),
             Rejection::Unmet(Unmet::Fresh) => format!("{cell} already existed"),
             Rejection::Unmet(Unmet::Cells) => "the write's condition failed".into(),

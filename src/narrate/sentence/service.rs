@@ -99,12 +99,12 @@ impl Narrator<'_> {
         let what = match why {
             TruthEnd::SessionEnded | TruthEnd::TransactionEnded => {
                 let scope = if why == TruthEnd::SessionEnded { "session" } else { "transaction" };
-                let (lock, whose) = (self.lock(lock), self.whose(client));
-                return format!("{me} frees {lock} because {whose} {scope} has ended.");
+                return self.frees(id, lock, client, &format!("{who}'s {scope} has ended"));
             }
             TruthEnd::Released => {
-                return format!("{me} frees {} because {who} has released it.", self.lock(lock));
+                return self.frees(id, lock, client, &format!("{who} has released it"));
             }
+            TruthEnd::LeftGroup => format!("{me} revokes {held} because {who} has left the group."),
             TruthEnd::Expired(_) if who == me => {
                 return format!("{me}'s keys are no longer on a majority of the nodes.");
             }
@@ -140,6 +140,21 @@ impl Narrator<'_> {
             }
         };
         format!("{what}{}", self.what_its_client_knows(id, grant, client))
+    }
+
+    /// Describes the orderly end of a grant. A shared lock or a pooled session can have another holder.
+    fn frees(&self, id: EventId, lock: LockId, client: ProcId, reason: &str) -> String {
+        let (me, name) = (self.actor(id), self.lock(lock));
+        match self.other_holder(lock, client, id) {
+            Some(other) if self.run.names().wording.held_by_session => {
+                let (whose, other) = (self.whose(client), self.whose(other.client));
+                format!(
+                    "{me} ends {whose} hold on {name} because {reason}. {other} session still \
+                     holds {name}."
+                )
+            }
+            _ => format!("{me} frees {name} because {reason}."),
+        }
     }
 
     /// Says whether the client knows that its grant has just ended.

@@ -89,7 +89,10 @@ impl Narrator<'_> {
         let old = before.map_or_else(|| "the last holder".into(), |client| self.name(client));
         let over = ended.map(|why| match why {
             TruthEnd::Expired(_) => format!("{old}'s {key} expires on {me}."),
-            TruthEnd::Released | TruthEnd::SessionEnded | TruthEnd::TransactionEnded => {
+            TruthEnd::Released
+            | TruthEnd::SessionEnded
+            | TruthEnd::TransactionEnded
+            | TruthEnd::LeftGroup => {
                 format!("{me} deletes {old}'s {key} at {old}'s request.")
             }
             TruthEnd::Removed(by) if by == node => format!("{me} deletes {old}'s {key}."),

@@ -32,7 +32,8 @@ fn system_names_setting_keys_and_event_kinds_collide_with_none() {
 /// Panics if an event's sentence or label keeps a placeholder.
 fn assert_filled(run: &Run, event: &OwnEvent) {
     let spec = event.spec;
-    for template in [spec.says].into_iter().chain(spec.mark.map(|mark| mark.label)) {
+    let labels = spec.mark.into_iter().flat_map(|mark| [Some(mark.label), mark.long_label]);
+    for template in labels.flatten().chain([spec.says]) {
         let text = narrate::fill(run, ProcId(0), event, template);
         assert!(
             !text.contains(['{', '}']),

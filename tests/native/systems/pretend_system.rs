@@ -35,7 +35,12 @@ const SHRUG: EventSpec = EventSpec {
     about: "The server does not care who holds the lock.",
     weight: Weight::Decision,
     says: "{node} shrugs for {span} when {client} asks for {lock} in request {value}.",
-    mark: Some(EventMark { icon: MarkIcon::Notice, tone: MarkTone::Stale, label: "shrugs {span}" }),
+    mark: Some(EventMark {
+        icon: MarkIcon::Notice,
+        tone: MarkTone::Stale,
+        long_label: None,
+        label: "shrugs {span}",
+    }),
 };
 
 /// The built-in systems and the pretend one.

@@ -270,6 +270,7 @@ fn section_end(why: BeliefEnd) -> SectionEnd {
         BeliefEnd::Released => SectionEnd::Released,
         BeliefEnd::Refused
         | BeliefEnd::Notice
+        | BeliefEnd::Disconnected
         | BeliefEnd::Ignored
         | BeliefEnd::Deadline
         | BeliefEnd::GivenUp => SectionEnd::Dropped,

@@ -7,7 +7,7 @@ pub(super) const EVENTS: &[EventSpec] =
     &[APPEND, CONSUME, REDELIVER, COMMIT, REFUSE_COMMIT, REBALANCE, OVERDUE];
 
 const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
-    Some(EventMark { icon, tone, label })
+    Some(EventMark { icon, tone, label, long_label: None })
 }
 
 /// An event about a message or an offset in one partition.
@@ -42,7 +42,7 @@ pub(super) const CONSUME: EventSpec = EventSpec {
 };
 
 pub(super) const REDELIVER: EventSpec = EventSpec {
-    kind: "redeliver",
+    kind: EventSpec::REDELIVERY,
     about: "The broker sends a message that it has sent before.",
     weight: Weight::Decision,
     says: "{node} redelivers the message “{value}” to {client}.",

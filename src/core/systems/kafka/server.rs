@@ -77,7 +77,7 @@ impl Broker {
                 reply.send(cx, answer);
             }
             Request::Leave { overdue } => {
-                let why = if *overdue { TruthEnd::Expired(cx.now()) } else { TruthEnd::Released };
+                let why = if *overdue { TruthEnd::LeftGroup } else { TruthEnd::Released };
                 self.group.leave(cx, envelope.member, reply.number, why);
             }
         }

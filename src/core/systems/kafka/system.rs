@@ -44,7 +44,7 @@ impl System for Kafka {
     }
 
     fn wording(&self, _: &Settings) -> Wording {
-        Wording { lock: "partition", ..Wording::default() }
+        Wording { lock: "partition", held_by_session: true, ..Wording::default() }
     }
 
     fn deployment(&self, _: &Settings) -> Deployment {

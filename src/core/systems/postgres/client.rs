@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::engine::{Scope, SqlState, TransactionStatus};
-use super::events::{NO_ANSWER, NOT_SENT, PING, STATEMENT};
+use super::events::{NO_ANSWER, NOT_SENT, PING, READ_COLUMN, STATEMENT};
 use super::link::{Link, LinkState};
 use super::protocol::{Command, Hold, Packet, Patience, Reply, Request, Response, spell};
 use super::rows::int;
@@ -191,7 +191,14 @@ impl PostgresClient {
             (Reply::Cell(reply), _, CallKind::Cell(cell)) => cx.cell_answered(cell, *reply),
             (Reply::Row(row), Command::Rows(statement, _), _) => {
                 for (column, local) in &statement.outputs {
-                    cx.set_local(*local, int(&row[*column]));
+                    let value = int(&row[*column]);
+                    cx.set_local(*local, value);
+                    // The server's own event already names the id.
+                    if *column > 0 {
+                        let name = &self.settings.stored().tables[statement.table].columns[*column];
+                        let (text, value) = (Some(name.as_str().into()), Some(value));
+                        cx.note(Testimony::Own(OwnEvent { text, value, ..READ_COLUMN.event() }));
+                    }
                 }
                 cx.finish(call.task, Outcome::Ok);
             }
@@ -240,7 +247,7 @@ impl PostgresClient {
             self.end(cx, call, outcome);
         }
         let timed_out = outcome == Outcome::Timeout;
-        let why = if timed_out { BeliefEnd::Refused } else { BeliefEnd::Notice };
+        let why = if timed_out { BeliefEnd::Disconnected } else { BeliefEnd::Notice };
         self.drop_holds(cx, Scope::Transaction, why);
         self.drop_holds(cx, Scope::Session, why);
         if timed_out { self.link.close(cx) } else { self.link.abandon(cx) }

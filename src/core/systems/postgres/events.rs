@@ -11,7 +11,17 @@ pub(super) fn report(cx: &mut Cx<'_, Locks>, client: ProcId, event: OwnEvent) {
 }
 
 const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
-    Some(EventMark { icon, tone, label })
+    Some(EventMark { icon, tone, label, long_label: None })
+}
+
+/// The mark for a changed row. Only the long label names the table.
+const fn row_mark(label: &'static str, long: &'static str) -> Option<EventMark> {
+    Some(EventMark {
+        icon: MarkIcon::LabelOnly,
+        tone: MarkTone::Neutral,
+        label,
+        long_label: Some(long),
+    })
 }
 
 /// Leaves a reference text out of the browser's download. The page never shows it.
@@ -39,7 +49,7 @@ pub(super) const NO_ANSWER: EventSpec = EventSpec {
     kind: "no-answer",
     about: native("A statement gets no result."),
     weight: Decision,
-    says: "{node} gets no result for its statement, and drops the connection.",
+    says: "{node} closes its connection because its statement got no result.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
 };
 
@@ -79,8 +89,8 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
     about: native("A transaction writes a cell."),
     weight: Step,
-    says: "{node} sets {text} to {value} inside {client}'s transaction. Other clients cannot see \
-           that yet.",
+    says: "{node} sets “{text}” to {value} inside {client}'s transaction. Other clients cannot see \
+           the new value yet.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{value} uncommitted"),
 };
 
@@ -88,7 +98,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
     kind: "lock-row",
     about: native("A transaction locks the row of a cell."),
     weight: Step,
-    says: "{node} locks the {text} row for {client}.",
+    says: "{node} locks the “{text}” row for {client}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
 };
 
@@ -100,12 +110,20 @@ pub(super) const SELECT: EventSpec = EventSpec {
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
 };
 
+pub(super) const READ_COLUMN: EventSpec = EventSpec {
+    kind: "read-column",
+    about: native("A client reads `value` from a returned row."),
+    weight: Step,
+    says: "{node} reads {text} = {value} from the returned row.",
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
+};
+
 pub(super) const INSERT: EventSpec = EventSpec {
     kind: "insert",
     about: native("A statement inserts the row whose id is `value`."),
     weight: Decision,
     says: "{node} inserts row {value} into the {text} table for {client}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "{text} row {value}"),
+    mark: row_mark("inserts row {value}", "inserts row {value}\ninto {text}"),
 };
 
 pub(super) const UPDATE: EventSpec = EventSpec {
@@ -113,7 +131,7 @@ pub(super) const UPDATE: EventSpec = EventSpec {
     about: native("An update or upsert writes the row whose id is `value`."),
     weight: Step,
     says: "{node} writes row {value} of the {text} table for {client}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "writes row {value}"),
+    mark: row_mark("writes row {value}", "writes row {value}\nof {text}"),
 };
 
 pub(super) const DELETE: EventSpec = EventSpec {
@@ -121,7 +139,7 @@ pub(super) const DELETE: EventSpec = EventSpec {
     about: native("A statement deletes the row whose id is `value`."),
     weight: Step,
     says: "{node} deletes row {value} of the {text} table for {client}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "deletes row {value}"),
+    mark: row_mark("deletes row {value}", "deletes row {value}\nfrom {text}"),
 };
 
 pub(super) const NO_ROW: EventSpec = EventSpec {
@@ -136,7 +154,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
     kind: "conflict",
     about: native("A row’s key already exists."),
     weight: Decision,
-    says: "{node} rejects {client}'s row because its key is already in the {text} table.",
+    says: "{node} rejects {client}'s row because the {text} table already has that key.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
 };
 
@@ -169,7 +187,7 @@ pub(super) const STACK: EventSpec = EventSpec {
     about: native("A session locks or unlocks, and then holds the lock `value` times."),
     weight: Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
-    mark: None,
+    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
 };
 
 pub(super) const SAME_KEY: EventSpec = EventSpec {
@@ -273,6 +291,7 @@ pub(super) const EVENTS: &[EventSpec] = &[
     UNCOMMITTED,
     LOCK_ROW,
     SELECT,
+    READ_COLUMN,
     INSERT,
     UPDATE,
     DELETE,

@@ -59,6 +59,7 @@ impl Server {
         if holder.hold.lock != lock {
             let (lock, other) = (Some(lock), Some(holder.client));
             report(cx, client, OwnEvent { lock, other, ..SAME_KEY.event() });
+            return Reason::Because("that lock's key is in use");
         }
         Reason::Held(holder.client)
     }
@@ -109,14 +110,14 @@ impl Server {
     ) -> Reply {
         if *result != Value::Bool(true) {
             let why = match self.holders.iter().find(|h| h.hold.lock == lock) {
-                None => Reason::Free,
-                Some(other) if other.client != client => Reason::Held(other.client),
-                Some(own) if own.session != session => {
-                    Reason::Because("the lock belongs to another session")
+                None => "no session holds the lock",
+                Some(holder) if holder.session != session => "the lock belongs to another session",
+                Some(holder) if holder.hold.scope == Scope::Session => {
+                    "the session holds the lock in another mode"
                 }
-                Some(_) => Reason::Because("the lock lasts until the transaction ends"),
+                Some(_) => "the lock lasts until the transaction ends",
             };
-            cx.note(Testimony::Refuse(lock, client, Ask::Release, why));
+            cx.note(Testimony::Refuse(lock, client, Ask::Release, Reason::Warning(why)));
             return Reply::False;
         }
         let fits = |h: &Holder| {

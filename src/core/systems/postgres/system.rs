@@ -10,6 +10,7 @@ use crate::judge::EventSpec;
 use crate::sim::ProcId;
 use crate::systems::{
     AdminCommand, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings, System,
+    Wording,
 };
 
 /// PostgreSQL as a system.
@@ -27,6 +28,10 @@ impl System for Postgres {
 
     fn about(&self) -> &'static str {
         "A PostgreSQL server with advisory locks, rows and transactions, as node `postgres`."
+    }
+
+    fn wording(&self, _: &Settings) -> Wording {
+        Wording { held_by_session: true, ..Wording::default() }
     }
 
     fn settings(&self) -> &'static [Setting] {

@@ -65,7 +65,10 @@ pub(super) fn of_testimony(
         }
         Testimony::Free(
             grant,
-            why @ (TruthEnd::Removed(_) | TruthEnd::Forgotten | TruthEnd::SessionEnded),
+            why @ (TruthEnd::Removed(_)
+            | TruthEnd::Forgotten
+            | TruthEnd::SessionEnded
+            | TruthEnd::LeftGroup),
         ) => {
             let role = if findings.broken.contains(&id) { Role::Danger } else { Role::Ink };
             make(SignKind::Notice, role, &[&ending(run, id, *grant, *why)])
@@ -275,6 +278,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     }
     match why {
         TruthEnd::Expired(_) => format!("{name} expires"),
+        TruthEnd::LeftGroup => "leaves the group".into(),
         TruthEnd::SessionEnded => "session ends".into(),
         TruthEnd::Released | TruthEnd::TransactionEnded => format!("{name} released"),
         TruthEnd::Removed(by) => format!("{} deletes {token}", short(run, by)).trim_end().into(),

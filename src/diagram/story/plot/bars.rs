@@ -7,7 +7,7 @@ use crate::diagram::scene::messages::slow;
 use crate::diagram::scene::names::short;
 use crate::judge::{Interval, IntervalKind, Mode, Testimony, TruthEnd};
 use crate::narrate;
-use crate::sim::{Micros, Table};
+use crate::sim::{EventId, Micros, Table};
 
 impl Plot<'_> {
     pub(super) fn client_bars(&mut self) {
@@ -30,19 +30,32 @@ impl Plot<'_> {
         for truth in truths.values() {
             self.unused(truth, believed.get(&truth.grant).copied(), slow);
         }
-        for (index, section) in self.spans.sections.clone().into_iter().enumerate() {
+        let mut explained = None;
+        for section in self.spans.sections.clone() {
             let (client, event, from, to) = (section.node, section.event, section.from, section.to);
-            let words: &[&str] = if index == 0 { &["works"] } else { &[] };
+            let word = if self.is_transaction(event) { "transaction" } else { "works" };
+            let words: &[&str] = if explained.replace(word) == Some(word) { &[] } else { &[word] };
             self.bar(ClientBar { client, event, standing: Standing::Unlocked, from, to }, words);
         }
+    }
+
+    /// Whether the first request of a section opens a transaction.
+    fn is_transaction(&self, began: EventId) -> bool {
+        let record = &self.run.record;
+        let client = record.event(began).node;
+        let later = record.events[began.0 as usize..].iter();
+        let first =
+            later.filter(|e| e.node == client && e.note().is_some()).find_map(|e| e.message());
+        first.is_some_and(|message| record.message(message).body.name == "begin")
     }
 
     fn belief(&mut self, belief: &Interval, truth: Option<&Interval>, worded: bool) {
         let lost = truth.filter(|truth| !truth.open && truth.to < belief.to);
         let turn = lost.map_or(belief.to, |truth| truth.to.max(belief.from));
         let names = self.run.names();
+        let the_lock = format!("the\u{a0}{}", names.wording.lock);
         let (lock, it) = match names.locks.len() {
-            1 => ("the\u{a0}lock", "it"),
+            1 => (the_lock.as_str(), "it"),
             _ => (names.lock(belief.lock), names.lock(belief.lock)),
         };
         let has = if belief.mode == Mode::Shared { "shares" } else { "has" };
@@ -82,10 +95,11 @@ impl Plot<'_> {
     /// The parts of a grant before its first belief and after its last one. The usual travel time
     /// of a grant or a release is left out.
     fn unused(&mut self, truth: &Interval, beliefs: Option<(&Interval, &Interval)>, slow: Micros) {
+        let has = format!("has the\u{a0}{}", self.run.names().wording.lock);
         let known = beliefs.map_or(truth.to, |(first, _)| first.from.min(truth.to));
         if self.crowd && beliefs.is_some() {
             // A crowd has no arrows that would explain a gap between two turns.
-            let words: &[&str] = if truth.ordinal == 1 { &["has the\u{a0}lock"] } else { &[] };
+            let words: &[&str] = if truth.ordinal == 1 { &[&has] } else { &[] };
             self.bar(ClientBar { to: known, ..held(truth) }, words);
         } else if known.since(truth.from) > slow {
             let in_full = format!("has the {},\nbut does not know", self.run.names().wording.lock);
@@ -95,7 +109,7 @@ impl Plot<'_> {
         if let Some((_, last)) = beliefs.filter(|(_, last)| last.to.plus(slow) < truth.to) {
             let bar =
                 ClientBar { event: last.ended.unwrap_or(last.began), from: last.to, ..held(truth) };
-            self.bar(bar, &["still has the\u{a0}lock", "still has\u{a0}it"]);
+            self.bar(bar, &[&format!("still {has}"), "still has\u{a0}it"]);
         }
     }
 

@@ -148,7 +148,7 @@ impl Plot<'_> {
                 let Testimony::Accept(op, write, ..) = run.record.event(*lost).note()? else {
                     return None;
                 };
-                let change = self.ledger.change(op, write).filter(|change| *change != 0);
+                let change = self.ledger.worth(*lost, op, write).filter(|change| *change != 0);
                 let what = change.map_or("write".into(), |n| narrate::amount(run, n));
                 let client = op.section.client;
                 // The short name of a client in a crowd is a number, which would read as an amount.

@@ -2,6 +2,7 @@
 
 use crate::judge::{CellId, Cells, Finding, Judge, Operation, Section, Testimony, Write};
 use crate::run::Run;
+use crate::run::event::first_redelivery;
 use crate::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 
 /// The arithmetic of a run's writes.
@@ -9,6 +10,7 @@ use crate::sim::{Binary, EventId, Expr, ProcId, Set, Table};
 pub(crate) struct Ledger {
     /// For each write that was computed from its own cell: the value that its client had read.
     bases: Table<(Section, u32), i64>,
+    first_redelivery: Option<EventId>,
     /// The events after which a cell holds another value than it should, with the right value.
     pub expected: Table<EventId, (CellId, i64)>,
     /// What is wrong at each event that breaks the invariant.
@@ -17,7 +19,8 @@ pub(crate) struct Ledger {
 
 impl Ledger {
     pub fn of(run: &Run) -> Ledger {
-        let mut ledger = Ledger::default();
+        let mut ledger =
+            Ledger { first_redelivery: first_redelivery(&run.record.events), ..Ledger::default() };
         ledger.add_up(run);
         ledger.explain_breaches(run);
         ledger
@@ -26,6 +29,12 @@ impl Ledger {
     /// How much a write adds to the value that its client had read.
     pub fn change(&self, op: &Operation, write: &Write) -> Option<i64> {
         write.value.checked_sub(*self.bases.get(&(op.section, write.number))?)
+    }
+
+    /// How much an accepted write should count. Unknown if it may repeat another client's update.
+    pub fn worth(&self, accepted: EventId, op: &Operation, write: &Write) -> Option<i64> {
+        self.change(op, write)
+            .filter(|_| self.first_redelivery.is_none_or(|first| accepted < first))
     }
 
     /// `100 + 20`, or the bare value if the write does not build on a read.
@@ -63,7 +72,7 @@ impl Ledger {
                 Some(Testimony::Accept(op, write, ..)) => {
                     let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
                     if counted.insert((op.section, write.number)) {
-                        *total = total.and_then(|sum| sum.checked_add(self.change(op, write)?));
+                        *total = total.and_then(|sum| sum.checked_add(self.worth(id, op, write)?));
                     }
                     let after_loss = first_loss.is_some_and(|first| first <= id);
                     if let Some(total) = total.filter(|sum| after_loss && *sum != write.value) {

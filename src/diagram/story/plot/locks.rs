@@ -50,6 +50,9 @@ impl Plot<'_> {
                 Some(Testimony::Grant { .. } | Testimony::Mint(..)) => note.role = Role::Stale,
                 Some(Testimony::Free(grant, why)) => self.word_end(&mut note, *grant, *why),
                 Some(Testimony::Own(own)) if own.span.is_none() => {
+                    if let Some(long) = own.spec.mark.and_then(|mark| mark.long_label) {
+                        note.wordings.insert(0, narrate::fill(self.run, sign.node, own, long));
+                    }
                     // An event with a duration comes from a timer, not from a request.
                     let request = own.client.and_then(|client| self.request(sign.event, client));
                     self.draw(request, Arrow::ROUTINE);
@@ -72,6 +75,7 @@ impl Plot<'_> {
         // A failed check already says why the belief ends.
         let checked = self.failed_check_before(sign.event).is_some();
         let minor = checked
+            || self.repeats_failure(sign)
             || matches!(
                 event.note(),
                 Some(
@@ -80,6 +84,20 @@ impl Plot<'_> {
             );
         let wanted = !minor && (sign.needed || !self.crowd) || self.told.contains(&sign.event);
         wanted && !has_own_words && !sign.words.is_empty()
+    }
+
+    /// Whether a sign only follows from a session's failure that its lane shows in the same instant.
+    fn repeats_failure(&self, sign: &Sign) -> bool {
+        let shown = match self.run.record.event(sign.event).note() {
+            _ if !self.run.names().wording.held_by_session => return false,
+            Some(Testimony::Free(_, TruthEnd::SessionEnded)) => Subject::Sign(SignKind::Expired),
+            Some(Testimony::Doubt(..)) => Subject::Moment,
+            Some(Testimony::Own(_)) if (sign.kind, sign.role) == (SignKind::Bare, Role::Stale) => {
+                Subject::Moment
+            }
+            _ => return false,
+        };
+        self.notes.iter().any(|n| (n.node, n.at, n.subject) == (sign.node, sign.at, shown))
     }
 
     /// The failed check that makes a client give up its belief at this event.
@@ -101,6 +119,9 @@ impl Plot<'_> {
                 self.draw(self.request(note.event, by), Arrow::NEWS);
                 (note.role, note.message) = (Role::Danger, self.request(note.event, by));
                 vec![format!("{} deleted {holder}’s\u{a0}lock", short(run, by))]
+            }
+            TruthEnd::LeftGroup => {
+                vec![format!("{holder} leaves the\u{a0}group"), format!("{holder} leaves")]
             }
             _ if deployment.is_consensus() => return,
             _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
@@ -141,6 +162,10 @@ impl Plot<'_> {
                     if to_release.remove(&(event.node, lock)) =>
                 {
                     self.draw(event.message(), Arrow::ROUTINE);
+                }
+                // A session that has locked twice frees the lock only with its second release.
+                Testimony::Free(_, TruthEnd::Released) if run.names().wording.held_by_session => {
+                    self.draw(self.trigger(id), Arrow::ROUTINE);
                 }
                 Testimony::Queue(_, client, _) if !run.names().deployment.is_consensus() => {
                     let note = self.say(id, Subject::Moment, &["waits"]);

@@ -8,6 +8,9 @@ use crate::narrate;
 use crate::run::NodeKind;
 use crate::sim::{EventId, Micros, ProcId, What, sort_by_key};
 
+const NO_LOCK: &str = "no lock";
+const REPLACED: &str = "replaced";
+
 /// A status from one moment on.
 pub(crate) struct Status {
     pub from: Micros,
@@ -99,7 +102,7 @@ impl<'r> Plot<'r> {
         let first = if grants {
             "free"
         } else if client && run.judgement.metrics.attempts > 0 {
-            "no lock"
+            NO_LOCK
         } else {
             ""
         };
@@ -110,7 +113,7 @@ impl<'r> Plot<'r> {
             let change = match (&event.what, event.note()) {
                 (_, Some(Testimony::Lead(_))) if own != deciding => {
                     deciding = own;
-                    Change::Idle(if own { "free" } else { "" })
+                    Change::Idle(if own { "free" } else { REPLACED })
                 }
                 _ if !own => continue,
                 (What::Crash(_), _) => Change::Down(true),
@@ -154,6 +157,7 @@ impl<'r> Plot<'r> {
         match state.open[..] {
             // A replica does not decide who holds the lock.
             _ if state.idle.is_empty() => vec!["replica".into()],
+            _ if state.idle == REPLACED => vec!["old primary".into(), REPLACED.into()],
             [] => vec![state.idle.into()],
             [truth] => {
                 let names = self.run.names();
@@ -206,7 +210,11 @@ impl<'r> State<'r> {
     fn thought(&self, noun: &str) -> (Role, Vec<String>) {
         let grants = |kind| self.open.iter().filter(move |i| i.kind == kind).map(|i| i.grant);
         if grants(IntervalKind::Belief).next().is_none() {
-            return (Role::Muted, vec![self.idle.into()]);
+            let wordings = match self.idle {
+                NO_LOCK => vec![format!("no {noun}"), "none".into()],
+                idle => vec![idle.into()],
+            };
+            return (Role::Muted, wordings);
         }
         let right =
             grants(IntervalKind::Belief).all(|b| grants(IntervalKind::Truth).any(|t| t == b));

@@ -3,7 +3,7 @@
 use super::draft::Plot;
 use super::model::{Arrow, Subject};
 use crate::diagram::scene::names::short;
-use crate::judge::{Ask, BeliefEnd, Testimony};
+use crate::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
 use crate::narrate;
 use crate::run::{Run, event};
 use crate::sim::{Event, EventId, MsgId, Outcome, What};
@@ -12,7 +12,11 @@ impl Plot<'_> {
     pub(super) fn told_events(&mut self) {
         for id in self.told.clone().iter().copied() {
             let event = self.run.record.event(id);
-            if self.has_note(id) || matches!(event.what, What::End(0)) {
+            if event.what == What::End(0) {
+                self.draw(self.confirmation(id), Arrow::ROUTINE);
+                continue;
+            }
+            if self.has_note(id) {
                 continue;
             }
             match (event.note(), self.trigger(id)) {
@@ -24,6 +28,18 @@ impl Plot<'_> {
                 _ => self.mention(id),
             }
         }
+    }
+
+    /// The database's reply that lets a program end. Only that reply tells the client of its commit.
+    fn confirmation(&self, end: EventId) -> Option<MsgId> {
+        let (record, ended) = (&self.run.record, self.run.record.event(end));
+        let mut instant =
+            record.events[..end.0 as usize].iter().rev().take_while(|e| e.at == ended.at);
+        let arrival =
+            instant.find(|e| e.node == ended.node && matches!(e.what, What::Deliver(_)))?;
+        arrival
+            .message()
+            .filter(|reply| Some(record.message(*reply).from) == self.run.names().database)
     }
 
     pub(super) fn has_note(&self, id: EventId) -> bool {
@@ -111,10 +127,11 @@ fn statement(run: &Run, note: &Testimony, client: &str) -> Option<String> {
         Testimony::Refuse(..) | Testimony::Decline(..) => format!("refuses {client}"),
         Testimony::Queue(..) => format!("{client} waits"),
         Testimony::Wake(..) => format!("notifies {client}"),
+        Testimony::Free(_, TruthEnd::TransactionEnded) => format!("{client}’s transaction ends"),
         Testimony::Free(..) => format!("{client} released\u{a0}it"),
         Testimony::Lapse { .. } => format!("{client} is silent"),
         Testimony::Serve(.., value) => format!("returns {value}"),
-        _ => deed(note)?.into(),
+        _ => deed(note)?.replace("lock", run.names().wording.lock),
     })
 }
 
