@@ -274,7 +274,7 @@ fn a_scenario_alone_runs_and_only_a_published_lesson_needs_more() {
     let fenced = format!("+++\n{SCENARIO}+++\n");
     let edited =
         format!("+++\n{SCENARIO}[variants.base]\nedits = [\"at 500ms kill client-a\"]\n+++\n");
-    let manual = include_str!("../../lessons/README.md");
+    let manual = include_str!("../../docs/lesson-format.md");
     let example = manual.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next());
     for text in [SCENARIO, &fenced, &edited, example.expect("the manual has an example")] {
         let ran = lockscope(&["run", "-"], text.as_bytes());

@@ -127,7 +127,7 @@ impl State {
     }
 
     /// Whether the words offer the search for the shortest pause. They do in a lesson that opens by
-    /// adding a pause, once the learner has changed the run or has answered a question.
+    /// adding a harmful pause, once the learner has changed the run or has answered a question.
     pub fn offers_shortest_pause(&self) -> bool {
         let mut so_far = self.story.script.slides[..=self.story.slide].iter();
         let answered = so_far.any(|slide| matches!(slide.content, Content::Feedback(_)));
@@ -135,7 +135,8 @@ impl State {
             !self.workbench && !self.presenter.present && self.slide().content != Content::End;
         let pauses = [0, 1].map(|index| {
             let variant = self.story.script.slides.get(index)?.variant;
-            live::value(self.written[variant].as_ref()?, "pause")
+            let run = self.written[variant].as_ref()?;
+            first_harm(run).and(live::value(run, "pause"))
         });
         has_room && matches!(pauses, [None, Some(_)]) && (answered || self.story.fit != Fit::Exact)
     }

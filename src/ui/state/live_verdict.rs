@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::judge::{Finding, Judge, Judgement, Testimony};
+use crate::judge::{Finding, Judge, Judgement, Testimony, TruthEnd};
 use crate::narrate::{self, Headline};
 use crate::run::Run;
 use crate::sim::{EventId, Micros, sort};
@@ -81,14 +81,16 @@ impl LiveVerdict {
     }
 }
 
-/// The events where a finding occurs, an overlap ends, or a write is rejected.
+/// The events where a finding occurs, an overlap ends, a write is rejected or a lock is deleted.
 fn turns(run: &Run) -> Vec<u32> {
     let events = &run.record.events;
-    let rejects = events
-        .iter()
-        .enumerate()
-        .filter(|(_, event)| matches!(event.note(), Some(Testimony::Reject(..))));
-    let mut turns: Vec<u32> = rejects.map(|(index, _)| index as u32).collect();
+    let refusals_and_deletions = events.iter().enumerate().filter(|(_, event)| {
+        matches!(
+            event.note(),
+            Some(Testimony::Reject(..) | Testimony::Free(_, TruthEnd::Removed(_)))
+        )
+    });
+    let mut turns: Vec<u32> = refusals_and_deletions.map(|(index, _)| index as u32).collect();
     for finding in &run.judgement.findings {
         turns.push(finding.event().0);
         if let Finding::Overlap { to, .. } = finding {
