@@ -6,7 +6,9 @@ use super::format::{carried, moment, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
 use super::sentence::{fill, request};
-use crate::judge::{Ask, BeliefEnd, Operation, Reason, Rejection, Testimony, Token, TruthEnd};
+use crate::judge::{
+    Ask, BeliefEnd, Grant, Operation, Reason, Rejection, Testimony, Token, TruthEnd,
+};
 use crate::run::perspective::{Observation, ObservationKind, Perspective};
 use crate::run::{Run, event, why as causes};
 use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
@@ -111,7 +113,6 @@ fn as_it_was(
 impl Narrator<'_> {
     /// A sentence limited to the node's own statement or action.
     fn own(&self, id: EventId, node: ProcId) -> String {
-        let noun = self.run.names().wording.lock;
         let (event, me) = (self.run.record.event(id), self.name(node));
         let Some(note) = event.note() else {
             return match &event.what {
@@ -147,20 +148,7 @@ impl Narrator<'_> {
             Testimony::Queue(lock, client, _) => {
                 format!("{me} puts {} in the queue for {}.", self.name(*client), self.lock(*lock))
             }
-            Testimony::Free(grant, why) => {
-                let who = self.holder(*grant).map_or_else(String::new, |p| self.name(p));
-                let token = self.bracket(*grant, id);
-                match why {
-                    TruthEnd::Expired(_) => {
-                        let what = self.run.names().wording.timed_grant;
-                        format!("{me} expires {who}'s {what}{token}.")
-                    }
-                    TruthEnd::Released => {
-                        format!("{me} frees the {noun} because {who} has released it.")
-                    }
-                    _ => format!("{me} drops {who}'s {noun}{token}."),
-                }
-            }
+            Testimony::Free(grant, why) => self.ends_grant(id, *grant, *why),
             // Only an observer knows when the record expires in true time.
             Testimony::Keep { lock, of, ended, .. } => {
                 self.keeps(id, node, *lock, *of, None, *ended)
@@ -189,6 +177,23 @@ impl Narrator<'_> {
                 format!("{me} {does} token {token} from an unknown sender.")
             }
             _ => self.testimony(id, node, note),
+        }
+    }
+
+    /// The end of a grant, without what its holder thinks.
+    fn ends_grant(&self, id: EventId, grant: Grant, why: TruthEnd) -> String {
+        let (me, noun) = (self.actor(id), self.run.names().wording.lock);
+        let who = self.holder(grant).map_or_else(String::new, |p| self.name(p));
+        let token = self.bracket(grant, id);
+        match why {
+            TruthEnd::Expired(_) => {
+                let what = self.run.names().wording.timed_grant;
+                format!("{me} expires {who}'s {what}{token}.")
+            }
+            TruthEnd::Released => {
+                format!("{me} frees the {noun} because {who} has released it.")
+            }
+            _ => format!("{me} drops {who}'s {noun}{token}."),
         }
     }
 

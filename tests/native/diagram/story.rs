@@ -222,6 +222,21 @@ fn a_transaction_shows_its_write_as_uncommitted_and_then_its_end() {
 }
 
 #[test]
+fn a_transaction_is_named_and_its_last_reply_is_drawn() {
+    let run = postgres::deposits("begin; work 1s; commit").run();
+    let end = nth_event(&run, "end", "client-a", 1);
+    let [plain, told] = [&[][..], &[end]].map(|told| story(&run, SIZES[0], told));
+    assert_eq!(words_at(&plain, nth_event(&run, "begin", "client-a", 1)), "transaction");
+    let reply = run.record.messages.iter().rfind(|m| m.to == ProcId(0)).expect("a reply");
+    let is_drawn = |picture: &Picture| picture.marks.iter().any(|mark| mark.event == reply.sent);
+    assert_eq!([&plain, &told].map(is_drawn), [false, true]);
+
+    let run = postgres::deposits("begin; acquire; work 1s; commit").run();
+    let free = nth_event(&run, "free", "postgres", 1);
+    assert_eq!(words_at(&story(&run, SIZES[0], &[free]), free), "A’s transaction ends");
+}
+
+#[test]
 fn a_polling_crowd_has_one_dot_for_each_refusal() {
     let lesson = lessons().into_iter().find(|l| l.id == "contention").expect("it is there");
     let run = Run::of(lesson.compile("base", &[]).expect("it compiles"));

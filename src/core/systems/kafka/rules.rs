@@ -25,8 +25,9 @@ const LIST: &[Rule] = &[
     )
     .under(&["rebalance", "heartbeat rebalancing"]),
     Rule::source(
-        "In an eager rebalance, a consumer gives up all its partitions before it rejoins.",
-        "Kafka 3.8.0, ConsumerCoordinator.onJoinPrepare",
+        "In an eager rebalance, a consumer gives up all its partitions before it rejoins. It also \
+         loses them if it leaves the group.",
+        "Kafka 3.8.0, ConsumerCoordinator.onJoinPrepare and onLeavePrepare",
     )
     .under(&["free"]),
     Rule::source(
