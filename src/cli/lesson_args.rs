@@ -1,4 +1,4 @@
-//! The arguments shared by `run`, `link` and `search`: lesson file, variant, edits and seed.
+//! The arguments shared by the commands that simulate: lesson file, variant, edits and seed.
 
 use super::args::Args;
 use super::lesson_file::runnable;

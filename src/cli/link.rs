@@ -115,7 +115,8 @@ fn link(
 ) -> String {
     let lesson_args = &options.lesson_args;
     let Some(variant) = lesson.variant(lesson_args.variant) else { return String::new() };
-    let first = lesson_args.variant == BASE && options.level.is_none();
+    // A link that names no run would open the race.
+    let first = lesson_args.variant == BASE && options.level.is_none() && lesson.race.is_none();
     let mut edits: Vec<String> = variant.edits.iter().map(|e| e.text.clone()).collect();
     edits.extend_from_slice(&lesson_args.edits);
     let seed = lesson.scenario.seed;

@@ -14,6 +14,7 @@ mod lesson_file;
 mod link;
 mod output;
 mod pack;
+mod race;
 mod replay;
 mod run;
 mod schema;
@@ -34,6 +35,7 @@ struct Subcommand {
 const COMMANDS: &[Subcommand] = &[
     Subcommand { name: "run", help: run::HELP, run: run::command },
     Subcommand { name: "search", help: search::HELP, run: search::command },
+    Subcommand { name: "race", help: race::HELP, run: race::command },
     Subcommand { name: "check", help: check::HELP, run: check::command },
     Subcommand { name: "replay", help: replay::HELP, run: replay::command },
     Subcommand { name: "link", help: link::HELP, run: link::command },
@@ -46,6 +48,7 @@ Lockscope shows why a distributed lock is not a mutex.
 
 lockscope run FILE      Run a lesson and print what happens.
 lockscope search FILE   Try every pause at every instruction, and say which do harm.
+lockscope race FILE     Apply the same faults to several designs, and print a scoreboard.
 lockscope check PATH... Check lessons and run every assertion in them.
 lockscope replay FILE.. Compare the simulated servers with transcripts of real servers.
 lockscope link FILE     Print the address that shows a run.

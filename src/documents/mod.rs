@@ -20,10 +20,12 @@ mod handout;
 mod html;
 mod prose;
 mod questions;
+mod race;
 #[cfg(not(target_arch = "wasm32"))]
 mod read_and_print;
 mod real_server;
 mod scenes;
+pub mod scoreboard;
 #[cfg(not(target_arch = "wasm32"))]
 mod start_page;
 #[cfg(not(target_arch = "wasm32"))]
@@ -38,9 +40,10 @@ pub use debate::{RunLinks, debate, figures, withstood};
 pub use evidence::{Recording, evidence_page, recording_page};
 pub use evidence_links::{evidence_of, whereabouts};
 pub use film_strip::{Frame, WIDTH, story};
-pub use handout::{handout, reported, story_handout};
+pub use handout::{handout, patterns, reported, story_handout};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
+pub use race::{RaceSheet, race_legend};
 #[cfg(not(target_arch = "wasm32"))]
 pub use read_and_print::lesson_page;
 pub use real_server::shell_lines;

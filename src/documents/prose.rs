@@ -23,7 +23,8 @@ pub fn plain(text: impl Into<String>) -> Element {
 
 /// A link to a variant's run.
 pub fn run_link(lesson: &Lesson, variant: &str) -> Link {
-    let variant = (variant != BASE).then(|| variant.into());
+    // A link that names no run would open the race.
+    let variant = (variant != BASE || lesson.race.is_some()).then(|| variant.into());
     Link { lesson: lesson.id.clone(), variant, ..Link::default() }
 }
 

@@ -4,19 +4,22 @@ use super::cards::{self, SHOW_ANSWER};
 use super::debate::{self, RunLinks};
 use super::film_strip::LOG;
 use super::handout::{exercises, log, opening, solutions, sources, told};
-use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::prose::{Prose, address, plain, said, tag};
 use super::questions::{NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says};
-use super::real_server;
+use super::race::{RaceSheet, race_legend};
 use super::scenes::Scenes;
 use super::static_page::{Shell, page};
 use super::teacher::TEACHER;
+use super::{real_server, scoreboard};
 use crate::diagram::Element;
-use crate::lesson::{BASE, Lesson};
+use crate::lesson::{Lesson, RaceSearch, Standings};
+use crate::run::Link;
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
 const PRINT_NOTE: &str = "this page prints as a hand-out with room to draw. The answers to its \
     questions are on a separate page.";
+const OPEN_RACE: &str = "Change these faults in the simulation";
 const DECIDE_FIRST: &str = "Decide first";
 
 /// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for
@@ -27,6 +30,7 @@ pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let main = tag("main", "handout site", opening(prose))
         .holding(outdated(lesson))
         .holding([ways(lesson)])
+        .holding(race(lesson))
         .holding(asked.each().next().is_some().then(|| decide(lesson, &asked)))
         .holding(cards::to_unfold(lesson))
         .holding(exercises(lesson, &asked, &story))
@@ -41,6 +45,25 @@ pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     page(shell, &lesson.title, &lesson.hook, main)
 }
 
+/// The scoreboard of each ready script. Only the first has pictures, which keeps the page short.
+fn race(lesson: &Lesson) -> Vec<Element> {
+    let Some(race) = &lesson.race else { return Vec::new() };
+    let sheet = RaceSheet { lesson, race, root: "../", link: opening_link(lesson) };
+    let counts = RaceSearch::finished(lesson, race);
+    let sections = race.scripts.iter().enumerate().map(|(index, script)| {
+        let standings = Standings::of(lesson, race, &script.edits);
+        let summary = said("strong", "", scoreboard::summary(race, &standings));
+        let words = tag("p", "race-words", [summary, plain(format!(" {}", script.shows))]);
+        let open = said("a", "", OPEN_RACE).with("href", sheet.address(&script.edits));
+        let details = (index == 0).then(|| [race_legend(), sheet.pictures(&standings)]);
+        tag("section", "", [said("h2", "", &script.title), words])
+            .holding([sheet.scoreboard(&script.title, &standings, &counts)])
+            .holding([tag("p", "race-ways screen", [open])])
+            .holding(details.into_iter().flatten())
+    });
+    sections.collect()
+}
+
 /// Leads from an earlier edition to the newest.
 fn outdated(lesson: &Lesson) -> Option<Element> {
     let newest = said("a", "", format!("Read edition {}", lesson.newest_edition?));
@@ -48,9 +71,13 @@ fn outdated(lesson: &Lesson) -> Option<Element> {
     Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html", lesson.id))]))
 }
 
+fn opening_link(lesson: &Lesson) -> Link {
+    Link { lesson: lesson.id.clone(), ..Link::default() }
+}
+
 fn ways(lesson: &Lesson) -> Element {
     let link = |to: String, text: &str| said("a", "", text).with("href", to);
-    let open = link(address(lesson, run_link(lesson, BASE)), OPEN);
+    let open = link(address(lesson, opening_link(lesson)), OPEN);
     if lesson.report.is_some() {
         return tag("p", "ways screen", [open]);
     }

@@ -18,7 +18,9 @@ mod misconception;
 mod model;
 mod packed;
 mod position;
+mod race;
 mod restriction;
+mod standings;
 mod text;
 mod unmet;
 
@@ -39,5 +41,7 @@ pub use model::{
 };
 pub use packed::unpack;
 pub use position::{SourcePosition, SourceText};
+pub use race::{FaultScript, RACE_VIEW, Race};
+pub use standings::{Finish, RaceSearch, SkippedFault, Standing, Standings};
 pub use text::{Block, Inline, LinkTarget};
 pub use unmet::unmet;

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::debate::{DebatePoint, Pin, Ruling};
 use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
+use super::race::Race;
 use super::text::{Block, LinkTarget};
 use crate::judge::Verdict;
 use crate::run::{self, ClientSpec, Compiled, ResourceSpec, Scenario, ScenarioError};
@@ -76,6 +77,9 @@ pub struct Lesson {
     /// A design challenge: a label that a design keeps only if it survives all attacks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<Pin>,
+    /// Designs that face the same faults side by side. The page opens on the race.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub race: Option<Race>,
     /// Sources for the claims that no run can demonstrate.
     #[serde(default)]
     pub evidence: Vec<Evidence>,

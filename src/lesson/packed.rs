@@ -8,6 +8,7 @@ use super::model::{
     Typed, Variant,
 };
 use super::position::{SourcePosition, SourceText};
+use super::race::{FaultScript, Race};
 use super::text::{Block, Inline, LinkTarget};
 use crate::json::Json;
 use crate::run::link::FIRST_EDITION;
@@ -195,7 +196,7 @@ packed! {
     Lesson {
         id, number, title, minutes, class, covers, faults, hook, say, scenario, variants, defences, predictions, recall, tasks,
         cards, debate, rulings = "verdict", pin, evidence, machines, report, teach, intro, beats,
-        edition: FIRST_EDITION, newest_edition, next, ask, remember,
+        edition: FIRST_EDITION, newest_edition, next, ask, remember, race,
     }
     NextLesson { id, title }
     Variant { name, title, system, locks, resources, tables, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
@@ -211,6 +212,8 @@ packed! {
     DebatePoint { id, by, title, claim, runs, answers, gave_up, evidence }
     PointRun { variant, shows }
     Ruling { when, correctness, efficiency, says }
+    Race { designs, cell, expected, scripts }
+    FaultScript { id, title, shows, edits, correct }
     Pin { label, attacks, needs }
     Evidence { id, kind, says, place = "where" }
     RealServer { title, needs, lines }

@@ -238,7 +238,7 @@ export async function running(tab) {
     if (problem) return problem.value ?? problem.textContent;
     if (document.querySelector("#home")) return "running";
     // A lesson takes the focus once it listens to keys.
-    const listens = document.querySelector("#lesson") && document.activeElement !== document.body;
+    const listens = document.querySelector("#lesson, #race") && document.activeElement !== document.body;
     return listens || document.querySelector("#app .page [role=alert]") ? "running" : false;
   });
   assert.equal(await state.jsonValue(), "running");

@@ -777,3 +777,31 @@ fn why_prints_how_an_event_came_about() {
     assert!(said.out.contains("expires") && said.out.contains("rejects"), "{}", said.out);
     assert!(lines.last().is_some_and(|l| l.contains("needed token 42 or higher")), "{}", said.out);
 }
+
+#[test]
+fn race_prints_a_scoreboard_and_refuses_bad_input() {
+    let race = r#"[variants.redis]
+system = "redis"
+[race]
+designs = ["base", "redis"]
+cell = "balance"
+expected = 90
+script = [{ id = "down", title = "Down", shows = "So.", edits = ["at 0s kill redis-a"], correct = ["base"] }]
+[teach]"#;
+    let file = SMALL.replace("[teach]", race);
+    let race = |options: &[&str]| lockscope(&[&["race", "-"], options].concat(), file.as_bytes());
+    let text = race(&[]);
+    for words in ["90, correct", "1 of 2 designs ends at 90", "does not apply to the design “Base”"]
+    {
+        assert!(text.out.contains(words), "{}{}", text.out, text.err);
+    }
+    let json = race(&["--edit", "kill client-a before read#1", "--format", "json"]).out;
+    let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+    assert_eq!(json["designs"][1]["finish"], "incomplete");
+    assert_eq!(json["designs"][1]["crashes"]["complete"], true);
+    for option in ["--script", "--edit", "--format", "--seed"] {
+        let said = race(&[option, "nonsense"]);
+        assert!(said.code == Some(2) && said.err.contains("nonsense"), "{}", said.err);
+    }
+    assert!(lockscope(&["race", RACE], b"").err.contains("no `[race]`"));
+}

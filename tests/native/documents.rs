@@ -178,10 +178,10 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
                 beat.id
             );
         }
-        // Expect one picture per beat, plus one with empty lifelines.
+        // Expect one picture per beat and per design of a race, plus one with empty lifelines.
         assert_eq!(
             page.matches("class=\"still\"").count(),
-            lesson.beats.len() + 1,
+            lesson.beats.len() + lesson.race.as_ref().map_or(0, |race| race.designs.len()) + 1,
             "{}",
             lesson.id
         );
@@ -191,7 +191,7 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
 
 #[test]
 fn the_page_of_questions_tells_no_answer() {
-    for lesson in lessons() {
+    for lesson in lessons().into_iter().filter(|lesson| !lesson.predictions.is_empty()) {
         let page = documents::lesson_page(&lesson, &SHELL);
         let (_, after) = page.split_once("<h2>Questions</h2>").expect("there are questions");
         let (between, answers) =
@@ -218,7 +218,7 @@ fn the_page_of_questions_tells_no_answer() {
 
 #[test]
 fn a_handout_asks_before_it_tells_and_orders_answers_as_the_page_does() {
-    for lesson in lessons() {
+    for lesson in lessons().into_iter().filter(|lesson| !lesson.predictions.is_empty()) {
         let mut expected = vec!["Tick one answer before you look"];
         for (index, question) in lesson.predictions.iter().enumerate() {
             expected.push(&question.question);
@@ -297,7 +297,7 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
         for beat in &lesson.beats {
             let run = Run::of(lesson.compile(&beat.variant, &[]).expect("it compiles"));
             let event = anchor(&run, &beat.at.text).expect("it happens").0;
-            let variant = if beat.variant == "base" {
+            let variant = if beat.variant == "base" && lesson.race.is_none() {
                 String::new()
             } else {
                 format!("run={}&amp;", beat.variant)

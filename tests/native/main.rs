@@ -67,6 +67,7 @@ mod lesson {
     mod course;
     mod files;
     mod manual;
+    mod race;
     mod story;
     mod tasks;
 }

@@ -4,6 +4,7 @@
 mod crash_points;
 mod exhaustive;
 mod fingerprint;
+mod harm_counts;
 mod periodicity;
 mod reorderings;
 mod threshold;
@@ -12,6 +13,7 @@ pub use crash_points::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
 pub use exhaustive::{
     Baseline, CHECKS, CheckResult, ExhaustiveSearch, MOST_WORK, Schedule, SearchGoal,
 };
+pub use harm_counts::{HarmCount, HarmCounter, HarmCounts};
 pub use threshold::{
     Compile, Goal, NoThreshold, Swap, Threshold, find_threshold, find_threshold_between,
 };

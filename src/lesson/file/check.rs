@@ -11,6 +11,7 @@ use crate::lesson::exercise::{LessonTask, Level, Predict};
 use crate::lesson::live::{self, LiveValue};
 use crate::lesson::model::{Beat, Card, Class, Lesson, Variant};
 use crate::lesson::position::SourceText;
+use crate::lesson::standings::{Finish, Standings};
 use crate::lesson::text::{Block, Inline, LinkTarget};
 use crate::narrate;
 use crate::run::{Run, ScenarioError, compile};
@@ -42,6 +43,7 @@ pub fn check(lesson: &Lesson) -> Checked {
         checked.task(lesson, task);
     }
     checked.rulings(lesson);
+    checked.race(lesson);
     if let Some(pin) = &lesson.pin {
         checked.pin(lesson, pin);
     }
@@ -179,6 +181,26 @@ impl Checked {
                 let message = format!("the edit `{}` never takes effect in this run", edit.text);
                 self.notes.push(Located { place: edit.place, message });
             }
+        }
+    }
+
+    /// Checks that each script of the race is valid, and names the designs that end correct.
+    fn race(&mut self, lesson: &Lesson) {
+        let Some(race) = &lesson.race else { return };
+        for script in &race.scripts {
+            let Standings { entries, invalid } = Standings::of(lesson, race, &script.edits);
+            for fault in invalid {
+                let message = format!("no design accepts `{}`: {}", short(&fault.edit), fault.why);
+                self.count(&script.id, Err(message));
+            }
+            let correct = entries.into_iter().filter(|entry| entry.finish == Finish::Correct);
+            let found: Vec<String> = correct.map(|entry| entry.name).collect();
+            let same = found.len() == script.correct.len()
+                && found.iter().all(|name| script.correct.contains(name));
+            let [found, expected] =
+                [&found, &script.correct].map(|l| list(l.iter().map(String::as_str)));
+            let message = format!("the correct designs are {found}; expected {expected}");
+            self.count(&script.id, if same { Ok(()) } else { Err(message) });
         }
     }
 

@@ -45,6 +45,7 @@ impl FrontMatterReader<'_, '_> {
         let debate = self.optional(&mut f, "debate", Self::debate).unwrap_or_default();
         let rulings = self.optional(&mut f, "verdict", Self::rulings).unwrap_or_default();
         let pin = self.optional(&mut f, "pin", Self::pin);
+        let race = self.optional(&mut f, "race", Self::race);
         let evidence = self.optional(&mut f, "evidence", Self::evidence).unwrap_or_default();
         let machines = self.optional(&mut f, "machine", Self::machines).unwrap_or_default();
         let report = self.optional(&mut f, "report", Self::report);
@@ -78,6 +79,7 @@ impl FrontMatterReader<'_, '_> {
             debate,
             rulings,
             pin,
+            race,
             evidence,
             machines,
             report,

@@ -16,6 +16,7 @@ mod own_file;
 mod pack;
 mod punctuation;
 mod questions;
+mod race;
 mod read;
 mod real_server;
 mod scenario;

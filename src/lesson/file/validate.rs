@@ -67,6 +67,7 @@ impl Checker<'_, '_, '_> {
         }
         self.debate(lesson);
         self.pin(lesson);
+        self.race(lesson);
         for (index, prediction) in lesson.predictions.iter().enumerate() {
             if let Some(message) = unknown_variant(lesson, &prediction.variant) {
                 self.wrong(&["predict", &index.to_string(), "variant"], 0, message);
@@ -85,6 +86,22 @@ impl Checker<'_, '_, '_> {
                 words,
                 self.base + find(self.tree, &["say"]).0.start,
             );
+        }
+    }
+
+    /// Checks that each design of the race is a variant with the race's cell.
+    fn race(&mut self, lesson: &Lesson) {
+        let Some(race) = &lesson.race else { return };
+        for design in &race.designs {
+            if let Some(message) = unknown_variant(lesson, &design.text) {
+                self.source.wrong_at(design.place, message);
+            } else if let Ok(Compiled { names, .. }) = lesson.compile(&design.text, &[])
+                && !names.cells.contains(&race.cell)
+            {
+                let known = instead(&race.cell, "cells", names.cells.iter().map(String::as_str));
+                let message = format!("this design has no cell `{}`{known}", short(&race.cell));
+                self.source.wrong_at(design.place, message);
+            }
         }
     }
 

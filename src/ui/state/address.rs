@@ -4,7 +4,7 @@ use super::model::View;
 use super::open_link::nodes;
 use super::selection::AS;
 use super::{Destination, State, own_edits};
-use crate::lesson::Level;
+use crate::lesson::{Level, RACE_VIEW};
 use crate::run::Link;
 use crate::run::link::decode;
 
@@ -38,7 +38,7 @@ impl Route {
         let perspective = link.view.as_deref().and_then(|v| v.strip_prefix(AS)).map(String::from);
         let view = match link.view.as_deref() {
             Some("topology") => View::Topology,
-            Some("diagram") | None => View::Diagram,
+            Some("diagram" | RACE_VIEW) | None => View::Diagram,
             Some(_) if perspective.is_some() => View::Diagram,
             Some(view) => {
                 unread.push(format!("view={view}"));
@@ -62,6 +62,7 @@ impl Route {
             part: link.part,
             workbench: link.workbench,
             present: link.present,
+            race: link.view.as_deref() == Some(RACE_VIEW),
             view,
             perspective,
             level,
@@ -85,12 +86,14 @@ impl Route {
     }
 }
 
-fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {
+pub(super) fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {
     let lesson = &state.lesson;
     let variant = lesson.variants.get(state.variant);
     // A link that names neither run nor event opens the run and event of its slide.
     let rewound = event.is_none() && (state.story.slide > 0 || state.slide().event.is_some());
-    let named = variant.filter(|_| rewound || state.variant > 0 || state.tasks.level.is_some());
+    // In a lesson with a race, such a link opens the race.
+    let needed = rewound || lesson.race.is_some();
+    let named = variant.filter(|_| needed || state.variant > 0 || state.tasks.level.is_some());
     let seed = lesson.scenario.seed;
     let link = Link {
         lesson: lesson.id.clone(),

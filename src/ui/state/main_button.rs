@@ -49,6 +49,12 @@ impl State {
             // A scenario file has a run, but no story.
             (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play))
         } else if !self.shows_slide() && !self.is_travelling() {
+            if let Some(race) = self.race_address().filter(|_| self.is_decided()) {
+                return MainButton {
+                    label: strings::RACE_ALL.into(),
+                    effect: MainEffect::Visit(race),
+                };
+            }
             self.button_beside_story()
         } else if self.slide().content == Content::End {
             return self.button_to_next_lesson();
@@ -82,9 +88,13 @@ impl State {
         }
     }
 
+    fn is_decided(&self) -> bool {
+        self.head.event >= Some(self.show.decided)
+    }
+
     /// A task or the learner's own run plays to its outcome. Then the button leads back.
     fn button_beside_story(&self) -> (String, Action) {
-        if self.head.event < Some(self.show.decided) {
+        if !self.is_decided() {
             return (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play));
         }
         let label = match self.changed_numbers(self.slide().variant).as_slice() {

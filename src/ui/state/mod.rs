@@ -30,6 +30,7 @@ pub mod playhead;
 mod prediction;
 mod presenter;
 pub mod progress;
+pub mod race;
 mod reducer;
 pub mod saved_format;
 pub mod saved_key;

@@ -45,6 +45,8 @@ pub struct Destination {
     pub workbench: bool,
     /// Whether the class view is on.
     pub present: bool,
+    /// Whether the link asks for the race. `edits` are then the faults of all designs.
+    pub race: bool,
     /// The view to show.
     pub view: View,
     /// The node whose perspective to show.

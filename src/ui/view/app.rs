@@ -8,8 +8,9 @@ use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
 
 use super::header::header;
-use super::lesson_page::LessonPage;
+use super::lesson_page::{LessonPage, LessonPageProps};
 use super::open_file::{OpenFile, OpenFileProps};
+use super::race_page::{RacePage, RacePageProps};
 use super::story::edition::newest_link;
 use crate::lesson::Lesson;
 use crate::ui::browser::component::part;
@@ -18,6 +19,7 @@ use crate::ui::browser::html::html;
 use crate::ui::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 use crate::ui::state::address::Route;
 use crate::ui::state::own_file::OwnFile;
+use crate::ui::state::race::OpenRace;
 use crate::ui::state::{Destination, State};
 use crate::ui::strings;
 
@@ -111,13 +113,13 @@ struct LoaderProps {
 /// Fetches and opens a lesson. On failure, shows the error and a link to the lesson list.
 #[component]
 fn Loader(props: &LoaderProps) -> Html {
-    let state = use_state(|| None::<Result<Shared<State>, Failure>>);
+    let state = use_state(|| None::<Result<Html, Failure>>);
     let tries = use_state_eq(|| 0_u32);
     let setter = state.setter();
     let (id, place) = (props.id.clone(), props.place.clone());
     use_effect_with(*tries, move |_| {
         wasm_bindgen_futures::spawn_local(async move {
-            setter.set(Some(open(&id, &place).await.map(|state| Shared(Rc::new(state)))));
+            setter.set(Some(open(&id, &place).await));
         });
     });
     let again = {
@@ -128,12 +130,7 @@ fn Loader(props: &LoaderProps) -> Html {
         })
     };
     let body = match &*state {
-        Some(Ok(state)) => {
-            return part::<LessonPage>(
-                "page",
-                super::lesson_page::LessonPageProps { state: state.clone() },
-            );
-        }
+        Some(Ok(page)) => return page.clone(),
         None => html! { <p class="quiet">{ strings::LOADING }</p> },
         Some(Err(failure)) => explain(failure, &props.id, again),
     };
@@ -145,9 +142,13 @@ fn Loader(props: &LoaderProps) -> Html {
     }
 }
 
-async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
+/// The page that a link leads to.
+async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let (mut lesson, file) = load(id, place).await?;
     tab_memory::follow_path(&mut lesson);
+    if let Some(race) = OpenRace::of(&lesson, place) {
+        return Ok(part::<RacePage>("race", RacePageProps { open: Shared(Rc::new(race)) }));
+    }
     let title = lesson.title.clone();
     // A link to a moment of the story opens the view that its sender had.
     let remembered =
@@ -157,7 +158,8 @@ async fn open(id: &str, place: &Destination) -> Result<State, Failure> {
         .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     tab_memory::recall_hands(&mut state);
-    Ok(storage::recall(state))
+    let state = Shared(Rc::new(storage::recall(state)));
+    Ok(part::<LessonPage>("page", LessonPageProps { state }))
 }
 
 /// The lesson that a link names, from this tab's files or from the site.

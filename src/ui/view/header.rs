@@ -28,7 +28,13 @@ pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
     header(html! {
         <>
             // The first slide has the title as its heading.
-            <span class="lesson-title">if state.can_go_back() { { &state.lesson.title } }</span>
+            <span class="lesson-title">
+                if let Some(href) = state.race_address() {
+                    <a {href}>{ strings::RACE_ALL }</a>
+                } else if state.can_go_back() {
+                    { &state.lesson.title }
+                }
+            </span>
             <button type="button" class="quietly" aria-haspopup="dialog" onclick={share}>{ strings::OPEN_SHARE }</button>
             <button type="button" class="quietly" onclick={present}>{ strings::PRESENT }</button>
             { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }

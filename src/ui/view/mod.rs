@@ -9,6 +9,7 @@ mod lesson_page;
 mod live_number;
 mod open_file;
 mod page_effects;
+mod race_page;
 mod shortcuts;
 mod stage;
 mod story;

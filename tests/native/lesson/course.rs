@@ -19,8 +19,10 @@ fn words(text: &str) -> usize {
 
 #[test]
 fn every_lesson_is_a_short_story_with_a_deed_and_an_answer_to_say() {
-    // A debate has points in the place of a story.
-    for lesson in lessons().iter().filter(|lesson| lesson.debate.is_empty()) {
+    // A debate has points in the place of a story. The story of a race only introduces its designs.
+    for lesson in
+        lessons().iter().filter(|lesson| lesson.debate.is_empty() && lesson.race.is_none())
+    {
         let (id, story) = (&lesson.id, lesson.story());
         assert!((6..=8).contains(&story.len()), "{id}");
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");

@@ -49,6 +49,7 @@ impl Ledger {
     }
 
     /// After a lost update, a cell should hold its first value plus all accepted changes.
+    /// Duplicate work should not have happened, so it does not count.
     fn add_up(&mut self, run: &Run) {
         let lost =
             run.judgement.findings.iter().filter(|f| matches!(f, Finding::LostUpdate { .. }));
@@ -71,7 +72,11 @@ impl Ledger {
                 }
                 Some(Testimony::Accept(op, write, ..)) => {
                     let Some(total) = totals.get_mut(usize::from(op.cell.0)) else { continue };
-                    if counted.insert((op.section, write.number)) {
+                    let repeats =
+                        |f: &Finding| matches!(f, Finding::Duplicate { event, .. } if *event == id);
+                    if counted.insert((op.section, write.number))
+                        && !run.judgement.findings.iter().any(repeats)
+                    {
                         *total = total.and_then(|sum| sum.checked_add(self.worth(id, op, write)?));
                     }
                     let after_loss = first_loss.is_some_and(|first| first <= id);

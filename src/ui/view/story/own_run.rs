@@ -23,9 +23,11 @@ pub fn own_run(props: &StateProps) -> Html {
         state.short_verdict().map(|verdict| strings::titled(&verdict, strings::NOT_IN_THE_STORY));
     let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
     let retimed = !state.changed_numbers(state.slide().variant).is_empty();
+    // A learner who comes from the race needs to see which design this is.
+    let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
     html! {
         <>
-            <h1>{ variant.map_or(strings::YOUR_OWN_RUN, |variant| &variant.title) }</h1>
+            <h1>{ variant.or(design).map_or(strings::YOUR_OWN_RUN, |variant| &variant.title) }</h1>
             if retimed { { numbers(props) } } else if variant.is_none() { { changes(props) } }
             <p class="prose">{ words.as_deref().unwrap_or(strings::NOT_IN_THE_STORY) }</p>
         </>

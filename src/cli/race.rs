@@ -1,0 +1,145 @@
+//! `lockscope race`: applies one script of faults to a lesson's designs, and prints the scoreboard.
+
+use super::args::Args;
+use super::lesson_args::LessonArgs;
+use super::output::{Report, clean};
+use crate::documents::RaceSheet;
+use crate::documents::scoreboard::{self, COLUMNS, SEARCHES};
+use crate::json::Json;
+use crate::lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
+use crate::run::Link;
+use crate::search::{HarmCount, HarmCounts};
+use crate::sim::instead;
+
+/// The command's help text.
+pub const HELP: &str = "\
+lockscope race FILE [OPTION]...
+
+Applies the same faults to each design in a lesson's `[race]`, and prints the scoreboard. The last two
+columns ignore those faults: they try every pause and every crash, as `lockscope search` does.
+
+  --script ID       One of the lesson's scripts. [the first, unless --edit is given]
+  --edit \"EDIT\"     One more fault; may be repeated.
+  --seed N          The random seed.
+  --format FORMAT   text or json. [text]
+
+Exit code: 0 the race ran, with or without harm; 2 bad usage or input, or a fault that no design accepts.
+";
+
+const OPTIONS: [&str; 4] = ["--script", "--edit", "--seed", "--format"];
+
+/// Runs the command.
+pub fn command(arguments: &[&str]) -> Report {
+    carry_out(arguments).map_or_else(|refusal| refusal, Report::done)
+}
+
+fn carry_out(arguments: &[&str]) -> Result<String, Report> {
+    let args = Args::parse(arguments, &OPTIONS).map_err(Report::usage)?;
+    let given = LessonArgs::of(&args, "race").map_err(Report::usage)?;
+    let write = match args.one("--format").map_err(Report::usage)?.unwrap_or("text") {
+        "text" => text,
+        "json" => json,
+        other => {
+            return Err(Report::usage(format!("There is no format `{other}`; use text or json.")));
+        }
+    };
+    let lesson = &given.lesson()?;
+    let no_race = || Report::refused(vec![format!("{}: the file has no `[race]`", given.file)]);
+    let race = lesson.race.as_ref().ok_or_else(no_race)?;
+    let faults = faults(race, &args, &given.edits).map_err(Report::usage)?;
+    let standings = Standings::of(lesson, race, &faults);
+    if !standings.invalid.is_empty() {
+        return Err(Report::refused(standings.invalid.iter().map(scoreboard::invalid).collect()));
+    }
+    let link = Link { lesson: lesson.id.clone(), seed: given.seed, ..Link::default() };
+    let sheet = RaceSheet { lesson, race, root: "", link };
+    Ok(write(&sheet, &faults, &standings, &RaceSearch::finished(lesson, race)))
+}
+
+fn faults(race: &Race, args: &Args<'_>, edits: &[String]) -> Result<Vec<String>, String> {
+    let Some(id) = args.one("--script")? else {
+        return Ok(if edits.is_empty() { race.first_edits() } else { edits }.to_vec());
+    };
+    let script = race.scripts.iter().find(|script| script.id.text == id).ok_or_else(|| {
+        let known = race.scripts.iter().map(|script| script.id.text.as_str());
+        format!("There is no script `{id}`{}", instead(id, "scripts", known))
+    })?;
+    Ok([&script.edits, edits].concat())
+}
+
+fn text(
+    sheet: &RaceSheet<'_>,
+    faults: &[String],
+    standings: &Standings,
+    counts: &[HarmCounts],
+) -> String {
+    let mut rows = vec![scoreboard::headings(sheet.race)];
+    rows[0].extend(SEARCHES.map(String::from));
+    let mut notes = Vec::new();
+    for (entry, counts) in standings.entries.iter().zip(counts) {
+        let mut row = vec![entry.title.clone(), scoreboard::result(entry)];
+        row.extend(COLUMNS.iter().map(|column| column.text(&entry.run)));
+        row.extend([counts.pauses, counts.crashes].map(scoreboard::share));
+        rows.push(row);
+        notes.extend(entry.skipped.iter().map(|fault| scoreboard::skipped(&entry.title, fault)));
+    }
+    let faults = if faults.is_empty() { "none".into() } else { faults.join("; ") };
+    let mut lines = vec![format!("Faults: {faults}"), String::new()];
+    lines.extend(aligned(rows));
+    lines.extend([String::new(), scoreboard::summary(sheet.race, standings)]);
+    lines.iter().chain(&notes).map(|line| clean(line.trim_end()) + "\n").collect()
+}
+
+/// Pads the cells to columns. The headings take two lines, which keeps the table narrow.
+fn aligned(mut rows: Vec<Vec<String>>) -> Vec<String> {
+    let halves = rows[0].iter().map(|title| title.split_once(' ').unwrap_or(("", title)));
+    let (upper, lower) = halves.map(|(a, b)| (a.to_string(), b.to_string())).unzip();
+    rows.splice(..1, [upper, lower]);
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
+    let padded = |(column, cell)| format!("{cell:<0$}  ", width(column).unwrap_or(0));
+    rows.iter().map(|row| row.iter().enumerate().map(padded).collect()).collect()
+}
+
+fn json(
+    sheet: &RaceSheet<'_>,
+    faults: &[String],
+    standings: &Standings,
+    counts: &[HarmCounts],
+) -> String {
+    let designs = standings.entries.iter().zip(counts).map(|(entry, counts)| design(entry, counts));
+    let json = Json::object([
+        ("schema", Some(1_u64.into())),
+        ("seed", Some(sheet.lesson.scenario.seed.into())),
+        ("edits", Some(faults.iter().cloned().map(Json::Text).collect())),
+        ("cell", Some(sheet.race.cell.as_str().into())),
+        ("expected", Some(sheet.race.expected.into())),
+        ("link", (!sheet.lesson.id.is_empty()).then(|| sheet.address(faults).into())),
+        ("designs", Some(designs.collect())),
+    ]);
+    format!("{json:#}\n")
+}
+
+fn design(entry: &Standing, counts: &HarmCounts) -> Json {
+    let skipped = |SkippedFault { edit, why }: &SkippedFault| {
+        Json::object([("edit", Some(edit.as_str().into())), ("why", Some(why.as_str().into()))])
+    };
+    let count = |count: HarmCount| {
+        Json::object([
+            ("harmful", Some((count.harmful as u64).into())),
+            ("tried", Some((count.tried as u64).into())),
+            ("complete", Some(count.complete.into())),
+        ])
+    };
+    let figures = COLUMNS.iter().map(|c| (c.key, Some((c.value)(&entry.run).into())));
+    Json::object([
+        ("variant", Some(entry.name.as_str().into())),
+        ("title", Some(entry.title.as_str().into())),
+        ("finish", Some(scoreboard::finish_word(entry.finish).into())),
+        ("value", Some(entry.value.into())),
+        ("figures", Some(Json::object(figures))),
+        ("stalled", Some(entry.run.judgement.verdict.stalled.into())),
+        ("skipped", Some(entry.skipped.iter().map(skipped).collect())),
+        ("pauses", Some(count(counts.pauses))),
+        ("crashes", Some(count(counts.crashes))),
+    ])
+}

@@ -1,0 +1,54 @@
+//! Parses the race in the front matter.
+
+use super::toml_reader::{FrontMatterReader, TomlValue};
+use crate::lesson::race::{FaultScript, Race};
+
+const MOST_DESIGNS: usize = 12;
+const MOST_SCRIPTS: usize = 8;
+
+impl FrontMatterReader<'_, '_> {
+    pub(super) fn race(&mut self, value: &TomlValue<'_>) -> Option<Race> {
+        let mut f = self.table(value, "`[race]`")?;
+        let designs = self.required(&mut f, "designs", |reader, value| {
+            let designs = reader.lines(value)?;
+            if !(2..=MOST_DESIGNS).contains(&designs.len()) {
+                reader.wrong(value.span().start, format!("expected 2 to {MOST_DESIGNS} designs"));
+            }
+            Some(designs)
+        });
+        let cell = self.required(&mut f, "cell", Self::words);
+        let expected = self.required(&mut f, "expected", Self::whole);
+        let scripts = self.required(&mut f, "script", Self::fault_scripts);
+        self.rest(f);
+        Some(Race { designs: designs?, cell: cell?, expected: expected?, scripts: scripts? })
+    }
+
+    fn fault_scripts(&mut self, value: &TomlValue<'_>) -> Option<Vec<FaultScript>> {
+        let scripts = self.list(value, "tables `[[race.script]]`", Self::fault_script)?;
+        if !(1..=MOST_SCRIPTS).contains(&scripts.len()) {
+            self.wrong(value.span().start, format!("expected 1 to {MOST_SCRIPTS} scripts"));
+        }
+        for (index, script) in scripts.iter().enumerate() {
+            let same = |s: &FaultScript| s.id.text == script.id.text || s.edits == script.edits;
+            if scripts[..index].iter().any(same) {
+                let message = "an earlier script has the same id or edits, expected others";
+                self.source.wrong_at(script.id.place, message);
+            }
+        }
+        Some(scripts)
+    }
+
+    fn fault_script(&mut self, value: &TomlValue<'_>) -> Option<FaultScript> {
+        let mut f = self.table(value, "this `[[race.script]]`")?;
+        let id = self.required(&mut f, "id", |reader, value| {
+            reader.id(value)?;
+            reader.line(value)
+        });
+        let title = self.required(&mut f, "title", Self::words);
+        let shows = self.required(&mut f, "shows", Self::words);
+        let edits = self.optional(&mut f, "edits", Self::codes).unwrap_or_default();
+        let correct = self.required(&mut f, "correct", Self::codes);
+        self.rest(f);
+        Some(FaultScript { id: id?, title: title?, shows: shows?, edits, correct: correct? })
+    }
+}

@@ -1,0 +1,15 @@
+//! Texts for the race. `documents::scoreboard` has those of the table.
+
+pub const RACE_ALL: &str = "Race all designs";
+pub const RACE_SCRIPTS: &str = "Choose what goes wrong";
+pub const RACE_OWN_FAULTS: &str = "Change the faults";
+pub const RACE_FIELD: &str = "Write one fault per line.";
+pub const RACE_AGAIN: &str = "Race again";
+pub const RACE_MENU_HINT: &str =
+    "You can also open a design, add faults in its workbench, and press “Race all designs”.";
+pub const SCOREBOARD: &str = "Scoreboard";
+pub const RACE_LEGEND: &str = "What the columns mean";
+pub const RACE_STORY: &str = "How each design works";
+pub const RACE_PRINT: &str = "Print";
+pub const RACE_NOT_COPIED: &str =
+    "The browser did not allow copying. Copy the address bar instead.";

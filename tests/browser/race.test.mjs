@@ -1,0 +1,43 @@
+// The race, on a dark phone: from the start page to a script, typed faults, a single run and paper.
+
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, button } from "./lesson_page.mjs";
+import { DIST, focusIs, page, serveDist } from "./lib.mjs";
+
+const { url, close } = await serveDist({ site: DIST });
+after(close);
+
+test("a newcomer races the designs, changes the faults and opens a run", page(async ({ open }) => {
+  const tab = await open("", { url, ...PHONE, colorScheme: "dark" });
+  const fenced = tab.getByRole("row", { name: /^Lease \+ fencing/ });
+  await tab.getByRole("link", { name: /Race the designs/ }).click();
+  await fenced.getByText("130, correct").waitFor();
+  await focusIs(tab, "race");
+
+  await button(tab, "A crashes after writing").press("Enter");
+  await tab.getByRole("status").getByText("1 of 7 designs ends at 130").waitFor();
+  await fenced.getByText(/^0 of \d+$/).waitFor();
+  await fenced.getByRole("link").click();
+  await tab.getByRole("heading", { name: "Lease + fencing" }).waitFor();
+  await button(tab, "Race all designs").click();
+  await fenced.getByText("140, harmed").waitFor();
+
+  await tab.getByText("Change the faults").click();
+  await tab.getByRole("textbox").fill("at 0s power-off lock-service\nnonsense");
+  await button(tab, "Race again").click();
+  await tab.getByRole("alert").getByText("cannot use “nonsense”").waitFor();
+  await tab.getByText("does not apply to the design “PostgreSQL advisory lock”").waitFor();
+  assert.ok(await tab.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth));
+  // axe-core cannot judge the contrast of columns that are scrolled out of sight.
+  await tab.setViewportSize({ width: 1280, height: 800 });
+  await accessible(tab);
+
+  await tab.waitForURL(/nonsense/);
+  await tab.reload();
+  await tab.emulateMedia({ media: "print" });
+  await fenced.getByText("100, incomplete").waitFor();
+  assert.equal(await tab.getByRole("figure").count(), 7);
+  assert.equal(await tab.getByRole("button").count(), 0);
+}));
