@@ -19,12 +19,12 @@ fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
             with.push(lesson.id.clone());
         }
     }
-    // Every lesson about a server that learners can run locally offers commands. The pages
-    // for further study rely on those of their lessons.
+    // Every lesson about a server that learners can run locally offers commands.
+    // A debate relies on those of its lesson.
     let at_home = |l: &Lesson| {
         let system = l.scenario.system.as_str();
-        let is_further_study = ["redlock-debate", "zookeeper-in-production"].contains(&&*l.id);
-        !is_further_study && ["redis", "redlock", "zookeeper", "postgres"].contains(&system)
+
+        l.debate.is_empty() && ["redis", "redlock", "zookeeper", "postgres"].contains(&system)
     };
     for lesson in lessons().iter().filter(|l| at_home(l)) {
         assert!(with.contains(&lesson.id), "{}", lesson.id);
