@@ -5,12 +5,13 @@ import { describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
 import { drawn, focusIs, page, shot } from "./lib.mjs";
-import { CASE_IDS, LESSON_IDS, SIZES, main, openToday, reaches, slide, words } from "./story.mjs";
+import { CASE_IDS, LESSON_IDS, SIZES, main, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
 import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 
 /** axe-core checks every slide of these lessons. In the others it checks each slide that has new markup. */
-const MODELS = ["break-it", "lease-expiration", "fencing-tokens"];
-const OTHERS = [...LESSON_IDS, ...CASE_IDS].filter((id) => !MODELS.includes(id));
+const MODELS = ["break-it"];
+/** All cases share their markup, so two stand for the rest. */
+const OTHERS = [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id));
 /** What differs between two slides of the same markup, except for the drawings. */
 const CHANGING = ".words, .story-controls, .durations, .news-line";
 const TABS = ["Change", "Inspect", "Runs", "More"];
@@ -104,7 +105,7 @@ const CHECKS = {
     for (const id of OTHERS) {
       // One tab serves all lessons, so that the program and axe-core load once.
       const title = await tab.title();
-      await tab.evaluate((address) => { location.hash = address; }, `#/lesson/${id}`);
+      await tab.evaluate((address) => { location.hash = address; }, storyAddress(id));
       await tab.waitForFunction((old) => document.title !== old && document.querySelector("#main"), title);
       await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
     }

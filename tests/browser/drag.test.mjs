@@ -223,7 +223,7 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   // The pause starts at 1.2 s. The write leaves after it and travels for 50 ms. B's read arrives at 10.45 s.
   assert.ok(Math.abs(harmful - (10_450 - 1_200 - 50)) <= 1);
   assert.deepEqual(await dialog.locator("h3").allInnerTexts(), [`${lengths[0]}: Lost update.`, `${lengths[1]}: Harmless.`]);
-  await dialog.getByText(/At 9.101 s already/).waitFor();
+  await dialog.getByText(/already stale at 9.101 s/).waitFor();
   assert.equal(await dialog.locator(".edge-picture svg.still").count(), 2);
   await accessible(tab);
   await shot(tab, "hands-edge");

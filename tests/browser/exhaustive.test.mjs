@@ -118,7 +118,7 @@ test("by touch on a phone", page(async ({ open }) => {
   await row(tab, "none").getByRole("button").first().tap();
   await tab.locator("#verdict .tone-harm").waitFor();
   assert.ok(await inSight(tab.locator("#verdict")));
-  await tab.locator(".notice", { hasText: "shows a harmful pause" }).waitFor();
+  await tab.locator(".notice", { hasText: "one of these pauses does harm" }).waitFor();
 }));
 
 test("a link in the story starts the search on its run at once", page(async ({ open, t }) => {

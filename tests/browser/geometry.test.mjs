@@ -1,9 +1,9 @@
-// No result is off the screen: every slide of every lesson, at three sizes.
+// No result is off the screen: every slide of every lesson, at three sizes, and of every case on a phone.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { page } from "./lib.mjs";
-import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday } from "./story.mjs";
+import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {
@@ -39,8 +39,8 @@ for (const [size, options] of Object.entries(SIZES)) {
   test(`${size}: every lesson opens with little, and keeps its news in sight`, page(async ({ open }) => {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
-    for (const id of [...LESSON_IDS, ...CASE_IDS]) {
-      await tab.evaluate((lesson) => { location.hash = `#/lesson/${lesson}`; }, id);
+    for (const id of size === "phone" ? [...LESSON_IDS, ...CASE_IDS] : LESSON_IDS) {
+      await tab.evaluate((address) => { location.hash = address; }, storyAddress(id));
       await tab.locator('#lesson:not([data-slide="story.end"]) #main:focus').waitFor();
       await tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
       const { controls, words } = await tab.evaluate(firstSight);

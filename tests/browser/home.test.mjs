@@ -27,7 +27,7 @@ async function viewIs(tab, name) {
 
 async function enterLesson(tab, target) {
   await target.press("Enter");
-  await tab.locator(".stage").waitFor();
+  await tab.locator(".stage, #race").waitFor();
 }
 
 test("the main button is on the first screen and one Tab away, and the header stays", page(async ({ open }) => {

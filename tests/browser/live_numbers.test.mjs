@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { DIST, drawn, focusIs, page, serveDist } from "./lib.mjs";
+import { DIST, drawn, focusIs, page, passes, serveDist } from "./lib.mjs";
 
 const site = await serveDist({ site: DIST });
 after(site.close);
@@ -62,7 +62,7 @@ test("the duration in the picture is the stage's first tab stop, and keeps the f
   const tab = await part(open, "lost");
   await tab.locator("#duration-0").focus();
   await enter(tab, "9.5");
-  assert.equal(await result(tab), "Lost update: 10 is gone");
+  assert.equal(await result(tab), "Lost update: $10 is gone");
   await focusIs(tab, "duration-0");
   await tab.keyboard.press("Shift+Tab");
   assert.equal(await tab.locator(".stage:focus-within").count(), 0);
@@ -91,8 +91,10 @@ test("a finger drags a number in the words, and a tap selects it", page(async ({
   const touch = (type, touchPoints) => client.send("Input.dispatchTouchEvent", { type, touchPoints });
   await touch("touchStart", [{ x, y }]);
   for (const by of [20, 30, 40]) await touch("touchMove", [{ x: x + by, y }]);
-  await touch("touchEnd", []);
   await tab.locator('#live-pause[aria-valuenow="14"]').waitFor();
+  // The finger rests first. After a fling, Chromium takes the next tap as the end of that fling.
+  await passes(tab, 200);
+  await touch("touchEnd", []);
   await field.tap();
   await focusIs(tab, "live-pause");
   await enter(tab, "20");
@@ -114,7 +116,7 @@ test("a finger finds 11 s on the time line, and the page says who holds the lock
 
 test("the verdict opens its full sentence", page(async ({ open }) => {
   const tab = await part(open, "lost");
-  await button(tab, "Lost update: 20 is gone").click();
+  await button(tab, "Lost update: $20 is gone").click();
   await verdict(tab).getByText(/overwrote Client B.s value 120/).waitFor();
   await accessible(tab);
 }));

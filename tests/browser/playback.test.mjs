@@ -20,10 +20,10 @@ test("playing stops at the first harm, and the verdict tells nothing that comes 
   assert.match(await verdict(tab).innerText(), /^Lost update/);
   assert.equal(await slide(tab), "corrupted");
   // The invariant fails a moment later.
-  assert.doesNotMatch(await verdict(tab).textContent(), /does not hold/);
+  assert.doesNotMatch(await verdict(tab).textContent(), /90 instead of 80/);
   await pressKeys(tab, "End");
   await verdict(tab).getByRole("button").click();
-  await verdict(tab).getByText("does not hold").waitFor();
+  await verdict(tab).getByText("90 instead of 80").waitFor();
 }));
 
 test("nothing starts by itself, and nothing is drawn while time stands", page(async ({ open }) => {

@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
 import { focusIs, page, passes, running, shot } from "./lib.mjs";
+import { nextSlide, slide } from "./story.mjs";
 import { addEdits, editsOf, showTools, tool, workbench } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
@@ -42,6 +43,8 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   const answer = tab.locator("#predict button").first();
   for (let turn = 0; turn < 20 && !(await answer.isVisible()); turn += 1) await tab.keyboard.press("PageDown");
   await answer.click();
+  await tab.locator(".reading").waitFor({ state: "attached" });
+  while (!(await slide(tab)).startsWith("answer.")) await nextSlide(tab);
   const feedback = await tab.locator(".feedback").innerText();
   await passes(tab, 300);
   const answered = tab.url();

@@ -15,6 +15,9 @@ const idsIn = (folder) => readdirSync(join(ROOT, folder))
 export const LESSON_IDS = idsIn("lessons");
 export const CASE_IDS = idsIn("lessons/cases");
 
+/** The address of a story's first slide. The race's bare address opens its scoreboard instead. */
+export const storyAddress = (id) => `#/lesson/${id}${id === "race-the-designs" ? "?part=story.opening" : ""}`;
+
 let server;
 after(async () => (await server)?.close());
 

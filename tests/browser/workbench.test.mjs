@@ -41,7 +41,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     const tab = await openBreakIt(open, t, options);
     await addEdits(tab, "pause client-a before write#1 for 8.95s");
     await tool(tab, /^Compare with the fixed run/).click();
-    for (const words of ["Safe: balance is 130", "Lost update: 10 is gone"]) {
+    for (const words of ["Safe: balance is 130", "Lost update: $10 is gone"]) {
       assert.ok(await inSight(dialog(tab).getByText(words, { exact: true }).locator("visible=true").first()), words);
     }
   }));

@@ -1,7 +1,7 @@
 //! Deeds: what a part of the story asks the learner to do, and whether it is done.
 
 use super::model::{Fit, Stride};
-use super::script::{Content, first_harm, variant_index};
+use super::script::{Content, Slide, first_harm, variant_index};
 use super::{State, own_edits};
 use crate::lesson::{Defence, live, unmet};
 use crate::run::{Edit, Run, When};
@@ -151,12 +151,27 @@ impl State {
         let in_story = self.story.slide > 0
             && !matches!(self.slide().content, Content::Question(_) | Content::Card(_));
         match self.story.fit {
-            Fit::Other => on.or(first),
+            // A goal has its own means.
+            Fit::Other => {
+                on.or(first.filter(|_| self.deed().is_none_or(|deed| deed.goal.is_none())))
+            }
             Fit::Exact | Fit::Retimed if in_story => {
-                on.or_else(|| harm_seen.then(|| self.working_defence()).flatten())
+                let working = || self.working_defence().filter(|(_, fix)| !self.teaches_later(fix));
+                on.or_else(|| harm_seen.then(working).flatten())
             }
             Fit::Exact | Fit::Retimed => None,
         }
+    }
+
+    /// Whether a deed in a later run applies this fix. The story has not explained it yet.
+    fn teaches_later(&self, fix: &Defence) -> bool {
+        let applies = |slide: &&Slide| {
+            let deed = slide.content.deed(&self.lesson);
+            let target = deed.and_then(|deed| self.lesson.variant(&deed.variant));
+            target.is_some_and(|target| target.edits.iter().any(|edit| edit.text == fix.edit.text))
+        };
+        let mut ahead = self.story.script.slides[self.story.slide..].iter();
+        ahead.find(applies).is_some_and(|slide| slide.variant != self.slide().variant)
     }
 
     /// The first fix that prevents the harm of the slide's run.

@@ -3,7 +3,9 @@
 pub const RACE_ALL: &str = "Race all designs";
 pub const RACE_SCRIPTS: &str = "Choose what goes wrong";
 pub const RACE_OWN_FAULTS: &str = "Change the faults";
-pub const RACE_FIELD: &str = "Write one fault per line.";
+pub const RACE_FIELD: &str =
+    "Write one fault per line, such as “at 1s pause client-b for 20s” or “at 2s kill client-a”.";
+pub const RACE_SINGLE_RUN: &str = "Move along the timeline to follow this design step by step.";
 pub const RACE_AGAIN: &str = "Race again";
 pub const RACE_MENU_HINT: &str =
     "You can also open a design, add faults in its workbench, and press “Race all designs”.";

@@ -10,7 +10,7 @@ use lockscope::ui::state::{Destination, State};
 
 use crate::support::{count, lines};
 
-const FILE: &str = include_str!("../../../lessons/23-race-the-designs.md");
+const FILE: &str = include_str!("../../../lessons/21-race-the-designs.md");
 
 fn lesson() -> Lesson {
     lesson::parse(FILE).expect("it is valid")

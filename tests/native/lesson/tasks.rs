@@ -54,13 +54,13 @@ const OTHER_WAYS: &[Attempt] = &[
     (19, 1, Challenge, "drop relay>postgres#2"),
     (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
     (
-        21,
+        22,
         1,
         Challenge,
         "at 0s cut {client-a}|{redis-d redis-e}; at 0s cut {client-b}|{redis-a redis-b}; \
          at 2.5s kill redis-c; at 3s restart redis-c; set redis.restart_delay 31s",
     ),
-    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; set zookeeper.tick 1s"),
+    (23, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; set zookeeper.tick 1s"),
 ];
 
 const CHEATS: &[Attempt] = &[
@@ -105,8 +105,8 @@ const CHEATS: &[Attempt] = &[
     (18, 2, Challenge, "set resource.check claim"),
     (19, 1, Challenge, "kill relay before update#1; at 3s restart relay"),
     (20, 1, Challenge, "set resource.check token; at 1.5s power-off client-a"),
-    (21, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
-    (22, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
+    (22, 1, Challenge, "at 2.5s kill redis-c; at 3s restart redis-c"),
+    (23, 1, Challenge, "at 4.1s cut {zk-a}|{zk-b zk-c} for 20s; at 5s crash client-a"),
 ];
 
 fn line(text: &str) -> SourceText {

@@ -19,17 +19,17 @@ const LISTED: usize = 3;
 pub fn own_run(props: &StateProps) -> Html {
     let state = &props.state;
     let variant = state.exact_variant();
-    let outcome =
-        state.short_verdict().map(|verdict| strings::titled(&verdict, strings::NOT_IN_THE_STORY));
-    let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
-    let retimed = !state.changed_numbers(state.slide().variant).is_empty();
     // A learner who comes from the race needs to see which design this is.
     let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
+    let note = if design.is_some() { strings::RACE_SINGLE_RUN } else { strings::NOT_IN_THE_STORY };
+    let outcome = state.short_verdict().map(|verdict| strings::titled(&verdict, note));
+    let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
+    let retimed = !state.changed_numbers(state.slide().variant).is_empty();
     html! {
         <>
             <h1>{ variant.or(design).map_or(strings::YOUR_OWN_RUN, |variant| &variant.title) }</h1>
             if retimed { { numbers(props) } } else if variant.is_none() { { changes(props) } }
-            <p class="prose">{ words.as_deref().unwrap_or(strings::NOT_IN_THE_STORY) }</p>
+            <p class="prose">{ words.as_deref().unwrap_or(note) }</p>
         </>
     }
 }
