@@ -60,7 +60,7 @@ test("a bad file gets the errors of the command line, as text", page(async ({ op
   assert.deepEqual(await tab.locator("#work-told li").allTextContents(), stderr.trim().replace(/^-:/gm, "My race.toml:").split("\n"));
   await shot(tab, "own-file-errors");
   await choose(tab, Buffer.alloc(1024 * 1024 + 1, "#"));
-  await told(tab, "larger than 1 MiB");
+  await told(tab, "more than 1 MiB");
 }));
 
 test("a lesson with the id of a site lesson keeps its work apart", page(async ({ open }) => {

@@ -96,7 +96,7 @@ test("at the end of a run, a fault starts while its client holds the lock, or at
   await tool(tab, "Add a fault").click();
   await dialog(tab).getByRole("combobox", { name: "Who" }).selectOption({ label: "Client B" });
   await button(tab, "Kill").click();
-  assert.match(await verdict(tab).innerText(), /lock stuck for/);
+  assert.match(await verdict(tab).innerText(), /lock unused for/);
   await tool(tab, "Undo").click();
   await tool(tab, "Add a fault").click();
   const moment = dialog(tab).getByLabel("Choose a fault at");
