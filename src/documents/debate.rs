@@ -6,9 +6,10 @@ use crate::diagram::Element;
 use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
 const DEBATE: &str = "The debate, claim by claim";
-const DEBATE_NOTE: &str = "The claims are paraphrased, and the runs below each claim test it. \
-    Each run counts the leases that ended early and the leases that a client overran. “Granted \
-    twice” counts the grants made while another client’s lease should still have been valid.";
+const DEBATE_NOTE: &str = "The claims are paraphrased. Each claim is followed by the runs that \
+    test it. The figures for each run count the leases that ended early and the leases that a \
+    client overran. “Granted twice” counts the grants made while another client’s lease should \
+    still have been valid.";
 const NO_ANSWER: &str = "This claim got no direct answer.";
 const NO_CLAIM: &str = "This is a general point rather than a reply.";
 const GAVE_UP: &str = "What he conceded:";

@@ -14,7 +14,7 @@ use crate::systems::{RESOURCE_RULES, Registry, Rules};
 
 const EVIDENCE_TITLE: &str = "What real servers answered";
 const EVIDENCE_HOOK: &str =
-    "Every rule of the simulation names its evidence. Rules that were inferred are marked as such.";
+    "Every rule in the simulation cites its evidence. Rules that were inferred are marked as such.";
 const RECORDINGS: &str = "Recorded servers";
 const DEVIATIONS: &str = "Known differences from real servers";
 const RULES: &str = "The rules and their evidence";
@@ -214,8 +214,8 @@ fn replay_summary(played: &Replayed) -> String {
 
 fn total_summary(transcripts: usize, all: &Replayed) -> String {
     format!(
-        "The build of this page replayed {transcripts} transcripts against the simulated servers. \
-         {}",
+        "The build process for this page replayed {transcripts} transcripts against the simulated \
+         servers. {}",
         replay_summary(all)
     )
 }

@@ -59,14 +59,14 @@ pub const SEARCHES: [&str; 2] = ["Pauses that do harm", "Crashes that do harm"];
 pub const LEGEND: [&str; 7] = [
     "“Corruption” counts results that the clients could not produce by taking turns.",
     "“Rejected” counts the reads and writes that the storage rejected.",
-    "“Lock wait” is the longest time from a request for a lock or a queue’s partition to its \
-     grant. It does not include waits for a database row.",
+    "“Lock wait” is the longest time that a client waited to get a lock or a queue partition. The \
+     figure excludes time spent waiting for a database row.",
     "“Recovery” is the time from a holder’s crash until a waiting client gets the lock.",
     "A dash means that the figure does not apply to the run.",
-    "The last two columns ignore the chosen faults. They try one pause, or one crash with a \
-     restart, at every step of every client.",
+    "The last two columns ignore the chosen faults. For those columns, a search tries one pause, \
+     or one crash and restart, at every step of every client.",
     "The counts of pauses and crashes are not probabilities, because each design has different \
-     steps. They count harm, but not unfinished work.",
+     steps. Unfinished work does not count as harm.",
 ];
 
 /// The verdict counts only rejections under a lock, and some designs have no lock.

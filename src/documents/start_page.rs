@@ -14,8 +14,8 @@ const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
 const CASES_LEAD: &str = "Each case retells a public report about real software as a run that you \
     can change. Some reports describe an incident. Others ask a question or point out a bug.";
-const TEACHERS_LEAD: &str = "Each lesson runs on a projector, has a sheet with a script, and \
-    prints as a hand-out.";
+const TEACHERS_LEAD: &str =
+    "Each lesson comes with a projector view, a teacher’s script and a printable hand-out.";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 

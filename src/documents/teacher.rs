@@ -21,8 +21,8 @@ const SAY_THIS: &str = "What to say and show";
 const SHOW: &str = "On the projector: ";
 const BOARD: &str = "On the board";
 const VOTES: &str = "Let them vote";
-const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. The main button or PageDown plays \
-    to the next part, and waits there.";
+const SCRIPT_NOTE: &str = "Press “Present” in the lesson’s header. Press the main button or \
+    PageDown to play to the next part and stop there.";
 const VOTES_NOTE: &str = "Count hands and type the counts into the first column. Let neighbours \
     talk for half a minute, then count again for the second column. Do not reveal the answer. \
     Press “Let the run decide”, which also shows both votes as bars. This sheet explains why each \

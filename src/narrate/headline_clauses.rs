@@ -144,8 +144,8 @@ impl Narrator<'_> {
         let [one] = &orphaned[..] else {
             let total = span(Micros(total));
             return Some(format!(
-                "{service} kept unused {noun}s for {total} in total. {} {noun} was \
-                 stuck longest.",
+                "{service} left {noun}s assigned but unused for {total} in total. {} {noun} went \
+                 unused the longest.",
                 self.whose(most.client)
             ));
         };

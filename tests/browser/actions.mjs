@@ -477,12 +477,12 @@ const WITH_TOOLS = [
     const { tab } = device;
     const pinning = tab.locator("#pinning");
     await device.press(button(tab, "Pin the label “correctness-safe”"));
-    await pinning.getByText(/fell off because 6 of 6/).waitFor();
+    await pinning.getByText(/is not .* because 6 of the 6/).waitFor();
     await device.press(button(tab, "See the run: A write on its way for long"));
     await verdict(tab).locator(".word-harm").waitFor();
     await device.press(tab.getByRole("switch", { name: "The resource compares versions" }));
     await device.press(button(tab, "Pin the label “correctness-safe”"));
-    await pinning.getByText(/stays because none of the 6/).waitFor();
+    await pinning.getByText(/because it survived all 6 attacks/).waitFor();
   }],
 
   ["the TTL and the seed are changed", "lease-expiration?event=200", async (device) => {

@@ -28,7 +28,7 @@ test("twelve cards are sorted with the keyboard alone, each answered by a run", 
   }
   assert.ok(runs.size >= 10, `the verdicts of ${runs.size} runs differ`);
   const result = await words(tab).innerText();
-  assert.match(result, /Your answer matched 6 of 12 runs\./);
+  assert.match(result, /Your answers matched 6 of the 12 runs\./);
   assert.match(result, /Doing the work twice does no harm\./);
   assert.doesNotMatch(result, /incorrect/i);
   await shot(tab, "cards-sorted");
@@ -48,7 +48,7 @@ test("cards are sorted by touch, and the page keeps within the screen", page(asy
   await main(tab).tap();
   await words(tab).getByText("Card 2 of 12").waitFor();
   await button(tab, "Correctness: wrong").tap();
-  await words(tab).getByText("leaves wrong data", { exact: false }).waitFor();
+  await words(tab).getByText("twice corrupts the data", { exact: false }).waitFor();
   assert.ok(await sideways(tab) <= 0);
   await shot(tab, "cards-phone");
   await accessible(tab);

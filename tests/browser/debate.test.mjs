@@ -80,8 +80,8 @@ test("the label falls off a design without a check at the resource, and the atta
     await tab.keyboard.press("Space");
   }
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
-  await pinning(tab).getByText(/fell off because 3 of 6 attacks did harm/).waitFor();
-  assert.match(await heard(tab), /fell off because 3 of 6/);
+  await pinning(tab).getByText(/because 3 of the 6 attacks broke it/).waitFor();
+  assert.match(await heard(tab), /is not .* because 3 of the 6/);
   await accessible(tab);
   await shot(tab, "label-fallen");
   await press(tab, pinning(tab).getByRole("button", { name: "See the run: Paused after the look" }));
@@ -91,9 +91,9 @@ test("the label falls off a design without a check at the resource, and the atta
   await tab.keyboard.press("Space");
   await pinning(tab).getByText("not pinned").waitFor();
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
-  await pinning(tab).getByText(/stays because none of the 6 attacks did harm.*might still break/).waitFor();
+  await pinning(tab).getByText(/because it survived all 6 attacks.*might still break/).waitFor();
   await shot(tab, "label-stays");
-  assert.match(await heard(tab), /stays because none of the 6/);
+  assert.match(await heard(tab), /because it survived all 6 attacks/);
 }));
 
 test("a debate and a label are there for a finger on a phone, and the page keeps within the screen", page(async ({ open }) => {
@@ -111,7 +111,7 @@ test("a debate and a label are there for a finger on a phone, and the page keeps
   await tab.getByRole("dialog").getByRole("button", { name: "Close" }).tap();
   await showTools(tab);
   await button(tab, "Pin the label “correctness-safe”").tap();
-  await pinning(tab).getByText(/fell off/).last().waitFor();
+  await pinning(tab).getByText(/attacks broke it/).waitFor();
   await within();
   await shot(tab, "label-phone");
 }));

@@ -186,7 +186,7 @@ test("a number that cannot be read stays, and what is expected is said", page(as
   for (const text of ["twelve", "-1", "601"]) {
     await length(tab).fill(text);
     await length(tab).press("Enter");
-    await tab.getByRole("alert").filter({ hasText: "Type 0.001 to 600 seconds." }).waitFor();
+    await tab.getByRole("alert").filter({ hasText: "Enter a value from 0.001 to 600 seconds." }).waitFor();
     assert.equal(await length(tab).inputValue(), text);
     assert.equal(await length(tab).getAttribute("aria-invalid"), "true");
   }

@@ -46,7 +46,7 @@ test("bad input gets a message, Escape restores, and leaving the field applies i
   const [field, before] = [tab.locator("#live-pause"), await hash(tab)];
   await field.focus();
   await enter(tab, "long");
-  await tab.getByRole("alert").filter({ hasText: "Type 0.001 to 600 seconds." }).waitFor();
+  await tab.getByRole("alert").filter({ hasText: "Enter a value from 0.001 to 600 seconds." }).waitFor();
   await accessible(tab);
   for (const key of ["Escape", "ArrowUp", "Shift+ArrowUp"]) await tab.keyboard.press(key);
   assert.equal(await field.inputValue(), "13.1");

@@ -106,7 +106,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   const same = await inspect(open, await tab.evaluate(() => location.hash));
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
   await tab.keyboard.press("Escape");
-  await hears(tab, "You see everything again");
+  await hears(tab, "You can see all nodes again");
   await tab.locator(".picture [data-event]").first().waitFor();
   await focusIs(tab, "main");
 }));

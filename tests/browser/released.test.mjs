@@ -33,7 +33,7 @@ test("a released link shows all that it says, and the page says whether its run 
     await follow(tab, address);
     assert.deepEqual(await editsOf(tab), edits, address);
     const same = (await stage(tab).getAttribute("data-run-hash")) === run;
-    const said = same ? /^The simulation’s rules have changed.* comes out the same\.$/ : /differs from the shared run/;
+    const said = same ? /^The simulation’s rules have changed.* do not affect this run\.$/ : /differs from the shared run/;
     const [first, ...others] = await notes();
     assert.match(first, said, address);
     assert.deepEqual(others, [], address);

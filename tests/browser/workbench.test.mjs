@@ -103,7 +103,7 @@ test("at the end of a run, a fault starts while its client holds the lock, or at
   for (const wrong of ["soon", "-1", "601", ""]) {
     await moment.fill(wrong);
     await button(tab, "Kill").press("Enter");
-    await dialog(tab).getByText("Type a time from 0 to 600 seconds.").waitFor();
+    await dialog(tab).getByText("Enter a time from 0 to 600 seconds.").waitFor();
   }
   await moment.fill("2");
   await button(tab, "Kill Its program has finished.").waitFor();

@@ -26,7 +26,9 @@ impl Narrator<'_> {
             }
             (Ask::Renew, Reason::Extended(most)) => {
                 let times = times(most as usize);
-                format!("{who} cannot extend {name} because its library only does so {times}.")
+                format!(
+                    "{who} cannot extend {name} because its library can extend a lock only {times}."
+                )
             }
             (_, Reason::Warning(clause)) => {
                 let what = request(ask, &name);

@@ -59,7 +59,7 @@ pub fn older_branches(count: usize) -> String {
 pub(crate) fn oldest_go(gone: usize) -> String {
     format!(
         "The list keeps only the latest {MOST_UNNAMED} unnamed runs, so it dropped {gone} older \
-         ones. Name a run to keep it."
+         runs. Name a run to keep it."
     )
 }
 

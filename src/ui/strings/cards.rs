@@ -25,10 +25,10 @@ pub fn sorted(said: Class, shown: Class) -> String {
              stays correct."
         }
         (Class::Efficiency, Class::Correctness) => {
-            "You said “only wasteful”, but the run ends with wrong data."
+            "You said “only wasteful”, but the run ends with incorrect data."
         }
         (Class::Correctness, Class::Correctness) => {
-            "You said “wrong”, and the run agrees. Doing this work twice leaves wrong data."
+            "You said “wrong”, and the run agrees. Doing this work twice corrupts the data."
         }
         (Class::Correctness, Class::Efficiency) => {
             "You said “wrong”, but the data stays correct. The only cost is duplicate work."
@@ -38,7 +38,7 @@ pub fn sorted(said: Class, shown: Class) -> String {
 }
 
 pub fn agreed(count: usize, all: usize) -> String {
-    format!("Your answer matched {count} of {all} runs.")
+    format!("Your answers matched {count} of the {all} runs.")
 }
 
 /// Names wrongly sorted cards and the misconception behind them.

@@ -16,7 +16,8 @@ pub fn pin_title(label: &str) -> String {
 pub fn pin_about(attacks: usize) -> String {
     format!(
         "Your design consists of the fixes that are switched on above. Pin the label to run \
-         {attacks} attacks against the design. The label stays if no attack does harm."
+         {attacks} attacks against the design. The design keeps the label if it survives every \
+         attack."
     )
 }
 
@@ -43,11 +44,11 @@ pub fn label_pinned(label: &str, attacks: usize) -> String {
 pub fn label_came_of(label: &str, harmful: usize, all: usize) -> String {
     match harmful {
         0 => format!(
-            "The label “{label}” stays because none of the {all} attacks did harm. Other attacks \
-             might still break the design."
+            "Your design keeps the label “{label}” because it survived all {all} attacks. Other \
+             attacks might still break the design."
         ),
-        1 => format!("The label “{label}” fell off because one of {all} attacks did harm."),
-        n => format!("The label “{label}” fell off because {n} of {all} attacks did harm."),
+        1 => format!("Your design is not “{label}” because one of the {all} attacks broke it."),
+        n => format!("Your design is not “{label}” because {n} of the {all} attacks broke it."),
     }
 }
 

@@ -12,7 +12,7 @@ pub fn edition_shown(edition: u32) -> String {
 
 pub fn no_edition(title: &str, wanted: u32, newest: u32) -> String {
     format!(
-        "This link needs edition {wanted} of “{title}”, which this site does not have. The newest \
-         available is edition {newest}."
+        "This link needs edition {wanted} of “{title}”, which this site does not have. Edition \
+         {newest} is the newest one available."
     )
 }

@@ -18,7 +18,7 @@ pub const DRAW_SEED: &str = "Try another seed";
 pub const LESSON_SEED: &str = "Back to the lesson’s seed";
 pub const UNDO: &str = "Undo";
 pub const REDO: &str = "Redo";
-pub const UNDONE: &str = "Undone. The previous run is back.";
+pub const UNDONE: &str = "Undone. The page shows the previous run again.";
 pub const REDONE: &str = "Redone.";
 pub const EDITS_FULL: &str = "A run can have at most 200 edits, so remove one first.";
 pub const DRAG: &str = "drag to change";
@@ -51,11 +51,15 @@ pub fn more(label: &str) -> String {
 }
 
 pub const FIELD_HINT: &str = "Type a number, or drag sideways";
-pub const BAD_COUNT: &str = "Type a whole number.";
+pub const BAD_COUNT: &str = "Enter a whole number.";
 pub const VALUE_REFUSED: &str = "The run cannot use this value.";
 
 pub fn bad_seconds(takes_zero: bool) -> &'static str {
-    if takes_zero { "Type 0 to 600 seconds." } else { "Type 0.001 to 600 seconds." }
+    if takes_zero {
+        "Enter a value from 0 to 600 seconds."
+    } else {
+        "Enter a value from 0.001 to 600 seconds."
+    }
 }
 
 /// A setting's key as words: `lease TTL`.
@@ -96,7 +100,7 @@ pub fn edits_added(first: &str, count: usize, unused: bool) -> String {
         (1, false) => format!("Added: {first}"),
         (1, true) => format!("Added: {first} {NO_OCCASION}"),
         (_, false) => format!("Added: {count} edits."),
-        (_, true) => format!("Added: {count} edits. Not all of them take effect in this run."),
+        (_, true) => format!("Added: {count} edits. Not every edit takes effect in this run."),
     }
 }
 

@@ -1,13 +1,14 @@
 //! Texts for the exhaustive search.
 
 pub const PROVE: &str = "Try every pause";
-pub const PROVE_ABOUT: &str = "The search pauses each client before each of its instructions. It tries every length that changes the order of events.";
+pub const PROVE_ABOUT: &str = "The search pauses each client before each of its instructions. It \
+    tries every pause duration that changes the order of events.";
 pub const PROVE_STOP: &str = "Stop";
 pub const PROVE_AGAIN: &str = "Try every pause again";
 pub const PROVE_ON: &str = "Go on";
 /// The notice after opening a harmful schedule.
-pub const HARM_OPENED: &str = "The picture shows the moment when one of these pauses does harm. Undo brings the previous run \
-     back.";
+pub const HARM_OPENED: &str = "The picture shows the moment when one of these pauses does harm. \
+    Press “Undo” to restore the previous run.";
 pub const PROVE_BOUNDS: &str = "What was tried";
 pub const PROVE_CAPTION: &str = "Pauses that do harm under each check";
 pub const CHECKED: &str = "Check";
@@ -15,7 +16,7 @@ pub const DO_HARM: &str = "Pauses that do harm";
 pub const KINDS_OF_HARM: [&str; 5] =
     ["corruption", "lost update", "half-finished update", "invariant broken", "duplicate work"];
 pub const TOKEN_IS_NOT_ALL: &str = "Some pauses do harm despite the token check. The check only \
-    orders the writes of two holders. It ignores reads, and it does not make a critical section \
+    orders the writes of two holders. The check ignores reads and does not make a critical section \
     atomic.";
 
 /// A check's name in the table.
@@ -40,7 +41,9 @@ pub fn open_without_pause(kind: &str, count: usize) -> String {
 
 /// The progress text while the search collects durations.
 pub fn counting(done: usize, all: usize) -> String {
-    format!("Finding pause lengths that change the order of events: {done} of {all} instructions.")
+    format!(
+        "Finding pause durations that change the order of events: {done} of {all} instructions."
+    )
 }
 
 /// The progress text while the search tries schedules.

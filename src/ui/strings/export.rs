@@ -6,7 +6,7 @@ pub const COPY_MOMENT: &str = "Copy link to this moment";
 pub const WHOLE_RUN: &str = "The whole run";
 pub const FOR_A_CLASS: &str = "For a class";
 pub const MERMAID_TOO_LONG: &str =
-    "Copied. Mermaid draws at most 50,000 characters by default, and this run has more.";
+    "Copied. This diagram exceeds Mermaid’s default limit of 50,000 characters.";
 pub const COPY_MERMAID: &str = "Copy as Mermaid";
 pub const SAVE_SVG: &str = "Download picture (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
@@ -17,7 +17,8 @@ pub const COPIED: &str = "Copied.";
 pub const NOT_COPIED: &str =
     "The browser did not allow copying. Select the text and copy it with the keyboard:";
 pub const LINK_COPIED: &str = "Link copied.";
-pub const LINK_NOT_COPIED: &str = "The browser did not allow copying. “Share” shows the link.";
+pub const LINK_NOT_COPIED: &str =
+    "The browser did not allow copying. Press “Share” to see the link.";
 
 pub fn saved_as(name: &str) -> String {
     format!("Saved as {name}.")

@@ -3,14 +3,14 @@
 pub const ADD_FAULT: &str = "Add a fault";
 pub const OWN_FAULT_AT: &str = "Choose a fault at";
 pub const PAST_STAYS: &str =
-    "The run stays the same up to the fault. Undo brings the old run back.";
+    "The run stays the same up to the fault. Press “Undo” to restore the previous run.";
 pub const LENGTH: &str = "Seconds";
 pub const MORE_FAULTS: &str = "More faults";
 pub const FEWER_FAULTS: &str = "Fewer faults";
 pub const TWO_SIDES: &str = "two sides…";
 pub const NOBODY_LEFT: &str = "The other side needs at least one node.";
-pub const NO_MESSAGE: &str = "No more messages travel in that direction.";
-pub const BAD_LENGTH: &str = "Type a length from 0.001 to 600 seconds, such as 12 or 0.5.";
+pub const NO_MESSAGE: &str = "No more messages are sent in that direction.";
+pub const BAD_LENGTH: &str = "Enter a duration from 0.001 to 600 seconds, such as 12 or 0.5.";
 pub const WHICH: &str = "Who";
 pub const ITS_NEXT: &str = "Its next";
 pub const STOP_IT: &str = "Pause it";
@@ -37,7 +37,7 @@ pub fn offered(kinds: &str) -> String {
 }
 
 pub fn bad_moment(latest: &str) -> String {
-    format!("Type a time from 0 to {latest} seconds.")
+    format!("Enter a time from 0 to {latest} seconds.")
 }
 
 /// A template for the suggested pause.

@@ -20,7 +20,7 @@ pub const LETTER_KEYS: &[(&str, &str)] = &[
     ("G", "go to a step by its number"),
     (", and .", "slower and faster"),
     ("I", "add a fault at this moment"),
-    ("E", "change the length of the first pause"),
+    ("E", "change the duration of the first pause"),
     ("P, C, X, T", "pause, kill or cut the selected lane, or set its clock"),
     ("F", "switch the first fix on or off"),
     ("L", "copy the link to this moment"),

@@ -15,9 +15,9 @@ pub const BEYOND_THE_END: &str =
 
 pub fn newer_link(version: u32, known: u32) -> String {
     format!(
-        "This link comes from a newer Lockscope. The link has version {version}, but this page \
-         reads version {known}. The page shows the part that it could read. Reload to check for \
-         an update."
+        "This link comes from a newer Lockscope release. The link has version {version}, but this \
+         page reads version {known}. The page shows the part that it could read. Reload to check \
+         for an update."
     )
 }
 
@@ -29,8 +29,11 @@ pub fn older_link(version: u32, known: u32) -> String {
 }
 
 pub fn other_rules(then: u32, now: u32, same: bool) -> String {
-    let so =
-        if same { "This run comes out the same." } else { "This run differs from the shared run." };
+    let so = if same {
+        "The changes do not affect this run."
+    } else {
+        "This run differs from the shared run."
+    };
     format!(
         "The simulation’s rules have changed since this link was made (version {then}, now \
          {now}). {so}"
@@ -38,7 +41,7 @@ pub fn other_rules(then: u32, now: u32, same: bool) -> String {
 }
 
 pub fn no_task(level: Level) -> String {
-    format!("This lesson has no task “{}”, so here is its story.", level_word(level))
+    format!("This lesson has no task “{}”, so the page shows the story instead.", level_word(level))
 }
 
 fn level_word(task: Level) -> &'static str {
@@ -50,7 +53,7 @@ pub fn no_node(id: &str) -> String {
 }
 
 pub fn no_run(name: &str, known: &str) -> String {
-    format!("This lesson has no run “{name}”; its runs are {known}.")
+    format!("This lesson has no run “{name}”. The available runs are {known}.")
 }
 
 pub fn edit_left_out(edit: &str, why: &str) -> String {

@@ -1,8 +1,8 @@
 //! Texts for opening one's own file.
 
 pub const OPEN_FILE: &str = "Open a file…";
-pub const NO_READER: &str =
-    "the reader for lesson files did not load, or it stopped. Check the connection and try again";
+pub const NO_READER: &str = "the reader for lesson files failed to load or stopped working. Check \
+    the connection and try again";
 pub const UNREADABLE: &str = "the browser could not read the file";
 
 pub fn reading(name: &str) -> String {
@@ -18,11 +18,11 @@ pub fn file_not_opened(name: &str, why: &str) -> String {
 }
 
 pub fn file_has_errors(name: &str) -> String {
-    format!("{name} was not opened. Correct it, then open it again.")
+    format!("{name} was not opened. Fix the errors, then open the file again.")
 }
 
 pub fn needs_file(id: &str) -> String {
-    format!("This link needs the file of “{id}”. Open the file here, or ask the sender for it.")
+    format!("This link needs the file for “{id}”. Open the file here, or ask the sender for it.")
 }
 
 pub fn from_file(name: &str, problems: usize) -> String {

@@ -4,7 +4,7 @@ pub const A_QUESTION: &str = "A question";
 pub const THE_ANSWER: &str = "The answer";
 pub const LET_THE_RUN_DECIDE: &str = "Let the run decide";
 pub const ROUNDS: [&str; 2] = ["first vote", "after talking"];
-pub const QUESTION_SKIPPED: &str = "The next question does not fit your numbers.";
+pub const QUESTION_SKIPPED: &str = "The next question does not apply to the numbers you entered.";
 pub const ASK_UNCHANGED: &str = "Reset the numbers and ask";
 pub const ASK_AGAIN: &str = "Ask again";
 
@@ -28,7 +28,7 @@ pub fn feedback(expected: Option<bool>, why: &str) -> String {
 
 pub fn hands_counted(totals: [u32; 2]) -> String {
     match totals {
-        [0, 0] => "Type the number of hands.".into(),
+        [0, 0] => "Enter the number of raised hands.".into(),
         [first, 0] => format!("Hands: {first}"),
         [first, second] => format!("Hands: {first}, then {second}"),
     }

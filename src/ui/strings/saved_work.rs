@@ -2,7 +2,7 @@
 
 pub const FILES: &str = "Files";
 pub const WORK_STAYS: &str = "Your work stays in this browser, which may clear it after a week. \
-    Save it to a file to keep it. You can also open a lesson or scenario of your own.";
+    Save your work to a file to keep it. You can also open a lesson or scenario of your own.";
 pub const SAVE_WORK: &str = "Save to a file";
 pub const WORK_SAVED: &str = "Saved as lockscope-branches.json.";
 pub const NOT_SAVED: &str = "The browser did not allow saving.";

@@ -7,7 +7,7 @@ pub const STEPS_AND_HINTS: &str = "Steps and hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
 pub const SOLUTION_SHOWN: &str =
-    "A solution is on screen and ready to play. Undo brings your own run back.";
+    "A solution is on screen and ready to play. Press “Undo” to restore your own run.";
 pub const GOAL_IN_THIS_RUN: &str = "This run reaches the goal.";
 pub const TASKS: &str = "Tasks";
 pub const LEAVE_TASK: &str = "Back to the story";
@@ -28,7 +28,7 @@ pub fn level(level: Option<Level>) -> &'static str {
 }
 
 pub fn sent(token: i64) -> String {
-    format!("You sent token {token}. The picture shows whether it is accepted.")
+    format!("You sent token {token}. The picture shows whether the token is accepted.")
 }
 
 pub fn goal_missed(solved_before: bool, missing: &str) -> String {

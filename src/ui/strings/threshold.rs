@@ -3,22 +3,24 @@
 use crate::narrate;
 use crate::sim::Micros;
 
-pub const TOO_LONG_TO_SEARCH: &str = "This run is too long to search. Make it shorter first.";
-pub const NO_LENGTH: &str = "This edit has no length, so there is nothing to vary.";
-pub const CANNOT_RUN: &str = "The run cannot be simulated with another length.";
+pub const TOO_LONG_TO_SEARCH: &str = "This run is too long to search. Shorten the run first.";
+pub const NO_LENGTH: &str = "This edit has no duration, so there is nothing to vary.";
+pub const CANNOT_RUN: &str = "The run cannot be simulated with a different duration.";
 pub const ALWAYS_HARM: &str = "This run does harm even when the fault lasts 0 s.";
 pub const YET_REJECTED: &str =
-    "This millisecond only decides whether the resource rejects the write.";
-pub const YET_STALE: &str =
-    "This millisecond only decides whether the write arrives after the next client gets the lock.";
+    "The extra millisecond only determines whether the resource rejects the write.";
+pub const YET_STALE: &str = "The extra millisecond only determines whether the write arrives \
+    after the next client gets the lock.";
 pub const FIND_SHORTEST_PAUSE: &str = "Find the shortest pause that corrupts";
 pub const WATCH_THIS_RUN: &str = "Watch this run";
 pub const FIND: &str = "Find the shortest length that corrupts";
 
 pub fn varied(label: &str, runs: u32) -> String {
     match runs {
-        0 => format!("The search varied only the length of {label}."),
-        _ => format!("The search varied only the length of {label}. It took {runs} runs."),
+        0 => format!("The search varied only the duration of {label}."),
+        _ => {
+            format!("The search varied only the duration of {label}. The search took {runs} runs.")
+        }
     }
 }
 
@@ -26,14 +28,14 @@ pub fn varied(label: &str, runs: u32) -> String {
 pub fn stale_from(from: Micros, word: &str) -> String {
     format!(
         "The write is already stale at {}, because it arrives after the next client gets the \
-         lock. The verdict at that length is “{}”",
+         lock. The verdict at that duration is “{}”",
         narrate::span(from),
         word
     )
 }
 
 pub fn never_harm(longest: Micros) -> String {
-    format!("The search tried lengths up to {} and found no harm.", narrate::span(longest))
+    format!("The search tried durations up to {} and found no harm.", narrate::span(longest))
 }
 
 /// `unfixed` means that the search had to switch the fix off.
@@ -45,7 +47,7 @@ pub fn threshold_found(harmful: Micros, safe: Micros, corrupts: bool, unfixed: b
 
 pub fn fix_holds(longest: Micros) -> String {
     format!(
-        "With the fix, the search tried lengths up to {} and found no harm.",
+        "With the fix, the search tried durations up to {} and found no harm.",
         narrate::span(longest)
     )
 }

@@ -35,5 +35,5 @@ pub fn events_seen(count: usize) -> String {
 
 /// `same` means that the new seed changed no event.
 pub fn seed_drawn(seed: u64, same: bool) -> String {
-    format!("Seed {seed} gives {} run.", if same { "the same" } else { "another" })
+    format!("Seed {seed} gives {} run.", if same { "the same" } else { "a different" })
 }

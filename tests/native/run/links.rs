@@ -172,7 +172,7 @@ fn links_of_other_editions_open_with_the_reason() {
     // The run may be identical under another rules version. The warning then says so.
     let rules = first(&address.replace(&stamp, "v=1.999."));
     assert!(rules.contains("The simulation’s rules have changed"), "{rules}");
-    assert!(rules.contains("comes out the same"), "{rules}");
+    assert!(rules.contains("do not affect this run"), "{rules}");
     let hash = address.split(['.', '&']).nth(3).expect("the mark of the run");
     let other = first(&address.replace(&stamp, "v=1.999.").replacen(hash, "AAAA", 1));
     assert!(other.contains("differs from the shared run"), "{other}");

@@ -109,9 +109,9 @@ fn a_library_that_has_nothing_to_give_back_sends_nothing_and_says_why() {
     let often = on("redlock").client("a", "0s", "acquire; repeat 4; renew; end; release").run();
     assert_eq!(count(&often, "renew", "a"), 3);
     let told = log(&often);
-    assert!(
-        told.contains("A cannot extend the lock because its library only does so three times.")
-    );
+    assert!(told.contains(
+        "A cannot extend the lock because its library can extend a lock only three times."
+    ));
 }
 
 /// Three clients in order of arrival: `holder` keeps the lock for a second, then `waiter` and

@@ -169,7 +169,7 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     assert!(!trial.stays());
     assert_eq!(trial.outcomes.len(), 6);
     let words = format!("{:?}", pinned.notices.spoken.1);
-    assert!(words.contains("fell off because 6 of 6 attacks did harm"), "{words}");
+    assert!(words.contains("because 6 of the 6 attacks broke it"), "{words}");
     // One action shows the successful attack on the same design. The trial's result is kept.
     let shown = pinned.after(Action::Debate(DebateAction::ShowAttack(4)));
     assert_eq!(shown.lesson.variants[shown.variant].name, "paused");
@@ -204,7 +204,7 @@ fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
     let pinned = tried(open(FILE).after(Action::Edit(EditAction::Defend(4))));
     assert!(pinned.trial.clone().expect("it was pinned").stays());
     let words = format!("{:?}", pinned.notices.spoken.1);
-    assert!(words.contains("stays because none of the 6 attacks did harm"), "{words}");
+    assert!(words.contains("because it survived all 6 attacks"), "{words}");
     assert!(words.contains("might still break"), "{words}");
     // Taking the defence away takes the label away.
     assert!(pinned.after(Action::Edit(EditAction::Defend(4))).trial.is_none());

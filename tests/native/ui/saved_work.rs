@@ -569,7 +569,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
     let words = import_summary(&came, "herd", true);
-    assert!(words.contains("dropped 280 older ones. Name a run to keep it."), "{words}");
+    assert!(words.contains("dropped 280 older runs. Name a run to keep it."), "{words}");
 }
 
 #[test]
