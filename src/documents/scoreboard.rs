@@ -1,11 +1,11 @@
 //! The columns and texts of a race's scoreboard. The page, paper and the terminal share them.
 
-use crate::judge::Testimony;
+use crate::judge::{EventSpec, Testimony};
 use crate::lesson::{Finish, Race, SkippedFault, Standing, Standings};
 use crate::narrate::span;
 use crate::run::Run;
 use crate::search::HarmCount;
-use crate::sim::Micros;
+use crate::sim::{Micros, What};
 
 /// One figure of each design's run.
 pub struct Column {
@@ -47,7 +47,9 @@ pub const COLUMNS: &[Column] = &[
     column("lost_updates", "Lost updates", Unit::Harm, |r| Some(r.judgement.verdict.lost_updates)),
     column("duplicate_work", "Done twice", Unit::Harm, |r| r.judgement.verdict.duplicate_work),
     column("rejected", "Rejected", Unit::Count, |r| Some(rejections(r))),
-    column("wait_us_max", "Lock wait", Unit::Wait, |r| r.judgement.metrics.wait_us_max),
+    column("waiting_us", "Waiting", Unit::Wait, |r| {
+        row_waits(r).flatten().chain(r.judgement.metrics.wait_us_max).max()
+    }),
     column("messages", "Messages", Unit::Count, |r| Some(r.judgement.metrics.messages)),
     column("recovery_us", "Recovery", Unit::Micros, |r| r.judgement.metrics.recovery_us),
 ];
@@ -59,8 +61,7 @@ pub const SEARCHES: [&str; 2] = ["Pauses that do harm", "Crashes that do harm"];
 pub const LEGEND: [&str; 7] = [
     "“Corruption” counts results that the clients could not produce by taking turns.",
     "“Rejected” counts the reads and writes that the storage rejected.",
-    "“Lock wait” is the longest time that a client waited to get a lock or a queue partition. The \
-     figure excludes time spent waiting for a database row.",
+    "“Waiting” is the longest time that a client waited for a lock, a row or a queue partition.",
     "“Recovery” is the time from a holder’s crash until a waiting client gets the lock.",
     "A dash means that the figure does not apply to the run.",
     "The last two columns ignore the chosen faults. For those columns, a search tries one pause, \
@@ -75,13 +76,33 @@ fn rejections(run: &Run) -> u64 {
     events.filter(|event| matches!(event.note(), Some(Testimony::Reject(..)))).count() as u64
 }
 
+/// How long each wait for a database row took, or `None` if it never ended. The judge sees no rows.
+fn row_waits(run: &Run) -> impl Iterator<Item = Option<u64>> {
+    let events = &run.record.events;
+    events.iter().enumerate().filter_map(|(index, event)| {
+        let Some(Testimony::Own(own)) = event.note() else { return None };
+        let client = own.client.filter(|_| own.spec.kind == EventSpec::ROW_WAIT)?;
+        let end = events[index..].iter().find(|later| match later.what {
+            What::Send(reply, _) => {
+                later.node == event.node && run.record.message(reply).to == client
+            }
+            What::Crash(_) => later.node == event.node || later.node == client,
+            What::End(0) => later.node == client,
+            _ => false,
+        });
+        Some(end.map(|end| end.at.since(event.at).0))
+    })
+}
+
+fn still_waits(run: &Run) -> bool {
+    run.judgement.verdict.stalled > 0 || row_waits(run).any(|wait| wait.is_none())
+}
+
 impl Column {
     /// The figure as the scoreboard shows it.
     pub fn text(&self, run: &Run) -> String {
         match (self.value)(run) {
-            _ if self.unit == Unit::Wait && run.judgement.verdict.stalled > 0 => {
-                "still waiting".into()
-            }
+            _ if self.unit == Unit::Wait && still_waits(run) => "still waiting".into(),
             None => "–".into(),
             Some(value) if matches!(self.unit, Unit::Micros | Unit::Wait) => span(Micros(value)),
             Some(value) => value.to_string(),

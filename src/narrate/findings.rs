@@ -6,6 +6,7 @@ use super::narrator::Narrator;
 use crate::judge::{
     Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
 };
+use crate::run::NodeKind;
 use crate::run::Run;
 use crate::sim::{Binary, EventId, Expr, Micros, ProcId};
 
@@ -183,7 +184,10 @@ impl Narrator<'_> {
         // If the check and the write are not atomic, the write may have arrived in time.
         let gap =
             matches!(&*self.setting("resource.check", event), "token-racy" | "session" | "gateway");
-        let then = if gap { "was applied" } else { "arrived" };
+        // A server that keeps the cells itself applies a write at its commit.
+        let commits =
+            self.run.names().node(self.run.record.event(event).node).kind == NodeKind::Service;
+        let then = if gap || commits { "was applied" } else { "arrived" };
         Some(format!(
             "{who} got {lock}{} before the write {then}.",
             self.bracket(newer.grant, event)
@@ -257,7 +261,7 @@ impl Narrator<'_> {
         let mut findings = self.judged.findings.iter();
         let first = findings.find(|f| matches!(f, Finding::Corruption { .. }));
         let harm = if first.is_none_or(|f| f.event() == event) {
-            "The data is now inconsistent because critical sections have interleaved."
+            "The data is now inconsistent."
         } else {
             "This operation adds another inconsistency."
         };

@@ -265,6 +265,9 @@ impl Narrator<'_> {
 
     /// The headline of a harmless run: a near miss, prevented harm, or no incident.
     fn no_harm(&self, v: &Verdict) -> HeadlineParts {
+        if let Some(lost) = self.lost_in_failover() {
+            return (Tone::Near, "Commit lost.", lost);
+        }
         let (accepted, fenced) = (self.stale_and_accepted(), self.fenced());
         if v.legit_rejected > 0 {
             let what = paragraph(&[accepted.or(fenced), self.rejected_holder()]);

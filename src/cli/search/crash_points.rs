@@ -82,6 +82,10 @@ pub(super) fn search(
         let mut out = format!("In each run, one client crashes and restarts {DOWNTIME} later.\n\n");
         out.extend(all().map(Row::line));
         out += &format!("\n* {}: {found} of {} crashes\n", options.goal_word, rows.len());
+        if rows.iter().any(|row| row.harm.is_empty() && row.cells != baseline.cells) {
+            out += "Some harmless runs end with other values. The judge sees lost or repeated work \
+                    only through an invariant or a `job`.\n";
+        }
         if search.untried() > 0 {
             out += &format!(
                 "The search reached its limit with {} crashes left to try.\n",

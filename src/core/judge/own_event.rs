@@ -33,6 +33,8 @@ pub struct EventSpec {
 impl EventSpec {
     /// The kind with which a system reports that it hands out the same work again.
     pub const REDELIVERY: &str = "redeliver";
+    /// The kind with which a server reports that a client waits for a row. Its reply ends the wait.
+    pub const ROW_WAIT: &str = "row-wait";
 
     /// An event of this kind with no fields set: `OwnEvent { client, ..ROLLBACK.event() }`.
     pub const fn event(&'static self) -> OwnEvent {

@@ -270,7 +270,8 @@ impl Narrator<'_> {
                 format!("{me} learns that it does not hold {lock}.")
             }
             Outcome::Ok => format!("{me} learns that its {what} succeeded."),
-            Outcome::Refused | Outcome::Rejected | Outcome::Lost => {
+            Outcome::Rejected => format!("{me} learns that its {what} was rejected with an error."),
+            Outcome::Refused | Outcome::Lost => {
                 format!("{me} learns that its {what} was refused.")
             }
             Outcome::Timeout => {

@@ -47,11 +47,27 @@ fn the_scoreboard_equals_single_runs() {
             for column in scoreboard::COLUMNS {
                 match (column.key, (column.value)(&entry.run)) {
                     ("rejected", value) => assert_eq!(value, Some(count(&single, "reject") as u64)),
+                    ("waiting_us", value) if count(&single, "row-wait") == 0 => {
+                        assert_eq!(value, single.judgement.metrics.wait_us_max)
+                    }
+                    ("waiting_us", value) => assert_eq!(value, (column.value)(&single)),
                     (key, Some(value)) => assert_holds(&single, &format!("{key} == {value}")),
                     (key, None) => assert_holds(&single, &format!("{key} == null")),
                 }
             }
         }
+    }
+}
+
+#[test]
+fn a_wait_for_a_row_counts_as_waiting() {
+    let column = scoreboard::COLUMNS.iter().find(|c| c.key == "waiting_us").expect("it is there");
+    for (fault, text) in [
+        ("pause client-a before write#1 for 12s", "12.8 s"),
+        ("power-off client-a before write#1", "still waiting"),
+    ] {
+        let keyed = standings(fault).entries.into_iter().find(|entry| entry.name == "keyed");
+        assert_eq!(column.text(&keyed.expect("it is there").run), text);
     }
 }
 

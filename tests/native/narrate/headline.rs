@@ -145,7 +145,7 @@ fn the_log_says_where_a_program_stops_and_which_corruption_was_the_first() {
         "Client A treats the lock as lost because its local deadline has passed. Client A stops \
          its program.",
         "with token 41, although it no longer thinks it holds the lock.",
-        "The data is now inconsistent because critical sections have interleaved.",
+        "The data is now inconsistent.",
         "This operation adds another inconsistency.",
         "Client A finishes its program.",
         "time a lock stayed assigned to a client that was not using it",

@@ -87,7 +87,7 @@ fn a_lost_update_leads_back_to_what_was_read_and_what_was_replaced() {
             12.55 s  The resource accepts Client B's write (balance = 90, token 42).
             13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
             13.20 s  Client A sends a write (balance = 90) with token 41.
-            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent because critical sections have interleaved.
+            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent.
         "#]],
     );
 }
@@ -390,7 +390,7 @@ fn a_late_write_that_a_restarted_resource_lets_in_names_the_restart_and_the_forg
             12.90 s  The resource restarts. The resource has forgotten that its highest token was 42.
             13.20 s  Client A wakes up. Client A still thinks it holds the lock, but its lease expired 3.15 s ago.
             13.20 s  Client A sends a write (balance = 90) with token 41.
-            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent because critical sections have interleaved.
+            13.25 s  The resource accepts Client A's stale write (balance = 90, token 41). The write overwrites Client B's value 90, which Client A never read. The data is now inconsistent.
         "#]],
     );
     // If the resource forgot nothing, the sentence does not mention forgetting.
@@ -753,7 +753,7 @@ fn a_lock_that_is_taken_for_granted_names_what_misled_its_client() {
             1.68 s  The resource returns x = 0 to Client B. The lock service had not granted Client B the lock.
             4.72 s  The resource accepts Client A's write (x = 1, token 1:4).
             5.70 s  Client B sends a write (x = 1) with token 1:6.
-            5.72 s  The resource accepts Client B's write (x = 1, token 1:6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent because critical sections have interleaved.
+            5.72 s  The resource accepts Client B's write (x = 1, token 1:6). The write overwrites Client A's value 1, which Client B never read. The data is now inconsistent.
         "#]],
     );
     let runs_over = ensemble()

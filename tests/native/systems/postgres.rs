@@ -173,6 +173,12 @@ fn a_standby_takes_over_with_the_rows_but_without_the_locks() {
     let late = || case().client("client-b", "3s", &IN_SESSION.replace('$', "20")).edits(failover);
     late().shows("accept standby value 130");
     late().edits("drop postgres>standby#1").shows("balance == 120 and lost_updates == 1");
+    let result = |edits| lockscope::narrate::headline(&case().edits(edits).run()).word;
+    assert_eq!(result("at 9s fail-over postgres to standby"), "Safe.");
+    assert_eq!(
+        result("drop postgres>standby#2; at 9s fail-over postgres to standby"),
+        "Commit lost."
+    );
 }
 
 #[test]

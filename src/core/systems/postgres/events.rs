@@ -159,7 +159,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
 };
 
 pub(super) const ROW_WAIT: EventSpec = EventSpec {
-    kind: "row-wait",
+    kind: EventSpec::ROW_WAIT,
     about: native("A statement waits for another transaction."),
     weight: Step,
     says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
