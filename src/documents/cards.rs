@@ -102,5 +102,5 @@ const fn tray_name(tray: Class) -> &'static str {
 
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn belief_note(thought: &str) -> String {
-    format!("The assumption behind it: “{thought}”")
+    format!("The mistaken assumption is “{thought}”")
 }

@@ -203,7 +203,7 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
 }
 
 fn answered_above(id: &str, title: &str) -> String {
-    format!("{id} answers this too: {title}.")
+    format!("{id} also answers this claim: {title}.")
 }
 
 fn all_but(defence: &str) -> String {

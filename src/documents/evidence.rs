@@ -206,8 +206,8 @@ fn replay_summary(played: &Replayed) -> String {
     match failed + not_modelled {
         0 => format!("The simulated servers match all {passed} recorded steps and relations."),
         _ => format!(
-            "The simulated servers match {passed} recorded steps and relations. Another {failed} \
-             differ, and {not_modelled} are not modelled."
+            "The simulated servers match {passed} recorded steps and relations. The servers \
+             fail to match {failed} others and do not model the remaining {not_modelled}."
         ),
     }
 }

@@ -111,7 +111,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
 fn deed(lesson: &Lesson, beat: &Beat) -> Option<Element> {
     let deed = beat.deed.as_ref()?;
     let words = match deed.goal {
-        Some(_) => "Try it before you read on.".into(),
+        Some(_) => "Try this task before you read on.".into(),
         None => format!("{}: see the run “{}”.", deed.button, lesson.variant(&deed.variant)?.title),
     };
     Some(tag("p", "", [said("strong", "", words)]))

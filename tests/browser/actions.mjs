@@ -455,7 +455,7 @@ const WITH_TOOLS = [
     });
     await device.press(button(tab, "Try every pause"));
     await device.press(button(tab, "Stop"));
-    await tab.locator(".so-far", { hasText: /^Stopped after \d+ of \d+/ }).waitFor();
+    await tab.locator(".so-far", { hasText: /^The search stopped after \d+ of \d+/ }).waitFor();
     await device.press(button(tab, "Try every pause again"));
     await button(tab, "Stop").waitFor();
   }],

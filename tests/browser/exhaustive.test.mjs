@@ -86,7 +86,7 @@ test("it stops at once, says how far it came, and counts nothing of another run"
     });
     again.observe(document.querySelector(".prove"), { childList: true, subtree: true, characterData: true });
   });
-  await tab.locator(".so-far", { hasText: /^Stopped after \d+ of \d+/ }).waitFor();
+  await tab.locator(".so-far", { hasText: /^The search stopped after \d+ of \d+/ }).waitFor();
   const words = await tab.locator(".so-far").innerText();
   await tab.waitForTimeout(400);
   assert.equal(await tab.locator(".so-far").innerText(), words, "nothing goes on behind it");

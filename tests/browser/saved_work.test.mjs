@@ -159,10 +159,10 @@ test("all branches go into a file and come back in another browser; a bad file c
 
   const other = await open(`${LESSON}?event=200`);
   const bad = await choose(other, "bad.json", file.replace("\"run\": \"base\"", "\"run\": 7"));
-  assert.match(bad, /Nothing was loaded: `lessons\.lease-expiration\.branches\.\d\.run`: expected a text\./);
+  assert.match(bad, /The file was not loaded \(`lessons\.lease-expiration\.branches\.\d\.run`: expected a text\)\./);
   assert.deepEqual(await rows(other), []);
   const text = await choose(other, "text.json", "{ \"lockscope\": 1,");
-  assert.match(text, /Nothing was loaded: it is not valid JSON, character \d+: expected .* A JSON file must come from “Save to a file”/);
+  assert.match(text, /The file was not loaded \(it is not valid JSON, character \d+: expected .* The page accepts a JSON file only if it was created with “Save to a file”/);
   const good = await choose(other, "good.json", file);
   assert.match(good, /^Loaded: 2 runs in this lesson\.$/);
   await other.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
@@ -262,10 +262,10 @@ test("two branches are compared with keys alone", page(async ({ open }) => {
 const MADE = "?v=1.1.AAAA.BBBB&event=20&e=KwLMJBDM.AFQwgyDG";
 
 for (const [what, fragment, words] of [
-  ["of an older version", `${LESSON}?v=0.3&state=abc`, /version 0, but this page reads version 1.*state=abc/s],
+  ["of an older version", `${LESSON}?v=0.3&state=abc`, /version 0, but this page supports version 1.*state=abc/s],
   ["of a newer version", `${LESSON}${MADE.replace("v=1.", "v=7.")}`, /newer Lockscope/],
-  ["that was cut off", `${LESSON}${MADE.slice(0, -3)}`, /changed or cut off.*Left out: /s],
-  ["with an edit that means nothing", `${LESSON}?edits=at+3s+crush+client-b`, /Left out: “at 3s crush client-b”, character 7/],
+  ["that was cut off", `${LESSON}${MADE.slice(0, -3)}`, /changed or cut off.*The page skipped (the invalid )?edit /s],
+  ["with an edit that means nothing", `${LESSON}?edits=at+3s+crush+client-b`, /The page skipped the invalid edit “at 3s crush client-b” \(character 7/],
   ["to a lesson that does not exist", "#/lesson/no-such-lesson?v=1.1.AAAA.BBBB", /There is no lesson “no-such-lesson” here/],
   ["to no page at all", "#v0;scenario=lease;pause=12", /There is no page “v0;scenario=lease;pause=12”/],
 ]) {

@@ -64,7 +64,7 @@ pub(crate) fn oldest_go(gone: usize) -> String {
 }
 
 pub fn branch_opened(name: &str) -> String {
-    format!("On screen: {name}.")
+    format!("The page now shows “{name}”.")
 }
 
 /// The count of the learner's branches, as a suffix for the collapsed section's heading.

@@ -53,7 +53,7 @@ pub fn label_came_of(label: &str, harmful: usize, all: usize) -> String {
 }
 
 pub fn attack_shown(title: &str) -> String {
-    format!("On screen: {title}, against this design.")
+    format!("The page now shows the attack “{title}” against your design.")
 }
 
 pub fn see_attack(title: &str) -> String {

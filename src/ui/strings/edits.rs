@@ -20,7 +20,7 @@ pub const UNDO: &str = "Undo";
 pub const REDO: &str = "Redo";
 pub const UNDONE: &str = "Undone. The page shows the previous run again.";
 pub const REDONE: &str = "Redone.";
-pub const EDITS_FULL: &str = "A run can have at most 200 edits, so remove one first.";
+pub const EDITS_FULL: &str = "A run can have at most 200 edits, so remove an edit first.";
 pub const DRAG: &str = "drag to change";
 
 /// The one-word name of an edit's time value.

@@ -53,12 +53,12 @@ pub fn trying(done: usize, all: usize) -> String {
 
 /// The text for a search stopped before it had counted the schedules.
 pub fn stopped_counting(done: usize, all: usize) -> String {
-    format!("Stopped after {done} of {all} instructions. The search has not tried any pause yet.")
+    format!("The search stopped after {done} of {all} instructions, before it tried any pauses.")
 }
 
 /// The text for a search stopped while trying schedules.
 pub fn stopped_trying(done: usize, all: usize) -> String {
-    format!("Stopped after {done} of {all} pauses. The figures cover only those pauses.")
+    format!("The search stopped after {done} of {all} pauses. The figures cover only those pauses.")
 }
 
 /// The text for a finished search. Zero schedules means that the runs were too long.

@@ -4,10 +4,10 @@ use super::tasks::level;
 use crate::lesson::Level;
 
 pub const LINK_TITLE: &str = "About this link";
-pub const LINK_DAMAGED: &str = "This link was changed or cut off. The page shows the part that it \
-    could read. If something is missing, ask for the link again.";
+pub const LINK_DAMAGED: &str = "This link was changed or cut off. The page shows the readable part \
+    of the link. If something is missing, ask for the link again.";
 pub const EDITS_OF_OTHER_VERSION: &str =
-    "This page cannot read the format of the link’s edits, so it left them out.";
+    "The page skipped the link’s edits because they use an unsupported format.";
 pub const LESSON_CHANGED: &str =
     "The lesson has changed since this link was made, so this run differs from the shared run.";
 pub const BEYOND_THE_END: &str =
@@ -15,16 +15,16 @@ pub const BEYOND_THE_END: &str =
 
 pub fn newer_link(version: u32, known: u32) -> String {
     format!(
-        "This link comes from a newer Lockscope release. The link has version {version}, but this \
-         page reads version {known}. The page shows the part that it could read. Reload to check \
-         for an update."
+        "This link comes from a newer Lockscope release. The link uses format version {version}, \
+         but this page supports version {known}. The page shows the readable part of the link. \
+         Reload the page to check for an update."
     )
 }
 
 pub fn older_link(version: u32, known: u32) -> String {
     format!(
-        "This link has version {version}, but this page reads version {known}. The page shows the \
-         part that it could read."
+        "This link uses format version {version}, but this page supports version {known}. The page \
+         shows the readable part of the link."
     )
 }
 
@@ -35,8 +35,8 @@ pub fn other_rules(then: u32, now: u32, same: bool) -> String {
         "This run differs from the shared run."
     };
     format!(
-        "The simulation’s rules have changed since this link was made (version {then}, now \
-         {now}). {so}"
+        "The simulation’s rules have changed from version {then} to version {now} since this link \
+         was made. {so}"
     )
 }
 
@@ -57,7 +57,7 @@ pub fn no_run(name: &str, known: &str) -> String {
 }
 
 pub fn edit_left_out(edit: &str, why: &str) -> String {
-    format!("Left out: “{}”, {}.", at_most(edit, 120), at_most(why, 400))
+    format!("The page skipped the invalid edit “{}” ({}).", at_most(edit, 120), at_most(why, 400))
 }
 
 /// Truncates untrusted text, which may have any length.
@@ -69,11 +69,11 @@ fn at_most(text: &str, most: usize) -> String {
 }
 
 pub fn edit_unread(number: usize, all: usize, why: &str) -> String {
-    format!("Left out: edit {number} of {all}, which cannot be read: {why}.")
+    format!("The page skipped edit {number} of {all} because that edit is unreadable ({why}).")
 }
 
 pub fn too_many_edits(most: usize) -> String {
-    format!("A run can have at most {most} edits, so the rest were left out.")
+    format!("A run can have at most {most} edits, so the page skipped the remaining edits.")
 }
 
 pub fn parts_unread(parts: &[String]) -> String {
@@ -81,5 +81,5 @@ pub fn parts_unread(parts: &[String]) -> String {
     if parts.len() > 5 {
         named.push("…".into());
     }
-    format!("This page does not recognise these parts of its address: {}.", named.join(", "))
+    format!("This page does not recognise these parts of the link: {}.", named.join(", "))
 }

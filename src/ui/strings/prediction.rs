@@ -20,8 +20,8 @@ pub fn answer_tag(guessed: bool, happened: bool) -> Option<&'static str> {
 /// `expected` tells whether the learner's guess came true, if there was one.
 pub fn feedback(expected: Option<bool>, why: &str) -> String {
     match expected {
-        Some(true) => format!("As you expected. {why}"),
-        Some(false) => format!("Not what you expected. {why}"),
+        Some(true) => format!("You predicted this result. {why}"),
+        Some(false) => format!("You predicted a different result. {why}"),
         None => why.into(),
     }
 }

@@ -1,11 +1,11 @@
 //! Texts for saved work: its file, and warnings about browser storage.
 
 pub const FILES: &str = "Files";
-pub const WORK_STAYS: &str = "Your work stays in this browser, which may clear it after a week. \
-    Save your work to a file to keep it. You can also open a lesson or scenario of your own.";
+pub const WORK_STAYS: &str = "This browser stores your work but may delete it after a week. \
+    For a permanent copy, save your work to a file. You can also open your own lesson or scenario.";
 pub const SAVE_WORK: &str = "Save to a file";
-pub const WORK_SAVED: &str = "Saved as lockscope-branches.json.";
-pub const NOT_SAVED: &str = "The browser did not allow saving.";
+pub const WORK_SAVED: &str = "Your work was saved as lockscope-branches.json.";
+pub const NOT_SAVED: &str = "The browser blocked the download.";
 pub const KEEPS_NOTHING: &str = "This browser does not allow saving, so your runs and answers \
     last only until you close the page.";
 pub const KEEPS_NO_MORE: &str =
@@ -16,11 +16,14 @@ pub const DISCARD: &str = "Discard it and start over";
 
 pub fn keeps_foreign(why: &str) -> String {
     format!(
-        "The work saved in this browser cannot be read ({why}). Lockscope leaves it untouched, so \
-         new runs and answers last only until you close the page."
+        "The work saved in this browser cannot be read ({why}). Lockscope will not overwrite that \
+         work, so new runs and answers last only until you close the page."
     )
 }
 
 pub fn not_imported(why: &str) -> String {
-    format!("Nothing was loaded: {why}. A JSON file must come from “{SAVE_WORK}”.")
+    format!(
+        "The file was not loaded ({why}). The page accepts a JSON file only if it was created with \
+         “{SAVE_WORK}”."
+    )
 }

@@ -2,7 +2,8 @@
 
 pub const ASK_WHY: &str = "Why?";
 pub const WHY_TITLE: &str = "Why this happened";
-pub const WHY_IS_FOG: &str = "A single node cannot see the causes. Press “See everything” first.";
+pub const WHY_IS_FOG: &str =
+    "A single node cannot see what caused an event. Press “See everything” first.";
 pub const BECAUSE: &str = "Causes";
 pub const DECIDES_IT: &str = "The deciding factors in this run";
 pub const GOES_ON: &str = "This node is not waiting for anything.";

@@ -106,7 +106,8 @@ fn a_link_written_by_hand_goes_on_working() {
     let state = open("#/lesson/lease-expiration?edits=at+3s+crush+client-b;at+3s+crash+client-b");
     assert_eq!(state.edits, ["at 3s crash client-b"]);
     assert!(
-        state.notices.notes[0].starts_with("Left out: “at 3s crush client-b”, character 7: "),
+        state.notices.notes[0]
+            .starts_with("The page skipped the invalid edit “at 3s crush client-b” (character 7: "),
         "{:?}",
         state.notices.notes
     );
@@ -119,7 +120,7 @@ fn absurd_parts_of_a_link_are_said_in_words() {
     let notes = state.notices.notes.join(" ");
     assert!(notes.contains("beyond the end"), "{notes}");
     assert!(
-        notes.contains("these parts of its address: tempo=3, view=sideways, level=top."),
+        notes.contains("these parts of the link: tempo=3, view=sideways, level=top."),
         "{notes}"
     );
     assert_eq!(state.head.event, state.show.last());
@@ -152,7 +153,11 @@ fn a_link_that_was_cut_off_says_so_and_shows_what_is_left() {
     let one = address.replacen("&e=K", "&e=~", 1);
     let state = open(&one);
     assert!(
-        state.notices.notes.iter().any(|n| n.contains("edit 1 of 20, which cannot be read")),
+        state
+            .notices
+            .notes
+            .iter()
+            .any(|n| n.contains("edit 1 of 20 because that edit is unreadable")),
         "{:?}",
         state.notices.notes
     );
@@ -166,9 +171,12 @@ fn links_of_other_editions_open_with_the_reason() {
     let first = |address: &str| open(address).notices.notes.join(" ");
     let newer = first(&(address.replace(&stamp, "v=9.9.") + "&tempo=3"));
     assert!(newer.contains("newer Lockscope") && newer.contains("tempo=3"), "{newer}");
-    assert!(newer.contains("left them out"), "what it cannot read it does not guess: {newer}");
+    assert!(
+        newer.contains("skipped the link’s edits"),
+        "what it cannot read it does not guess: {newer}"
+    );
     let older = first(&address.replace(&stamp, "v=0.1."));
-    assert!(older.contains("version 0, but this page reads version 1"), "{older}");
+    assert!(older.contains("version 0, but this page supports version 1"), "{older}");
     // The run may be identical under another rules version. The warning then says so.
     let rules = first(&address.replace(&stamp, "v=1.999."));
     assert!(rules.contains("The simulation’s rules have changed"), "{rules}");

@@ -142,7 +142,10 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
     let state = State::open(released(RACE), &place).expect("it runs");
     assert_eq!(state.edits, lockscope::ui::state::own_edits(&state.lesson, 0));
     let [words] = state.notices.notes.as_slice() else { panic!("one sentence") };
-    assert!(words.starts_with("Left out: “at 0s at 0s") && words.len() < 700, "{words}");
+    assert!(
+        words.starts_with("The page skipped the invalid edit “at 0s at 0s") && words.len() < 700,
+        "{words}"
+    );
 }
 
 #[test]
