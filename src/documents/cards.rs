@@ -9,7 +9,7 @@ use crate::lesson::{Card, Class, Lesson};
 
 const CARDS: &str = "Cards to sort";
 const CARDS_NOTE: &str = "Suppose two clients do this work at once. Is that only wasteful, or is \
-    the data wrong afterwards? Decide for each card before you look at its run.";
+    the data wrong afterwards? Choose an answer for each card before you look at that card’s run.";
 pub(super) const CARDS_SORTED: &str = "The cards, sorted by their runs";
 const CARDS_HEAD: [&str; 3] = ["Card", "Done twice", "Why"];
 #[cfg(not(target_arch = "wasm32"))]

@@ -6,8 +6,7 @@ use crate::diagram::Element;
 use crate::lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
 const DEBATE: &str = "The debate, claim by claim";
-const DEBATE_NOTE: &str = "The claims are paraphrased. Each claim is followed by the runs that \
-    test it. The figures for each run count the leases that ended early and the leases that a \
+const DEBATE_NOTE: &str = "The claims are paraphrased. Below each claim, you find the runs that test it. The figures for each run count the leases that ended early and the leases that a \
     client overran. “Granted twice” counts the grants made while another client’s lease should \
     still have been valid.";
 const NO_ANSWER: &str = "This claim got no direct answer.";
@@ -216,7 +215,7 @@ fn label_named(label: &str) -> String {
 
 fn pinned_note(attacks: usize) -> String {
     format!(
-        "Each design faces {attacks} attacks. A design that withstands them might still fail \
+        "Each design faces {attacks} attacks. A design that survives these attacks might still fail \
          under other attacks."
     )
 }
@@ -231,9 +230,11 @@ fn outcome_sentence(outcome: &RunOutcome) -> &'static str {
     match outcome {
         RunOutcome { wrong: true, .. } => "The data is wrong.",
         RunOutcome { twice: true, .. } => "The work is done twice, but the data is correct.",
-        RunOutcome { refused: 1.., .. } => "The stale write is rejected, and the data is correct.",
+        RunOutcome { refused: 1.., .. } => {
+            "The storage rejects the stale write, and the data is correct."
+        }
         RunOutcome { rightful: 1.., .. } => {
-            "The current holder is rejected, but the data is correct."
+            "The storage rejects the current holder, but the data is correct."
         }
         _ => "The data is correct.",
     }

@@ -14,7 +14,7 @@ use crate::systems::{RESOURCE_RULES, Registry, Rules};
 
 const EVIDENCE_TITLE: &str = "What real servers answered";
 const EVIDENCE_HOOK: &str =
-    "Every rule in the simulation cites its evidence. Rules that were inferred are marked as such.";
+    "Every rule in the simulation cites its evidence. A label marks the rules that we inferred.";
 const RECORDINGS: &str = "Recorded servers";
 const DEVIATIONS: &str = "Known differences from real servers";
 const RULES: &str = "The rules and their evidence";
@@ -204,10 +204,11 @@ fn setup_note(server: &str) -> String {
 fn replay_summary(played: &Replayed) -> String {
     let Replayed { passed, failed, not_modelled, .. } = played;
     match failed + not_modelled {
-        0 => format!("The simulated servers match all {passed} recorded steps and relations."),
+        0 => format!(
+            "The simulated servers pass all {passed} checks against recordings of real servers."
+        ),
         _ => format!(
-            "The simulated servers match {passed} recorded steps and relations. The servers \
-             fail to match {failed} others and do not model the remaining {not_modelled}."
+            "The simulated servers pass {passed} checks against recordings of real servers. They fail {failed} checks, and {not_modelled} checks are outside the model."
         ),
     }
 }

@@ -16,14 +16,13 @@ const DONE_TO: &str = "Faults and fixes in this run: ";
 const EVIDENCE: &str = "Where this comes from";
 const DRAW: &str = "Draw it yourself";
 const DRAW_NOTE: &str = "Time runs downward. Draw each message as a slanted arrow, labelled with \
-    its token. Beside each client’s line, draw a bar while it holds the lock. Hatch the bar where \
-    the client only thinks it holds the lock.";
+    its token. Beside each client’s line, draw a bar while it holds the lock. Hatch the bar where the client wrongly thinks it holds the lock.";
 const BLANK_LABEL: &str = "Empty lifelines to draw on";
 const REMEMBER: &str = "Remember";
 const DEEPER: &str = "Go deeper";
 const REPORTED: &str = "Reported: ";
 const THREAD: &str = "This case is based on the public thread ";
-const OWN_WORDS: &str = ". The run and the text are our own.";
+const OWN_WORDS: &str = ". We wrote the simulation and the text ourselves.";
 
 /// The height of empty lifelines: they fill a page below its heading.
 const BLANK: i32 = 680;
@@ -176,5 +175,5 @@ fn kicker(minutes: u32) -> String {
 }
 
 fn more_in_log(count: usize) -> String {
-    format!("The list “What happened” has {count} more decisions from this run.")
+    format!("The “What happened” list has {count} more decisions from this run.")
 }

@@ -59,7 +59,7 @@ pub const SEARCHES: [&str; 2] = ["Pauses that do harm", "Crashes that do harm"];
 
 /// Explains the headings that do not explain themselves.
 pub const LEGEND: [&str; 7] = [
-    "“Corruption” counts results that the clients could not produce by taking turns.",
+    "“Corruption” counts the operations that made the data inconsistent.",
     "“Rejected” counts the reads and writes that the storage rejected.",
     "“Waiting” is the longest time that a client waited for a lock, a row or a queue partition.",
     "“Recovery” is the time from a holder’s crash until a waiting client gets the lock.",

@@ -174,8 +174,8 @@ test("all branches go into a file and come back in another browser; a bad file c
 for (const [what, prepare, words] of [
   ["forbidden", () => Object.defineProperty(globalThis, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }), /does not allow saving/],
   ["full", () => { Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; }, /storage is full/],
-  ["foreign", () => globalThis.origin !== "null" && (localStorage["lockscope.kept"] ??= "{\"lockscope\":9,\"lessons\":{}}"), /cannot be read .*version 9/],
-  ["garbage", () => globalThis.origin !== "null" && localStorage.setItem("lockscope.kept", "\u0000[["), /cannot be read .*character 1/],
+  ["foreign", () => globalThis.origin !== "null" && (localStorage["lockscope.kept"] ??= "{\"lockscope\":9,\"lessons\":{}}"), /cannot read the work .*version 9/],
+  ["garbage", () => globalThis.origin !== "null" && localStorage.setItem("lockscope.kept", "\u0000[["), /cannot read the work .*character 1/],
 ]) {
   test(`where storage is ${what} the page goes on and says so`, page(async ({ open }) => {
     const first = await open("", { started: false });

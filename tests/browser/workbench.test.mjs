@@ -106,7 +106,7 @@ test("at the end of a run, a fault starts while its client holds the lock, or at
     await dialog(tab).getByText("Enter a time from 0 to 600 seconds.").waitFor();
   }
   await moment.fill("2");
-  await button(tab, "Kill Its program has finished.").waitFor();
+  await button(tab, "Kill This node has finished its program.").waitFor();
   await moment.fill("1");
   await accessible(tab);
   await button(tab, "Kill").click();

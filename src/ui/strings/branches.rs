@@ -73,7 +73,7 @@ pub fn made(count: usize) -> String {
 }
 
 pub fn not_opened(name: &str, why: &str) -> String {
-    format!("“{name}” cannot be opened: {why}.")
+    format!("Lockscope cannot open “{name}” ({why}).")
 }
 
 pub fn renamed(name: &str) -> String {

@@ -8,12 +8,11 @@ pub const WITHOUT_FIX: &str = "Without the fix";
 pub const FIGURES_DIFFER: &str = "Figures that differ";
 pub const NO_FIGURE_DIFFERS: &str = "Both runs have the same figures.";
 pub const FIGURE: &str = "Figure";
-pub const ABOVE_EQUAL: &str = "Both pictures use the same scale and begin just before the first \
-    difference, which is marked. The verdicts and figures cover the whole runs.";
+pub const ABOVE_EQUAL: &str = "Both pictures use the same scale and begin just before the runs differ. A mark shows the first difference. The verdicts and figures cover the whole runs.";
 pub const PICTURE: &str = "Picture";
 
 pub fn cannot_compare(why: &str) -> String {
-    format!("That run can no longer be simulated: {why}.")
+    format!("Lockscope can no longer simulate that run ({why}).")
 }
 
 pub fn numbered_run(number: usize, name: &str) -> String {

@@ -8,9 +8,9 @@ pub const VERDICT_DETAILS: &str = "The verdict in full";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";
 pub const TOPOLOGY: &str = "Topology";
-pub const SHOWS_DIAGRAM: &str = "The picture now shows the diagram. Time runs downward.";
+pub const SHOWS_DIAGRAM: &str = "The page now shows the diagram. Time runs downward.";
 pub const SHOWS_TOPOLOGY: &str =
-    "The picture now shows the topology: all nodes and links at this moment.";
+    "The page now shows the topology: all nodes and links at this moment.";
 
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 9] = [
@@ -31,7 +31,7 @@ pub fn break_node(label: &str) -> String {
 
 pub fn diagram_name(step: usize, all: usize) -> String {
     format!(
-        "Space-time diagram, step {step} of {all}. The list “What happened” describes the same \
+        "Space-time diagram, step {step} of {all}. The “What happened” list describes the same \
          events."
     )
 }

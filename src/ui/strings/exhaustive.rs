@@ -1,8 +1,7 @@
 //! Texts for the exhaustive search.
 
 pub const PROVE: &str = "Try every pause";
-pub const PROVE_ABOUT: &str = "The search pauses each client before each of its instructions. It \
-    tries every pause duration that changes the order of events.";
+pub const PROVE_ABOUT: &str = "The search pauses each client before each of its instructions. The search tries every pause duration that changes the order of events.";
 pub const PROVE_STOP: &str = "Stop";
 pub const PROVE_AGAIN: &str = "Try every pause again";
 pub const PROVE_ON: &str = "Go on";
@@ -15,8 +14,7 @@ pub const CHECKED: &str = "Check";
 pub const DO_HARM: &str = "Pauses that do harm";
 pub const KINDS_OF_HARM: [&str; 5] =
     ["corruption", "lost update", "half-finished update", "invariant broken", "duplicate work"];
-pub const TOKEN_IS_NOT_ALL: &str = "Some pauses do harm despite the token check. The check only \
-    orders the writes of two holders. The check ignores reads and does not make a critical section \
+pub const TOKEN_IS_NOT_ALL: &str = "Some pauses do harm despite the token check. The check only keeps an old holder from writing after a newer one. The check ignores reads and does not make a critical section \
     atomic.";
 
 /// A check's name in the table.

@@ -15,10 +15,9 @@ pub const PRINT: &str = "Print hand-out";
 pub const TEACHER: &str = "Teacher’s sheet";
 pub const COPIED: &str = "Copied.";
 pub const NOT_COPIED: &str =
-    "The browser did not allow copying. Select the text and copy it with the keyboard:";
+    "The browser blocked copying. Select the text and copy it with the keyboard:";
 pub const LINK_COPIED: &str = "Link copied.";
-pub const LINK_NOT_COPIED: &str =
-    "The browser did not allow copying. Press “Share” to see the link.";
+pub const LINK_NOT_COPIED: &str = "The browser blocked copying. Press “Share” to see the link.";
 
 pub fn saved_as(name: &str) -> String {
     format!("Saved as {name}.")

@@ -21,7 +21,7 @@ pub const ONE_TASK: &str = "Only its task";
 pub const SPEED_OF_CLOCKS: &str = "Clock speed";
 pub const WAY_TO: &str = "Its link to";
 pub const DOWN: &str = "This node is down.";
-pub const PROGRAM_OVER: &str = "Its program has finished.";
+pub const PROGRAM_OVER: &str = "This node has finished its program.";
 
 pub fn stopped_until(moment: &str) -> String {
     format!("This node is already paused until {moment}.")

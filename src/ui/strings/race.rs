@@ -14,4 +14,4 @@ pub const RACE_LEGEND: &str = "What the columns mean";
 pub const RACE_STORY: &str = "How each design works";
 pub const RACE_PRINT: &str = "Print";
 pub const RACE_NOT_COPIED: &str =
-    "The browser did not allow copying. Copy the link from the address bar instead.";
+    "The browser blocked copying. Copy the link from the address bar instead.";

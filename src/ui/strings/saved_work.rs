@@ -16,7 +16,7 @@ pub const DISCARD: &str = "Discard it and start over";
 
 pub fn keeps_foreign(why: &str) -> String {
     format!(
-        "The work saved in this browser cannot be read ({why}). Lockscope will not overwrite that \
+        "Lockscope cannot read the work that you saved in this browser ({why}). Lockscope will not overwrite that \
          work, so new runs and answers last only until you close the page."
     )
 }

@@ -5,7 +5,7 @@ use crate::sim::Micros;
 
 pub const TOO_LONG_TO_SEARCH: &str = "This run is too long to search. Shorten the run first.";
 pub const NO_LENGTH: &str = "This edit has no duration, so there is nothing to vary.";
-pub const CANNOT_RUN: &str = "The run cannot be simulated with a different duration.";
+pub const CANNOT_RUN: &str = "Lockscope cannot simulate the run with a different duration.";
 pub const ALWAYS_HARM: &str = "This run does harm even when the fault lasts 0 s.";
 pub const YET_REJECTED: &str =
     "The extra millisecond only determines whether the resource rejects the write.";
