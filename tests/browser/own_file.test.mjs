@@ -85,7 +85,7 @@ test("a reader that does not arrive is reported, and the next try works", page(a
   for (missing of [/worker\.js$/, /_bg\.wasm$/]) {
     const tab = await open(START, { url: server.url });
     await choose(tab, SCENARIO);
-    await told(tab, "did not load");
+    await told(tab, "failed to load");
     missing = null;
     await choose(tab, SCENARIO);
     await shows(tab, SCENARIO);
