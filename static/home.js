@@ -1,8 +1,13 @@
 // The start page's script. It switches the views, shows the reader's progress and restores their place.
-// boot.js decides between the start page and a lesson, and reports each decision as a `route` event.
+// boot.js follows the address, and reports each change as a `route` event.
+
+import { loadAhead } from "./loader.js";
+import { saveForOffline } from "./offline.js";
+import { ROOT, lessonOf, urlOf } from "./site.js";
 
 const WORDS = {
   done: "Done",
+  offline: "Ready offline",
   goOn: (title) => `Go on with “${title}”`,
   unknown: (what, name) => `There is no ${what} “${name}” here. The link may be cut off. Here are the lessons.`,
 };
@@ -41,15 +46,6 @@ function cardToGoOnWith() {
   return [...lessonCards.slice(Math.max(last, 0)), ...lessonCards].find((card) => !isDone(card));
 }
 
-/** Keeps the part at which the reader left a lesson, for "Go on with". */
-function rememberPart(address) {
-  const [route, query] = new URL(address).hash.split("?");
-  if (!route.startsWith("#/lesson/")) return;
-  const part = new URLSearchParams(query).get("part");
-  tryStorage(() => (part ? localStorage.setItem(LAST_PART_KEY, `${route}?part=${part}`) : localStorage.removeItem(LAST_PART_KEY)));
-  showProgress();
-}
-
 function showProgress() {
   for (const card of home.querySelectorAll(".card-link[data-lesson]")) {
     card.querySelector(".card-done")?.remove();
@@ -60,7 +56,8 @@ function showProgress() {
   if (!startButton) return;
   const card = cardToGoOnWith();
   const lastPart = tryStorage(() => localStorage.getItem(LAST_PART_KEY));
-  startButton.href = card && lastPart?.startsWith(`${card.dataset.route}?`) ? lastPart : (card ?? startButton).dataset.route;
+  const route = `#/lesson/${(card ?? startButton).dataset.lesson}`;
+  startButton.href = urlOf(card && lastPart?.startsWith(`${route}?`) ? lastPart : route);
   startButton.textContent = card ? WORDS.goOn(card.querySelector(".card-title").textContent) : firstVisitText;
 }
 
@@ -75,9 +72,11 @@ let routed;
 /** For each view's fragment: its scroll position, and the index of the link by which the reader left it. */
 const places = savedPlaces() ?? {};
 
-/** A static page replaces this document, so the places wait in storage until the reader comes back. */
+/** A lesson's page replaces this document, so the places wait in storage until the reader comes back. */
 function savedPlaces() {
-  const isReturn = performance.getEntriesByType("navigation")[0]?.type === "back_forward" || !views.has(fragment());
+  const type = performance.getEntriesByType("navigation")[0]?.type;
+  const fromLesson = type === "navigate" && document.referrer.startsWith(`${ROOT}lessons/`);
+  const isReturn = type === "back_forward" || fromLesson || !views.has(fragment());
   return isReturn ? tryStorage(() => JSON.parse(sessionStorage.getItem(PLACES_KEY))) : null;
 }
 
@@ -116,18 +115,24 @@ function showView(view) {
   document.title = view === views.get(LESSONS) ? "Lockscope" : `${view.querySelector("h1").textContent} · Lockscope`;
 }
 
-function onRoute({ detail: { lessonId } }) {
+let prepared;
+
+/** Uses the time in which the reader chooses: first for the program, then for all other files. */
+async function prepareLessons() {
+  await loadAhead();
+  if (await saveForOffline()) home.querySelector("#offline").textContent = WORDS.offline;
+}
+
+function onRoute() {
   const isFirstRoute = routed === undefined;
   routed = fragment();
-  if (home.isConnected) {
-    const view = views.get(routed) ?? views.get(LESSONS);
-    showView(view);
-    explainUnknownAddress(lessonId);
-    showProgress();
-    restorePlace(view, isFirstRoute);
-  } else if (indexOfLesson(lessonId) >= 0) {
-    tryStorage(() => localStorage.setItem(LAST_LESSON_KEY, lessonId));
-  }
+  if (!home.isConnected) return;
+  const view = views.get(routed) ?? views.get(LESSONS);
+  showView(view);
+  explainUnknownAddress(lessonOf(routed)?.id);
+  showProgress();
+  restorePlace(view, isFirstRoute);
+  prepared ??= prepareLessons();
 }
 
 /** Tells the lesson page the reader's path, so that "Next lesson" follows it. Each line has an id and a title. */
@@ -145,16 +150,16 @@ function onClick({ target }) {
   rememberPath();
 }
 
-// The ids and the static links serve readers without scripts. An id would make the browser scroll by itself.
+// The ids serve readers without scripts. An id would make the browser scroll by itself.
 for (const view of views.values()) view.removeAttribute("id");
-for (const link of home.querySelectorAll("[data-route]")) link.href = link.dataset.route;
+// A theme or the class view in the address holds for the lessons too.
+for (const link of location.search ? home.querySelectorAll("a[data-lesson]") : []) link.search = location.search;
 showView(views.get(fragment()) ?? views.get(LESSONS));
 
-home.addEventListener("route", onRoute);
+addEventListener("route", onRoute);
 home.addEventListener("click", onClick);
 addEventListener("scroll", () => rememberPlace(), { passive: true });
 addEventListener("pagehide", () => tryStorage(() => sessionStorage.setItem(PLACES_KEY, JSON.stringify(places))));
-addEventListener("hashchange", ({ oldURL }) => oldURL && rememberPart(oldURL));
-addEventListener("pagehide", () => rememberPart(location.href));
-// The reader may finish a lesson in another tab.
+// The reader may finish a lesson in another tab, or while the browser keeps this page for Back.
+addEventListener("pageshow", showProgress);
 addEventListener("storage", showProgress);

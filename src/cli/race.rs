@@ -52,7 +52,7 @@ fn carry_out(arguments: &[&str]) -> Result<String, Report> {
         return Err(Report::refused(standings.invalid.iter().map(scoreboard::invalid).collect()));
     }
     let link = Link { lesson: lesson.id.clone(), seed: given.seed, ..Link::default() };
-    let sheet = RaceSheet { lesson, race, root: "", link };
+    let sheet = RaceSheet { lesson, race, is_static: false, link };
     Ok(write(&sheet, &faults, &standings, &RaceSearch::finished(lesson, race)))
 }
 

@@ -89,7 +89,7 @@ fn carry_out(options: &RunOptions<'_>) -> Report {
         Ok(compiled) => {
             let run = Run::of(compiled);
             match options.why {
-                None => Report::done(printed(&run, options.format)),
+                None => printed(&run, options.format),
                 Some(event) => match anchor(&run, event) {
                     Ok(id) => Report::done(narrate::why_text(&run, id)),
                     Err(message) => Report::refused(vec![format!("--why \"{event}\": {message}")]),
@@ -100,13 +100,16 @@ fn carry_out(options: &RunOptions<'_>) -> Report {
     }
 }
 
-fn printed(run: &Run, format: Option<&str>) -> String {
-    let Some(format) = format else { return narrate::folded_log(run) };
-    match format {
+fn printed(run: &Run, format: Option<&str>) -> Report {
+    let Some(format) = format else { return Report::done(narrate::folded_log(run)) };
+    let out = match format {
         "json" => format!("{:#}\n", narrate::json(run)),
         "mermaid" => narrate::mermaid(run),
         "svg" => diagram::svg(run, &diagram::layout(run, &diagram::Layout::default())),
         "markdown" => narrate::markdown(run),
         _ => narrate::log(run),
-    }
+    };
+    let is_too_long = format == "mermaid" && !narrate::fits_mermaid(&out);
+    let warning = is_too_long.then(|| narrate::TOO_LONG_FOR_MERMAID.into());
+    Report { errors: warning.into_iter().collect(), ..Report::done(out) }
 }

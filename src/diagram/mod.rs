@@ -32,7 +32,7 @@ mod topology;
 pub use hit_test::hit;
 pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};
-pub use paint::crop::{Still, blank, still};
+pub use paint::crop::{Still, blank, still, uncovered};
 pub use paint::header::header;
 pub use paint::legend::help_legend;
 pub use paint::pointers::{question_mark, ring};

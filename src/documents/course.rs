@@ -8,6 +8,8 @@ use crate::lesson::Lesson;
 #[derive(Default, Debug, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Course {
+    /// The site's public address. Most link previews need it to find their picture.
+    pub address: Option<String>,
     pub(super) start: Option<Start>,
     pub(super) groups: Vec<Group>,
     pub(super) paths: Vec<LearningPath>,
@@ -51,6 +53,9 @@ impl Course {
     /// Parses the text of a course file.
     pub fn parse(text: &str) -> Result<Course, String> {
         let course: Course = toml::from_str(text).map_err(|error| error.to_string())?;
+        if let Some(address) = course.address.as_ref().filter(|a| !a.starts_with("http")) {
+            return Err(format!("found the address `{address}`, expected one with `https://`"));
+        }
         for (index, LearningPath { id, .. }) in course.paths.iter().enumerate() {
             if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
                 return Err(format!(

@@ -136,7 +136,7 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
     };
     let link =
         said("a", "", see_moment(&narrate::moment(at))).with("href", address(prose.lesson, to));
-    Some(tag("p", "quiet screen", [link]))
+    Some(tag("p", "quiet screen needs-program", [link]))
 }
 
 /// Crops the diagram to the time since the previous frame, plus a little context.

@@ -18,6 +18,8 @@ mod film_strip;
 mod handout;
 #[cfg(not(target_arch = "wasm32"))]
 mod html;
+#[cfg(not(target_arch = "wasm32"))]
+mod opening;
 mod prose;
 mod questions;
 mod race;
@@ -43,6 +45,8 @@ pub use film_strip::{Frame, WIDTH, story};
 pub use handout::{handout, patterns, reported, story_handout};
 #[cfg(not(target_arch = "wasm32"))]
 pub use html::html;
+#[cfg(not(target_arch = "wasm32"))]
+pub use opening::Opening;
 pub use race::{RaceSheet, race_legend};
 #[cfg(not(target_arch = "wasm32"))]
 pub use read_and_print::lesson_page;
@@ -51,6 +55,6 @@ pub use scenes::{PrintedRun, heading};
 #[cfg(not(target_arch = "wasm32"))]
 pub use start_page::start_page;
 #[cfg(not(target_arch = "wasm32"))]
-pub use static_page::Shell;
+pub use static_page::{BUILD_TAGS, Shell};
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::{teacher, teacher_page};

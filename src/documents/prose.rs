@@ -31,7 +31,7 @@ pub fn run_link(lesson: &Lesson, variant: &str) -> Link {
 /// The URL of a link, relative to a lesson's static page. The URL is tied to the edition, because
 /// paper and bookmarks outlive it.
 pub fn address(lesson: &Lesson, link: Link) -> String {
-    format!("../{}", link.of_edition(lesson.edition).write_plain())
+    link.of_edition(lesson.edition).write_for_page()
 }
 
 /// The renderer for a lesson's prose. `links` is false for paper.

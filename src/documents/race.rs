@@ -20,8 +20,8 @@ pub struct RaceSheet<'l> {
     pub lesson: &'l Lesson,
     /// The lesson's race.
     pub race: &'l Race,
-    /// The path from the document to the simulation.
-    pub root: &'static str,
+    /// Whether the links stand on a static page. Otherwise they are routes for the program.
+    pub is_static: bool,
     /// What all links share: the lesson, its source and the seed.
     pub link: Link,
 }
@@ -44,7 +44,7 @@ impl RaceSheet<'_> {
 
     fn url(&self, link: Link) -> String {
         let link = if link.own_file { link } else { link.of_edition(self.lesson.edition) };
-        format!("{}{}", self.root, link.write_plain())
+        if self.is_static { link.write_for_page() } else { link.write_plain() }
     }
 
     /// The design's title, as a link to the end of its run.

@@ -1,14 +1,16 @@
-//! A lesson's “Read and print” page. Any browser shows it without WebAssembly or scripts.
+//! A lesson's page. Any browser shows its words and pictures, without WebAssembly or scripts.
+//! Where the program runs, it takes the page over.
 
 use super::cards::{self, SHOW_ANSWER};
 use super::debate::{self, RunLinks};
 use super::film_strip::LOG;
-use super::handout::{exercises, log, opening, solutions, sources, told};
+use super::handout::{exercises, log, opening, patterns, solutions, sources, told};
+use super::opening::{Opening, first_screen, trouble_note};
 use super::prose::{Prose, address, plain, said, tag};
 use super::questions::{NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says};
 use super::race::{RaceSheet, race_legend};
 use super::scenes::Scenes;
-use super::static_page::{Shell, page};
+use super::static_page::{Shell, document, header, page};
 use super::teacher::TEACHER;
 use super::{real_server, scoreboard};
 use crate::diagram::Element;
@@ -17,17 +19,30 @@ use crate::run::Link;
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
-const PRINT_NOTE: &str = "this page prints as a hand-out with room to draw. The answers to its \
-    questions are on a separate page.";
+const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get a hand-out with room to draw. The \
+    answers are on a separate sheet.";
 const OPEN_RACE: &str = "Change these faults in the simulation";
 const DECIDE_FIRST: &str = "Decide first";
 
 /// A lesson's static page: prose with film strips, questions and log. Printing adds the pages for
-/// drawing, questions and answers.
-pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
+/// drawing, questions and answers. The page of an outdated edition is only text.
+pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'_>) -> String {
+    if lesson.newest_edition.is_some() {
+        return page(shell, &lesson.title, &lesson.hook, text(lesson, None));
+    }
+    let text = tag("div", "", [header(shell), text(lesson, Some(trouble_note()))]);
+    let static_part = tag("div", "static-part", [patterns()])
+        .holding(first.map(|first| first_screen(lesson, first, shell)))
+        .holding([text.with("id", "read")]);
+    let app = tag("div", "", []).with("id", "app").with("hidden", "");
+    document(shell, &lesson.title, &lesson.hook, [static_part, app])
+}
+
+fn text(lesson: &Lesson, note: Option<Element>) -> Element {
     let (prose, scenes) = (Prose { lesson, links: true }, Scenes::of(lesson));
     let (story, asked) = (scenes.story(), PrintedQuestion::of(lesson, &scenes.runs));
-    let main = tag("main", "handout site", opening(prose))
+    tag("main", "handout site", note)
+        .holding(opening(prose))
         .holding(outdated(lesson))
         .holding([ways(lesson)])
         .holding(race(lesson))
@@ -41,14 +56,13 @@ pub fn lesson_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
         .holding(sources(prose))
         .holding([recall(lesson)])
         .holding(log(&story).map(|log| folded(LOG, log)))
-        .holding(solutions(lesson, &asked));
-    page(shell, &lesson.title, &lesson.hook, main)
+        .holding(solutions(lesson, &asked))
 }
 
 /// The scoreboard of each ready script. Only the first has pictures, which keeps the page short.
 fn race(lesson: &Lesson) -> Vec<Element> {
     let Some(race) = &lesson.race else { return Vec::new() };
-    let sheet = RaceSheet { lesson, race, root: "../", link: opening_link(lesson) };
+    let sheet = RaceSheet { lesson, race, is_static: true, link: opening_link(lesson) };
     let counts = RaceSearch::finished(lesson, race);
     let sections = race.scripts.iter().enumerate().map(|(index, script)| {
         let standings = Standings::of(lesson, race, &script.edits);
@@ -58,7 +72,7 @@ fn race(lesson: &Lesson) -> Vec<Element> {
         let details = (index == 0).then(|| [race_legend(), sheet.pictures(&standings)]);
         tag("section", "", [said("h2", "", &script.title), words])
             .holding([sheet.scoreboard(&script.title, &standings, &counts)])
-            .holding([tag("p", "race-ways screen", [open])])
+            .holding([tag("p", "race-ways screen needs-program", [open])])
             .holding(details.into_iter().flatten())
     });
     sections.collect()
@@ -68,7 +82,7 @@ fn race(lesson: &Lesson) -> Vec<Element> {
 fn outdated(lesson: &Lesson) -> Option<Element> {
     let newest = said("a", "", format!("Read edition {}", lesson.newest_edition?));
     let own = plain(format!("This is edition {}. ", lesson.edition));
-    Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html", lesson.id))]))
+    Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html#read", lesson.id))]))
 }
 
 fn opening_link(lesson: &Lesson) -> Link {
@@ -76,21 +90,12 @@ fn opening_link(lesson: &Lesson) -> Link {
 }
 
 fn ways(lesson: &Lesson) -> Element {
-    let link = |to: String, text: &str| said("a", "", text).with("href", to);
-    let open = link(address(lesson, opening_link(lesson)), OPEN);
-    if lesson.report.is_some() {
-        return tag("p", "ways screen", [open]);
-    }
-    tag(
-        "p",
-        "ways screen",
-        [
-            open,
-            plain(" · "),
-            link(format!("{}-teacher.html", lesson.stem()), TEACHER),
-            plain(format!(" · {}", PRINT_NOTE)),
-        ],
-    )
+    let open =
+        said("a", "open needs-program", OPEN).with("href", address(lesson, opening_link(lesson)));
+    let teacher = said("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
+    tag("p", "ways screen", [open])
+        .holding(lesson.report.is_none().then_some(teacher))
+        .holding([said("span", "", PRINT_NOTE)])
 }
 
 /// The predictions, each with an answer that stays collapsed until the learner opens it.

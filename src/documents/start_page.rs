@@ -1,7 +1,6 @@
 //! Renders the views of the start page: lessons, learning paths, cases and material for teachers.
 //!
-//! The page works without scripts. A view's id is its URL fragment, so `:target` selects it, and a
-//! lesson's link leads to its static page. `static/home.js` points each link to its `data-route`.
+//! The page works without scripts. A view's id is its URL fragment, so `:target` selects it.
 
 use super::course::{Course, LearningPath};
 use super::html::html;
@@ -9,6 +8,7 @@ use super::prose::{said, tag};
 use super::teacher::TEACHER;
 use crate::diagram::Element;
 use crate::lesson::Lesson;
+use crate::run::Link;
 
 const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
@@ -89,11 +89,10 @@ fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
         row(lesson).holding([
             labelled(lesson_link(lesson, true), PRESENT, lesson),
             teacher_link(lesson),
-            labelled(static_link(lesson), READ, lesson),
+            labelled(text_link(lesson), READ, lesson),
         ])
     });
-    let cases =
-        cases.iter().map(|case| row(case).holding([labelled(static_link(case), READ, case)]));
+    let cases = cases.iter().map(|case| row(case).holding([labelled(text_link(case), READ, case)]));
     view("/teachers", "For teachers", TEACHERS_LEAD)
         .holding(section("Lessons", "material", lessons))
         .holding(section("Reported cases", "material", cases))
@@ -131,16 +130,15 @@ fn card(link: Element, title: &str, hook: &str, facts: String) -> Element {
     tag("li", "", [link.with("class", "card-link").holding(words)])
 }
 
-fn static_link(lesson: &Lesson) -> Element {
-    tag("a", "", []).with("href", format!("lessons/{}.html", lesson.id))
+fn text_link(lesson: &Lesson) -> Element {
+    tag("a", "", []).with("href", format!("lessons/{}.html#read", lesson.id))
 }
 
-/// The route names no edition, so it opens the newest.
+/// The link names no edition, so it opens the newest.
 fn lesson_link(lesson: &Lesson, present: bool) -> Element {
-    let query = if present { "?present=1" } else { "" };
-    static_link(lesson)
-        .with("data-lesson", &lesson.id)
-        .with("data-route", format!("#/lesson/{}{query}", lesson.id))
+    let link = Link { lesson: lesson.id.clone(), present, ..Link::default() };
+    let href = format!("lessons/{}", link.write_for_page());
+    tag("a", "", []).with("href", href).with("data-lesson", &lesson.id)
 }
 
 fn teacher_link(lesson: &Lesson) -> Element {

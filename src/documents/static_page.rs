@@ -5,8 +5,13 @@ use super::html::html;
 use super::prose::{said, tag};
 use crate::diagram::Element;
 
-/// The Content Security Policy. These pages run no code.
-const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
+/// Stands at the end of each page's head. The site build puts its own tags there.
+pub const BUILD_TAGS: &str = "<!--build-->";
+
+/// The Content Security Policy. `index.html` has the same one, and explains it.
+const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; \
+    connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
+    base-uri 'none'; form-action 'none'";
 
 /// The URLs that all static pages share.
 #[derive(Clone, Debug)]
@@ -19,28 +24,46 @@ pub struct Shell<'s> {
     pub home: &'s str,
 }
 
+/// A page with a header above `main`.
 pub(super) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -> String {
-    let meta = |name: &str, content: &str| {
-        Element::new("meta").with("name", name).with("content", content)
+    document(shell, title, about, [header(shell), patterns(), main])
+}
+
+/// The logo, as a link to the start page.
+pub(super) fn header(shell: &Shell<'_>) -> Element {
+    let frame = Element::new("rect").with("x", 1.5).with("y", 1.5).with("rx", 4.5);
+    let wave = Element::new("path").with("d", "M4 14.5h3.5v-6h4.5v8h4v-6h4");
+    let logo = tag("svg", "logo", [frame.with("width", 21).with("height", 21), wave]);
+    let logo = logo.with("viewBox", "0 0 24 24").with("width", 24).with("height", 24);
+    let brand = [logo.with("aria-hidden", "true"), said("span", "", "Lockscope")];
+    tag("header", "top", [tag("a", "brand", brand).with("href", shell.home)])
+}
+
+/// A page with this body. `title` and `about` also make the preview of a link to it.
+pub(super) fn document(
+    shell: &Shell<'_>,
+    title: &str,
+    about: &str,
+    body: impl IntoIterator<Item = Element>,
+) -> String {
+    let meta = |kind, name: &str, content: &str| {
+        Element::new("meta").with(kind, name).with("content", content)
     };
-    let policy = Element::new("meta").with("http-equiv", "Content-Security-Policy");
     let link = |rel: &str, to: &str| Element::new("link").with("rel", rel).with("href", to);
-    let head = tag(
-        "head",
-        "",
-        [
-            Element::new("meta").with("charset", "utf-8"),
-            policy.with("content", POLICY),
-            meta("viewport", "width=device-width, initial-scale=1"),
-            meta("color-scheme", "light dark"),
-            meta("description", about),
-            said("title", "", format!("{title} · Lockscope")),
-            link("icon", shell.icon).with("type", "image/svg+xml"),
-            link("stylesheet", shell.style),
-        ],
-    );
-    let home = said("a", "brand", "Lockscope").with("href", shell.home);
-    let body = tag("body", "", [tag("header", "top", [home]), patterns(), main]);
-    let document = tag("html", "", [head, body]).with("lang", "en");
-    format!("<!DOCTYPE html>\n{}\n", html(&document))
+    let head = [
+        Element::new("meta").with("charset", "utf-8"),
+        meta("http-equiv", "Content-Security-Policy", POLICY),
+        meta("name", "viewport", "width=device-width, initial-scale=1, viewport-fit=cover"),
+        meta("name", "color-scheme", "light dark"),
+        said("title", "", format!("{title} · Lockscope")),
+        link("stylesheet", shell.style),
+        link("icon", shell.icon).with("type", "image/svg+xml"),
+        meta("name", "description", about),
+        meta("property", "og:type", "website"),
+        meta("property", "og:site_name", "Lockscope"),
+        meta("property", "og:title", title),
+        meta("property", "og:description", about),
+    ];
+    let (head, body): (String, _) = (head.iter().map(html).collect(), html(&tag("body", "", body)));
+    format!("<!DOCTYPE html>\n<html lang=\"en\"><head>{head}{BUILD_TAGS}</head>{body}</html>\n")
 }

@@ -168,7 +168,20 @@ impl Assertion {
         Ok(Assertion(form))
     }
 
-    /// Checks the assertion against a run.
+    /// Checks the assertion against a run, or against the search that starts from it.
+    ///
+    /// # Errors
+    /// The assertion fails. The message gives the actual result.
+    pub fn test_with_searches(&self, run: &Run) -> Result<(), String> {
+        match &self.0 {
+            AssertionForm::Pauses { harmful, tried } => pauses_do_harm(*harmful, *tried, run),
+            AssertionForm::Crashes { harmful, tried } => crashes_do_harm(*harmful, *tried, run),
+            AssertionForm::AfterEveryCrash(expr) => try_crashes(run, &mut |run| holds(expr, run)),
+            _ => self.test(run),
+        }
+    }
+
+    /// Checks the assertion against a run. The page calls only this, and so downloads no search.
     ///
     /// # Errors
     /// The assertion fails. The message gives the actual result.
@@ -188,9 +201,9 @@ impl Assertion {
             },
             AssertionForm::Happen(events) => happen(events, run),
             AssertionForm::Setting(key, value) => set(key, value, run),
-            AssertionForm::Pauses { harmful, tried } => pauses_do_harm(*harmful, *tried, run),
-            AssertionForm::Crashes { harmful, tried } => crashes_do_harm(*harmful, *tried, run),
-            AssertionForm::AfterEveryCrash(expr) => try_crashes(run, &mut |run| holds(expr, run)),
+            AssertionForm::Pauses { .. }
+            | AssertionForm::Crashes { .. }
+            | AssertionForm::AfterEveryCrash(_) => Err("only `expect` takes a search".into()),
             AssertionForm::Without(without) => {
                 without.broken_by(run).map_or(Ok(()), |edit| Err(format!("`{edit}` happened")))
             }

@@ -1,6 +1,7 @@
 //! The names and definitions of the verdict figures and metrics that assertions can use.
 
 use crate::judge::Judgement;
+use crate::sim::reference;
 
 /// A figure that assertions can name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,11 +15,11 @@ pub struct Figure {
 }
 
 const fn verdict(key: &'static str, about: &'static str) -> Figure {
-    Figure { key, verdict: true, about }
+    Figure { key, verdict: true, about: reference(about) }
 }
 
 const fn metric(key: &'static str, about: &'static str) -> Figure {
-    Figure { key, verdict: false, about }
+    Figure { key, verdict: false, about: reference(about) }
 }
 
 /// All figures, in the order of the documentation. Spans are in microseconds.

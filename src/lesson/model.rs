@@ -461,6 +461,12 @@ impl Lesson {
         self.variants.iter().find(|v| v.name == name)
     }
 
+    /// The names of the systems that the lesson's variants simulate. A name may repeat.
+    pub fn systems(&self) -> impl Iterator<Item = &str> {
+        let others = self.variants.iter().filter_map(|variant| variant.system.as_deref());
+        std::iter::once(self.scenario.system.as_str()).chain(others)
+    }
+
     /// The lesson's scenario with the variant's overrides applied.
     ///
     /// A variant with a system inherits no settings, tables or gateway. It inherits the clients only

@@ -1,6 +1,8 @@
 //! Parses packed lessons without `serde_json`, which saves about 20 kB of gzipped download. The
 //! serde attributes of the lesson types define the format. A test compares both parsers.
 
+use std::fmt::Display;
+
 use super::debate::{DebatePoint, Pin, PointRun, Ruling};
 use super::exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 use super::model::{
@@ -21,160 +23,176 @@ use crate::systems::Basis;
 /// # Errors
 /// The text has an unexpected value. The message says where.
 pub fn unpack(text: &str) -> Result<Lesson, String> {
-    Lesson::read(&Json::parse(text)?)
+    let mut problem = Problem(None);
+    let lesson = Lesson::read(&Json::parse(text)?, &mut problem);
+    problem.0.map_or(Ok(lesson), Err)
+}
+
+/// The first unexpected value. Reading goes on with a stand-in after it, because an early return
+/// from each field would double the code of this file.
+struct Problem(Option<String>);
+
+impl Problem {
+    /// Notes what should have stood here, and passes the stand-in on.
+    fn expected<T>(&mut self, what: &str, stand_in: T) -> T {
+        self.note("expected ", what);
+        stand_in
+    }
+
+    fn note(&mut self, verb: &str, what: &str) {
+        self.0.get_or_insert_with(|| [verb, what].concat());
+    }
+
+    /// Takes over a problem that was found inside a field or a list entry.
+    fn inside(&mut self, name: &dyn Display, inner: Problem) {
+        if let Some(wrong) = inner.0 {
+            self.note(&format!("{name}: "), &wrong);
+        }
+    }
 }
 
 trait Packed: Sized {
-    fn read(json: &Json) -> Result<Self, String>;
+    /// Whether a field of this type may be missing. It is then read from `null`.
+    const OPTIONAL: bool = false;
 
-    /// The default for a missing field, or `None` if the field is required.
-    fn missing() -> Option<Self> {
-        None
+    fn read(json: &Json, problem: &mut Problem) -> Self;
+}
+
+fn entry<T: Packed>(name: &dyn Display, json: &Json, problem: &mut Problem) -> T {
+    let mut inner = Problem(None);
+    let value = T::read(json, &mut inner);
+    problem.inside(name, inner);
+    value
+}
+
+fn field<T: Packed>(json: &Json, name: &str, problem: &mut Problem) -> T {
+    if let Some(value) = json.get(name) {
+        return entry(&name, value, problem);
     }
-}
-
-fn expected<T>(what: &str) -> Result<T, String> {
-    Err(format!("expected {what}"))
-}
-
-/// Prefixes an error with the enclosing field name or index.
-fn inside(name: &str, wrong: String) -> String {
-    format!("{name}: {wrong}")
-}
-
-fn field<T: Packed>(json: &Json, name: &str, default: Option<T>) -> Result<T, String> {
-    match json.get(name) {
-        Some(value) => T::read(value).map_err(|wrong| inside(name, wrong)),
-        None => default.or_else(T::missing).ok_or_else(|| inside(name, "it is missing".into())),
+    if !T::OPTIONAL {
+        problem.note(name, ": it is missing");
     }
+    T::read(&Json::Null, &mut Problem(None))
 }
 
-fn list(json: &Json) -> Result<&[Json], String> {
+fn list<'j>(json: &'j Json, problem: &mut Problem) -> &'j [Json] {
     match json {
-        Json::List(values) => Ok(values),
-        _ => expected("a list"),
+        Json::List(values) => values,
+        _ => problem.expected("a list", &[]),
     }
 }
 
 /// Reads an object with one field as an enum variant's name and payload.
-fn case(json: &Json) -> Result<(&str, &Json), String> {
+fn case<'j>(json: &'j Json, problem: &mut Problem) -> (&'j str, &'j Json) {
     match json {
-        Json::Object(fields) if fields.len() == 1 => Ok((&fields[0].0, &fields[0].1)),
-        _ => expected("an object with one field"),
+        Json::Object(fields) if fields.len() == 1 => (&fields[0].0, &fields[0].1),
+        _ => problem.expected("an object with one field", ("", json)),
     }
 }
 
 impl Packed for String {
-    fn read(json: &Json) -> Result<String, String> {
+    fn read(json: &Json, problem: &mut Problem) -> String {
         match json {
-            Json::Text(text) => Ok(text.clone()),
-            _ => expected("text"),
+            Json::Text(text) => text.clone(),
+            _ => problem.expected("text", String::new()),
         }
     }
 }
 
 impl Packed for bool {
-    fn read(json: &Json) -> Result<bool, String> {
-        match json {
-            Json::Bool(yes) => Ok(*yes),
-            _ => expected("true or false"),
-        }
-    }
+    const OPTIONAL: bool = true;
 
-    fn missing() -> Option<bool> {
-        Some(false)
+    fn read(json: &Json, problem: &mut Problem) -> bool {
+        match json {
+            Json::Bool(yes) => *yes,
+            _ => problem.expected("true or false", false),
+        }
     }
 }
 
 impl Packed for u64 {
-    fn read(json: &Json) -> Result<u64, String> {
+    fn read(json: &Json, problem: &mut Problem) -> u64 {
         match json {
-            Json::Number(number) => Ok(*number),
-            _ => expected("a whole number from 0"),
+            Json::Number(number) => *number,
+            _ => problem.expected("a whole number from 0", 0),
         }
     }
 }
 
 impl Packed for u32 {
-    fn read(json: &Json) -> Result<u32, String> {
-        u64::read(json)?.try_into().or_else(|_| expected("a smaller number"))
+    fn read(json: &Json, problem: &mut Problem) -> u32 {
+        u64::read(json, problem)
+            .try_into()
+            .unwrap_or_else(|_| problem.expected("a smaller number", 0))
     }
 }
 
 impl Packed for i64 {
-    fn read(json: &Json) -> Result<i64, String> {
-        match json {
-            Json::Negative(number) => Ok(*number),
-            _ => u64::read(json)?.try_into().or_else(|_| expected("a smaller number")),
+    fn read(json: &Json, problem: &mut Problem) -> i64 {
+        if let Json::Negative(number) = json {
+            return *number;
         }
+        u64::read(json, problem)
+            .try_into()
+            .unwrap_or_else(|_| problem.expected("a smaller number", 0))
     }
 }
 
 impl<T: Packed> Packed for Vec<T> {
-    fn read(json: &Json) -> Result<Vec<T>, String> {
-        let mut out = Vec::new();
-        for (index, value) in list(json)?.iter().enumerate() {
-            out.push(T::read(value).map_err(|wrong| inside(&index.to_string(), wrong))?);
-        }
-        Ok(out)
-    }
+    const OPTIONAL: bool = true;
 
-    fn missing() -> Option<Vec<T>> {
-        Some(Vec::new())
+    fn read(json: &Json, problem: &mut Problem) -> Vec<T> {
+        let mut out = Vec::new();
+        for (index, value) in list(json, problem).iter().enumerate() {
+            out.push(entry(&index, value, problem));
+        }
+        out
     }
 }
 
 impl<T: Packed> Packed for Option<T> {
-    fn read(json: &Json) -> Result<Option<T>, String> {
-        match json {
-            Json::Null => Ok(None),
-            value => T::read(value).map(Some),
-        }
-    }
+    const OPTIONAL: bool = true;
 
-    fn missing() -> Option<Option<T>> {
-        Some(None)
+    fn read(json: &Json, problem: &mut Problem) -> Option<T> {
+        (!matches!(json, Json::Null)).then(|| T::read(json, problem))
     }
 }
 
 impl<A: Packed, B: Packed> Packed for (A, B) {
-    fn read(json: &Json) -> Result<(A, B), String> {
-        match list(json)? {
-            [a, b] => Ok((A::read(a)?, B::read(b)?)),
-            _ => expected("two values"),
-        }
+    fn read(json: &Json, problem: &mut Problem) -> (A, B) {
+        let (a, b) = match list(json, problem) {
+            [a, b] => (a, b),
+            _ => problem.expected("two values", (&Json::Null, &Json::Null)),
+        };
+        (A::read(a, problem), B::read(b, problem))
     }
 }
 
 impl<T: Packed> Packed for Table<String, T> {
-    fn read(json: &Json) -> Result<Table<String, T>, String> {
-        let Json::Object(fields) = json else { return expected("an object") };
-        let mut table = Table::new();
-        for (name, value) in fields {
-            table.insert(name.clone(), T::read(value).map_err(|wrong| inside(name, wrong))?);
-        }
-        Ok(table)
-    }
+    const OPTIONAL: bool = true;
 
-    fn missing() -> Option<Table<String, T>> {
-        Some(Table::new())
+    fn read(json: &Json, problem: &mut Problem) -> Table<String, T> {
+        let mut table = Table::new();
+        let Json::Object(fields) = json else { return problem.expected("an object", table) };
+        for (name, value) in fields {
+            table.insert(name.clone(), entry(name, value, problem));
+        }
+        table
     }
 }
 
 impl Packed for SourceText {
-    fn read(json: &Json) -> Result<SourceText, String> {
-        Ok(SourceText { text: String::read(json)?, place: SourcePosition::default() })
+    fn read(json: &Json, problem: &mut Problem) -> SourceText {
+        SourceText { text: String::read(json, problem), place: SourcePosition::default() }
     }
 }
 
 /// Packed lessons never contain the teacher's notes.
 impl Packed for Teach {
-    fn read(_: &Json) -> Result<Teach, String> {
-        expected("nothing")
-    }
+    const OPTIONAL: bool = true;
 
-    fn missing() -> Option<Teach> {
-        Some(Teach::default())
+    fn read(_: &Json, problem: &mut Problem) -> Teach {
+        problem.expected("nothing", Teach::default())
     }
 }
 
@@ -183,13 +201,16 @@ impl Packed for Teach {
 macro_rules! packed {
     ($($name:ident { $($field:ident $(= $key:literal)? $(: $default:expr)?),* $(,)? })*) => {$(
         impl Packed for $name {
-            fn read(json: &Json) -> Result<$name, String> {
-                Ok($name { $($field: field(json, packed!(@ $field $($key)?), None$(.or(Some($default)))?)?),* })
+            fn read(json: &Json, problem: &mut Problem) -> $name {
+                $name { $($field: packed!(@ json problem $field $(= $key)? $(: $default)?)),* }
             }
         }
     )*};
-    (@ $field:ident) => { stringify!($field) };
-    (@ $field:ident $key:literal) => { $key };
+    (@ $json:ident $problem:ident $field:ident) => { field($json, stringify!($field), $problem) };
+    (@ $json:ident $problem:ident $field:ident = $key:literal) => { field($json, $key, $problem) };
+    (@ $json:ident $problem:ident $field:ident : $default:expr) => {
+        field::<Option<_>>($json, stringify!($field), $problem).unwrap_or($default)
+    };
 }
 
 packed! {
@@ -228,10 +249,10 @@ packed! {
 macro_rules! words {
     ($($name:ident { $($word:literal = $case:ident),* $(,)? })*) => {$(
         impl Packed for $name {
-            fn read(json: &Json) -> Result<$name, String> {
+            fn read(json: &Json, problem: &mut Problem) -> $name {
                 match json {
-                    $(Json::Text(word) if word == $word => Ok($name::$case),)*
-                    _ => expected(concat!("one of", $(" ", $word),*)),
+                    $(Json::Text(word) if word == $word => $name::$case,)*
+                    _ => problem.expected(concat!("one of", $(" ", $word),*), [$($name::$case),*][0]),
                 }
             }
         }
@@ -248,48 +269,49 @@ words! {
 }
 
 impl Packed for Block {
-    fn read(json: &Json) -> Result<Block, String> {
-        let (kind, value) = case(json)?;
-        let block = match kind {
-            "paragraph" => Packed::read(value).map(Block::Paragraph),
-            "list" => Packed::read(value).map(Block::List),
-            "steps" => Packed::read(value).map(Block::Steps),
-            "code" => Packed::read(value).map(Block::Code),
-            "quote" => Packed::read(value).map(Block::Quote),
-            _ => expected("a kind of block"),
-        };
-        block.map_err(|wrong| inside(kind, wrong))
+    fn read(json: &Json, problem: &mut Problem) -> Block {
+        let (kind, value) = case(json, problem);
+        match kind {
+            "paragraph" => Block::Paragraph(entry(&kind, value, problem)),
+            "list" => Block::List(entry(&kind, value, problem)),
+            "steps" => Block::Steps(entry(&kind, value, problem)),
+            "code" => Block::Code(entry(&kind, value, problem)),
+            "quote" => Block::Quote(entry(&kind, value, problem)),
+            _ => problem.expected("a kind of block", Block::Code(String::new())),
+        }
     }
 }
 
 impl Packed for Inline {
-    fn read(json: &Json) -> Result<Inline, String> {
-        let (kind, value) = case(json)?;
-        let inline = match kind {
-            "text" => Packed::read(value).map(Inline::Text),
-            "emphasis" => Packed::read(value).map(Inline::Emphasis),
-            "strong" => Packed::read(value).map(Inline::Strong),
-            "code" => Packed::read(value).map(Inline::Code),
-            "link" => <(LinkTarget, Vec<Inline>)>::read(value).map(|(to, of)| Inline::Link(to, of)),
-            "evidence" => Packed::read(value).map(Inline::Evidence),
-            _ => expected("a kind of inline text"),
-        };
-        inline.map_err(|wrong| inside(kind, wrong))
+    fn read(json: &Json, problem: &mut Problem) -> Inline {
+        let (kind, value) = case(json, problem);
+        match kind {
+            "text" => Inline::Text(entry(&kind, value, problem)),
+            "emphasis" => Inline::Emphasis(entry(&kind, value, problem)),
+            "strong" => Inline::Strong(entry(&kind, value, problem)),
+            "code" => Inline::Code(entry(&kind, value, problem)),
+            "link" => {
+                let (target, words) = entry(&kind, value, problem);
+                Inline::Link(target, words)
+            }
+            "evidence" => Inline::Evidence(entry(&kind, value, problem)),
+            _ => problem.expected("a kind of inline text", Inline::Text(String::new())),
+        }
     }
 }
 
 impl Packed for LinkTarget {
-    fn read(json: &Json) -> Result<LinkTarget, String> {
-        let (kind, value) = case(json)?;
-        let id = String::read(value)?;
+    fn read(json: &Json, problem: &mut Problem) -> LinkTarget {
+        let (kind, value) = case(json, problem);
+        let id = String::read(value, problem);
         match kind {
-            "beat" => Ok(LinkTarget::Beat(id)),
-            "lesson" => Ok(LinkTarget::Lesson(id)),
-            "run" => Ok(LinkTarget::Run(id)),
-            "live" => Ok(LinkTarget::Live(id)),
-            "search" => Ok(LinkTarget::Search(id)),
-            "level" => Packed::read(value).map(LinkTarget::Level),
-            _ => expected("a kind of link"),
+            "beat" => LinkTarget::Beat(id),
+            "lesson" => LinkTarget::Lesson(id),
+            "run" => LinkTarget::Run(id),
+            "live" => LinkTarget::Live(id),
+            "search" => LinkTarget::Search(id),
+            "level" => LinkTarget::Level(Packed::read(value, problem)),
+            _ => problem.expected("a kind of link", LinkTarget::Beat(id)),
         }
     }
 }

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::format::one_line;
 use super::headline::headline;
-use super::mermaid::mermaid;
+use super::mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
 use super::terminal_log::{event_table, listed_counts, notes};
 use crate::run::Run;
 
@@ -37,7 +37,12 @@ pub fn markdown(run: &Run) -> String {
     for note in notes(run) {
         let _ = write!(text, "\nNote: {note}\n");
     }
-    let _ = write!(text, "\n## Diagram\n\n{}", fenced("mermaid", &mermaid(run)));
+    text.push_str("\n## Diagram\n\n");
+    let diagram = mermaid(run);
+    if !fits_mermaid(&diagram) {
+        let _ = write!(text, "Note: {TOO_LONG_FOR_MERMAID}\n\n");
+    }
+    text.push_str(&fenced("mermaid", &diagram));
     let _ = write!(text, "\n## Log\n\n{}", fenced("text", &event_table(run)));
     text
 }

@@ -14,6 +14,15 @@ use crate::judge::{
 use crate::run::{NodeKind, Run};
 use crate::sim::{EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
 
+/// The warning for a diagram that does not [fit](fits_mermaid).
+pub const TOO_LONG_FOR_MERMAID: &str = "Mermaid will not draw this diagram, because it has more than \
+    50,000 characters. Raise Mermaid’s setting maxTextSize, or use the SVG export.";
+
+/// Whether a diagram is within Mermaid's default `maxTextSize`, which counts UTF-16 units.
+pub fn fits_mermaid(diagram: &str) -> bool {
+    diagram.encode_utf16().count() <= 50_000
+}
+
 /// Renders a run as a Mermaid sequence diagram, with participants in lane order. Requests are solid
 /// arrows, replies are dashed, and lost messages end in a cross. Other events are notes.
 pub fn mermaid(run: &Run) -> String {

@@ -41,7 +41,7 @@ pub use headline::{Headline, Tone, headline, headline_at};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
 pub use json::json;
 pub use markdown::markdown;
-pub use mermaid::mermaid;
+pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
 pub use perspective::{
     message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
     worth_telling,

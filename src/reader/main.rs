@@ -6,6 +6,7 @@
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub fn read(name: &str, bytes: &[u8]) -> String {
+    lockscope::systems::Registry::link_all();
     lockscope::lesson::read_for_page(name, bytes)
 }
 

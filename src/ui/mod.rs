@@ -16,4 +16,4 @@ mod browser;
 mod view;
 
 #[cfg(target_arch = "wasm32")]
-pub use view::start;
+pub use view::{WORKBENCH_CHUNK, WorkbenchChunk, start};

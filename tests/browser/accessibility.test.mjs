@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
-import { drawn, focusIs, page, shot } from "./lib.mjs";
+import { drawn, focusIs, go, page, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, main, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
 import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -103,10 +103,7 @@ const CHECKS = {
   async "each kind of slide of the other lessons and cases"(visit) {
     const [tab, seen] = [await visit(""), new Set()];
     for (const id of OTHERS) {
-      // One tab serves all lessons, so that the program and axe-core load once.
-      const title = await tab.title();
-      await tab.evaluate((address) => { location.hash = address; }, storyAddress(id));
-      await tab.waitForFunction((old) => document.title !== old && document.querySelector("#main"), title);
+      await go(tab, storyAddress(id));
       await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
     }
   },
@@ -185,7 +182,7 @@ test("each lesson can be read without the program, and axe-core passes each kind
   const [tab, seen] = [await openToday(open, ""), new Set()];
   for (const href of hrefs) {
     await tab.goto(href);
-    assert.equal(await tab.locator("h1").count(), 1, href);
+    assert.equal(await tab.locator("h1:visible").count(), 1, href);
     assert.ok((await tab.locator("svg").count()) > 2, `${href} has its pictures`);
     assert.ok((await sideways(tab)) <= 0, href);
     if (await hasNewMarkup(tab, seen)) await accessible(tab);

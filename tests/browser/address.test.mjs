@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { RACE, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
-import { page, passes } from "./lib.mjs";
+import { below, page, passes } from "./lib.mjs";
 import { slide } from "./story.mjs";
 import { openTools } from "./workbench.mjs";
 
@@ -39,7 +39,7 @@ test("the link to this step is copied, and that is shown and said", page(async (
   const link = await tab.evaluate(() => navigator.clipboard.readText());
   // The address follows later; the copied link does not wait for it.
   await tab.waitForURL(link);
-  const other = await openLesson(open, new URL(link).hash);
+  const other = await openLesson(open, below(link));
   assert.deepEqual([await step(other), await hash(other)], [await step(tab), await hash(tab)]);
   await tab.locator(".notice").waitFor({ state: "detached" });
 

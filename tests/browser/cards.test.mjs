@@ -67,7 +67,7 @@ test("in class the cards follow the story, one after the other", page(async ({ o
 }));
 
 test("on paper the cards are a page to cut up, and the answers are on another", page(async ({ open }) => {
-  const tab = await open("lessons/efficiency-or-correctness.html", { started: false });
+  const tab = await open("lessons/efficiency-or-correctness.html#read", { started: false });
   assert.equal(await tab.locator(".cut").filter({ visible: true }).count(), 0);
   await tab.emulateMedia({ media: "print" });
   assert.equal(await tab.locator(".cut").filter({ visible: true }).count(), 12);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, openLesson, sideways, stage, step } from "./lesson_page.mjs";
-import { focusIs, page, running } from "./lib.mjs";
+import { focusIs, go, page, running } from "./lib.mjs";
 import { eachSlide, nextSlide, reaches, slide } from "./story.mjs";
 
 /** The font size of every visible word. In a diagram it includes the scale. */
@@ -84,8 +84,7 @@ test("the class view takes a key as soon as it appears", page(async ({ open }) =
       view.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
     }).observe(document, { childList: true, subtree: true });
   });
-  await tab.goto(`${tab.url()}${RACE}?part=granted&present=1`);
-  await tab.reload();
+  await go(tab, `${RACE}?part=granted&present=1`);
   await reaches(tab, "paused");
 }));
 

@@ -133,7 +133,7 @@ test("in class the points follow the story, each with its deciding event in sigh
 }));
 
 test("on paper the debate is a table, and so are designs against attacks; without a program, too", page(async ({ open }) => {
-  for (const path of ["lessons/redlock-under-fire.html", "lessons/redlock-under-fire-teacher.html"]) {
+  for (const path of ["lessons/redlock-under-fire.html#read", "lessons/redlock-under-fire-teacher.html"]) {
     const tab = await open(path, { started: false });
     assert.equal(await tab.locator(".claims .point").count(), 13);
     assert.match(await tab.locator(".pinned").innerText(), /All but “The resource compares versions”[\s\S]*falls off[\s\S]*All of these[\s\S]*stays/);

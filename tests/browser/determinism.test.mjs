@@ -109,7 +109,7 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
       if (!script) continue;
       const { id, edits, own, drawn, hash, command } = script;
       const list = edits.map((e) => encodeURIComponent(e)).join(";");
-      await tab.evaluate((where) => { location.hash = where; }, `#/lesson/${id}?seed=${own}&edits=${list}`);
+      await tab.goto(new URL(`${id}.html#seed=${own}&edits=${list}`, tab.url()).href);
       const same = (wanted) => document.querySelector(".stage")?.getAttribute("data-run-hash") === wanted;
       await tab.waitForFunction(same, hash, { timeout: 8000 }).catch(async () => {
         const here = await tab.locator(".stage").getAttribute("data-run-hash");
@@ -117,7 +117,7 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
         assert.fail(`natively ${hash}, here ${here}: lockscope ${command} --format json\nreplay with: ${replay}`);
       });
       // The page writes its own address a little later; the next one must not come in between.
-      await tab.waitForFunction(() => location.hash.includes("?v="));
+      await tab.waitForFunction(() => location.hash.startsWith("#v="));
       tried += 1;
       hashes.add(hash);
       drawn.forEach(({ kind }) => kinds.add(kind));

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits, hash, openLesson } from "./lesson_page.mjs";
-import { LESSONS, ROOT, focusIs, page, passes, shot } from "./lib.mjs";
+import { LESSONS, ROOT, below, focusIs, page, passes, shot } from "./lib.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -233,7 +233,7 @@ test("the millisecond is found in a moment, with both runs, and it is the comman
   assert.match(await verdict(tab), /^Lost update/);
   assert.deepEqual(await edits(tab), [`pause client-a before write#1 for ${harmful}ms`]);
   assert.equal(await hash(tab), (await native(`pause client-a before write#1 for ${harmful}ms`)).hash);
-  const other = await lesson(open, tab.url().slice(tab.url().indexOf("#")));
+  const other = await lesson(open, below(tab.url()));
   assert.equal(await hash(other), await hash(tab), "the address brings the same run");
 }));
 

@@ -35,7 +35,7 @@ test("a link to a run opens the first edition, which leads to the newest", page(
 test("a reload keeps an untouched edition", page(async ({ open }) => {
   for (const [query, run] of [["?edition=1", first], ["", newest]]) {
     const tab = await open(LESSON + query, { url });
-    await tab.waitForFunction(() => location.hash.includes("?v="));
+    await tab.waitForURL(query ? /#v=/ : /\.html$/);
     await tab.reload();
     await shows(tab, run);
   }
@@ -50,7 +50,7 @@ test("an unknown edition is explained", page(async ({ open }) => {
 
 test("the static page of an earlier edition opens that edition", page(async ({ open }) => {
   const tab = await open("lessons/lease-expiration.1.html", { url, started: false });
-  await tab.locator(`a[href^="../${LESSON}"]`).first().click();
+  await tab.locator('a[href="lease-expiration.html#edition=1"]').first().click();
   await shows(tab, first);
 }));
 

@@ -7,5 +7,5 @@ export default [
   js.configs.recommended,
   // Tests need the browser's globals too, for the functions that they evaluate in the page.
   { languageOptions: { globals: globals.browser } },
-  { files: ["tests/browser/**"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["tests/browser/**", "xtask/**"], languageOptions: { globals: globals.nodeBuiltin } },
 ];

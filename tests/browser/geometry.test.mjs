@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { page } from "./lib.mjs";
+import { go, page } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
 /** Runs in the page. Names what is not wholly in sight. */
@@ -40,9 +40,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
     for (const id of size === "phone" ? [...LESSON_IDS, ...CASE_IDS] : LESSON_IDS) {
-      await tab.evaluate((address) => { location.hash = address; }, storyAddress(id));
-      await tab.locator('#lesson:not([data-slide="story.end"]) #main:focus').waitFor();
-      await tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+      await go(tab, storyAddress(id));
       const { controls, words } = await tab.evaluate(firstSight);
       if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);
       await eachSlide(tab, async (slide) => {

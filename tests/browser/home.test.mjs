@@ -52,7 +52,7 @@ test("each lesson is one tab stop and links to its bare address", page(async ({ 
   await cards(tab).first().focus();
   for (const card of await cards(tab).all()) {
     assert.ok(await hasFocus(card));
-    assert.match(await card.getAttribute("href"), /^#\/lesson\/[a-z0-9-]+$/);
+    assert.match(await card.getAttribute("href"), /^lessons\/[a-z0-9-]+\.html$/);
     await tab.keyboard.press("Tab");
   }
   assert.equal(new Set(await hrefs(cards(tab))).size, await cards(tab).count());
@@ -60,11 +60,12 @@ test("each lesson is one tab stop and links to its bare address", page(async ({ 
 
 test("the main button goes on with the last lesson, or with the next one that is not done", page(async ({ open }) => {
   const tab = await open("", { url });
-  const ids = (await hrefs(cards(tab))).map((href) => href.split("/").at(-1));
+  const ids = (await hrefs(cards(tab))).map((href) => /([a-z0-9-]+)\.html$/.exec(href)[1]);
   await enterLesson(tab, cards(tab).nth(-2));
   await tab.goBack();
+  await running(tab);
   for (const [done, id] of [ids.at(-2), ids.at(-1), ids[0]].entries()) {
-    assert.equal(await link(tab, /^Go on with/).getAttribute("href"), `#/lesson/${id}`);
+    assert.equal(await link(tab, /^Go on with/).getAttribute("href"), `${url}lessons/${id}.html`);
     assert.equal(await link(tab, /min Done$/).count(), done);
     await finish(tab, id);
     await tab.reload();
@@ -85,6 +86,7 @@ test("a return from a lesson restores scroll position and focus", page(async ({ 
     await enterLesson(tab, card);
     await goBack();
     await viewIs(tab, TITLE);
+    await running(tab);
     assert.equal(await scrolled(tab), top);
     assert.ok(await hasFocus(card));
   }
@@ -102,7 +104,7 @@ test("each door opens its path, and the class path opens for the projector", pag
   }
   await link(tab, "Ten minutes in class").click();
   await viewIs(tab, "Ten minutes in class");
-  assert.deepEqual(await hrefs(cards(tab)), ["#/lesson/break-it?present=1", "#/lesson/fencing-tokens?present=1"]);
+  assert.deepEqual(await hrefs(cards(tab)), ["lessons/break-it.html#present=1", "lessons/fencing-tokens.html#present=1"]);
   await link(tab, "Teacher’s sheet").last().click();
   await tab.waitForURL(/fencing-tokens-teacher\.html$/);
   await tab.goBack();

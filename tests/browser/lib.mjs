@@ -34,6 +34,7 @@ export const TYPES = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
   ".json": "application/json",
+  ".png": "image/png",
   ".svg": "image/svg+xml",
   ".wasm": "application/wasm",
 };
@@ -77,6 +78,27 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
   return { origin, url: origin + SUB_PATH, close };
 }
 
+// ---- Addresses -----------------------------------------------------------------------------------------------------
+
+/**
+ * The address of a route, below the site's folder. `#/lesson/ID?QUERY` leads to `lessons/ID.html#QUERY`.
+ * The site makes the same step by a redirect. Tests skip that, except those of old addresses.
+ */
+function addressOf(route) {
+  const [, id, query] = /^#\/lesson\/([a-z0-9-]+)(?:\?(.*))?$/.exec(route) ?? [];
+  const hasPage = id && !/\bfile=1/.test(query) && existsSync(join(DIST, `lessons/${id}.html`));
+  return hasPage ? `lessons/${id}.html${query ? `#${query}` : ""}` : route;
+}
+
+/** The part of a URL below the site's folder. `open` takes it. */
+export const below = (url) => url.slice(url.indexOf(SUB_PATH) + SUB_PATH.length);
+
+/** Takes an open tab to a route of its site, and waits for the new page. */
+export async function go(tab, route) {
+  await tab.goto(new URL(SUB_PATH + addressOf(route), tab.url()).href);
+  await running(tab);
+}
+
 // ---- Browser -------------------------------------------------------------------------------------------------------
 
 export function chromiumPath() {
@@ -101,12 +123,13 @@ const QUIET = [
 // Chromium refuses its sandbox to root, who runs the tests in most containers.
 const SANDBOX = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
+const launchOptions = () => ({ executablePath: chromiumPath(), args: [...QUIET, ...SANDBOX], chromiumSandbox: SANDBOX.length === 0 });
+
 /** Starts a headless Chromium. */
-export const launch = () => chromium.launch({
-  executablePath: chromiumPath(),
-  args: [...QUIET, ...SANDBOX],
-  chromiumSandbox: SANDBOX.length === 0,
-});
+export const launch = () => chromium.launch(launchOptions());
+
+/** Starts a headless Chromium that keeps its storage and caches in a folder. */
+export const launchWithProfile = (folder, options) => chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
 
 let shared;
 
@@ -135,9 +158,13 @@ after(async () => {
 export async function drawn(tab) {
   const finished = tab.evaluate(async () => {
     const flush = () => dispatchEvent(new PointerEvent("pointerdown"));
+    const nextTask = () => new Promise((next) => { setTimeout(next); });
+    flush();
+    // The first tool waits for the workbench's code.
+    while (document.querySelector(".notice.waiting")) await nextTask();
     flush();
     // The page moves the focus in the next task.
-    await new Promise((next) => { setTimeout(next); });
+    await nextTask();
     flush();
   });
   // A press may lead to another page, or close this one: then there is nothing to wait for.
@@ -177,9 +204,9 @@ function waitAfterInput(tab) {
 // ---- Pages ---------------------------------------------------------------------------------------------------------
 
 /** Records a page's errors and requests in `trouble`, and blocks other origins. */
-async function watch(context, origin, trouble) {
+async function watch(context, origins, trouble) {
   await context.route(
-    (url) => url.origin !== origin && !["data:", "blob:"].includes(url.protocol),
+    (url) => !origins.includes(url.origin) && !["data:", "blob:"].includes(url.protocol),
     (route) => {
       trouble.foreign.push(route.request().url());
       return route.abort();
@@ -196,8 +223,8 @@ async function watch(context, origin, trouble) {
  * Wraps a test of the page. The test gets
  *
  * - `open(hash, options)`: opens the page in a fresh profile and waits until the program runs (unless
- *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server)
- *   and whatever else a Playwright context takes;
+ *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server),
+ *   `alsoAllow` (a second origin of the test) and whatever else a Playwright context takes;
  * - `trouble`: `errors`, `foreign` and `requests` so far. A test that provokes an error empties `trouble.errors`.
  */
 export function page(body) {
@@ -206,18 +233,20 @@ export function page(body) {
     const contexts = [];
     // One place for all contexts, so that a test may open the page more than once.
     const trouble = { errors: [], foreign: [], requests: [] };
-    const open = async (hash = "", { url = server.url, started = true, ...options } = {}) => {
+    const open = async (hash = "", { url = server.url, started = true, alsoAllow, ...options } = {}) => {
       const context = await browser.newContext({
         viewport: { width: 1280, height: 800 },
         colorScheme: "light",
         reducedMotion: "no-preference",
+        // Each profile would save the whole site. `offline.test.mjs` lets the service worker run.
+        serviceWorkers: "block",
         ...options,
       });
       contexts.push(context);
       if (options.javaScriptEnabled !== false) context.on("page", waitAfterInput);
-      await watch(context, new URL(url).origin, trouble);
+      await watch(context, [new URL(url).origin, alsoAllow], trouble);
       const tab = await context.newPage();
-      await tab.goto(url + hash);
+      await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
       return tab;
     };
@@ -234,9 +263,10 @@ export function page(body) {
 /** Waits until the start page or a lesson is ready. A failed start fails at once, with its message. */
 export async function running(tab) {
   const state = await tab.waitForFunction(() => {
-    const problem = document.querySelector("#loading-problem p, dialog.panic textarea");
+    const problem = document.querySelector("#loading-problem:not(:empty), dialog.panic textarea");
     if (problem) return problem.value ?? problem.textContent;
-    if (document.querySelector("#home")) return "running";
+    // The start page also stands for a moment before it leads an old address to its lesson.
+    if (document.querySelector(location.hash.startsWith("#/lesson/") ? "#unknown:not([hidden])" : "#home")) return "running";
     // A lesson takes the focus once it listens to keys.
     const listens = document.querySelector("#lesson, #race") && document.activeElement !== document.body;
     return listens || document.querySelector("#app .page [role=alert]") ? "running" : false;

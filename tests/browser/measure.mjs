@@ -3,27 +3,12 @@
 //
 //     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd]
 
-import { createServer } from "node:http";
-import { readFile } from "node:fs/promises";
-import { extname, join } from "node:path";
-import { gzipSync } from "node:zlib";
-import { TESTED, TYPES, launch } from "./lib.mjs";
+import { DIST, TESTED, launch } from "./lib.mjs";
+import { compressingHost, slowDown } from "./slow_line.mjs";
 import { showTools, tool } from "./workbench.mjs";
 
-/** A static host that compresses, as real ones do; `change` may rewrite a file on its way. */
-async function host(change = (_, text) => text) {
-  const server = createServer(async (request, response) => {
-    const path = new URL(request.url, "http://x").pathname;
-    const name = path === "/" ? "index.html" : path.slice(1);
-    const file = await readFile(join(TESTED, name)).catch(() => null);
-    if (!file) return response.writeHead(404).end();
-    const body = name.endsWith(".json") ? Buffer.from(change(name, file.toString())) : file;
-    response.writeHead(200, { "Content-Type": TYPES[extname(name)] ?? "text/plain", "Content-Encoding": "gzip" });
-    response.end(gzipSync(body, { level: 9 }));
-  });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return { url: `http://127.0.0.1:${server.address().port}/`, close: () => server.close() };
-}
+/** Serves the released lessons, so that figures of different versions compare. */
+const host = (change) => compressingHost(TESTED, change);
 
 const percentile = (values, share) => {
   const sorted = [...values].sort((a, b) => a - b);
@@ -33,25 +18,41 @@ const percentile = (values, share) => {
 const browser = await launch();
 const wide = { viewport: { width: 1280, height: 800 } };
 
-/** Opens an address with 1.6 Mbit/s, a round trip of 150 ms and a quarter of the CPU speed. */
-async function slowly(url, ready) {
+/** Runs in the page before its scripts. Presses the main button as soon as it exists, and notes when the story reacts. */
+function pressAtOnce() {
+  new MutationObserver((_, observer) => {
+    const button = document.querySelector("#main");
+    if (!button) return;
+    observer.disconnect();
+    const label = button.textContent;
+    new MutationObserver(() => { globalThis.works ??= button.textContent === label ? undefined : Date.now(); })
+      .observe(button, { subtree: true, childList: true, characterData: true });
+    setTimeout(() => button.click());
+  }).observe(document, { subtree: true, childList: true });
+}
+
+/**
+ * Opens an address on the slow line, with an empty cache or after some time on the start page.
+ * Returns the milliseconds until the first paint and until the main button has worked.
+ */
+async function slowly(site, address, secondsAtHome) {
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
-  const session = await context.newCDPSession(tab);
-  await session.send("Network.enable");
-  await session.send("Network.emulateNetworkConditions", {
-    offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8,
-  });
-  await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+  await tab.addInitScript(pressAtOnce);
+  // This starts the tab's process, which a visitor's browser has at hand.
+  await tab.goto(`${site.url}favicon.svg`);
+  await slowDown(tab);
+  if (secondsAtHome) await tab.goto(site.url).then(() => tab.waitForTimeout(secondsAtHome * 1000));
   const start = Date.now();
-  await tab.goto(url, { waitUntil: "commit" });
-  await ready(tab);
-  const usable = Date.now() - start;
-  // A page can be usable before the browser reports its first paint.
-  const painted = await tab.waitForFunction(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
-  const text = await painted.jsonValue();
+  await tab.goto(site.url + address, { waitUntil: "commit" });
+  if (address) await tab.locator("#main").waitFor({ timeout: 60_000 });
+  const times = await tab.waitForFunction((isLesson) => {
+    const paint = performance.getEntriesByName("first-contentful-paint")[0];
+    return paint && (globalThis.works || !isLesson) && [performance.timeOrigin + paint.startTime, globalThis.works];
+  }, address !== "", { polling: 100 });
+  const [paint, works] = (await times.jsonValue()).map((time) => time - start);
   await context.close();
-  return { text: Math.round(text), usable };
+  return { paint, works };
 }
 
 /** Script time per frame in ms. Stops at the end of the lesson or after `most` ms. */
@@ -161,16 +162,22 @@ const SELECT = `
 
 const parts = {
   async line() {
-    const site = await host();
-    const home = await slowly(site.url, (tab) => tab.locator(".card-link").first().waitFor());
-    console.log(`start page on a slow line: text after ${home.text} ms, links after ${home.usable} ms`);
-    const lesson = await slowly(`${site.url}#/lesson/lease-expiration`, async (tab) => {
-      await tab.locator(".stage").waitFor({ timeout: 60_000 });
-      await tab.keyboard.press("ArrowRight");
-      await tab.locator('.stage[data-step="1"]').waitFor();
-    });
-    console.log(`lesson on a slow line: text after ${lesson.text} ms, first step after ${lesson.usable} ms`);
-    site.close();
+    const site = await compressingHost(DIST);
+    for (const [what, address, secondsAtHome] of [
+      ["the start page", ""],
+      ["the first lesson", "lessons/break-it.html"],
+      ["the first lesson, by its old address", "#/lesson/break-it"],
+      ["the first lesson, after 4 s on the start page", "lessons/break-it.html", 4],
+      ["a lesson on Redlock", "lessons/redlock.html"],
+      ["a lesson on ZooKeeper", "lessons/zookeeper-recipe.html"],
+    ]) {
+      // The first visit also makes the host compress the files.
+      const visits = [];
+      for (let visit = 0; visit < 6; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
+      const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
+      console.log(`${what}: first paint after ${median("paint")} s${address && `, main button after ${median("works")} s`}`);
+    }
+    await site.close();
   },
   async frames() {
     const third = await host((name, text) => {
@@ -180,7 +187,7 @@ const parts = {
       return JSON.stringify(lesson);
     });
     for (const speed of ["1×", "4×"]) {
-      const { lanes, times } = await frames(`${third.url}#/lesson/lease-expiration`, speed);
+      const { lanes, times } = await frames(`${third.url}lessons/lease-expiration.html`, speed);
       told(`${lanes} lanes at ${speed}`, times);
     }
     third.close();
@@ -198,7 +205,7 @@ const parts = {
       Object.assign(lesson, { beats: [], predictions: [], tasks: [] });
       return JSON.stringify(lesson);
     });
-    const eleven = await opened(`${long.url}#/lesson/lease-expiration`);
+    const eleven = await opened(`${long.url}lessons/lease-expiration.html`);
     const { tab } = eleven;
     await tab.locator("#lesson").focus();
     await tab.keyboard.press("End");
@@ -228,7 +235,7 @@ const parts = {
   },
   async crowd() {
     const crowd = await host();
-    const fifty = await opened(`${crowd.url}#/lesson/herd?run=fifty`);
+    const fifty = await opened(`${crowd.url}lessons/herd.html#run=fifty`);
     console.log(`fifty clients on five servers: open after ${fifty.shown} ms`);
     let most = 0;
     await many(fifty, "scrubbing them", 300, SCRUB);
@@ -239,7 +246,7 @@ const parts = {
     }
     console.log(`at most ${most} DOM nodes at sixty places of it, at rest`);
     await many(fifty, "stepping back", 40, STEP_BACK);
-    const crowded = await frames(`${crowd.url}#/lesson/herd?run=fifty`, "1×", 20_000);
+    const crowded = await frames(`${crowd.url}lessons/herd.html#run=fifty`, "1×", 20_000);
     told("playing them at 1×", crowded.times);
     crowd.close();
   },

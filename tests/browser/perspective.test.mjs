@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, heard, sideways } from "./lesson_page.mjs";
-import { focusIs, page, shot } from "./lib.mjs";
+import { below, focusIs, page, shot } from "./lib.mjs";
 import { openTools } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration?run=fixed&event=200";
@@ -103,7 +103,7 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   assert.match(await heard(tab), /^\d+\.\d+ s\. /);
   // The address holds the perspective, so a reload or a link restores it.
   await tab.waitForFunction(() => location.hash.includes("view=as-client-a"));
-  const same = await inspect(open, await tab.evaluate(() => location.hash));
+  const same = await inspect(open, below(tab.url()));
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
   await tab.keyboard.press("Escape");
   await hears(tab, "You can see all nodes again");
@@ -134,7 +134,7 @@ test("the topology is one key away, in the address, and fits a phone", page(asyn
   await accessible(tab);
   await shot(tab, "topology");
   for (const options of [PHONE, { viewport: { width: 390, height: 844 }, colorScheme: "dark" }]) {
-    const phone = await inspect(open, await tab.evaluate(() => location.hash), options);
+    const phone = await inspect(open, below(tab.url()), options);
     await phone.getByRole("img", { name: /^Topology, step/ }).waitFor();
     assert.ok((await sideways(phone)) <= 0);
     const box = phone.locator("#stage");

@@ -33,8 +33,7 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
     const real = globalThis.requestAnimationFrame.bind(globalThis);
     globalThis.requestAnimationFrame = (call) => { globalThis.framesAsked++; return real(call); };
   });
-  await tab.goto(tab.url() + RACE);
-  await tab.reload();
+  await tab.goto(`${tab.url()}lessons/lease-expiration.html`);
   await stage(tab).waitFor();
   await passes(tab, 3000);
   assert.equal(await step(tab), 0);

@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { page, shot } from "./lib.mjs";
+import { below, page, shot } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
 const MORE_LESSONS = ["why-a-mutex-does-not-stretch", "efficiency-or-correctness", "ask-the-resource"];
-const PAGES = [...LESSONS, ...MORE_LESSONS].flatMap((id) => [`lessons/${id}.html`, `lessons/${id}-teacher.html`]);
+const PAGES = [...LESSONS, ...MORE_LESSONS].flatMap((id) => [`lessons/${id}.html#read`, `lessons/${id}-teacher.html`]);
 const still = { javaScriptEnabled: false, started: false };
 
 /** Opens a static page by its path below the start page. */
@@ -26,13 +26,14 @@ test("each lesson can be read without scripts, picture by picture", page(async (
     // Answers stay hidden until the reader opens them. The print version stays hidden on screen.
     assert.equal(await shown(tab, "details[open]").count(), 0);
     assert.equal(await shown(tab, ".leaf").count(), 0);
-    const way = await tab.getByRole("link", { name: "Open the simulation" }).getAttribute("href");
-    assert.equal(way, `../#/lesson/${id}?edition=1`);
+    assert.equal(await shown(tab, "h1").count(), 1);
+    assert.equal(await shown(tab, ".ways").getByText(/^Print this page/).count(), 1);
+    assert.equal(await tab.getByRole("link", { name: /simulation/ }).count(), 0, "no link leads nowhere");
     // The patterns are there: a hatched bar is more than its outline.
-    const fill = await tab.locator(".h-stale").first().evaluate((bar) => getComputedStyle(bar).fill);
+    const fill = await tab.locator(".frame .h-stale").first().evaluate((bar) => getComputedStyle(bar).fill);
     assert.match(fill, /#hatch-stale/);
   }
-  assert.equal(trouble.requests.filter((url) => /\.(wasm|m?js)$/.test(url)).length, 0);
+  assert.equal(trouble.requests.filter((url) => /\.wasm$|\/program-/.test(url)).length, 0);
 }));
 
 test("the start page leads to the lessons before the program is there", page(async ({ open }) => {
@@ -54,7 +55,7 @@ test("the pages without the program have no accessibility violations, light and 
       await accessible(tab, { rules: { "target-size": { enabled: true } } });
       const over = await tab.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(over <= 0, `${path} scrolls sideways by ${over} px`);
-      if (path.includes("fencing")) await shot(tab, `read-${path.replaceAll(/[/.]/g, "-")}-${colorScheme}`);
+      if (path.includes("fencing")) await shot(tab, `read-${path.replaceAll(/[/.#]/g, "-")}-${colorScheme}`);
     }
   }
 }));
@@ -63,19 +64,19 @@ test("the teacher’s sheet leads to the moments of its script", page(async ({ o
   const tab = await read(open, "lessons/lease-expiration-teacher.html");
   const ways = await tab.locator(".script a").evaluateAll((links) => links.map((a) => a.getAttribute("href")));
   assert.ok(ways.length >= 3, `${ways}`);
-  for (const way of ways) assert.match(way, /^\.\.\/#\/lesson\/lease-expiration\?(run=[a-z-]+&)?event=\d+&part=[a-z0-9-]+&present=1$/);
+  for (const way of ways) assert.match(way, /^lease-expiration\.html#(run=[a-z-]+&)?event=\d+&part=[a-z0-9-]+&present=1$/);
   await tab.locator(".script a").nth(1).click();
   await tab.waitForFunction(() => document.querySelector(".lesson"));
 }));
 
 const paper = async (tab) => {
   await tab.emulateMedia({ media: "print" });
-  await tab.locator(".lesson > .handout").waitFor();
+  await tab.locator(".lesson > .handout, .stand-in .handout").waitFor();
 };
 
 test("a lesson prints as its film strip, and nothing of it is in the page otherwise", page(async ({ open }) => {
-  const tab = await open("#/lesson/lease-expiration", { colorScheme: "dark" });
-  await tab.locator("#lesson").waitFor();
+  const tab = await open("#/lesson/lease-expiration?part=granted", { colorScheme: "dark" });
+  await tab.locator("#workbench").waitFor({ state: "attached" });
   const nodes = () => tab.evaluate(() => document.querySelectorAll("*").length);
   const before = await nodes();
   assert.equal(await tab.locator(".handout").count(), 0);
@@ -110,7 +111,7 @@ test("the first, a later and the last slide print the whole story, as the static
 
 test("a run of one’s own prints with what was done to it and what was decided", page(async ({ open }) => {
   const tab = await open("#/lesson/break-it?edits=at+1s+pause+client-a+for+3s;at+6s+crash+client-b");
-  await tab.locator("#lesson").waitFor();
+  await tab.locator("#workbench").waitFor({ state: "attached" });
   await paper(tab);
   assert.equal(await tab.locator(".handout .scene").count(), 1);
   const words = await tab.locator(".handout").innerText();
@@ -147,7 +148,7 @@ test("Share prints the hand-out and leads to the teacher’s sheet", page(async 
   });
   await tab.getByRole("button", { name: "Share" }).click();
   const sheet = tab.getByRole("link", { name: "Teacher’s sheet" });
-  assert.equal(await sheet.getAttribute("href"), "lessons/break-it-teacher.html");
+  assert.equal(below(await sheet.getAttribute("href")), "lessons/break-it-teacher.html");
   await tab.getByRole("button", { name: "Print hand-out" }).click();
   const frames = await tab.evaluate(() => globalThis.printed);
   assert.ok(frames > 0, `the hand-out is there in time: ${frames}`);

@@ -20,10 +20,10 @@ const LINKS = text("links.txt").trim().split("\n\n").map((link) => {
 const stage = (tab) => tab.locator(".stage[data-run-hash]");
 const branches = (tab) => tab.locator(".branches > ul > li .branch-name").allTextContents();
 
-/** Follows a link and waits until the page has rewritten the address. */
+/** Follows a link as it was released, through the start page. */
 async function follow(tab, address) {
-  await tab.evaluate((where) => { location.hash = where; }, address);
-  await tab.waitForFunction((was) => location.hash !== was && document.querySelector(".stage[data-run-hash]"), address);
+  await tab.goto(new URL(SUB_PATH + address, tab.url()).href, { waitUntil: "commit" });
+  await stage(tab).waitFor();
 }
 
 test("a released link shows all that it says, and the page says whether its run is still the same", page(async ({ open }) => {
@@ -52,8 +52,7 @@ test("work that a browser or a file has kept since then is there again", page(as
   const { lessons } = JSON.parse(storage["lockscope.kept"]);
   const all = {};
   for (const [id, kept] of Object.entries(lessons)) {
-    await tab.evaluate((where) => { location.hash = where; }, `#/lesson/${id}`);
-    await tab.waitForFunction((lesson) => location.hash.includes(lesson) && document.querySelector(".stage[data-run-hash]"), id);
+    await follow(tab, `#/lesson/${id}`);
     await tab.waitForFunction((wanted) => document.querySelectorAll(".branches > ul > li .branch-name").length === wanted, kept.branches.length);
     all[id] = await branches(tab);
     for (const { name } of kept.branches.filter((branch) => branch.name)) assert.ok(all[id].includes(name), name);

@@ -9,7 +9,7 @@ import { pid } from "node:process";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
-import { focusIs, page, passes, running, shot } from "./lib.mjs";
+import { below, focusIs, page, passes, running, shot } from "./lib.mjs";
 import { nextSlide, slide } from "./story.mjs";
 import { addEdits, editsOf, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -181,7 +181,7 @@ for (const [what, prepare, words] of [
     const first = await open("", { started: false });
     await first.context().addInitScript(prepare);
     const tab = await first.context().newPage();
-    await tab.goto(first.url().replace(/#.*$/, "") + `${LESSON}?event=200`);
+    await tab.goto(`${first.url()}lessons/lease-expiration.html#event=200`);
     await running(tab);
     await add(tab, "at 5s crash client-b");
     await tab.getByRole("alert").filter({ hasText: words }).waitFor();
@@ -198,16 +198,16 @@ for (const [what, prepare, words] of [
     assert.equal((await rows(tab)).length, 2);
     await undo(tab).click();
     assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 12s"]);
-    // The tab stayed open, so the work survives a visit to another lesson.
-    await tab.evaluate(() => { location.hash = "#/lesson/clocks-lie"; });
-    await tab.locator(".words h1", { hasText: "Clocks lie" }).waitFor();
+    // The page stayed open, so the work survives a visit to the lesson's text.
+    await tab.evaluate(() => { location.hash = "#read"; });
+    await tab.locator("#read h1").waitFor();
     await tab.evaluate((to) => { location.hash = to; }, `${LESSON}?event=200`);
     await tab.locator(".branch-name", { hasText: "crash client-b" }).waitFor({ state: "attached" });
     await showTools(tab, "Runs");
     assert.equal((await rows(tab)).length, 2);
     if (what === "full") {
       const file = await readFile(new URL("../released/kept/lockscope-branches.json", import.meta.url), "utf8");
-      assert.match(await choose(tab, "kept.json", file), /^Loaded: .*it lasts only until you close the page\.$/);
+      assert.match(await choose(tab, "kept.json", file), /^Loaded: .*it lasts only until you leave this lesson\.$/);
     }
     if (what === "foreign") {
       assert.match(await tab.evaluate(() => localStorage["lockscope.kept"]), /"lockscope":9/, "it is left as it is");
@@ -307,7 +307,7 @@ test("the address carries twenty edits in three hundred characters and brings th
   assert.deepEqual(await rows(tab), latest);
   const address = new URL(tab.url()).hash;
   assert.ok(address.length <= 300, `${address.length}: ${address}`);
-  const other = await open(address);
+  const other = await open(below(tab.url()));
   assert.deepEqual([await hash(other), await step(other), await editsOf(other)], [await hash(tab), await step(tab), await editsOf(tab)]);
   assert.equal(await other.locator(".about-link").count(), 0);
 }));

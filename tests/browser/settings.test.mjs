@@ -54,12 +54,11 @@ for (const [what, spoil] of [
   test(`a browser ${what} loses nothing but the memory of settings, and says so`, page(async ({ open }) => {
     const tab = await open("", { started: false });
     await tab.addInitScript(spoil);
-    await tab.goto(tab.url() + RACE);
-    await tab.reload();
+    await tab.goto(`${tab.url()}lessons/lease-expiration.html`);
     await stage(tab).waitFor();
     await changeSettings(tab, async (sheet) => {
       await sheet.getByRole("combobox", { name: "Colours" }).selectOption({ label: "Dark" });
-      await sheet.getByText("This browser does not allow saving, so settings last only until you close the page.").waitFor();
+      await sheet.getByText("This browser does not allow saving, so settings last only until you leave this lesson.").waitFor();
       assert.equal(await sheet.getByText("This browser does not allow saving").count(), 1);
       await sheet.getByRole("switch", { name: "Single-letter keys" }).click();
     });

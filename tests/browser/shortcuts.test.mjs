@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
-import { drawn, focusIs, page } from "./lib.mjs";
+import { below, drawn, focusIs, page } from "./lib.mjs";
 import { changeSettings, editsOf, openTools, showTools, tool } from "./workbench.mjs";
 
 test("a lesson listens to keys as soon as it is open", page(async ({ open }) => {
@@ -103,7 +103,7 @@ test("a hand that is faster than the machine loses no key", page(async ({ open }
   await hurry(tab, "Home", "ArrowRight", "ArrowRight", "ArrowRight", "l");
   await tab.locator(".notice").getByText("Link copied.").waitFor();
   const link = await tab.evaluate(() => navigator.clipboard.readText());
-  const other = await openLesson(open, new URL(link).hash);
+  const other = await openLesson(open, below(link));
   assert.deepEqual([await step(other), await hash(other)], [3, await hash(tab)]);
 }));
 

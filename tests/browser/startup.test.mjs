@@ -5,22 +5,20 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { SUB_PATH, TESTED, page, serveDist, shot } from "./lib.mjs";
+import { SUB_PATH, TESTED, below, page, serveDist, shot } from "./lib.mjs";
 
 const heading = (tab) => tab.getByRole("heading", { level: 1, name: "Break a distributed lock" });
 
-test("the page starts below a sub-path, without errors and without another host", page(async ({ open, trouble }) => {
+test("the page starts below a sub-path, without errors and without another host", page(async ({ open }) => {
   const tab = await open();
   await heading(tab).waitFor();
   assert.equal(await tab.title(), "Lockscope");
   await shot(tab, "start");
-  const programs = () => trouble.requests.filter((url) => url.endsWith(".wasm")).length;
-  assert.equal(programs(), 0, "the start page needs no program");
-  await tab.getByRole("link", { name: /Break it in sixty seconds/ }).first().hover();
+  // The program loads while the reader chooses.
   await tab.waitForFunction(() => performance.getEntriesByType("resource").some((entry) => entry.name.endsWith(".wasm")));
   await tab.getByRole("link", { name: /Break it in sixty seconds/ }).first().click();
   await tab.locator(".stage").waitFor();
-  assert.equal(programs(), 1, "a lesson fetches it once");
+  assert.equal(below(tab.url()), "lessons/break-it.html");
   await tab.goBack();
   await heading(tab).waitFor();
   assert.equal(await tab.title(), "Lockscope");
@@ -56,7 +54,7 @@ const broken = (response) => response.writeHead(200, { "Content-Type": "applicat
 for (const [what, files, answer, words] of [
   ["a missing program", /\.wasm$/, missing, /could not be loaded \(404/],
   ["a broken program", /\.wasm$/, broken, /could not start it/],
-  ["a missing module of bindings", /\/lockscope-\w+\.js$/, missing, /could not be loaded/],
+  ["a missing module of bindings", /\/lockscope\.js$/, missing, /could not be loaded/],
 ]) {
   test(`${what} is explained, with a button to try again`, page(async ({ open, trouble, t }) => {
     const url = await strangeServer(t, files, answer);
@@ -72,8 +70,7 @@ for (const [what, files, answer, words] of [
     await retry.click();
     await alert.waitFor();
     assert.ok(trouble.requests.length > before, "trying again asks the server again");
-    assert.equal(new URL(tab.url()).hash, "#/lesson/break-it");
-    await tab.getByRole("link", { name: "Read this lesson without the simulation" }).click();
+    // The lesson's text stands under the explanation.
     await tab.getByRole("heading", { level: 1, name: "Break it in sixty seconds" }).waitFor();
     trouble.errors.length = 0;
   }));
@@ -86,16 +83,16 @@ test("a page that a cache kept from an earlier release starts, and from a server
     const file = await readFile(join(TESTED, name || "index.html"));
     response.writeHead(200, { "Content-Type": type }).end(name ? file : `${file}`.replace("boot.js?", "boot.mjs?").replace(/<script[^>]*home\.js.*/, ""));
   });
-  const tab = await open("#/lesson/break-it", { url });
-  await tab.locator(".stage").waitFor();
+  const tab = await open("./#/lesson/herd?workbench=1", { url });
+  await tab.locator(".workbench").waitFor();
 }));
 
 test("what Firefox says of a lost connection and of a stack that ran out is understood", page(async ({ open, trouble }) => {
   const tab = await open("");
-  await tab.evaluate(() => {
+  await tab.addInitScript(() => {
     WebAssembly.instantiateStreaming = async () => { throw new DOMException("The operation was aborted.", "AbortError"); };
-    location.hash = "#/lesson/break-it";
   });
+  await tab.goto(`${tab.url()}lessons/break-it.html`);
   await tab.getByRole("alert").filter({ hasText: /could not be loaded/ }).waitFor();
   await tab.evaluate(() => {
     const error = Object.assign(new Error("too much recursion"), { name: "InternalError" });
@@ -105,18 +102,20 @@ test("what Firefox says of a lost connection and of a stack that ran out is unde
   trouble.errors.length = 0;
 }));
 
-test("a browser without WebAssembly is told so", page(async ({ open, trouble }) => {
+test("a browser without WebAssembly is told so, and gets the whole lesson as text", page(async ({ open }) => {
   // A page script cannot remove WebAssembly before boot.js runs, so the tab opens on nothing first.
-  const tab = await open("#/lesson/break-it", { started: false });
+  const tab = await open();
   await tab.addInitScript(() => { delete globalThis.WebAssembly; });
-  await tab.reload();
+  await tab.goto(`${tab.url()}lessons/break-it.html`);
   await tab.getByRole("alert").filter({ hasText: /no WebAssembly/ }).waitFor();
-  trouble.errors.length = 0;
+  assert.ok((await tab.locator(".frame .still:visible").count()) >= 8);
+  assert.equal(await tab.getByRole("link", { name: /simulation/ }).or(tab.getByRole("button")).count(), 0);
+  await shot(tab, "no-webassembly");
 }));
 
 test("a panic covers the page with a report to copy and a way back", page(async ({ open, trouble }) => {
   const tab = await open("#some-run", { permissions: ["clipboard-read", "clipboard-write"] });
-  await tab.evaluate(() => globalThis.lockscopePanic("a made-up panic at src/nowhere.rs:1:2"));
+  await tab.evaluate(() => globalThis.lockscope.showPanic("a made-up panic at src/nowhere.rs:1:2"));
   const dialog = tab.getByRole("alertdialog", { name: "Lockscope has stopped" });
   await dialog.waitFor();
   const reload = dialog.getByRole("button", { name: "Reload at this link" });
@@ -134,7 +133,7 @@ test("a panic covers the page with a report to copy and a way back", page(async 
 
   await tab.keyboard.press("Escape");
   await tab.keyboard.press("Escape");
-  await tab.evaluate(() => globalThis.lockscopePanic("a second one"));
+  await tab.evaluate(() => globalThis.lockscope.showPanic("a second one"));
   assert.equal(await tab.getByRole("alertdialog").count(), 1);
   assert.equal(await dialog.isVisible(), true);
 

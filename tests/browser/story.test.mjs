@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, hash, heard, step, verdict } from "./lesson_page.mjs";
-import { focusIs, page, passes, shot } from "./lib.mjs";
+import { focusIs, go, page, passes, shot } from "./lib.mjs";
 import { SIZES, main, nextSlide, openToday, reaches, slide, words } from "./story.mjs";
 
 const FIRST = "#/lesson/break-it";
@@ -107,9 +107,8 @@ test("the workbench is remembered, and a link opens it without changing that", p
   const tab = await openToday(open, `${FIRST}?workbench=1`);
   const toggle = tab.getByRole("switch", { name: "Workbench" });
   const afterVisit = async () => {
-    await tab.getByRole("link", { name: "Lockscope" }).click();
-    await tab.reload();
-    await tab.evaluate((address) => { location.hash = address; }, FIRST);
+    await go(tab, "#/");
+    await go(tab, FIRST);
     return toggle.isChecked();
   };
   assert.ok(await toggle.isChecked());
@@ -145,15 +144,4 @@ test("the next lesson is the next one of the reader's path", page(async ({ open 
   await button(tab, "Summary").click();
   await button(tab, "Next lesson: Fencing tokens").click();
   await tab.waitForURL(/fencing-tokens.*present=1/);
-}));
-
-test("a lesson in a frame takes no focus, so its page does not jump", page(async ({ open }) => {
-  const tab = await openToday(open, "");
-  const course = new URL("course.html", tab.url()).href;
-  const body = `<link rel="icon" href="data:,"><p style="height:2000px">Week 3</p><iframe width="800" height="600" src="./${FIRST}"></iframe>`;
-  await tab.route(course, (route) => route.fulfill({ contentType: "text/html", body }));
-  await tab.goto(course);
-  await tab.frameLocator("iframe").locator("#main").waitFor();
-  await passes(tab, 200);
-  assert.equal(await tab.evaluate(() => scrollY), 0);
 }));

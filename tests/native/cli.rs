@@ -557,6 +557,17 @@ fn a_long_log_folds_what_only_repeats_itself_and_can_be_had_whole() {
 }
 
 #[test]
+fn mermaid_beyond_its_limit_says_so() {
+    let herd = RACE.replace("05-lease-expiration", "13-herd");
+    let run = |format| lockscope(&["run", &herd, "--variant", "fifty", "--format", format], b"");
+    let diagram = run("mermaid");
+    assert!(diagram.out.starts_with("sequenceDiagram") && diagram.out.len() > 50_000);
+    assert_eq!(diagram.code, Some(0));
+    assert!(diagram.err.contains("more than 50,000 characters"), "{}", diagram.err);
+    assert!(run("markdown").out.contains(&format!("Note: {}", diagram.err)));
+}
+
+#[test]
 fn run_prints_every_format_and_the_learners_edit_changes_the_verdict() {
     for format in ["log", "json", "mermaid", "svg", "markdown"] {
         let said = lockscope(&["run", RACE, "--format", format], b"");

@@ -92,6 +92,7 @@ mod ui {
     mod story;
     mod support;
     mod tasks;
+    mod without_workbench;
     mod workbench;
 }
 

@@ -64,6 +64,7 @@ fn a_mistake_in_the_course_is_named() {
     for (text, words) in [
         (PATH.replace("hook =", "hok ="), "line 5"),
         (PATH.replace("short", "a b"), "`a b`"),
+        (format!("address = \"example.org\"{PATH}"), "`https://`"),
         (PATH.repeat(2), "`short` twice"),
     ] {
         let error = Course::parse(&text).unwrap_err();

@@ -3,11 +3,19 @@
 use std::path::Path;
 use std::time::Instant;
 
+use lockscope::documents::Course;
+use lockscope::lesson::Lesson;
+
+use crate::boot_tags::{self, Release};
 use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
+use crate::scripts::{self, Imports};
 use crate::wasm::Profile;
 use crate::workspace::{concurrently, dev_page, dist, root, seconds, tested};
-use crate::{evidence, index_page, lessons, prerequisites, sizes, style_sheet, wasm};
+use crate::{
+    evidence, index_page, lessons, offline, prerequisites, previews, shrink, sizes, style_sheet,
+    wasm,
+};
 
 const RELEASED_LESSONS: &str = "tests/released/lessons";
 
@@ -38,30 +46,61 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
     let mut program_files = Files::new();
     let (program, contents) = concurrently(
         || wasm::program(profile, &mut program_files),
-        || pages.iter().map(|(lessons, _)| content(lessons)).collect::<Result<Vec<_>, _>>(),
+        || {
+            pages
+                .iter()
+                .map(|(lessons, _)| content(profile, lessons))
+                .collect::<Result<Vec<_>, _>>()
+        },
     );
     let program = program?;
-    for ((views, mut files), (_, folder)) in contents?.into_iter().zip(pages) {
+    for (content, (_, folder)) in contents?.into_iter().zip(pages) {
+        let Content { mut files, lessons, course, imports } = content;
         files.extend(program_files.clone());
-        index_page::add(&program, &views, &mut files)?;
+        let is_published = *folder == dist();
+        if is_published {
+            previews::add(&lessons, &mut files)?;
+        }
+        // An author who builds again must see the change at the first reload.
+        let offline = profile == Profile::Release;
+        let address = course.address.as_deref();
+        let release =
+            Release { program: &program, imports: &imports, lessons: &lessons, address, offline };
+        let id = boot_tags::write(&release, &mut files)?;
+        if offline {
+            offline::list_release(&id, &imports, &mut files)?;
+        }
         write_folder(folder, &files)?;
-        if *folder == dist() {
-            print!("{}", sizes::table(&files));
+        if is_published {
+            print!("{}", sizes::table(&program, &lessons, &files));
         }
         println!("Wrote {} in {}.", folder.display(), seconds(start.elapsed()));
     }
     Ok(())
 }
 
-/// The start page's views for a lesson folder, and every file that does not depend on the program.
-fn content(folder: &str) -> Result<(String, Files), String> {
-    let mut files = Files::new();
-    let mut lessons = lessons::pack_lessons(&root().join(folder), &mut files)?;
+/// Everything of a site that does not depend on the program.
+struct Content {
+    files: Files,
+    /// The newest edition of each lesson.
+    lessons: Vec<Lesson>,
+    course: Course,
+    imports: Imports,
+}
+
+fn content(profile: Profile, folder: &str) -> Result<Content, String> {
+    let (folder, mut files) = (root().join(folder), Files::new());
+    let mut lessons = lessons::pack_lessons(&folder, &mut files)?;
     read_folder(&root().join("static"), "", &mut files)?;
     style_sheet::join(&mut files)?;
+    if profile == Profile::Release {
+        shrink::minify(&mut files)?;
+    }
+    let imports = scripts::version_imports(&mut files);
     lessons::pages(&lessons, &mut files)?;
-    // The start page lists only the newest editions.
     lessons.retain(|lesson| lesson.newest_edition.is_none());
     evidence::pages(&mut files)?;
-    Ok((index_page::views(&root().join(folder), &lessons)?, files))
+    let course = index_page::course(&folder, &lessons)?;
+    index_page::add(&course, &lessons, &mut files)?;
+    Ok(Content { files, lessons, course, imports })
 }

@@ -16,10 +16,10 @@ pub fn pages(files: &mut Files) -> Result<(), String> {
     let recordings = recordings()?;
     let up = |levels: usize, name: &str| format!("{}{name}", "../".repeat(levels));
     let (near, far) = ((up(1, &style), up(1, &icon)), (up(2, &style), up(2, &icon)));
-    let shell = Shell { style: &near.0, icon: &near.1, home: "../" };
+    let shell = Shell { style: &near.0, icon: &near.1, home: "../index.html" };
     files
         .insert("evidence/index.html".into(), documents::evidence_page(&recordings, &shell).into());
-    let shell = Shell { style: &far.0, icon: &far.1, home: "../../" };
+    let shell = Shell { style: &far.0, icon: &far.1, home: "../../index.html" };
     for recording in &recordings {
         let page = documents::recording_page(recording, &shell);
         files.insert(format!("evidence/{}.html", recording.name), page.into());

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use lockscope::documents::{self, Shell};
 use lockscope::lesson::{self, Lesson, NextLesson, ReadError};
+use lockscope::ui::state::first_slide::first_slide;
 
 use crate::files::{Files, content_hash, versioned};
 use crate::workspace::about;
@@ -53,20 +54,27 @@ fn link_course(lessons: &mut [Lesson]) {
 /// Lists `ID=VERSION` for each packed lesson, separated by spaces.
 /// The page requests that version, so no cache gives an old lesson to a new program.
 pub fn versions(files: &Files) -> String {
-    let version = |(name, bytes): (&String, &Vec<u8>)| {
+    let entry = |(name, bytes): (&String, &Vec<u8>)| {
         let id = name.strip_prefix("lessons/")?.strip_suffix(".json")?;
-        Some(format!("{id}={}", &content_hash([&bytes[..]])[..8]))
+        Some(format!("{id}={}", version(bytes)))
     };
-    files.iter().filter_map(version).collect::<Vec<_>>().join(" ")
+    files.iter().filter_map(entry).collect::<Vec<_>>().join(" ")
+}
+
+/// The version of a packed lesson.
+pub fn version(packed: &[u8]) -> String {
+    content_hash([packed])[..8].into()
 }
 
 /// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
 /// `files` must already hold the style sheet and the icon.
 pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
     let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
-    let shell = Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../" };
+    let shell =
+        Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../index.html" };
     for lesson in lessons {
-        let page = documents::lesson_page(lesson, &shell);
+        let first = lesson.newest_edition.is_none().then(|| first_slide(lesson)).flatten();
+        let page = documents::lesson_page(lesson, first.as_ref(), &shell);
         files.insert(format!("lessons/{}.html", lesson.stem()), page.into());
         // A case is for self-study, so it has no teacher's sheet.
         if lesson.report.is_none() {

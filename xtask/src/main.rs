@@ -1,18 +1,26 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
 //! Each subcommand has a file: [`build`], [`serve`], [`mod@test`]. [`wasm`] compiles the program.
-//! [`index_page`], [`lessons`] and [`evidence`] add the other [`files`] of `dist/`.
+//! [`chunks`] splits it, and [`shrink`] makes it smaller. [`index_page`], [`lessons`], [`evidence`], [`previews`] and [`scripts`] add the
+//! other [`files`] of `dist/`. [`boot_tags`] connects the pages to the program, and [`offline`] lists them.
 //! [`sizes`] measures them, [`http`] serves them, and [`prerequisites`] installs missing tools.
 
+mod boot_tags;
 mod build;
+mod chunks;
 mod evidence;
 mod failure;
 mod files;
+mod function_order;
 mod http;
 mod index_page;
 mod lessons;
+mod offline;
 mod prerequisites;
+mod previews;
+mod scripts;
 mod serve;
+mod shrink;
 mod sizes;
 mod style_sheet;
 mod test;

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use std::sync::OnceLock;
 
 use crate::workspace::{about, ask, npm, program, root, run};
 
@@ -52,12 +53,11 @@ pub fn lint_tools() -> Result<(), String> {
     Ok(())
 }
 
-/// The script that shrinks the program, installed on first use; an error says why there is none.
-pub fn wasm_opt() -> Result<PathBuf, String> {
-    node()?;
-    let folder = root().join("xtask");
-    node_packages(&folder)?;
-    Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
+/// Provides the packages of a release build. An error says why there are none.
+pub fn build_packages() -> Result<(), String> {
+    // Several threads of a build ask at once.
+    static INSTALLED: OnceLock<Result<(), String>> = OnceLock::new();
+    INSTALLED.get_or_init(|| node().and_then(|()| node_packages(&root().join("xtask")))).clone()
 }
 
 /// Provides Playwright, axe-core and ESLint.

@@ -199,7 +199,7 @@ fn eslint() -> Finding {
     let mut command = program("node");
     command.arg("tests/browser/node_modules/eslint/bin/eslint.js");
     command.args(["--config", "tests/browser/eslint.config.mjs", "--max-warnings=0"]);
-    one(run(command.args(["tests/browser", "static", "src/reader"])))
+    one(run(command.args(["tests/browser", "static", "src/reader", "xtask/*.mjs"])))
 }
 
 /// Fills the caches of the build stage. Most of a release build uses one core, so it overlaps well with other work.

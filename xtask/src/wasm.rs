@@ -1,16 +1,17 @@
 //! Compiles the program and the file reader to WebAssembly, and makes their bindings.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
+use lockscope::lesson::Lesson;
 use wasm_bindgen_cli_support::Bindgen;
 
+use crate::chunks::{self, ChunkFiles, Split};
 use crate::files::{Files, content_hash, read_folder};
-use crate::prerequisites;
-use crate::workspace::{
-    about, compile_binaries, concurrently, program as run_program, root, seconds, xtask_path,
-};
+use crate::workspace::{about, compile_binaries, concurrently, root, seconds};
+use crate::{prerequisites, shrink};
 
 /// The optimisation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,63 +22,74 @@ pub enum Profile {
     Release,
 }
 
-/// The names of the program's files in [`Files`], each with the hash of its content.
-#[derive(Debug)]
+/// The paths of the program's files in [`Files`]. Their folders carry the hash of their content.
+#[derive(Clone, Debug, Default)]
 pub struct Program {
-    /// The bindings, an ES module.
-    pub js: String,
-    /// The program itself.
+    /// The ES modules: the bindings, then the loader of the chunks.
+    pub modules: [String; 2],
+    /// The main module.
     pub wasm: String,
+    /// The files of each chunk.
+    pub chunks: ChunkFiles,
     /// The worker that reads a user's own file.
     pub reader: String,
 }
 
-/// `-O3` rather than `-Oz`: the simulator is hot, and after gzip the sizes are within a percent.
-const OPTIMISE: &str = "-O3";
+impl Program {
+    /// The files that a lesson needs besides the main module, without repetition.
+    pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
+        // The workbench's chunk has the race's page.
+        let names = lesson.systems().chain(lesson.race.as_ref().map(|_| "workbench"));
+        names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
+    }
+}
+
+/// The compiler's flags for the smallest download. BENCHMARKS.md has the effect of each.
+const SMALL: [&str; 3] = [
+    // Small functions repeat each other's bytes. A function with others inlined does not.
+    "-Cllvm-args=-inline-max-stacksize=0",
+    "-Cllvm-args=-max-store-memcpy=1",
+    "-Cllvm-args=-disable-lsr",
+];
 
 /// Compiles the program and puts its files into `files`.
 pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
     let start = Instant::now();
     let [page, reader] = compile(profile)?;
     println!("Compiled in {}.", seconds(start.elapsed()));
-    // The reader skips `wasm-opt`, which would slow every build for a download that few make.
-    let (page, reader) =
-        concurrently(|| add_page(profile, &page, files), || bindings(profile, &reader));
-    let (js, wasm) = page?;
-    Ok(Program { js, wasm, reader: add_reader(reader?, files) })
-}
-
-/// Adds the page's bindings and module to `files`, and returns their names.
-fn add_page(
-    profile: Profile,
-    compiled: &Path,
-    files: &mut Files,
-) -> Result<(String, String), String> {
-    let mut made = bindings(profile, compiled)?;
-    let wasm = made.remove("lockscope_bg.wasm").ok_or("wasm-bindgen wrote no wasm file.")?;
-    let js = made.remove("lockscope.js").ok_or("wasm-bindgen wrote no JavaScript file.")?;
-    // The remaining files are JavaScript snippets of crates. The bindings import them by these paths.
-    files.append(&mut made);
-
-    let wasm = match profile {
-        Profile::Dev => wasm,
-        Profile::Release => optimise(wasm, compiled)?,
-    };
-    let mut add = |ending: &str, bytes: Vec<u8>| {
-        let name = format!("lockscope-{}.{ending}", content_hash([&bytes[..]]));
-        files.insert(name.clone(), bytes);
-        name
-    };
-    Ok((add("js", js), add("wasm", wasm)))
-}
-
-/// Adds the reader to `files`, and returns its worker's name. The folder carries the hash, because
-/// the files refer to each other by name.
-fn add_reader(mut reader: Files, files: &mut Files) -> String {
+    let (page, reader) = concurrently(|| page_files(profile, &page), || bindings(profile, &reader));
+    let ((page, mut chunks), mut reader) = (page?, reader?);
     reader.insert("worker.js".into(), include_bytes!("../../src/reader/worker.js").into());
-    let folder = format!("reader-{}", content_hash(reader.values().map(Vec::as_slice)));
-    files.extend(reader.into_iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes)));
-    format!("{folder}/worker.js")
+    let (folder, reader) =
+        (add_folder("program", page, files), add_folder("reader", reader, files));
+    let path = |name: &str| format!("{folder}/{name}");
+    chunks.values_mut().flatten().for_each(|name| *name = path(name));
+    Ok(Program {
+        modules: ["lockscope.js", chunks::LOADER].map(path),
+        wasm: path(MODULE),
+        chunks,
+        reader: format!("{reader}/worker.js"),
+    })
+}
+
+/// The name that wasm-bindgen gives a module.
+const MODULE: &str = "lockscope_bg.wasm";
+
+/// The main module, its bindings and its chunks.
+fn page_files(profile: Profile, compiled: &Path) -> Result<(Files, ChunkFiles), String> {
+    let Split { main, mut files, chunks } = chunks::split(compiled)?;
+    files.append(&mut bindings(profile, &main)?);
+    if profile == Profile::Release {
+        shrink::program_files(MODULE, &mut files)?;
+    }
+    Ok((files, chunks))
+}
+
+/// Adds files that refer to each other by name, and returns their folder.
+fn add_folder(name: &str, made: Files, files: &mut Files) -> String {
+    let folder = format!("{name}-{}", content_hash(made.values().map(Vec::as_slice)));
+    files.extend(made.into_iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes)));
+    folder
 }
 
 /// Returns the paths of the compiled program and reader. One cargo call links both side by side.
@@ -85,17 +97,29 @@ fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
     let names = ["lockscope", "lockscope-reader"];
     let target =
         ["--package", names[0], "--package", names[1], "--target", prerequisites::WASM_TARGET];
-    let (options, duration): (&[&str], _) = match profile {
-        Profile::Dev => (&["--profile", "quick"], "about a minute"),
-        Profile::Release => (&["--release", "--config", &hide_local_paths()], "a few minutes"),
+    let (cargo_profile, duration) = match profile {
+        Profile::Dev => ("quick", "about a minute"),
+        Profile::Release => ("release", "a few minutes"),
     };
     println!("Compiling the program for the browser. The first time takes {duration}.");
-    compile_binaries(names, &[&target, options].concat())
+    let options = ["--profile", cargo_profile, "--config", &rustflags(profile)];
+    compile_binaries(names, &[&target[..], &options].concat())
 }
 
-/// A cargo setting that removes local paths from panic messages.
+/// The compiler's flags, as a cargo setting.
+fn rustflags(profile: Profile) -> String {
+    // The splitter follows the relocations.
+    let mut flags = vec!["-Clink-arg=--emit-relocs".to_owned()];
+    if profile == Profile::Release {
+        flags.extend(SMALL.map(String::from));
+        flags.extend(hide_local_paths());
+    }
+    format!("target.{}.rustflags={}", prerequisites::WASM_TARGET, serde_json::Value::from(flags))
+}
+
+/// The flags that remove local paths from panic messages.
 /// They would publish the builder's home folder and make builds differ between machines.
-fn hide_local_paths() -> String {
+fn hide_local_paths() -> Vec<String> {
     let mut flags = vec![format!("--remap-path-prefix={}=.", root().display())];
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| {
         let home = std::env::home_dir()?;
@@ -104,27 +128,12 @@ fn hide_local_paths() -> String {
     if let Some(home) = home {
         flags.push(format!("--remap-path-prefix={}=cargo", home.display()));
     }
-    let flags = serde_json::Value::from(flags);
-    format!("target.{}.rustflags={flags}", prerequisites::WASM_TARGET)
+    flags
 }
 
-/// Returns the bindings. It reuses earlier ones unless the module or xtask has changed since.
+/// The module with its bindings.
 fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
-    let folder = compiled.with_extension("bindings");
-    let stamp = folder.with_extension("stamp");
-    let modified =
-        |path: &Path| fs::metadata(path).and_then(|file| file.modified()).map_err(about(path));
-    let inputs = format!("{:?}", (modified(compiled)?, modified(&xtask_path()?).ok()));
-    if !folder.exists() || !fs::read_to_string(&stamp).is_ok_and(|known| known == inputs) {
-        generate_bindings(profile, compiled, &folder)?;
-        fs::write(&stamp, inputs).map_err(about(&stamp))?;
-    }
-    let mut files = Files::new();
-    read_folder(&folder, "", &mut files)?;
-    Ok(files)
-}
-
-fn generate_bindings(profile: Profile, compiled: &Path, folder: &Path) -> Result<(), String> {
+    let folder = &compiled.with_extension("bindings");
     let start = Instant::now();
     let name = compiled.file_name().unwrap_or_default().display();
     println!("Making the JavaScript bindings of {name}.");
@@ -137,9 +146,11 @@ fn generate_bindings(profile: Profile, compiled: &Path, folder: &Path) -> Result
         .input_path(compiled)
         .out_name("lockscope")
         .typescript(false)
-        // boot.js finds the module by the link in index.html: its name carries a hash.
+        // loader.js fetches the module itself, to show the progress.
         .omit_default_module_path(true)
         .debug(!release)
+        // The chunks share the main module's table and stack pointer.
+        .keep_lld_exports(true)
         // No browser reads debug sections without an extension.
         .keep_debug(false)
         .remove_name_section(release)
@@ -149,32 +160,7 @@ fn generate_bindings(profile: Profile, compiled: &Path, folder: &Path) -> Result
         .and_then(|bindgen| bindgen.generate(folder))
         .map_err(|error| format!("the bindings could not be made: {error:#}."))?;
     println!("Made the bindings of {name} in {}.", seconds(start.elapsed()));
-    Ok(())
-}
-
-/// Lets `wasm-opt` shrink the module, if Node.js is there to run it.
-fn optimise(wasm: Vec<u8>, compiled: &Path) -> Result<Vec<u8>, String> {
-    let start = Instant::now();
-    let script = match prerequisites::wasm_opt() {
-        Ok(script) => script,
-        Err(reason) => {
-            println!("The program stays a little larger than it could be: {reason}");
-            return Ok(wasm);
-        }
-    };
-    // The hash in the name makes a second build of the same program free.
-    let name = content_hash([&wasm[..], OPTIMISE.as_bytes()]);
-    let output = compiled.with_file_name(format!("lockscope-{name}.optimised.wasm"));
-    if let Ok(known) = fs::read(&output) {
-        return Ok(known);
-    }
-    println!("Shrinking the program with wasm-opt.");
-    let input = compiled.with_file_name("lockscope-input.wasm");
-    fs::write(&input, &wasm).map_err(about(&input))?;
-    let mut command = run_program("node");
-    command.arg(script).arg(OPTIMISE).arg(&input).arg("-o").arg(&output);
-    crate::workspace::run(&mut command)?;
-    let optimised = fs::read(&output).map_err(about(&output))?;
-    println!("wasm-opt took {}.", seconds(start.elapsed()));
-    Ok(optimised)
+    let mut files = Files::new();
+    read_folder(folder, "", &mut files)?;
+    Ok(files)
 }

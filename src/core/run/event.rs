@@ -138,7 +138,22 @@ pub fn common_kinds() -> Vec<(&'static str, &'static str)> {
 
 /// The kinds that a run can have: the common ones, then the system's own.
 pub fn kinds(own: &'static [EventSpec]) -> impl Iterator<Item = &'static str> + Clone {
-    common_kinds().into_iter().map(|kind| kind.0).chain(own.iter().map(|spec| spec.kind))
+    // A constant leaves the sentences of `KINDS` out of the browser's download.
+    const BUILT_IN: [&str; KINDS.len()] = {
+        let (mut names, mut index) = ([""; KINDS.len()], 0);
+        while index < names.len() {
+            names[index] = KINDS[index].0;
+            index += 1;
+        }
+        names
+    };
+    let mut common = BUILT_IN.to_vec();
+    for fault in FAULTS.iter().filter(|fault| fault.event.is_some()) {
+        if !common.contains(&fault.word) {
+            common.push(fault.word);
+        }
+    }
+    common.into_iter().chain(own.iter().map(|spec| spec.kind))
 }
 
 /// The kind of an event.

@@ -125,12 +125,21 @@ impl Link {
 
     /// The fragment in its hand-written form, which a reader can type from paper.
     pub fn write_plain(&self) -> String {
+        format!("#/lesson/{}{}", self.lesson, self.plain_query('?'))
+    }
+
+    /// The hand-written form on the lesson's own page, relative to the folder of those pages.
+    pub fn write_for_page(&self) -> String {
+        format!("{}.html{}", self.lesson, self.plain_query('#'))
+    }
+
+    /// The parameters after this sign, or nothing.
+    fn plain_query(&self, sign: char) -> String {
         let mut parts = self.parameters();
         parts.extend(self.edits.as_ref().map(|e| format!("edits={}", encode(&e.join(";")))));
         parts.extend(self.workbench.then(|| "workbench=1".into()));
         parts.extend(self.present.then(|| "present=1".into()));
-        let query = if parts.is_empty() { "" } else { "?" };
-        format!("#/lesson/{}{query}{}", self.lesson, parts.join("&"))
+        if parts.is_empty() { String::new() } else { format!("{sign}{}", parts.join("&")) }
     }
 
     /// The parameters that both forms write alike.

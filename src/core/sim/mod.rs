@@ -22,6 +22,7 @@ mod plan;
 mod process;
 mod program;
 mod record;
+mod reference;
 mod rng;
 mod scanner;
 mod suggestions;
@@ -43,6 +44,7 @@ pub use program::{
     Instr, Line, LocalNames, MOST_LINES, Outcome, Pc, Task, Trigger, local_name, parse,
 };
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
+pub use reference::reference;
 pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner};
 pub use suggestions::{instead, list, meant};

@@ -1,6 +1,6 @@
 //! The simulated systems: lock services, their client libraries and the protected resource.
 //!
-//! A system is one folder here and one entry in [`Registry::standard`]. It shows its state as
+//! A system is one folder here and one entry in `registry.rs`. It shows its state as
 //! [`Fact`]s and reports events as [`Testimony`](crate::judge::Testimony). So the judge, the
 //! narrator and the diagram need not know any system.
 //!
@@ -33,6 +33,7 @@ mod observer;
 mod own_word;
 pub mod postgres;
 pub mod redis;
+mod registry;
 mod resource;
 mod rules;
 mod settings;
@@ -52,6 +53,7 @@ pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece};
 pub use message::{Body, Content, Inquiry, Spell};
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc};
+pub use registry::Registry;
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};
@@ -59,42 +61,3 @@ pub use stored::{KEY_COLUMN, Stored, TableSpec};
 pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;
 pub use wording::{NumberFormat, UNORDERED, Wording};
-
-/// The available systems.
-#[derive(Clone)]
-pub struct Registry {
-    systems: Vec<&'static dyn System>,
-}
-
-impl Registry {
-    /// All built-in systems. Append new ones, because the schema lists them in this order.
-    pub fn standard() -> Registry {
-        Registry {
-            systems: vec![
-                &lease::Lease,
-                &redis::Redis,
-                &redis::Redlock,
-                &zookeeper::ZooKeeper,
-                &postgres::Postgres,
-                &kafka::Kafka,
-            ],
-        }
-    }
-
-    /// Adds a system.
-    #[must_use]
-    pub fn with(mut self, system: &'static dyn System) -> Registry {
-        self.systems.push(system);
-        self
-    }
-
-    /// The system with this name.
-    pub fn find(&self, name: &str) -> Option<&'static dyn System> {
-        self.systems.iter().copied().find(|s| s.name() == name)
-    }
-
-    /// All systems, in order.
-    pub fn iter(&self) -> impl Iterator<Item = &'static dyn System> + '_ {
-        self.systems.iter().copied()
-    }
-}

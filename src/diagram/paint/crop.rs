@@ -1,5 +1,7 @@
 //! Renders a cropped, static SVG of the diagram at one moment.
 
+use std::ops::Range;
+
 use super::header::header;
 use super::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled, level, pen, upright};
 use super::shapes::paths;
@@ -89,6 +91,33 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
         .with("height", high)
         .holding([window(y).holding(past), window(bottom).holding(line.chain(signs).chain(front))])
         .holding(header(picture, Some(at.unwrap_or(run.end))).iter().map(Primitive::element))
+}
+
+/// Renders the picture as the page shows it with the playhead at `at`, or before the first event.
+/// The marks of `pending` events stay hidden.
+pub fn uncovered(
+    run: &Run,
+    picture: &Picture,
+    at: Option<Micros>,
+    pending: &Range<u32>,
+) -> Element {
+    let y = at.map_or(picture.header_height, |at| picture.y_of(at));
+    let seen = |m: &&Mark| Some(m.from) <= at && (m.grows() || !pending.contains(&m.event.0));
+    let (growing, whole): (Vec<&Mark>, Vec<&Mark>) =
+        picture.marks.iter().filter(seen).partition(|m| m.grows());
+    let high = whole.iter().map(|m| m.bounds.bottom).fold(y, i32::max) + MARGIN;
+    let drawn =
+        |marks: Vec<&Mark>| marks.into_iter().flat_map(|m| mark(m, false, 0)).collect::<Vec<_>>();
+    let window = |high: i32| {
+        let svg = Element::new("svg").with("width", picture.width).with("height", high);
+        svg.with("viewBox", format!("0 0 {} {high}", picture.width))
+    };
+    window(high)
+        .with("role", "img")
+        .with("aria-label", name(run, picture, Some(at.unwrap_or_default())))
+        .holding([window(y).holding(drawn(growing))])
+        .holding(drawn(whole))
+        .holding(header(picture, at).iter().map(Primitive::element))
 }
 
 /// Renders the header and empty lifelines of that height, for learners to draw on.

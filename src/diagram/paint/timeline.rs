@@ -3,8 +3,8 @@
 use super::primitives::Primitive;
 use super::shapes::paths;
 use crate::diagram::picture::{Point, Shape};
-use crate::diagram::scene::Scene;
 use crate::diagram::scene::signs::{SignKind, signs};
+use crate::diagram::scene::spans::LaneSpans;
 use crate::run::Run;
 use crate::sim::{EventId, Micros};
 
@@ -26,7 +26,7 @@ pub struct TimelineSign {
 
 /// The start and end of each pause.
 pub fn timeline_pauses(run: &Run) -> Vec<(Micros, Micros)> {
-    Scene::of(run).spans.pauses.iter().map(|pause| (pause.from, pause.to)).collect()
+    LaneSpans::of(run, &[]).pauses.iter().map(|pause| (pause.from, pause.to)).collect()
 }
 
 /// The signs of a time line that ends at `end`. The first of several close signs of one kind stands

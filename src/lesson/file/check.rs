@@ -304,7 +304,7 @@ impl Checked {
 }
 
 fn holds(line: &SourceText, run: &Run) -> Result<(), String> {
-    Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?.test(run)
+    Assertion::parse(&line.text, run.names()).map_err(|e| e.to_string())?.test_with_searches(run)
 }
 
 /// Checks that a live number has the value that its text states, and that an edit can change it.

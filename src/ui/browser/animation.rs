@@ -204,7 +204,7 @@ impl Player {
         if !state.playback.playing {
             return;
         }
-        let passed = inner.last.map_or(0.0, |last| (now - last).clamp(0.0, LONGEST_FRAME));
+        let passed = inner.last.map_or(0.0, |last| super::dom::at_most(now - last, LONGEST_FRAME));
         inner.last = Some(now);
         let action = inner.progress.advance(&state, passed, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.

@@ -18,6 +18,11 @@ pub fn apple() -> bool {
     platform.is_some_and(|p| p.starts_with("Mac") || p.starts_with("iP"))
 }
 
+/// Whether the page stands in a frame of another page.
+pub fn is_framed() -> bool {
+    window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own))
+}
+
 fn media(query: &str) -> Option<MediaQueryList> {
     window()?.match_media(query).ok()?
 }

@@ -1,22 +1,61 @@
 //! Connects components to the reducer: they read a shared state and dispatch actions.
 
+use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
 
 use web_sys::MouseEvent;
 use yew::{Callback, Properties, Reducible, UseReducerDispatcher};
 
+use crate::ui::state::action::PageAction;
 use crate::ui::state::{Action, State};
+use crate::ui::strings;
+
+/// [`State::after`].
+pub type Reducer = fn(&State, Action) -> State;
+
+thread_local! {
+    /// `None` until the workbench's chunk has loaded.
+    pub static FULL_REDUCER: Cell<Option<Reducer>> = const { Cell::new(None) };
+}
 
 /// The state, wrapped for Yew's reducer.
-#[derive(Clone)]
-pub struct PageStore(pub Rc<State>);
+pub struct PageStore {
+    /// The state.
+    pub state: Rc<State>,
+    /// The actions that wait for the workbench's chunk. The story goes on meanwhile.
+    pub waiting: Vec<Action>,
+}
+
+impl PageStore {
+    fn after(&self, action: Action) -> PageStore {
+        let (mut state, mut waiting) = (self.state.clone(), self.waiting.clone());
+        let load_ended = matches!(action, Action::Page(PageAction::WorkbenchLoadEnded));
+        if let Some(after) = FULL_REDUCER.get() {
+            waiting.extend((!load_ended).then_some(action));
+            for action in waiting.drain(..) {
+                state = Rc::new(after(&state, action));
+            }
+        } else if load_ended {
+            let notice = Action::Page(PageAction::Notice(strings::WORKBENCH_NOT_LOADED));
+            if !waiting.is_empty() {
+                return PageStore { state, waiting: Vec::new() }.after(notice);
+            }
+        } else {
+            match state.after_without_workbench(action.clone()) {
+                Some(next) => state = Rc::new(next),
+                None => waiting.push(action),
+            }
+        }
+        PageStore { state, waiting }
+    }
+}
 
 impl Reducible for PageStore {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Rc::new(PageStore(Rc::new(self.0.after(action))))
+        Rc::new(self.after(action))
     }
 }
 

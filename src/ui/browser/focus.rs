@@ -1,8 +1,9 @@
 //! Moves the keyboard focus, and decides which element receives a key.
 
-use web_sys::{Element, HtmlElement, KeyboardEvent};
+use web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
 
-use super::dom::{document, inside, window};
+use super::device::is_framed;
+use super::dom::{document, inside};
 use super::flush::flush_renders;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -102,12 +103,17 @@ pub fn is_text_field(target: Option<web_sys::EventTarget>) -> bool {
     inside(target, "input[type=text], input[type=number], textarea")
 }
 
-/// Focuses an element unasked. A frame that is not in use takes no focus, because its page would scroll.
+/// Focuses an element unasked. A frame takes the focus only while it is in use. Even then it does
+/// not scroll, because the reader may have scrolled the page around it.
 pub fn offer_focus(id: &str) {
-    let framed =
-        window().is_some_and(|own| own.parent().ok().flatten().is_some_and(|parent| parent != own));
-    if !framed || document().is_some_and(|d| d.has_focus().unwrap_or(false)) {
+    if !is_framed() {
         focus(id);
+    } else if let Some(document) = document().filter(|d| d.has_focus().unwrap_or(false))
+        && let Some(element) = document.get_element_by_id(id)
+    {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = element.unchecked_into::<HtmlElement>().focus_with_options(&options);
     }
 }
 

@@ -1,8 +1,9 @@
-//! Fetches an edition of a lesson from the site.
+//! Fetches an edition of a lesson from the site, and the chunks of its systems.
 
-use super::dom::built;
-use super::transfer::fetch_text;
+use super::site;
+use super::transfer::text_of;
 use crate::lesson::{self, Lesson};
+use crate::systems::Registry;
 use crate::ui::strings;
 
 /// Fetches the wanted edition. Returns the newest if none is wanted, or if the site lacks that one.
@@ -12,7 +13,7 @@ use crate::ui::strings;
 pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<Lesson, String> {
     let Some(wanted) = wanted else { return packed(id, id).await };
     let earlier = lesson::earlier_stem(id, wanted);
-    if version(&earlier).is_some() {
+    if site::is_built(&earlier) {
         return packed(id, &earlier).await;
     }
     let newest = packed(id, id).await?;
@@ -26,14 +27,18 @@ pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<Lesson, String> {
 }
 
 async fn packed(id: &str, stem: &str) -> Result<Lesson, String> {
-    let query = version(stem).map(|version| format!("?v={version}")).unwrap_or_default();
-    let text = fetch_text(&format!("lessons/{stem}.json{query}")).await;
+    let text = text_of(site::fetch_lesson(stem)).await;
     let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
     lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))
 }
 
-/// The hash of a packed lesson, if the site build wrote it.
-fn version(stem: &str) -> Option<String> {
-    let known = built("data-lessons")?;
-    known.split(' ').find_map(|l| l.strip_prefix(stem)?.strip_prefix('=')).map(String::from)
+/// Loads each system that the lesson simulates.
+///
+/// # Errors
+/// Tells the learner that a system did not arrive.
+pub async fn load_systems(lesson: &Lesson) -> Result<(), String> {
+    for system in lesson.systems() {
+        Registry::load(system).await.map_err(|_| strings::SYSTEM_NOT_LOADED)?;
+    }
+    Ok(())
 }

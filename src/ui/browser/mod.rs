@@ -17,13 +17,14 @@ pub(super) mod own_file;
 mod page_scroll;
 pub(super) mod panel_feed;
 mod preferences;
+pub(super) mod site;
 pub(super) mod storage;
 pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
 pub(super) mod tab_memory;
 mod transfer;
 
-pub use device::{apple, is_dark, is_narrow, now, reduced_motion, use_media};
+pub use device::{apple, is_dark, is_framed, is_narrow, now, reduced_motion, use_media};
 pub use dom::{
     Listener, capture_pointer, document, has_pointer, marked, scroll_to_nearest, typed, window,
 };
@@ -32,9 +33,7 @@ pub use focus::{
     belongs_to, focus, focus_soon, in_dialog, is_text_field, keep_focus, offer_focus, press,
     reselect, select, select_soon, takes_key,
 };
-pub use location::{
-    address, forget_address, gather_address, hash, replace_hash_soon, set_title, visit,
-};
+pub use location::{forget_address, replace_route_soon, set_title, visit};
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry};
 pub use preferences::{change_settings, forgets, load_settings, mark_done, settings};

@@ -9,6 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{EventTarget, File, Storage};
 
 use super::dom::{Listener, built, window};
+use super::site::file_url;
 use crate::sim::Table;
 use crate::ui::strings;
 
@@ -61,7 +62,7 @@ impl Reader {
     ) -> Option<Reader> {
         let options = js_sys::Object::new();
         Reflect::set(&options, &"type".into(), &"module".into()).ok()?;
-        let worker = Worker::new(&built("data-reader")?, &options).ok()?;
+        let worker = Worker::new(&file_url(&built("data-reader")?), &options).ok()?;
         let hear = move |event: web_sys::Event| {
             done(Reflect::get(&event, &"data".into()).ok().and_then(|data| data.as_string()));
         };

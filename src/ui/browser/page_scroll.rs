@@ -2,18 +2,16 @@
 
 use web_sys::HtmlElement;
 
-use super::dom::document;
+use super::dom::{document, scroll_to_nearest};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 
 /// Scrolls the element with this id into view after the pending render.
 pub fn reveal(id: &'static str) {
-    let later = move || {
-        if let Some(element) = document().and_then(|d| d.get_element_by_id(id)) {
-            element.scroll_into_view();
-        }
-    };
-    Timeout::new(0, later).forget();
+    Timeout::new(0, move || {
+        scroll_to_nearest(id);
+    })
+    .forget();
 }
 
 /// Scrolls the current program line to the middle of its container, after the pending render.

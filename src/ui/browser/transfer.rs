@@ -4,16 +4,15 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Response};
 
 use super::dom::{document, window};
-use js_sys::Array;
+use js_sys::{Array, Promise};
 use wasm_bindgen_futures::JsFuture;
 
-/// Fetches a text file relative to the page.
+/// Waits for the text that a request brings.
 ///
 /// # Errors
 /// Gives a short reason for the failure.
-pub async fn fetch_text(path: &str) -> Result<String, String> {
-    let window = window().ok_or("there is no window")?;
-    let given = JsFuture::from(window.fetch_with_str(path)).await;
+pub async fn text_of(request: Promise) -> Result<String, String> {
+    let given = JsFuture::from(request).await;
     let response: Response =
         given.and_then(JsCast::dyn_into).map_err(|_| "the server did not reply".to_string())?;
     if !response.ok() {

@@ -200,6 +200,8 @@ pub enum PageAction {
     HideLinkNotes,
     /// Opens or closes the workbench.
     Workbench(bool),
+    /// The download of the workbench's code has ended. The page then repeats the actions that waited.
+    WorkbenchLoadEnded,
     /// Opens the workbench at a tab.
     Tab(Tab),
     /// Opens the workbench at a panel, and focuses the panel.

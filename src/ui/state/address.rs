@@ -2,9 +2,10 @@
 
 use super::model::View;
 use super::open_link::nodes;
+use super::script::Content;
 use super::selection::AS;
 use super::{Destination, State, own_edits};
-use crate::lesson::{Level, RACE_VIEW};
+use crate::lesson::{Lesson, Level, RACE_VIEW};
 use crate::run::Link;
 use crate::run::link::decode;
 
@@ -78,6 +79,15 @@ impl Route {
         let time = (head != state.show.head(head.event)).then_some(head.at);
         let link = Link { time, ..link(state, &state.edits, head.event) };
         link.write(&nodes(&state.lesson, state.variant), state.show.hash())
+    }
+
+    /// The fragment of the start of a lesson's story. It follows the lesson to later editions,
+    /// unless this edition is already outdated.
+    pub fn story_of(lesson: &Lesson) -> String {
+        let edition = lesson.newest_edition.map(|_| lesson.edition);
+        // A link that names no part would open the race.
+        let part = lesson.race.as_ref().map(|_| Content::Opening.id(lesson));
+        Link { lesson: lesson.id.clone(), edition, part, ..Link::default() }.write_plain()
     }
 
     /// The fragment for the same lesson with these edits, at this event. `hash` is the run's hash.

@@ -305,7 +305,7 @@ impl State {
     }
 
     /// Merges work from another tab or a file.
-    fn take_over(&mut self, other: &SavedWork) {
+    pub(super) fn take_over(&mut self, other: &SavedWork) {
         let mut all = (*self.work.kept).clone();
         if !all.merge(other) {
             return;

@@ -100,10 +100,10 @@ impl ShownRun {
 }
 
 impl State {
-    pub(super) fn reduce_drag(&mut self, action: DragAction) {
+    /// Changes a number. Returns an action that drags in the workbench's picture instead.
+    pub(super) fn reduce_field(&mut self, action: DragAction) -> Option<DragAction> {
         match action {
-            DragAction::Grab(number) => self.grab(number),
-            DragAction::Move(y, fine) => self.drag_to(y, fine),
+            DragAction::Grab(_) | DragAction::Move(..) => return Some(action),
             DragAction::LetGo => self.let_go(),
             DragAction::Cancel => self.cancel(),
             DragAction::Nudge(field, by) => self.nudge(field, by),
@@ -112,6 +112,7 @@ impl State {
             DragAction::Enter(field) => self.enter(field),
             DragAction::Revert(_) => self.revert_field(),
         }
+        None
     }
 
     /// The current drag handles. The dragged handle stays under the pointer even when the run
@@ -160,7 +161,7 @@ impl State {
         }
     }
 
-    fn grab(&mut self, number: Number) {
+    pub(super) fn grab(&mut self, number: Number) {
         let Some((_, start, ..)) = self.show.pause(number.edit) else { return };
         let Some(value) = self.show.number(number) else { return };
         let Some(edit) = self.show.run.compiled.edits.get(number.edit) else { return };
@@ -186,7 +187,7 @@ impl State {
         if span == EditNumber::Length { start } else { Micros::ZERO }
     }
 
-    fn drag_to(&mut self, y: i32, fine: bool) {
+    pub(super) fn drag_to(&mut self, y: i32, fine: bool) {
         let Some(drag) = self.editing.drag.clone() else { return };
         let grain = if fine { FINE } else { GRAIN };
         let asked = drag.map.time_of(y).0.saturating_sub(drag.from.0);

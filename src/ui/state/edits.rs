@@ -11,26 +11,13 @@ use crate::ui::strings;
 
 impl State {
     pub(super) fn reduce_edit(&mut self, action: EditAction) {
-        if self.is_full(&action) {
-            self.notices.notice = Some(strings::EDITS_FULL);
-            return self.done(strings::EDITS_FULL.into());
+        let adds = matches!(action, EditAction::Inject(_) | EditAction::Send(_));
+        if adds && self.refuses_more_edits() {
+            return;
         }
         let mut edits = self.edits.clone();
         match action {
-            EditAction::Defend(index) => {
-                let Some(defence) = self.lesson.defences.get(index).cloned() else { return };
-                let words = match edits.iter().position(|e| *e == defence.edit.text) {
-                    Some(place) => {
-                        edits.remove(place);
-                        strings::switched(&defence.title, false)
-                    }
-                    None => {
-                        edits.push(defence.edit.text);
-                        strings::switched(&defence.title, true)
-                    }
-                };
-                self.edit(self.variant, edits, None, words);
-            }
+            EditAction::Defend(index) => self.defend(index),
             EditAction::Inject(injection) => self.add(&self.edit_for(&injection).to_string()),
             EditAction::Add(text) => self.add(&text),
             EditAction::Ttl(ttl) => {
@@ -57,6 +44,19 @@ impl State {
             EditAction::Undo => self.undo(),
             EditAction::Redo => self.redo(),
         }
+    }
+
+    /// Switches a fix on or off.
+    pub(super) fn defend(&mut self, index: usize) {
+        let (lesson, mut edits) = (self.lesson.clone(), self.edits.clone());
+        let Some(defence) = lesson.defences.get(index) else { return };
+        let place = edits.iter().position(|edit| *edit == defence.edit.text);
+        match place {
+            Some(place) => drop(edits.remove(place)),
+            None if self.refuses_more_edits() => return,
+            None => edits.push(defence.edit.text.clone()),
+        }
+        self.edit(self.variant, edits, None, strings::switched(&defence.title, place.is_none()));
     }
 
     /// The lesson's switches that fit the run on screen, with their indices. Another design may
@@ -145,22 +145,13 @@ impl State {
         self.done(words);
     }
 
-    /// Whether an action would exceed the limit on edits per run.
-    fn is_full(&self, action: &EditAction) -> bool {
-        let adds = match action {
-            EditAction::Inject(_) | EditAction::Send(_) => true,
-            EditAction::Defend(index) => {
-                self.lesson.defences.get(*index).is_some_and(|d| !self.edits.contains(&d.edit.text))
-            }
-            EditAction::Add(_)
-            | EditAction::Remove(_)
-            | EditAction::Open(..)
-            | EditAction::Seed(_)
-            | EditAction::Ttl(_)
-            | EditAction::Variant(_)
-            | EditAction::Undo
-            | EditAction::Redo => false,
-        };
-        adds && self.edits.len() >= MOST_EDITS
+    /// Whether the run has reached the limit on edits. If so, tells the learner.
+    fn refuses_more_edits(&mut self) -> bool {
+        let is_full = self.edits.len() >= MOST_EDITS;
+        if is_full {
+            self.notices.notice = Some(strings::EDITS_FULL);
+            self.done(strings::EDITS_FULL.into());
+        }
+        is_full
     }
 }

@@ -15,6 +15,8 @@ mod deed;
 pub mod drag;
 mod edits;
 pub mod faults;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod first_slide;
 pub mod keyboard;
 pub mod live_verdict;
 pub mod main_button;
@@ -49,6 +51,7 @@ pub mod tasks;
 mod threshold;
 pub mod time_scale;
 mod undo;
+pub mod workbench_logic;
 
 pub use action::Action;
 pub use model::State;

@@ -10,6 +10,7 @@ use super::playhead::{Playhead, StepSize};
 use super::saved_work::{SavedWork, Snapshot};
 use super::script::Script;
 use super::shown_run::ShownRun;
+use super::workbench_logic::WorkbenchLogic;
 use crate::diagram::Frozen;
 use crate::lesson::{Class, Design, Lesson, Level, RunOutcome};
 use crate::narrate::{Tone, Why};
@@ -58,6 +59,8 @@ pub struct State {
     pub selection: Selection,
     /// Whether the workbench is open.
     pub workbench: bool,
+    /// `None` until the workbench's code has loaded.
+    pub logic: Option<&'static WorkbenchLogic>,
     /// What the workbench shows.
     pub tools: Tools,
     /// The open dialog.

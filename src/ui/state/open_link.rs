@@ -13,6 +13,7 @@ use super::saved_work::SavedWork;
 use super::script::Script;
 use super::shown_run::{ShownRun, own_edits, simulated};
 use super::tasks::given;
+use super::workbench_logic::WORKBENCH_LOGIC;
 use crate::lesson::{Lesson, Level};
 use crate::run::link::{Integrity, RULES, VERSION, run_mark};
 use crate::run::{MOST_EDITS, Run, lengthen, node_ids};
@@ -59,12 +60,40 @@ pub struct Destination {
     pub unread: Vec<String>,
 }
 
+impl Destination {
+    fn asks_for_tools(&self) -> bool {
+        self.workbench || self.view != View::Diagram || self.perspective.is_some()
+    }
+
+    /// Whether the page needs the workbench's code to show this destination.
+    pub fn needs_workbench(&self) -> bool {
+        self.asks_for_tools() || self.level.is_some()
+    }
+}
+
 impl State {
     /// Opens a lesson. Skips and reports the parts of the link that do not apply.
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
+    pub fn open(lesson: Lesson, place: &Destination) -> Result<State, String> {
+        let mut state = State::open_without_workbench(lesson, place)?;
+        state.logic = Some(&WORKBENCH_LOGIC);
+        if let Some(id) = &place.perspective {
+            state.look_through(id);
+        }
+        state.lay_out();
+        Ok(state)
+    }
+
+    /// Like [`State::open`], for a destination that does not [need the workbench](Destination::needs_workbench).
+    ///
+    /// # Errors
+    /// Explains why the lesson itself cannot run.
+    pub fn open_without_workbench(
+        mut lesson: Lesson,
+        place: &Destination,
+    ) -> Result<State, String> {
         let mut notes = Vec::new();
         let (variant, level) = wanted(&lesson, place, &mut notes);
         let mut edits = edits_of(&lesson, variant, place, &mut notes);
@@ -75,11 +104,8 @@ impl State {
         let head = playhead(&show, place);
         notes_on(place, &show, &mut notes);
         let mut state = State {
-            workbench: (place.workbench
-                || place.view != View::Diagram
-                || place.perspective.is_some()
-                || level.is_some())
-                && !place.present,
+            workbench: (place.asks_for_tools() || level.is_some()) && !place.present,
+            logic: None,
             story: Story::at_start(Script::of(&lesson, &written)),
             answers: Answers::none(&lesson),
             tools: Tools::default(),
@@ -120,9 +146,6 @@ impl State {
         };
         state.open_story(place);
         state.work.branch = state.run_key().id();
-        if let Some(id) = &place.perspective {
-            state.look_through(id);
-        }
         state.lay_out();
         Ok(state.recall(SavedWork::default(), &[]))
     }

@@ -1,7 +1,6 @@
 //! The race page's data, and the links between the race and a single run.
 
 use super::address::link;
-use super::model::View;
 use super::{Destination, State, own_edits};
 use crate::documents::RaceSheet;
 use crate::lesson::{Lesson, Race, Standings};
@@ -22,16 +21,18 @@ pub struct OpenRace {
 impl OpenRace {
     /// `None` unless the link leads to a race. A link that names nothing within the lesson does.
     pub fn of(lesson: &Lesson, place: &Destination) -> Option<OpenRace> {
-        let names_a_run = place.variant.is_some() || place.edits.is_some() || place.short.is_some();
-        let names_a_moment = place.part.is_some() || place.event.is_some() || place.time.is_some();
-        let names_a_tool = place.workbench || place.present || place.level.is_some();
-        let names_a_view = place.view != View::Diagram || place.perspective.is_some();
-        if !place.race && (names_a_run || names_a_moment || names_a_tool || names_a_view) {
-            return None;
-        }
-        let (race, mut lesson) = (lesson.race.clone()?, lesson.clone());
+        let race = lesson.race.clone().filter(|_| OpenRace::is_meant(lesson, place))?;
+        let mut lesson = lesson.clone();
         lesson.scenario.seed = place.seed.unwrap_or(lesson.scenario.seed);
         Some(OpenRace { lesson, race, place: place.clone() })
+    }
+
+    /// Whether [`OpenRace::of`] gives a race.
+    pub fn is_meant(lesson: &Lesson, place: &Destination) -> bool {
+        let names_a_run = place.variant.is_some() || place.edits.is_some() || place.short.is_some();
+        let names_a_moment = place.part.is_some() || place.event.is_some() || place.time.is_some();
+        let names_a_tool = place.needs_workbench() || place.present;
+        lesson.race.is_some() && (place.race || !(names_a_run || names_a_moment || names_a_tool))
     }
 
     /// The faults that the page opens with.
@@ -43,7 +44,7 @@ impl OpenRace {
     pub fn sheet(&self) -> RaceSheet<'_> {
         let Destination { own_file, seed, .. } = self.place;
         let link = Link { lesson: self.lesson.id.clone(), own_file, seed, ..Link::default() };
-        RaceSheet { lesson: &self.lesson, race: &self.race, root: "", link }
+        RaceSheet { lesson: &self.lesson, race: &self.race, is_static: false, link }
     }
 
     /// The author's words for a ready script, or else one sentence per valid fault.
@@ -85,6 +86,6 @@ impl State {
         faults.retain(|edit| !own.contains(edit));
         let Link { lesson, own_file, seed, .. } = link(self, &[], None);
         let link = Link { lesson, own_file, seed, ..Link::default() };
-        Some(RaceSheet { lesson: &self.lesson, race, root: "", link }.address(&faults))
+        Some(RaceSheet { lesson: &self.lesson, race, is_static: false, link }.address(&faults))
     }
 }

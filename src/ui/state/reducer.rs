@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
-use super::action::{DebateAction, PageAction, PlaybackAction, WorkAction};
+use super::action::PlaybackAction::{End, GoTo, Play, Start, Step};
+use super::action::{DebateAction, DragAction, EditAction, PageAction, PlaybackAction, WorkAction};
 use super::branches::SaveEffect;
+use super::workbench_logic::WORKBENCH_LOGIC;
 use super::{Action, State};
 use crate::sim::Micros;
 
@@ -49,7 +51,31 @@ impl State {
     /// The state after an action.
     #[must_use]
     pub fn after(&self, action: Action) -> State {
-        let mut next = self.clone();
+        let next = State { logic: Some(&WORKBENCH_LOGIC), ..self.clone() };
+        self.reduce(next, action, &mut State::take)
+    }
+
+    /// The state after an action, or `None` if the action needs the workbench's code. The page uses
+    /// this reducer until that code has loaded.
+    pub fn after_without_workbench(&self, action: Action) -> Option<State> {
+        // These announce an event in the words of the log.
+        if let Action::Playback(Step(..) | GoTo(_) | Start | End | Play) = action {
+            return None;
+        }
+        let mut is_taken = false;
+        let next = self.reduce(self.clone(), action, &mut |next, action| {
+            is_taken = next.take_in_story(action).is_none();
+        });
+        let shows_tools = next.workbench || next.dialog.is_some() || next.tasks.level.is_some();
+        (is_taken && !shows_tools).then_some(next)
+    }
+
+    fn reduce(
+        &self,
+        mut next: State,
+        action: Action,
+        take: &mut dyn FnMut(&mut State, Action),
+    ) -> State {
         let is_step = matches!(action, Action::Playback(PlaybackAction::Step(..)));
         let effect = SaveEffect::of(&action, self);
         let role = StoryRole::of(&action);
@@ -57,7 +83,8 @@ impl State {
             next.hold_story();
         }
         let from = next.head.event;
-        next.take(action);
+        next.settle(&action);
+        take(&mut next, action);
         next.keep_words_true(self, role, from);
         // A new run invalidates the selection and the time seen so far.
         let same = Rc::ptr_eq(&next.show.run, &self.show.run);
@@ -92,21 +119,42 @@ impl State {
         }
     }
 
-    fn take(&mut self, action: Action) {
-        self.settle(&action);
+    /// Carries out an action of the story. Returns any other action.
+    fn take_in_story(&mut self, action: Action) -> Option<Action> {
         match action {
             Action::Playback(action) => self.reduce_playback(action),
             Action::Story(action) => self.reduce_story(action),
             Action::Answer(action) => self.reduce_answer(action),
-            Action::Edit(action) => self.reduce_edit(action),
-            Action::Drag(action) => self.reduce_drag(action),
-            Action::Task(action) => self.reduce_task(action),
-            Action::Debate(action) => self.reduce_debate(action),
-            Action::Search(action) => self.reduce_search(action),
-            Action::Work(action) => self.reduce_work(action),
             Action::Present(action) => self.reduce_present(action),
             Action::Page(action) => self.reduce_page(action),
-            Action::Select(action) => self.reduce_select(action),
+            Action::Edit(EditAction::Defend(index)) => self.defend(index),
+            Action::Edit(EditAction::Undo) => self.undo(),
+            Action::Drag(action) => return self.reduce_field(action).map(Action::Drag),
+            Action::Work(WorkAction::TakeOver(kept)) => self.take_over(&kept),
+            action => return Some(action),
+        }
+        None
+    }
+
+    fn take(&mut self, action: Action) {
+        match self.take_in_story(action) {
+            Some(Action::Edit(action)) => self.reduce_edit(action),
+            Some(Action::Drag(DragAction::Grab(number))) => self.grab(number),
+            Some(Action::Drag(DragAction::Move(y, fine))) => self.drag_to(y, fine),
+            Some(Action::Task(action)) => self.reduce_task(action),
+            Some(Action::Debate(action)) => self.reduce_debate(action),
+            Some(Action::Search(action)) => self.reduce_search(action),
+            Some(Action::Work(action)) => self.reduce_work(action),
+            Some(Action::Select(action)) => self.reduce_select(action),
+            Some(
+                Action::Playback(_)
+                | Action::Story(_)
+                | Action::Answer(_)
+                | Action::Drag(_)
+                | Action::Present(_)
+                | Action::Page(_),
+            )
+            | None => {}
         }
     }
 }

@@ -68,7 +68,7 @@ pub fn import_summary(came: &[Imported], here: &str, lasts: bool) -> String {
     let end = if lasts {
         ""
     } else {
-        " This browser cannot save your work, so it lasts only until you close the page."
+        " This browser cannot save your work, so it lasts only until you leave this lesson."
     };
     format!("Loaded: {}.{room}{end}", came.iter().map(there).collect::<Vec<_>>().join("; "))
 }

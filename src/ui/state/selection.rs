@@ -7,6 +7,7 @@ use super::action::SelectAction;
 use super::announcer::Announcement;
 use super::model::{Explanation, Tab, View};
 use super::playhead::Playhead;
+use super::workbench_logic::WorkbenchLogic;
 use crate::narrate;
 use crate::run::event;
 use crate::run::perspective::{Observation, Perspective};
@@ -124,8 +125,14 @@ impl State {
         let follow = |node: ProcId| new.find(&old.nodes.get(usize::from(node.0))?.id);
         self.program = follow(self.program).unwrap_or(ProcId(0));
         let node = self.selection.perspective.as_ref().and_then(|seen| follow(seen.node));
-        self.selection.perspective =
-            node.map(|node| Rc::new(Perspective::of(&self.show.run, node)));
+        let seen =
+            node.zip(self.logic).map(|(node, logic)| (logic.perspective)(&self.show.run, node));
+        self.selection.perspective = seen.map(Rc::new);
+    }
+
+    /// The active perspective, with the functions that describe it.
+    fn perspective(&self) -> Option<(&Perspective, &WorkbenchLogic)> {
+        self.selection.perspective.as_deref().zip(self.logic)
     }
 
     /// A node's obstacles and the beliefs it relies on, at the playhead.
@@ -145,14 +152,14 @@ impl State {
     }
 
     /// Describes an event from the current perspective. In a node's perspective, describes its
-    /// latest observation up to that event, if any.
+    /// latest observation up to that event, if any. `None` until the workbench's code has loaded.
     pub fn event_told(&self, event: u32) -> Option<String> {
         let run = &self.show.run;
-        let Some(perspective) = &self.selection.perspective else {
-            return Some(narrate::sentence_then(run, EventId(event)));
+        let Some((perspective, logic)) = self.perspective() else {
+            return Some((self.logic?.sentence)(run, EventId(event)));
         };
         let seen = perspective.seen.iter().rev().find(|s| s.since <= EventId(event))?;
-        let words = narrate::seen_sentence(run, perspective.node, seen);
+        let words = (logic.seen_sentence)(run, perspective.node, seen);
         Some(format!("{}. {words}", narrate::reading(seen.local)))
     }
 
@@ -164,11 +171,11 @@ impl State {
 
     /// The position of the node's next or previous observation, while a perspective is active.
     pub(crate) fn stepped_in_perspective(&self, forward: bool) -> Option<Playhead> {
-        let (run, perspective) = (&self.show.run, self.selection.perspective.as_ref()?);
+        let (run, (perspective, logic)) = (&self.show.run, self.perspective()?);
         let mut stops: Vec<u32> = perspective
             .seen
             .iter()
-            .filter(|s| narrate::worth_telling(run, s))
+            .filter(|s| (logic.worth_telling)(run, s))
             .map(|s| s.since.0)
             .collect();
         stops.dedup();
@@ -260,11 +267,11 @@ impl State {
 
     /// Formats the displayed time. A node's perspective uses that node's clock.
     pub fn shown_moment(&self, at: Micros) -> String {
-        match &self.selection.perspective {
+        match self.perspective() {
             None => narrate::moment(at),
-            Some(perspective) => {
+            Some((perspective, logic)) => {
                 let last = self.head.event.map(EventId);
-                let time = narrate::own_time(&self.show.run, perspective, last);
+                let time = (logic.own_time)(&self.show.run, perspective, last);
                 time.map_or_else(String::new, narrate::reading)
             }
         }
@@ -272,9 +279,9 @@ impl State {
 
     /// Summarises the node's knowledge. This replaces the verdict, which a node never learns.
     pub fn perspective_summary(&self) -> String {
-        let Some(perspective) = &self.selection.perspective else { return String::new() };
+        let Some((perspective, logic)) = self.perspective() else { return String::new() };
         let last = self.head.event.map(EventId);
-        let knows = narrate::own_report(&self.show.run, perspective, last);
+        let knows = (logic.own_report)(&self.show.run, perspective, last);
         if knows.lines.is_empty() {
             return strings::PERSPECTIVE_ASLEEP.into();
         }

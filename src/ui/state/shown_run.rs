@@ -128,15 +128,6 @@ impl ShownRun {
         })
     }
 
-    /// Lays the run's picture out.
-    pub(super) fn lay_out(&mut self, layout: PictureLayout) {
-        self.picture = Rc::new(match &layout {
-            PictureLayout::Story(options) => diagram::layout_story(&self.run, options),
-            PictureLayout::Full { width } => picture(&self.run, *width),
-        });
-        self.layout = Some(layout);
-    }
-
     /// The run's hash, computed on first use.
     pub fn hash(&self) -> u64 {
         *self.hash.get_or_init(|| self.run.hash())

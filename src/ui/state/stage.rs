@@ -50,9 +50,16 @@ impl State {
             let (tokens, told) = (self.shows_tokens(), self.told_events());
             PictureLayout::Story(StoryLayout { width, height, tokens, told })
         };
-        if self.show.layout.as_ref() != Some(&wanted) {
-            Rc::make_mut(&mut self.show).lay_out(wanted);
+        if self.show.layout.as_ref() == Some(&wanted) {
+            return;
         }
+        let picture = match (&wanted, self.logic) {
+            (PictureLayout::Story(options), _) => diagram::layout_story(&self.show.run, options),
+            (PictureLayout::Full { width }, Some(logic)) => (logic.picture)(&self.show.run, *width),
+            (PictureLayout::Full { .. }, None) => return,
+        };
+        let show = Rc::make_mut(&mut self.show);
+        (show.picture, show.layout) = (Rc::new(picture), Some(wanted));
     }
 
     /// Whether the stage shows the workbench's picture and tools instead of the story's picture.

@@ -94,6 +94,12 @@ impl State {
             || self.show.run.setting_at("resource.check", self.show.run.end).starts_with("token")
     }
 
+    /// Whether the story is on screen with one of its own runs.
+    pub fn shows_story(&self) -> bool {
+        // Some slides, such as the summary, stay beside a run of the learner's own.
+        self.shows_slide() && (self.story.fit != Fit::Other || self.exact_variant().is_some())
+    }
+
     /// The events of this run that the words speak of.
     pub fn told_events(&self) -> Vec<EventId> {
         let variant = match (self.story.pace, self.story.fit) {

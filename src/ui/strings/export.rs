@@ -5,13 +5,15 @@ pub const COPY_LINK: &str = "Copy link";
 pub const COPY_MOMENT: &str = "Copy link to this moment";
 pub const WHOLE_RUN: &str = "The whole run";
 pub const FOR_A_CLASS: &str = "For a class";
-pub const MERMAID_TOO_LONG: &str =
-    "Copied. This diagram exceeds Mermaid’s default limit of 50,000 characters.";
 pub const COPY_MERMAID: &str = "Copy as Mermaid";
 pub const SAVE_SVG: &str = "Download picture (SVG)";
 pub const SAVE_JSON: &str = "Download run (JSON)";
 pub const SAVE_MARKDOWN: &str = "Download report (Markdown)";
 pub const PRINT: &str = "Print hand-out";
+pub const COPY_FRAME: &str = "Copy for a course page";
+pub const FRAME_COPIED: &str = "Copied. Paste it into the HTML of your course page.";
+pub const FRAME_OF_RUN_COPIED: &str = "Copied. Paste it into the HTML of your course page. The frame opens at this moment of your run.";
+pub const READ_AS_TEXT: &str = "Read as one page";
 pub const TEACHER: &str = "Teacher’s sheet";
 pub const COPIED: &str = "Copied.";
 pub const NOT_COPIED: &str =

@@ -1,6 +1,10 @@
 //! Texts for loading a lesson.
 
 pub const LOADING: &str = "Loading…";
+pub const SYSTEM_NOT_LOADED: &str =
+    "The servers of this lesson could not be loaded. Check the connection, or reload the page.";
+pub const WORKBENCH_NOT_LOADED: &str =
+    "The tools could not be loaded. Check the connection, or reload the page.";
 pub const TRY_AGAIN: &str = "Try again";
 pub const ALL_LESSONS: &str = "All lessons";
 pub const NO_VARIANT: &str = "the lesson has no variant to run";

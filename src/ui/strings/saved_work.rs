@@ -7,9 +7,8 @@ pub const SAVE_WORK: &str = "Save to a file";
 pub const WORK_SAVED: &str = "Your work was saved as lockscope-branches.json.";
 pub const NOT_SAVED: &str = "The browser blocked the download.";
 pub const KEEPS_NOTHING: &str = "This browser does not allow saving, so your runs and answers \
-    last only until you close the page.";
-pub const KEEPS_NO_MORE: &str =
-    "This browser’s storage is full, so new runs and answers last only until you close the page.";
+    last only until you leave this lesson.";
+pub const KEEPS_NO_MORE: &str = "This browser’s storage is full, so new runs and answers last only until you leave this lesson.";
 pub const NOT_UTF_8: &str =
     "it is not encoded as UTF-8. Save it again with that encoding, or use the original download";
 pub const DISCARD: &str = "Discard it and start over";
@@ -17,7 +16,7 @@ pub const DISCARD: &str = "Discard it and start over";
 pub fn keeps_foreign(why: &str) -> String {
     format!(
         "Lockscope cannot read the work that you saved in this browser ({why}). Lockscope will not overwrite that \
-         work, so new runs and answers last only until you close the page."
+         work, so new runs and answers last only until you leave this lesson."
     )
 }
 

@@ -12,4 +12,4 @@ pub const VERBOSITIES: &[(&str, &str)] =
 pub const LETTERS: &str = "Single-letter keys";
 pub const WAIT_AFTER_PARTS: &str = "Wait after every part";
 pub const FORGETS: &str =
-    "This browser does not allow saving, so settings last only until you close the page.";
+    "This browser does not allow saving, so settings last only until you leave this lesson.";

@@ -3,19 +3,18 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, Properties, component, use_effect_with, use_state, use_state_eq};
 
 use super::header::header;
 use super::lesson_page::{LessonPage, LessonPageProps};
-use super::open_file::{OpenFile, OpenFileProps};
-use super::race_page::{RacePage, RacePageProps};
 use super::story::edition::newest_link;
+use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
 use crate::lesson::Lesson;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::{self, show_panic};
 use crate::ui::browser::{self, Listener, lessons, own_file, storage, tab_memory};
 use crate::ui::state::address::Route;
 use crate::ui::state::own_file::OwnFile;
@@ -23,18 +22,11 @@ use crate::ui::state::race::OpenRace;
 use crate::ui::state::{Destination, State};
 use crate::ui::strings;
 
-#[wasm_bindgen]
-extern "C" {
-    /// Shows the fatal error overlay from `static/boot.js`.
-    #[wasm_bindgen(js_namespace = window, js_name = lockscopePanic)]
-    fn show_panic(message: &str);
-}
-
-/// Mounts the page in place of the shell that `index.html` shows while the program loads.
-pub fn start() {
+/// Mounts the page. The static part stays on screen until a lesson has opened.
+pub fn start(workbench: Download) {
+    DOWNLOAD.set(Some(workbench));
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
-    browser::gather_address();
     browser::flush_before_input();
     let Some(root) = browser::window()
         .and_then(|window| window.document())
@@ -50,14 +42,14 @@ pub fn start() {
 #[component]
 fn App() -> Html {
     // The counter turns navigation to the same URL into a new visit.
-    let route = use_state(|| (0_u32, Route::parse(&browser::hash())));
+    let route = use_state(|| (0_u32, Route::parse(&site::route())));
     let setter = route.setter();
     use_effect_with((), move |()| {
         let mut visit = 0;
         let listener = browser::window().map(|window| {
-            Listener::new(&window, "hashchange", move |_| {
+            Listener::new(&window, "route", move |_| {
                 visit += 1;
-                setter.set((visit, Route::parse(&browser::hash())));
+                setter.set((visit, Route::parse(&site::route())));
             })
         });
         move || drop(listener)
@@ -78,8 +70,8 @@ enum Failure {
     Broken(String),
     /// The site lacks the edition that the link names.
     NoEdition(String),
-    /// The lesson is in a file that this tab has not opened.
-    NeedsFile,
+    /// The lesson is in a file that this tab has not opened. The function renders the file input.
+    NeedsFile(fn(&str) -> Html),
 }
 
 /// Explains a failure and offers its remedy.
@@ -90,16 +82,13 @@ fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
             html! { <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button> },
         ),
         Failure::NoEdition(words) => (words.clone(), html! { <p>{ newest_link(id) }</p> }),
-        Failure::NeedsFile => {
-            let props = OpenFileProps { needed: Some(id.into()), ..OpenFileProps::default() };
-            (strings::needs_file(id), part::<OpenFile>("file", props))
-        }
+        Failure::NeedsFile(ask) => (strings::needs_file(id), ask(id)),
     };
     html! {
         <div role="alert" class="note unopened">
             <p>{ words }</p>
             { remedy }
-            <p><a href="#/">{ strings::ALL_LESSONS }</a></p>
+            <p><a href={site::url_of("#/")}>{ strings::ALL_LESSONS }</a></p>
         </div>
     }
 }
@@ -119,7 +108,9 @@ fn Loader(props: &LoaderProps) -> Html {
     let (id, place) = (props.id.clone(), props.place.clone());
     use_effect_with(*tries, move |_| {
         wasm_bindgen_futures::spawn_local(async move {
-            setter.set(Some(open(&id, &place).await));
+            let opened = open(&id, &place).await;
+            site::show_app();
+            setter.set(Some(opened));
         });
     });
     let again = {
@@ -145,28 +136,39 @@ fn Loader(props: &LoaderProps) -> Html {
 /// The page that a link leads to.
 async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let (mut lesson, file) = load(id, place).await?;
+    lessons::load_systems(&lesson).await.map_err(Failure::Broken)?;
     tab_memory::follow_path(&mut lesson);
-    if let Some(race) = OpenRace::of(&lesson, place) {
-        return Ok(part::<RacePage>("race", RacePageProps { open: Shared(Rc::new(race)) }));
+    if OpenRace::is_meant(&lesson, place) {
+        return Ok((chunk().await?.race_page)(&lesson, place));
     }
     let title = lesson.title.clone();
     // A link to a moment of the story opens the view that its sender had.
-    let remembered =
-        browser::settings().workbench && (place.part.is_none() || place.event.is_none());
+    // A course page's frame opens as its author saw it.
+    let is_given = place.part.is_some() && place.event.is_some() || browser::is_framed();
+    let remembered = browser::settings().workbench && !is_given;
     let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
-    let mut state = State::open(lesson, &place)
-        .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
+    let open =
+        if place.needs_workbench() { chunk().await?.open } else { State::open_without_workbench };
+    let mut state =
+        open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     tab_memory::recall_hands(&mut state);
     let state = Shared(Rc::new(storage::recall(state)));
     Ok(part::<LessonPage>("page", LessonPageProps { state }))
 }
 
+async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {
+    let chunk = workbench_chunk::load().await;
+    chunk.ok_or_else(|| Failure::Broken(strings::WORKBENCH_NOT_LOADED.into()))
+}
+
 /// The lesson that a link names, from this tab's files or from the site.
 async fn load(id: &str, place: &Destination) -> Result<(Lesson, Option<OwnFile>), Failure> {
     if place.own_file {
         let read = own_file::recall(id).and_then(|reply| OwnFile::from_reply(&reply));
-        let Some((file, Some(lesson))) = read else { return Err(Failure::NeedsFile) };
+        let Some((file, Some(lesson))) = read else {
+            return Err(Failure::NeedsFile(chunk().await?.ask_for_file));
+        };
         return Ok((lesson, Some(file)));
     }
     let lesson = lessons::fetch(id, place.edition).await.map_err(Failure::Broken)?;

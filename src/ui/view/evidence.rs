@@ -6,6 +6,7 @@ use crate::documents::evidence_of;
 use crate::run::{RuleRef, Run, rules_behind};
 use crate::sim::EventId;
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::file_url;
 use crate::ui::strings;
 
 /// Lists the rules behind an event, each with a badge that links to its evidence.
@@ -23,7 +24,7 @@ pub fn rule(ground: &RuleRef) -> Html {
 fn badge(ground: &RuleRef) -> Html {
     let basis = ground.rule.basis;
     html! {
-        <a class="badge" href={evidence_of(ground)} target="_blank" rel="noopener" title={strings::basis(basis)}>
+        <a class="badge" href={file_url(&evidence_of(ground))} target="_blank" rel="noopener" title={strings::basis(basis)}>
             { basis.word() }<span class="aloud">{ strings::EVIDENCE_OPENS }</span>
         </a>
     }

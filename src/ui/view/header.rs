@@ -5,6 +5,8 @@ use yew::Html;
 use super::widgets::{logo, toggle};
 use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::browser::is_framed;
+use crate::ui::browser::site::url_of;
 use crate::ui::state::Action;
 use crate::ui::state::action::{PageAction, PresentAction};
 use crate::ui::state::model::DialogKind;
@@ -12,9 +14,11 @@ use crate::ui::strings;
 
 /// The link to the start page, followed by `rest`.
 pub fn header(rest: Html) -> Html {
+    // The list of lessons would take the lesson's place in a course page.
+    let target = is_framed().then_some("_blank");
     html! {
         <header class="top">
-            <a class="brand" href="#/">{ logo() }<span>{ strings::NAME }</span></a>
+            <a class="brand" href={url_of("#/")} {target}>{ logo() }<span>{ strings::NAME }</span></a>
             { rest }
         </header>
     }
@@ -29,7 +33,7 @@ pub fn lesson_header(StateProps { state, to }: &StateProps) -> Html {
         <>
             // The first slide has the title as its heading.
             <span class="lesson-title">
-                if let Some(href) = state.race_address() {
+                if let Some(href) = state.race_address().map(|route| url_of(&route)) {
                     <a {href}>{ strings::RACE_ALL }</a>
                 } else if state.can_go_back() {
                     { &state.lesson.title }

@@ -2,11 +2,9 @@
 
 use yew::{Html, Properties, component, use_effect, use_memo, use_reducer, use_state};
 
-use super::dialogs::current::dialogs;
-use super::handout::use_handout;
 use super::header::lesson_header;
 use super::page_effects::{
-    use_address, use_focus, use_live_region, use_preferences, use_reading_time,
+    use_address, use_focus, use_handout, use_live_region, use_preferences, use_reading_time,
 };
 use super::shortcuts::use_shortcuts;
 use super::stage::diagram::stage;
@@ -16,8 +14,7 @@ use super::story::controls::story_controls;
 use super::story::words::words;
 use super::widgets::toggle;
 use super::workbench::branches::StorageWarning;
-use super::workbench::debate_label::use_trial;
-use super::workbench::tabs::workbench;
+use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{PageStore, Shared, StateProps, on_click};
@@ -34,8 +31,8 @@ pub struct LessonPageProps {
 
 #[component]
 pub fn LessonPage(opened: &LessonPageProps) -> Html {
-    let store = use_reducer(|| PageStore(opened.state.0.clone()));
-    let props = &StateProps { state: Shared(store.0.clone()), to: store.dispatcher() };
+    let store = use_reducer(|| PageStore { state: opened.state.0.clone(), waiting: Vec::new() });
+    let props = &StateProps { state: Shared(store.state.clone()), to: store.dispatcher() };
     let StateProps { state, to } = props;
     let nodes = use_memo((), |()| Nodes::default());
     let player = use_state(|| Player::new((*nodes).clone(), to.clone(), state.clone()));
@@ -43,8 +40,9 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (synced, latest) = (player.clone(), state.clone());
     use_effect(move || synced.sync(&latest));
     use_store(state, to);
-    use_trial(state, to);
-    use_address(state);
+    let has_begun = use_address(state) || !state.work.kept.branches.list().is_empty();
+    use_workbench_chunk(has_begun, store.waiting.len(), to);
+    let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
     use_focus(state);
     use_preferences(props);
     use_reading_time(props);
@@ -67,15 +65,16 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
                 { story_controls(props) }
                 { stage(props, &nodes, player.clone()) }
                 { news(props, &nodes) }
-                { workbench(props, player) }
+                { chunk.map(|chunk| (chunk.workbench)(props, player)).unwrap_or_default() }
             </main>
             <p role="status" aria-live="polite" aria-atomic="true" class="aloud" id="said" ref={said}></p>
             if let Some(words) = state.notices.notice { <p class="notice" aria-hidden="true">{ words }</p> }
+            <>if waits { <p class="notice waiting" role="status">{ strings::LOADING }</p> }</>
             if state.presenter.blank {
                 <button type="button" class="blank" aria-label={strings::END_BLANK}
                     onclick={on_click(to, Action::Present(PresentAction::Blank(false)))} />
             }
-            { dialogs(props) }
+            { chunk.map(|chunk| (chunk.dialogs)(props)).unwrap_or_default() }
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The components of the page.
 
 mod app;
+mod course_frame;
 mod dialogs;
 mod evidence;
 mod handout;
@@ -15,5 +16,9 @@ mod stage;
 mod story;
 mod widgets;
 mod workbench;
+mod workbench_chunk;
+mod workbench_entries;
 
 pub use app::start;
+pub use workbench_chunk::WorkbenchChunk;
+pub use workbench_entries::WORKBENCH_CHUNK;

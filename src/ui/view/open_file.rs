@@ -116,7 +116,7 @@ async fn open(
 /// Where a lesson from a file opens. A link that waited for this file keeps its run and position.
 fn address(lesson: &Lesson, needed: Option<&String>) -> String {
     if needed == Some(&lesson.id) {
-        return browser::hash();
+        return browser::site::route();
     }
     // The user comes from the workbench, and needs it to open the file again.
     format!("#/lesson/{}?file=1&workbench=1", lesson.id)

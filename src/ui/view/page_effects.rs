@@ -1,11 +1,17 @@
-//! Keeps the browser in step with the state: address, focus, preferences, timer and live region.
+//! Keeps the browser in step with the state: address, focus, preferences, timer, live region and
+//! printing.
 
 use gloo_timers::callback::Timeout;
-use yew::{NodeRef, hook, use_effect, use_effect_with, use_mut_ref, use_node_ref, use_state};
+use yew::{
+    Html, NodeRef, hook, use_effect, use_effect_with, use_mut_ref, use_node_ref, use_state,
+    use_state_eq,
+};
 
 use super::story::vote;
+use super::workbench_chunk;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::live_region::LiveRegion;
+use crate::ui::browser::{Listener, site, use_media};
 use crate::ui::state::action::StoryAction;
 use crate::ui::state::address::Route;
 use crate::ui::state::script::Content;
@@ -13,19 +19,25 @@ use crate::ui::state::settings::PageSettings;
 use crate::ui::state::{Action, State};
 use crate::ui::{browser, strings};
 
-/// The URL tracks the state, so that a reload or a copied link restores it.
+/// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
+/// stays until the learner moves on from the opening. Returns whether the state is past that opening.
 #[hook]
-pub fn use_address(state: &State) {
+pub fn use_address(state: &State) -> bool {
     let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
-    use_effect_with((!moving).then(|| Route::of(state)), |hash| {
-        if let Some(hash) = hash {
-            browser::replace_hash_soon(hash.clone());
+    let route = (!moving).then(|| Route::of(state));
+    let opening = use_mut_ref(|| route.clone().filter(|_| !site::route().contains('?')));
+    let mut opening = opening.borrow_mut();
+    opening.take_if(|opening| Some(&*opening) != route.as_ref());
+    use_effect_with(route.filter(|_| opening.is_none()), |route| {
+        if let Some(route) = route {
+            browser::replace_route_soon(route.clone());
         }
     });
     use_effect_with(strings::page_title(&state.lesson.title), |title| {
         browser::set_title(title);
         browser::forget_address
     });
+    opening.is_none()
 }
 
 /// Puts the focus where the next key belongs: on a question, or else on the main button.
@@ -87,4 +99,32 @@ pub fn use_live_region(props: &StateProps) -> NodeRef {
     let props = props.clone();
     use_effect(move || speaker.hear(&props.state, &props.to));
     said
+}
+
+/// Renders the hand-out during printing. The hand-out must come first in the DOM, so that its
+/// diagrams use its own SVG patterns. Patterns in hidden elements do not render.
+///
+/// Some browsers signal printing through the media query, others through the event.
+#[hook]
+pub fn use_handout(state: &State) -> Html {
+    let media = use_media("print");
+    let asked = use_state_eq(|| false);
+    let setter = asked.setter();
+    use_effect_with((), move |()| {
+        let listeners = browser::window().map(|window| {
+            [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
+                let setter = setter.clone();
+                Listener::new(&window, name, move |_| {
+                    setter.set(now);
+                    // The browser prints the DOM as it is when this handler returns.
+                    browser::flush_renders();
+                })
+            })
+        });
+        move || drop(listeners)
+    });
+    let (prints, chunk) = (media || *asked, workbench_chunk::loaded());
+    // Printing cannot wait for a download.
+    use_effect_with(prints && chunk.is_none(), |on| site::print_static(*on));
+    chunk.filter(|_| prints).map(|chunk| (chunk.handout)(state)).unwrap_or_default()
 }

@@ -7,12 +7,14 @@ use yew::{
     use_state,
 };
 
+use super::course_frame::course_frame;
 use super::header::header;
 use crate::documents::{patterns, race_legend, scoreboard};
 use crate::lesson::{RaceSearch, Standings};
 use crate::search::HarmCounts;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::url_of;
 use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::race::{OpenRace, typed_faults};
 use crate::ui::{browser, strings};
@@ -37,7 +39,7 @@ pub fn RacePage(props: &RacePageProps) -> Html {
     use_page(open, &faults, &field);
     let (chosen, told, opened) = (faults.setter(), notice.setter(), open.clone());
     let choose = Callback::from(move |faults: Vec<String>| {
-        browser::replace_hash_soon(opened.sheet().address(&faults));
+        browser::replace_route_soon(opened.sheet().address(&faults));
         if !opened.place.own_file {
             browser::mark_done(&opened.lesson.id);
         }
@@ -45,10 +47,11 @@ pub fn RacePage(props: &RacePageProps) -> Html {
         chosen.set(faults);
     });
     let told = notice.setter();
+    let tell = Callback::from(move |words| told.set(words));
     html! {
         <div class="race-page">
             { node(&patterns()) }
-            { header(sharing(sheet.address(&faults), Callback::from(move |words| told.set(words)))) }
+            { header(sharing(open, &sheet.address(&faults), tell)) }
             <main id="race" tabindex="-1">
                 <p role="status" class="race-notice screen">{ *notice }</p>
                 <h1>{ &open.lesson.title }</h1>
@@ -78,7 +81,7 @@ pub fn RacePage(props: &RacePageProps) -> Html {
 fn use_page(open: &OpenRace, faults: &[String], field: &NodeRef) {
     use_effect_with(strings::page_title(&open.lesson.title), |title| {
         browser::set_title(title);
-        browser::focus("race");
+        browser::offer_focus("race");
         browser::forget_address
     });
     let field = field.clone();
@@ -111,18 +114,29 @@ fn use_counts(open: &Shared<OpenRace>) -> Vec<HarmCounts> {
     (*counts).clone()
 }
 
-fn sharing(fragment: String, tell: Callback<&'static str>) -> Html {
-    let copy = Callback::from(move |_: MouseEvent| {
-        let (link, tell) = (browser::address(&fragment), tell.clone());
+fn copying(
+    text: String,
+    copied: &'static str,
+    tell: Callback<&'static str>,
+) -> Callback<MouseEvent> {
+    Callback::from(move |_: MouseEvent| {
+        let (text, tell) = (text.clone(), tell.clone());
         wasm_bindgen_futures::spawn_local(async move {
-            let copied = browser::copy(link).await;
-            tell.emit(if copied { strings::LINK_COPIED } else { strings::RACE_NOT_COPIED });
+            tell.emit(if browser::copy(text).await { copied } else { strings::RACE_NOT_COPIED });
         });
-    });
+    })
+}
+
+fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
+    let copy = copying(url_of(route), strings::LINK_COPIED, tell.clone());
+    let frame = copying(course_frame(&open.lesson.title, route), strings::FRAME_COPIED, tell);
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
             <button type="button" class="quietly" onclick={copy}>{ strings::COPY_LINK }</button>
+            if !open.place.own_file {
+                <button type="button" class="quietly frame-copy" onclick={frame}>{ strings::COPY_FRAME }</button>
+            }
             <button type="button" class="quietly" onclick={print}>{ strings::RACE_PRINT }</button>
         </>
     }
@@ -174,7 +188,7 @@ fn next_lesson(open: &OpenRace) -> Html {
     html! {
         <p class="race-ways screen">
             if let Some(next) = &open.lesson.next {
-                <a href={format!("#/lesson/{}", next.id)}>{ strings::next_lesson(&next.title) }</a>
+                <a href={url_of(&format!("#/lesson/{}", next.id))}>{ strings::next_lesson(&next.title) }</a>
             }
         </p>
     }

@@ -69,7 +69,7 @@ fn carry_out(command: KeyCommand, props: &StateProps) {
         }
         KeyCommand::Main => press_main(props),
         KeyCommand::Link => {
-            let (to, link) = (props.to.clone(), browser::address(&Route::of(&props.state)));
+            let (to, link) = (props.to.clone(), browser::site::url_of(&Route::of(&props.state)));
             wasm_bindgen_futures::spawn_local(async move {
                 let copied = browser::copy(link).await;
                 let words = if copied { strings::LINK_COPIED } else { strings::LINK_NOT_COPIED };

@@ -31,7 +31,11 @@ fn standings(faults: &str) -> Standings {
 }
 
 fn assert_holds(run: &Run, claim: &str) {
-    assert_eq!(Assertion::parse(claim, run.names()).expect(claim).test(run), Ok(()), "{claim}");
+    assert_eq!(
+        Assertion::parse(claim, run.names()).expect(claim).test_with_searches(run),
+        Ok(()),
+        "{claim}"
+    );
 }
 
 #[test]

@@ -17,7 +17,10 @@ fn account(program: &str) -> Case {
 
 fn failure(case: &Case, assertion: &str) -> String {
     let run = case.run();
-    Assertion::parse(assertion, run.names()).expect(assertion).test(&run).expect_err(assertion)
+    Assertion::parse(assertion, run.names())
+        .expect(assertion)
+        .test_with_searches(&run)
+        .expect_err(assertion)
 }
 
 #[test]

@@ -179,7 +179,7 @@ impl Case {
         let run = self.run();
         let failure = |text: String| {
             let assertion = lesson::Assertion::parse(&text, run.names()).expect(&text);
-            assertion.test(&run).err().map(|found| format!("`{text}`: {found}"))
+            assertion.test_with_searches(&run).err().map(|found| format!("`{text}`: {found}"))
         };
         let failed: Vec<String> = lines(assertions).into_iter().filter_map(failure).collect();
         assert!(failed.is_empty(), "{failed:#?} with {:?}", self.edits);

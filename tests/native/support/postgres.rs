@@ -43,7 +43,8 @@ impl Case {
 #[track_caller]
 pub fn assert_shows(run: &Run, assertions: &str) {
     for text in lines(assertions) {
-        if let Err(why) = Assertion::parse(&text, run.names()).expect(&text).test(run) {
+        if let Err(why) = Assertion::parse(&text, run.names()).expect(&text).test_with_searches(run)
+        {
             panic!("{text}: {why}\n{}", narrate::log(run));
         }
     }

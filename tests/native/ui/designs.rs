@@ -93,7 +93,7 @@ fn every_design_is_checked_packed_told_and_printed() {
     assert_eq!(lesson::check(&lesson).failed, []);
     let packed = lesson::pack(&lesson);
     assert_eq!(lesson::pack(&lesson::unpack(&packed).expect("it unpacks")), packed);
-    let page = documents::lesson_page(&lesson, &Shell { style: "", icon: "", home: "" });
+    let page = documents::lesson_page(&lesson, None, &Shell { style: "", icon: "", home: "" });
     assert!(["Storage", "Redis", "Teller", "Bank"].iter().all(|label| page.contains(label)));
     let end = (0..3).fold(opened(lesson), |state, _| next_slide(&state));
     let ids: Vec<&str> = end.show.run.names().nodes.iter().map(|node| &*node.id).collect();

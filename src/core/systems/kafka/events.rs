@@ -1,7 +1,7 @@
 //! The queue's own events, with their sentences and marks.
 
 use crate::judge::{EventMark, EventSpec, LockId, MarkIcon, MarkTone, OwnEvent, Testimony, Weight};
-use crate::sim::ProcId;
+use crate::sim::{ProcId, reference};
 
 pub(super) const EVENTS: &[EventSpec] =
     &[APPEND, CONSUME, REDELIVER, COMMIT, REFUSE_COMMIT, REBALANCE, OVERDUE];
@@ -27,7 +27,7 @@ pub(super) fn in_partition(
 
 pub(super) const APPEND: EventSpec = EventSpec {
     kind: "append",
-    about: "The broker appends a message to a partition.",
+    about: reference("The broker appends a message to a partition."),
     weight: Weight::Step,
     says: "{node} appends the message “{value}” from {client} to {lock}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "queues “{value}”"),
@@ -35,7 +35,7 @@ pub(super) const APPEND: EventSpec = EventSpec {
 
 pub(super) const CONSUME: EventSpec = EventSpec {
     kind: "consume",
-    about: "A poll returns a message.",
+    about: reference("A poll returns a message."),
     weight: Weight::Step,
     says: "{node} receives the message “{value}” from {lock}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "gets “{value}”"),
@@ -43,7 +43,7 @@ pub(super) const CONSUME: EventSpec = EventSpec {
 
 pub(super) const REDELIVER: EventSpec = EventSpec {
     kind: EventSpec::REDELIVERY,
-    about: "The broker sends a message that it has sent before.",
+    about: reference("The broker sends a message that it has sent before."),
     weight: Weight::Decision,
     says: "{node} redelivers the message “{value}” to {client}.",
     mark: mark(MarkIcon::Notice, MarkTone::Stale, "redelivers “{value}”"),
@@ -51,7 +51,7 @@ pub(super) const REDELIVER: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
-    about: "The broker stores a new committed offset.",
+    about: reference("The broker stores a new committed offset."),
     weight: Weight::Step,
     says: "{node} accepts the commit from {client}, so the next consumer of {lock} will start at \
            offset {value}.",
@@ -60,7 +60,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
     kind: "refuse-commit",
-    about: "The broker refuses the commit of a consumer whose assignment has ended.",
+    about: reference("The broker refuses the commit of a consumer whose assignment has ended."),
     weight: Weight::Decision,
     says: "{node} refuses the commit from {client} because the assignment with token {token} has \
            ended.",
@@ -69,7 +69,7 @@ pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
 
 pub(super) const REBALANCE: EventSpec = EventSpec {
     kind: "rebalance",
-    about: "The broker starts to wait for the consumers to rejoin.",
+    about: reference("The broker starts to wait for the consumers to rejoin."),
     weight: Weight::Step,
     says: "{node} starts a rebalance and waits for every consumer to rejoin the group.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "rebalance"),
@@ -77,7 +77,7 @@ pub(super) const REBALANCE: EventSpec = EventSpec {
 
 pub(super) const OVERDUE: EventSpec = EventSpec {
     kind: "overdue",
-    about: "A consumer leaves the group because its program polls too late.",
+    about: reference("A consumer leaves the group because its program polls too late."),
     weight: Weight::Decision,
     says: "{node} leaves the consumer group because its program has not polled for {span}.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Stale, "poll overdue"),

@@ -2,7 +2,7 @@
 
 use crate::judge::Weight::{Decision, Step};
 use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent, Testimony};
-use crate::sim::{Cx, ProcId};
+use crate::sim::{Cx, ProcId, reference};
 use crate::systems::Locks;
 
 /// Reports an event that concerns a client.
@@ -24,14 +24,9 @@ const fn row_mark(label: &'static str, long: &'static str) -> Option<EventMark> 
     })
 }
 
-/// Leaves a reference text out of the browser's download. The page never shows it.
-const fn native(about: &'static str) -> &'static str {
-    if cfg!(target_arch = "wasm32") { "" } else { about }
-}
-
 pub(super) const STATEMENT: EventSpec = EventSpec {
     kind: "statement",
-    about: native("A client sends a statement."),
+    about: reference("A client sends a statement."),
     weight: Step,
     says: "{node} sends “{text}”.",
     mark: None,
@@ -39,7 +34,7 @@ pub(super) const STATEMENT: EventSpec = EventSpec {
 
 pub(super) const PING: EventSpec = EventSpec {
     kind: "ping",
-    about: native("A client tests its session."),
+    about: reference("A client tests its session."),
     weight: Step,
     says: "{node} sends “SELECT 1” to test its session.",
     mark: None,
@@ -47,7 +42,7 @@ pub(super) const PING: EventSpec = EventSpec {
 
 pub(super) const NO_ANSWER: EventSpec = EventSpec {
     kind: "no-answer",
-    about: native("A statement gets no result."),
+    about: reference("A statement gets no result."),
     weight: Decision,
     says: "{node} closes its connection because its statement got no result.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
@@ -55,7 +50,7 @@ pub(super) const NO_ANSWER: EventSpec = EventSpec {
 
 pub(super) const NOT_SENT: EventSpec = EventSpec {
     kind: "not-sent",
-    about: native("A client has no connection for a statement."),
+    about: reference("A client has no connection for a statement."),
     weight: Step,
     says: "{node} cannot send its statement because it has no connection.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no connection"),
@@ -63,7 +58,7 @@ pub(super) const NOT_SENT: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
-    about: native("A transaction commits."),
+    about: reference("A transaction commits."),
     weight: Decision,
     says: "{node} commits {client}'s transaction.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
@@ -71,7 +66,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const ROLLBACK: EventSpec = EventSpec {
     kind: "rollback",
-    about: native("A transaction is rolled back."),
+    about: reference("A transaction is rolled back."),
     weight: Decision,
     says: "{node} rolls back {client}'s transaction.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
@@ -79,7 +74,7 @@ pub(super) const ROLLBACK: EventSpec = EventSpec {
 
 pub(super) const ABORTED: EventSpec = EventSpec {
     kind: "aborted",
-    about: native("A statement arrives in a failed transaction."),
+    about: reference("A statement arrives in a failed transaction."),
     weight: Step,
     says: "{node} refuses {client}'s statement because the transaction has already failed.",
     mark: None,
@@ -87,7 +82,7 @@ pub(super) const ABORTED: EventSpec = EventSpec {
 
 pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
-    about: native("A transaction writes a cell."),
+    about: reference("A transaction writes a cell."),
     weight: Step,
     says: "{node} sets “{text}” to {value} inside {client}'s transaction. Other clients cannot see \
            the new value yet.",
@@ -96,7 +91,7 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
 
 pub(super) const LOCK_ROW: EventSpec = EventSpec {
     kind: "lock-row",
-    about: native("A transaction locks the row of a cell."),
+    about: reference("A transaction locks the row of a cell."),
     weight: Step,
     says: "{node} locks the “{text}” row for {client}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
@@ -104,7 +99,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
 
 pub(super) const SELECT: EventSpec = EventSpec {
     kind: "select",
-    about: native("A select finds the row whose id is `value`."),
+    about: reference("A select finds the row whose id is `value`."),
     weight: Step,
     says: "{node} returns row {value} of the {text} table to {client}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
@@ -112,7 +107,7 @@ pub(super) const SELECT: EventSpec = EventSpec {
 
 pub(super) const READ_COLUMN: EventSpec = EventSpec {
     kind: "read-column",
-    about: native("A client reads `value` from a returned row."),
+    about: reference("A client reads `value` from a returned row."),
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
@@ -120,7 +115,7 @@ pub(super) const READ_COLUMN: EventSpec = EventSpec {
 
 pub(super) const INSERT: EventSpec = EventSpec {
     kind: "insert",
-    about: native("A statement inserts the row whose id is `value`."),
+    about: reference("A statement inserts the row whose id is `value`."),
     weight: Decision,
     says: "{node} inserts row {value} into the {text} table for {client}.",
     mark: row_mark("inserts row {value}", "inserts row {value}\ninto {text}"),
@@ -128,7 +123,7 @@ pub(super) const INSERT: EventSpec = EventSpec {
 
 pub(super) const UPDATE: EventSpec = EventSpec {
     kind: "update",
-    about: native("An update or upsert writes the row whose id is `value`."),
+    about: reference("An update or upsert writes the row whose id is `value`."),
     weight: Step,
     says: "{node} writes row {value} of the {text} table for {client}.",
     mark: row_mark("writes row {value}", "writes row {value}\nof {text}"),
@@ -136,7 +131,7 @@ pub(super) const UPDATE: EventSpec = EventSpec {
 
 pub(super) const DELETE: EventSpec = EventSpec {
     kind: "delete",
-    about: native("A statement deletes the row whose id is `value`."),
+    about: reference("A statement deletes the row whose id is `value`."),
     weight: Step,
     says: "{node} deletes row {value} of the {text} table for {client}.",
     mark: row_mark("deletes row {value}", "deletes row {value}\nfrom {text}"),
@@ -144,7 +139,7 @@ pub(super) const DELETE: EventSpec = EventSpec {
 
 pub(super) const NO_ROW: EventSpec = EventSpec {
     kind: "no-row",
-    about: native("A statement matches no row."),
+    about: reference("A statement matches no row."),
     weight: Step,
     says: "{node} finds no matching row in the {text} table for {client}.",
     mark: None,
@@ -152,7 +147,7 @@ pub(super) const NO_ROW: EventSpec = EventSpec {
 
 pub(super) const CONFLICT: EventSpec = EventSpec {
     kind: "conflict",
-    about: native("A row’s key already exists."),
+    about: reference("A row’s key already exists."),
     weight: Decision,
     says: "{node} rejects {client}'s row because the {text} table already has that key.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
@@ -160,7 +155,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
 
 pub(super) const ROW_WAIT: EventSpec = EventSpec {
     kind: EventSpec::ROW_WAIT,
-    about: native("A statement waits for another transaction."),
+    about: reference("A statement waits for another transaction."),
     weight: Step,
     says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
@@ -168,7 +163,7 @@ pub(super) const ROW_WAIT: EventSpec = EventSpec {
 
 pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
     kind: "lock-timeout",
-    about: native("A statement may not wait any longer for a lock."),
+    about: reference("A statement may not wait any longer for a lock."),
     weight: Decision,
     says: "{node} cancels {client}'s statement because a lock is still taken.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
@@ -176,7 +171,7 @@ pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const DEADLOCK: EventSpec = EventSpec {
     kind: "deadlock",
-    about: native("The server cancels the victim of a deadlock."),
+    about: reference("The server cancels the victim of a deadlock."),
     weight: Decision,
     says: "{node} detects a deadlock and cancels {client}'s statement.",
     mark: mark(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
@@ -184,7 +179,7 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
 
 pub(super) const STACK: EventSpec = EventSpec {
     kind: "stack",
-    about: native("A session locks or unlocks, and then holds the lock `value` times."),
+    about: reference("A session locks or unlocks, and then holds the lock `value` times."),
     weight: Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
@@ -192,7 +187,7 @@ pub(super) const STACK: EventSpec = EventSpec {
 
 pub(super) const SAME_KEY: EventSpec = EventSpec {
     kind: "same-key",
-    about: native("Two locks collide on one key."),
+    about: reference("Two locks collide on one key."),
     weight: Step,
     says: "{node} cannot grant {client} {lock} because {other} holds another lock with the same \
            key.",
@@ -201,7 +196,7 @@ pub(super) const SAME_KEY: EventSpec = EventSpec {
 
 pub(super) const ASSIGN: EventSpec = EventSpec {
     kind: "assign",
-    about: native("The pool gives a client the session numbered `value`."),
+    about: reference("The pool gives a client the session numbered `value`."),
     weight: Step,
     says: "The connection pool gives {client} session {value}.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "session {value}"),
@@ -209,7 +204,7 @@ pub(super) const ASSIGN: EventSpec = EventSpec {
 
 pub(super) const POOL_WAIT: EventSpec = EventSpec {
     kind: "pool-wait",
-    about: native("A client waits for the pool."),
+    about: reference("A client waits for the pool."),
     weight: Step,
     says: "{client} waits because all sessions of the connection pool are in use.",
     mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "pool full"),
@@ -217,7 +212,7 @@ pub(super) const POOL_WAIT: EventSpec = EventSpec {
 
 pub(super) const POOL_CLOSE: EventSpec = EventSpec {
     kind: "pool-close",
-    about: native("The pool closes an unused session."),
+    about: reference("The pool closes an unused session."),
     weight: Decision,
     says: "The connection pool closes session {value} because it was unused for {span}.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "session {value} closed"),
@@ -225,7 +220,7 @@ pub(super) const POOL_CLOSE: EventSpec = EventSpec {
 
 pub(super) const DISCONNECT: EventSpec = EventSpec {
     kind: "disconnect",
-    about: native("A session ends with its connection."),
+    about: reference("A session ends with its connection."),
     weight: Step,
     says: "{node} ends {client}'s session because the connection is closed.",
     mark: None,
@@ -233,7 +228,7 @@ pub(super) const DISCONNECT: EventSpec = EventSpec {
 
 pub(super) const KEEPALIVE: EventSpec = EventSpec {
     kind: "keepalive",
-    about: native("TCP keepalive finds a connection dead."),
+    about: reference("TCP keepalive finds a connection dead."),
     weight: Decision,
     says: "{node} closes {client}'s connection because the client's machine has not answered for \
            {span}.",
@@ -242,7 +237,7 @@ pub(super) const KEEPALIVE: EventSpec = EventSpec {
 
 pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
     kind: "idle-timeout",
-    about: native("The server ends an idle session."),
+    about: reference("The server ends an idle session."),
     weight: Decision,
     says: "{node} ends {client}'s session because it was idle for {span}.",
     mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
@@ -250,7 +245,7 @@ pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const TERMINATE: EventSpec = EventSpec {
     kind: "terminate",
-    about: native("An administrator ends a session."),
+    about: reference("An administrator ends a session."),
     weight: Decision,
     says: "{node} ends {client}'s session at an administrator's request.",
     mark: mark(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
@@ -258,7 +253,7 @@ pub(super) const TERMINATE: EventSpec = EventSpec {
 
 pub(super) const NO_SESSION: EventSpec = EventSpec {
     kind: "no-session",
-    about: native("A request arrives without a session."),
+    about: reference("A request arrives without a session."),
     weight: Step,
     says: "{node} refuses {client}'s request because the connection has no session.",
     mark: mark(MarkIcon::Notice, MarkTone::Fenced, "no session"),
@@ -266,7 +261,7 @@ pub(super) const NO_SESSION: EventSpec = EventSpec {
 
 pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
     kind: "not-primary",
-    about: native("A server that is not the primary refuses a client."),
+    about: reference("A server that is not the primary refuses a client."),
     weight: Step,
     says: "{node} refuses {client}'s request because it is not the primary.",
     mark: None,
@@ -274,7 +269,7 @@ pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
 
 pub(super) const STEP_DOWN: EventSpec = EventSpec {
     kind: "step-down",
-    about: native("The old primary learns of a failover."),
+    about: reference("The old primary learns of a failover."),
     weight: Decision,
     says: "{node} learns of the failover and ends all its sessions.",
     mark: mark(MarkIcon::Notice, MarkTone::Neutral, "steps down"),

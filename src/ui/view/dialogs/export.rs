@@ -6,13 +6,12 @@ use yew::{Callback, Html, Properties, component, use_state_eq};
 use super::frame::dialog;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
+use crate::ui::browser::site;
 use crate::ui::state::State;
 use crate::ui::state::address::Route;
+use crate::ui::view::course_frame::course_frame;
 use crate::ui::{browser, strings};
 use crate::{diagram, narrate};
-
-/// Mermaid's default `maxTextSize`.
-const MERMAID_LIMIT: usize = 50_000;
 
 #[derive(Properties, PartialEq)]
 pub struct ExportProps {
@@ -56,6 +55,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
         html! { <button type="button" class="plain" {onclick}>{ word }</button> }
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
+    let stem = state.lesson.stem();
     let body = html! {
         <>
             <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
@@ -73,10 +73,18 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             <h3>{ strings::FOR_A_CLASS }</h3>
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
-                if state.lesson.report.is_none() && state.own_file.is_none() {
-                    <a href={format!("lessons/{}-teacher.html", state.lesson.stem())}>{ strings::TEACHER }</a>
+                if state.own_file.is_none() {
+                    <button type="button" class="plain" onclick={copy(frame)}>{ strings::COPY_FRAME }</button>
                 }
             </div>
+            if state.own_file.is_none() && site::is_built(&stem) {
+                <div class="row">
+                    <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>{ strings::READ_AS_TEXT }</a>
+                    if state.lesson.report.is_none() {
+                        <a href={site::file_url(&format!("lessons/{stem}-teacher.html"))}>{ strings::TEACHER }</a>
+                    }
+                </div>
+            }
         </>
     };
     dialog(strings::EXPORT.into(), "", props.on_close.clone(), body)
@@ -84,14 +92,24 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
 
 /// The link, and the confirmation after copying it.
 fn link(state: &State) -> (String, &'static str) {
-    (browser::address(&Route::of(state)), strings::COPIED)
+    (site::url_of(&Route::of(state)), strings::COPIED)
+}
+
+/// The frame for a course page, and the confirmation. The story starts at its beginning.
+fn frame(state: &State) -> (String, &'static str) {
+    let (route, copied) = if state.shows_story() {
+        (Route::story_of(&state.lesson), strings::FRAME_COPIED)
+    } else {
+        (Route::of(state), strings::FRAME_OF_RUN_COPIED)
+    };
+    (course_frame(&state.lesson.title, &route), copied)
 }
 
 /// The Mermaid text, and the confirmation after copying it.
 fn mermaid(state: &State) -> (String, &'static str) {
     let text = narrate::mermaid(&state.show.run);
-    let fits = text.chars().count() <= MERMAID_LIMIT;
-    (text, if fits { strings::COPIED } else { strings::MERMAID_TOO_LONG })
+    let fits = narrate::fits_mermaid(&text);
+    (text, if fits { strings::COPIED } else { narrate::TOO_LONG_FOR_MERMAID })
 }
 
 /// The full picture in the page's colours. The story's picture leaves messages out.

@@ -116,7 +116,7 @@ fn side(
         Callback::from(move |_: MouseEvent| {
             let Some((edits, event)) = place.clone() else { return };
             let told = told.clone();
-            let link = browser::address(&Route::to(&state, &edits, Some(event), hash));
+            let link = browser::site::url_of(&Route::to(&state, &edits, Some(event), hash));
             wasm_bindgen_futures::spawn_local(async move {
                 let copied = browser::copy(link).await;
                 told.set(if copied { strings::COPIED } else { strings::COPY_REFUSED });

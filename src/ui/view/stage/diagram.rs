@@ -12,11 +12,10 @@ use yew::{
     use_force_update, use_mut_ref, use_node_ref, use_state_eq,
 };
 
-use super::{drag, selection, topology};
 use crate::diagram::{Area, LaneStatus, Picture, defs, header};
 use crate::narrate;
 use crate::run::EditNumber;
-use crate::sim::{Micros, ProcId};
+use crate::sim::{EventId, Micros, ProcId};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::diagram_scroll::in_sight;
@@ -30,20 +29,25 @@ use crate::ui::state::model::{DialogKind, Drag, Explanation, Field, Number, View
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 use crate::ui::view::live_number::number_field;
+use crate::ui::view::workbench_chunk::{self, WorkbenchChunk};
 
 /// The stage: the story's picture, or the picture that is chosen in the workbench.
 pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
     let StateProps { state, to } = props.clone();
     let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
-    if is_diagram || !state.shows_full_picture() {
-        return part::<Diagram>("stage", DiagramProps { state, to, nodes: nodes.clone(), player });
+    match tools(&state).filter(|_| !is_diagram) {
+        Some(chunk) => (chunk.other_picture)(props),
+        None => part::<Diagram>("stage", DiagramProps { state, to, nodes: nodes.clone(), player }),
     }
-    let sender = to.clone();
-    let on_break = Callback::from(move |node| open_fault_menu(node, &sender));
-    topology::other(topology::OtherPictureProps { state, to, on_break })
 }
 
-fn open_fault_menu(node: ProcId, to: &Dispatcher) {
+/// The workbench's code, while the stage shows the workbench's picture.
+fn tools(state: &State) -> Option<&'static WorkbenchChunk> {
+    workbench_chunk::loaded().filter(|_| state.shows_full_picture())
+}
+
+/// Selects a node and opens the fault menu for it.
+pub fn open_fault_menu(node: ProcId, to: &Dispatcher) {
     to.dispatch(Action::Select(SelectAction::Program(node)));
     to.dispatch(Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None)))));
 }
@@ -62,7 +66,7 @@ fn Diagram(props: &DiagramProps) -> Html {
     let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
     let ruler = use_measured_stage(&props.nodes, to);
     let (stretch, onscroll) = use_news_in_sight(state, &props.nodes, news);
-    // The time value whose field is open beside its drag handle.
+    let page = StateProps { state: state.clone(), to: to.clone() };
     let open = use_state_eq(|| None::<Number>);
     let on_lane = use_callback(to.clone(), open_fault_menu);
     let headers = HeadersProps {
@@ -85,10 +89,10 @@ fn Diagram(props: &DiagramProps) -> Html {
                 aria-label={strings::NO_DIAGRAM_NAME} {onscroll}>
                 <div class="stage-head">{ part::<Headers>("headers", headers) }</div>
                 <div class="durations">{ for fields }</div>
-                if is_full { { drag::drag_handles(state, to, &props.player, &open) } }
+                if let Some(chunk) = tools(state) { { (chunk.drag_handles)(&page, &props.player, &open) } }
                 { layers(props, stretch, news) }
             </section>
-            if is_full { { selection::corner(state, to) }{ selection::chosen(state, to) } }
+            if let Some(chunk) = tools(state) { { (chunk.selection)(&page) } }
         </div>
     }
 }
@@ -100,7 +104,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     let (width, top) = (picture.width, picture.header_height);
     let held = state.editing.drag.as_ref().map_or(0, Drag::height);
     let height = picture.height.max(held).max(news.map_or(0, |news| news.bottom)) - top;
-    let lit = Rc::new(if is_full { state.lit() } else { Vec::new() });
+    let lit = Rc::new(tools(state).map_or_else(Vec::new, |chunk| (chunk.lit)(state)));
     let pending = state.pending_events();
     let signs = LayerProps {
         picture: picture.clone(),
@@ -112,11 +116,12 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
     };
     let growing = LayerProps { grows: true, at: None, pending: 0..0, ..signs.clone() };
     let dims = is_full && matches!(state.selection.asked, Some(Explanation::Event(_)));
-    let (onclick, name) = if is_full {
+    let (onclick, name) = if let Some(chunk) = tools(state) {
         let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
-        (selection::on_diagram(state, &props.to, props.nodes.viewport.scale.get()), name)
+        ((chunk.on_diagram)(state, &props.to, props.nodes.viewport.scale.get()), name)
     } else {
-        let newest = state.head.event.and_then(|event| state.event_told(event));
+        let holders = |event| narrate::holders(&state.show.run, EventId(event), state.head.at);
+        let newest = state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| holders(e)));
         (Callback::noop(), strings::story_picture_name(newest.as_deref()))
     };
     let moving = MovingProps { picture, nodes: props.nodes.clone(), has_playhead: is_full };

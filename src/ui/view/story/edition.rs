@@ -3,6 +3,7 @@
 use yew::Html;
 
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::url_of;
 use crate::ui::state::State;
 use crate::ui::strings;
 use crate::ui::view::open_file::problem_list;
@@ -33,5 +34,5 @@ pub fn edition_note(state: &State) -> Html {
 
 /// A link to a lesson's newest edition.
 pub fn newest_link(id: &str) -> Html {
-    html! { <a href={format!("#/lesson/{id}")}>{ strings::OPEN_NEWEST }</a> }
+    html! { <a href={url_of(&format!("#/lesson/{id}"))}>{ strings::OPEN_NEWEST }</a> }
 }

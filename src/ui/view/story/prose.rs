@@ -5,6 +5,7 @@ use yew::Html;
 use crate::lesson::{Block, Inline, LinkTarget};
 use crate::ui::browser::dispatch::{StateProps, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::url_of;
 use crate::ui::state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
 use crate::ui::state::model::DialogKind;
 use crate::ui::state::script::{Content, variant_index};
@@ -75,7 +76,9 @@ fn link(target: &LinkTarget, words: Html, props: &StateProps) -> Html {
     let (state, lesson) = (&props.state, &props.state.lesson);
     let mut pressed = None;
     let action = match target {
-        LinkTarget::Lesson(id) => return html! { <a href={format!("#/lesson/{id}")}>{ words }</a> },
+        LinkTarget::Lesson(id) => {
+            return html! { <a href={url_of(&format!("#/lesson/{id}"))}>{ words }</a> };
+        }
         LinkTarget::Live(name) => return live_number(name, props),
         LinkTarget::Beat(id) => {
             let beat = lesson.beats.iter().position(|beat| beat.id == *id).unwrap_or(0);

@@ -21,16 +21,14 @@ use crate::ui::state::model::DialogKind;
 use crate::ui::state::script::Content;
 use crate::ui::strings;
 use crate::ui::view::dialogs::threshold::shortest_pause_button;
-use crate::ui::view::stage::perspective::perspective_card;
-use crate::ui::view::workbench::tasks::task;
+use crate::ui::view::workbench_chunk;
 
 /// The region of the words.
 pub fn words(props: &StateProps) -> Html {
     let state = &props.state;
-    let body = if state.selection.perspective.is_some() {
-        perspective_card(state, &props.to)
-    } else if state.tasks.level.is_some() {
-        task(props)
+    let is_replaced = state.selection.perspective.is_some() || state.tasks.level.is_some();
+    let body = if let Some(chunk) = workbench_chunk::loaded().filter(|_| is_replaced) {
+        (chunk.words)(props)
     } else if state.shows_slide() {
         slide(props)
     } else {

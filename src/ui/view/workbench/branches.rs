@@ -12,6 +12,7 @@ use crate::run::{Branch, LONGEST_NAME};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::url_of;
 use crate::ui::browser::{self, Listener, storage};
 use crate::ui::state::action::{Against, PageAction, SearchAction, WorkAction};
 use crate::ui::state::model::Tab;
@@ -182,7 +183,7 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
 fn edition_row(lesson: &str, other: &EditionBranch) -> Html {
     html! {
         <li key={format!("{} {}", other.edition, other.branch.id)}>
-            <a class="branch-name" href={other.address(lesson)}>{ other.name() }</a>
+            <a class="branch-name" href={url_of(&other.address(lesson))}>{ other.name() }</a>
             <div class="branch-about">{ strings::edition(other.edition) }</div>
         </li>
     }

@@ -10,6 +10,7 @@ use crate::systems::{RESOURCE_RULES, Rules};
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::ui::browser::html::html;
+use crate::ui::browser::site::file_url;
 use crate::ui::browser::svg_nodes::node;
 use crate::ui::state::Action;
 use crate::ui::state::action::PageAction;
@@ -76,7 +77,7 @@ fn rules(run: &Run) -> Html {
     html! {
         <details class="panel rules">
             <summary><h2>{ strings::RULES_AND_EVIDENCE }</h2></summary>
-            <p class="quiet"><a href="evidence/index.html" target="_blank" rel="noopener">{ strings::ALL_RECORDINGS }</a></p>
+            <p class="quiet"><a href={file_url("evidence/index.html")} target="_blank" rel="noopener">{ strings::ALL_RECORDINGS }</a></p>
             { for of_system.chain([&RESOURCE_RULES]).map(list) }
         </details>
     }

@@ -4,7 +4,7 @@ use web_sys::{Element, KeyboardEvent};
 use yew::{Callback, Html, Properties, component, use_effect_with, use_node_ref};
 
 use super::branches::Branches;
-use super::debate_label::label;
+use super::debate_label::{label, use_trial};
 use super::edits::{faults, first_length};
 use super::fixes::fixes;
 use super::lesson_runs::lesson_runs;
@@ -47,6 +47,7 @@ pub fn workbench(props: &StateProps, player: Shared<Player>) -> Html {
 fn Workbench(props: &Props) -> Html {
     let (page, state) = (&props.page, &props.page.state);
     let driver = use_search_driver();
+    use_trial(state, &page.to);
     let scroller = use_node_ref();
     let scrolled = scroller.clone();
     use_effect_with((state.tools.tab, state.tasks.level), move |_| {

@@ -1,0 +1,43 @@
+//! The functions of `static/boot.js`. That script knows the site's addresses and files.
+//!
+//! A *route* is a link's fragment, such as `#/lesson/ID?event=5`. Its URL depends on the site.
+
+use js_sys::Promise;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(js_namespace = lockscope)]
+extern "C" {
+    /// The route in the address bar. The window's event `route` reports each visit.
+    pub fn route() -> String;
+
+    /// The full URL of a route.
+    #[wasm_bindgen(js_name = urlOf)]
+    pub fn url_of(route: &str) -> String;
+
+    /// Opens a route afresh, even if the page is already there.
+    pub(super) fn visit(route: &str);
+
+    /// Whether the build wrote the packed lesson with this stem.
+    #[wasm_bindgen(js_name = isBuilt)]
+    pub fn is_built(stem: &str) -> bool;
+
+    /// Requests the packed lesson with this stem.
+    #[wasm_bindgen(js_name = fetchLesson)]
+    pub(super) fn fetch_lesson(stem: &str) -> Promise;
+
+    /// The full URL of a file of the site.
+    #[wasm_bindgen(js_name = fileUrl)]
+    pub fn file_url(path: &str) -> String;
+
+    /// Puts the program's part of the page in place of the static part.
+    #[wasm_bindgen(js_name = showApp)]
+    pub fn show_app();
+
+    /// Sets whether the lesson's static text prints in place of the program's hand-out.
+    #[wasm_bindgen(js_name = printStatic)]
+    pub fn print_static(on: bool);
+
+    /// Shows the report of a crash.
+    #[wasm_bindgen(js_name = showPanic)]
+    pub fn show_panic(message: &str);
+}

@@ -1,0 +1,51 @@
+//! The slide that a lesson opens with, for the static page that stands until the program runs.
+
+use super::action::PageAction;
+use super::race::OpenRace;
+use super::script::Content;
+use super::{Action, Destination, State};
+use crate::diagram::{Element, still_svg, uncovered};
+use crate::documents::Opening;
+use crate::lesson::Lesson;
+
+/// The stage's width and height in a window of 1280 by 800 pixels, and on a phone.
+const STAGES: [(i32, i32); 2] = [(886, 640), (390, 440)];
+/// The stage for a link's preview, and the most rows of its picture that the preview shows.
+const PREVIEW: (i32, i32) = (800, 400);
+const PREVIEW_ROWS: i32 = 480;
+
+/// `None` if the lesson opens with a race, or cannot run.
+pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
+    let place = Destination::default();
+    let state = State::open(lesson.clone(), &place).ok();
+    let state = state.filter(|_| !OpenRace::is_meant(lesson, &place))?;
+    let has_intro = state.story.script.position(Content::Intro).is_none();
+    let (hook, part) = match state.slide().content {
+        Content::Part(beat) => (None, &lesson.beats[beat].blocks[..]),
+        _ => (Some(lesson.hook.as_str()), &[][..]),
+    };
+    Some(Opening {
+        hook,
+        blocks: [if has_intro { &lesson.intro } else { &[] }, part],
+        pictures: STAGES.map(|size| picture(&state, size)),
+    })
+}
+
+/// The SVG file for a link's preview, in the usual shape of 1200 by 630. It shows the first slide's
+/// picture, or the whole run if that picture is empty.
+pub fn preview_svg(lesson: &Lesson) -> Option<String> {
+    let mut state = State::open(lesson.clone(), &Destination::default()).ok()?;
+    if state.head.event.is_none() {
+        state.head = state.show.end();
+    }
+    let (width, height) = (PREVIEW_ROWS * 1200 / 630, PREVIEW_ROWS);
+    let view = format!("{} -24 {width} {height}", (PREVIEW.0 - width) / 2);
+    let frame = Element::new("svg").with("viewBox", view).with("width", 1200).with("height", 630);
+    Some(still_svg(&frame.holding([picture(&state, PREVIEW)])))
+}
+
+fn picture(state: &State, (width, height): (i32, i32)) -> Element {
+    let sized = state.after(Action::Page(PageAction::Resize { width, height }));
+    let at = sized.head.event.map(|_| sized.head.at);
+    uncovered(&sized.show.run, &sized.show.picture, at, &sized.pending_events())
+}

@@ -1,0 +1,65 @@
+//! Fills in the entry points of the workbench's chunk. Only `main.rs` may name the result.
+
+use std::rc::Rc;
+
+use yew::Html;
+
+use super::dialogs::current::dialogs;
+use super::handout::handout;
+use super::open_file::{OpenFile, OpenFileProps};
+use super::race_page::{RacePage, RacePageProps};
+use super::stage::diagram::open_fault_menu;
+use super::stage::perspective::perspective_card;
+use super::stage::topology::{self, OtherPictureProps};
+use super::stage::{drag, selection};
+use super::workbench::tabs::workbench;
+use super::workbench::tasks::task;
+use super::workbench_chunk::WorkbenchChunk;
+use crate::lesson::Lesson;
+use crate::ui::browser::component::part;
+use crate::ui::browser::dispatch::{Shared, StateProps};
+use crate::ui::browser::html::html;
+use crate::ui::state::race::OpenRace;
+use crate::ui::state::{Destination, State};
+
+/// The chunk.
+pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
+    open: State::open,
+    after: State::after,
+    race_page,
+    ask_for_file,
+    workbench,
+    dialogs,
+    handout,
+    words,
+    other_picture,
+    drag_handles: |props, player, open| drag::drag_handles(&props.state, &props.to, player, open),
+    selection: |StateProps { state, to }| {
+        html! { <>{ selection::corner(state, to) }{ selection::chosen(state, to) }</> }
+    },
+    on_diagram: selection::on_diagram,
+    lit: State::lit,
+};
+
+fn race_page(lesson: &Lesson, place: &Destination) -> Html {
+    let page = |race| part::<RacePage>("race", RacePageProps { open: Shared(Rc::new(race)) });
+    OpenRace::of(lesson, place).map(page).unwrap_or_default()
+}
+
+fn ask_for_file(id: &str) -> Html {
+    part::<OpenFile>("file", OpenFileProps { needed: Some(id.into()), ..OpenFileProps::default() })
+}
+
+fn words(props: &StateProps) -> Html {
+    match props.state.selection.perspective {
+        Some(_) => perspective_card(&props.state, &props.to),
+        None => task(props),
+    }
+}
+
+fn other_picture(props: &StateProps) -> Html {
+    let StateProps { state, to } = props.clone();
+    let sender = to.clone();
+    let on_break = (move |node| open_fault_menu(node, &sender)).into();
+    topology::other(OtherPictureProps { state, to, on_break })
+}

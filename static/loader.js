@@ -1,0 +1,160 @@
+// Downloads and starts the program. It shows the progress, and explains a failed start.
+
+import { panicked, showPanic } from "./panic.js";
+import { built, fileUrl } from "./site.js";
+
+/** How long the download may stall before the page warns the reader. */
+const STALL_MS = 15_000;
+const WASM_TYPE = "application/wasm";
+
+const WORDS = {
+  loading: (percent) => `Loading the simulation: ${percent} %`,
+  stalled: "The download has stalled. The connection may be slow or down. You can wait, or try again.",
+  noWebAssembly:
+    "This browser has no WebAssembly, or it is switched off (some “lockdown” modes do that). "
+    + "The simulation needs WebAssembly. Use a current Firefox, Chrome, Edge or Safari, or allow it for this page.",
+  notFetched: (what) =>
+    `The simulation could not be loaded (${what}). `
+    + "Check the connection and try again. If the problem persists, files are missing on the server.",
+  notStarted: (what) =>
+    "The simulation was loaded, but this browser could not start it. "
+    + `Updating the browser usually helps. The error was: ${what}`,
+};
+
+/** An error whose message is already meant for the reader. */
+class Explained extends Error {}
+
+const byId = (id) => document.getElementById(id);
+const hasWebAssembly = typeof WebAssembly === "object";
+
+// ---- Files ---------------------------------------------------------------------------------------------------------
+
+/** Requests that started before the program asked for them, by URL. */
+const early = new Map();
+
+/** Starts a request now, so that it runs beside the program's own download. */
+function fetchEarly(url) {
+  const response = fetch(url);
+  // The program reports a failure when it takes the response.
+  response.catch(() => {});
+  early.set(url, response);
+}
+
+/** Fetches a file of the site. */
+export function fetchFile(address) {
+  const url = fileUrl(address);
+  const response = early.get(url) ?? fetch(url);
+  early.delete(url);
+  return response;
+}
+
+/** Fetches a WebAssembly module, ready for streaming compilation. */
+export async function fetchModule(address) {
+  const response = await fetchFile(address).catch((error) => { throw new Explained(WORDS.notFetched(error.message)); });
+  if (!response.ok) throw new Explained(WORDS.notFetched(`${response.status} ${response.statusText}`.trim()));
+  // Some servers do not send the type. Browsers cache compiled code only for the original response.
+  if (response.headers.get("Content-Type") === WASM_TYPE) return response;
+  return new Response(response.body, { headers: { "Content-Type": WASM_TYPE } });
+}
+
+/** Fills the browser's cache with what a first lesson needs. */
+export async function loadAhead() {
+  if (!hasWebAssembly) return;
+  const load = async (file) => (await fetch(fileUrl(file), { priority: "low" })).blob();
+  await Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load));
+}
+
+// ---- Progress ------------------------------------------------------------------------------------------------------
+
+/** Reports how many bytes of a response have arrived. */
+async function count(response, onBytes) {
+  const reader = response.body.getReader();
+  let bytes = 0;
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    bytes += part.value.byteLength;
+    onBytes(bytes);
+  }
+}
+
+/** Shows the download progress. Returns callbacks for new bytes and for the end of loading. */
+function progressDisplay(total) {
+  let timer;
+  let over = false;
+  const waitForMore = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => showProblem(WORDS.stalled), STALL_MS);
+  };
+  waitForMore();
+  return {
+    arrived(bytes) {
+      // Bytes may still arrive after a failed start.
+      if (over) return;
+      waitForMore();
+      byId("loading-trouble")?.setAttribute("hidden", "");
+      const progress = byId("loading-progress");
+      if (!progress) return;
+      progress.value = Math.min(bytes / total, 1);
+      byId("loading-words").textContent = WORDS.loading(Math.floor(progress.value * 100));
+    },
+    ended() {
+      clearTimeout(timer);
+      over = true;
+    },
+  };
+}
+
+/** Shows a problem above the lesson's text, and offers a retry. */
+function showProblem(words) {
+  document.documentElement.classList.add("without-program");
+  const trouble = byId("loading-trouble");
+  if (!trouble) {
+    showPanic(words);
+    return;
+  }
+  trouble.hidden = false;
+  byId("loading-problem").textContent = words;
+  byId("loading-retry").hidden = !hasWebAssembly;
+  byId("loading-retry").onclick = () => location.reload();
+}
+
+function explanationOf(error) {
+  if (error instanceof Explained) return error.message;
+  // Firefox reports any interruption of streaming compilation under this name.
+  const cutOff = error.name === "AbortError";
+  const lostOnTheWay = cutOff || (error instanceof TypeError && /fetch|network|load|import/i.test(error.message));
+  return lostOnTheWay ? WORDS.notFetched(error.message) : WORDS.notStarted(error.message ?? String(error));
+}
+
+// ---- Start ---------------------------------------------------------------------------------------------------------
+
+async function start(files) {
+  const display = progressDisplay(Number(built.bytes));
+  try {
+    if (!hasWebAssembly) throw new Explained(WORDS.noWebAssembly);
+    const modules = built.modules.split(" ").map((file) => import(fileUrl(file)));
+    const program = fetchModule(built.wasm).then((response) => {
+      // Compiling the original response reports an aborted download.
+      count(response.clone(), display.arrived).catch(() => {});
+      return response;
+    });
+    for (const file of files) fetchEarly(fileUrl(file));
+    const [response, bindings] = await Promise.all([program, ...modules]);
+    await bindings.default({ module_or_path: response });
+  } catch (error) {
+    // A panic during the start has already been shown, with its own message.
+    if (panicked) return;
+    if (hasWebAssembly) console.error(error);
+    showProblem(explanationOf(error));
+    byId("loading")?.setAttribute("hidden", "");
+    if (window === window.top) byId("loading-retry")?.focus();
+  } finally {
+    display.ended();
+  }
+}
+
+let started;
+
+/** Starts the program, once. `files` are those that it will ask for first. */
+export function startProgram(files) {
+  started ??= start(files);
+}

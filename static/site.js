@@ -1,0 +1,61 @@
+// The site's addresses, and the facts that the build leaves on the boot script's tag.
+//
+// A *route* names a view in the form of a link: `#/`, `#/cases` or `#/lesson/ID?QUERY`. The program knows only routes.
+// A lesson that the build wrote lives at `lessons/ID.html#QUERY`. This file converts between the two.
+
+/** The folder of the site. */
+export const ROOT = new URL("./", import.meta.url);
+
+/** The facts. `xtask/src/boot_tags.rs` lists them. */
+export const built = document.getElementById("boot").dataset;
+
+/** The content hash of each packed lesson, by the stem of its file. */
+const versions = new Map(built.lessons.split(" ").map((pair) => pair.split("=")));
+
+/** The full URL of a file of the site. */
+export const fileUrl = (path) => new URL(path, ROOT).href;
+
+/** The URL of a packed lesson. Its hash keeps a cache from giving an old lesson to a new program. */
+export const lessonFile = (stem) => fileUrl(`lessons/${stem}.json${versions.has(stem) ? `?v=${versions.get(stem)}` : ""}`);
+
+/** Whether the build wrote this lesson, or this edition of one. */
+export const isBuilt = (stem) => versions.has(stem);
+
+/** The lesson that a route names, if any. */
+export function lessonOf(route) {
+  const [, id, query = ""] = /^#\/lesson\/([a-z0-9-]+)(?:\?(.*))?$/.exec(route) ?? [];
+  return id && { id, query, isOwnFile: /(^|[&;])file=1\b/.test(query) };
+}
+
+/** The route in the address bar. */
+export function currentRoute() {
+  const { hash } = location;
+  if (!built.lesson || hash.startsWith("#/")) return hash;
+  return `#/lesson/${built.lesson}${hash && `?${hash.slice(1)}`}`;
+}
+
+/** The full URL of a route. */
+export function urlOf(route) {
+  const lesson = lessonOf(route);
+  const at = (path, hash) => fileUrl(path + location.search + hash);
+  // With blocked storage, only this page has the reader's file.
+  if (lesson?.isOwnFile) return at(location.origin + location.pathname, route);
+  // Some hosts serve no folder's index, so the file is named.
+  if (!lesson || !isBuilt(lesson.id)) return at(built.lesson ? "index.html" : location.origin + location.pathname, route);
+  // Some hosts redirect to a path without `.html`, so the page keeps the path that it has.
+  const path = lesson.id === built.lesson ? location.origin + location.pathname : `lessons/${lesson.id}.html`;
+  return at(path, lesson.query && `#${lesson.query}`);
+}
+
+/** Whether a URL belongs to the document on screen. */
+export const isHere = (url) => new URL(url).pathname === location.pathname;
+
+/** Moves `present=1` from the query into the route, where the program can take it out again. */
+export function gatherAddress() {
+  const [url, lesson] = [new URL(location.href), lessonOf(currentRoute())];
+  if (!lesson || url.searchParams.get("present") !== "1") return;
+  url.searchParams.delete("present");
+  const pairs = lesson.query.split("&").filter((pair) => pair && pair !== "present=1");
+  url.hash = `#/lesson/${lesson.id}?${[...pairs, "present=1"].join("&")}`;
+  history.replaceState(null, "", url);
+}

@@ -1,0 +1,78 @@
+// What a lesson downloads, and what happens while a chunk of the program is on its way or missing.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, dialog, verdict } from "./lesson_page.mjs";
+import { DIST, page, passes, serveDist } from "./lib.mjs";
+import { compressingHost } from "./slow_line.mjs";
+import { eachSlide, reaches } from "./story.mjs";
+
+const FIRST = "lessons/break-it.html";
+const BUDGET_BYTES = 500_000;
+const WORKBENCH = /split_workbench\.wasm$/;
+
+/** A site that holds some files back. `gate.state` is `"closed"` (404), `"open"`, or a promise that delays them. */
+async function gated(t, files, state) {
+  const gate = { state };
+  const server = await serveDist({
+    site: DIST,
+    intercept: async (request, response) => files.test(request.url) && (await gate.state) === "closed" && response.writeHead(404).end(),
+  });
+  t.after(server.close);
+  return { url: server.url, gate };
+}
+
+test("the first lesson downloads at most 500 kB, and no other system", page(async ({ open, t }) => {
+  const host = await compressingHost(DIST);
+  t.after(host.close);
+  await passes(await open(FIRST, { url: host.url, serviceWorkers: "allow" }), 500);
+  const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
+  t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
+  assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
+  assert.equal(host.sent.filter(({ name }) => name.endsWith(".wasm")).length, 1);
+}));
+
+test("a lesson of another system requests each file once", page(async ({ open, trouble, t }) => {
+  const { url } = await gated(t, /^$/);
+  await open("lessons/zookeeper-recipe.html", { url });
+  const files = trouble.requests.filter((request) => /\.(wasm|json)/.test(request));
+  assert.deepEqual(files, [...new Set(files)]);
+  assert.deepEqual(files.join().match(/split_\w+/g), ["split_zookeeper"]);
+}));
+
+test("the whole story plays without the workbench, and a tool says what it lacks", page(async ({ open, trouble, t }) => {
+  const { url, gate } = await gated(t, WORKBENCH, "closed");
+  const tab = await open(FIRST, { url, reducedMotion: "reduce" });
+  await eachSlide(tab, async (slide) => {
+    if (slide === "lost") assert.match(await verdict(tab).innerText(), /Lost update/);
+  });
+  await button(tab, "Share").click();
+  await tab.locator(".notice", { hasText: "The tools could not be loaded" }).waitFor();
+  gate.state = "open";
+  await button(tab, "Share").click();
+  await dialog(tab).waitFor();
+  // The browser logs the missing file.
+  trouble.errors.length = 0;
+}));
+
+test("a tool waits for a slow workbench, and the story goes on meanwhile", page(async ({ open, t }) => {
+  let release;
+  const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
+  const tab = await open(FIRST, { url, reducedMotion: "reduce" });
+  await tab.getByRole("switch", { name: "Workbench" }).dispatchEvent("click");
+  await tab.getByRole("status").filter({ hasText: "Loading…" }).waitFor();
+  await tab.keyboard.down("PageDown");
+  await tab.locator("#lesson", { has: tab.getByRole("button", { name: "Back", exact: true }) }).waitFor();
+  release();
+  await tab.getByRole("tab", { name: "Change" }).waitFor();
+}));
+
+test("a missing system is explained, and trying again opens the lesson", page(async ({ open, trouble, t }) => {
+  const { url, gate } = await gated(t, /split_redlock\.wasm$/, "closed");
+  const tab = await open("lessons/redlock.html#part=majority", { url });
+  await tab.getByRole("alert").filter({ hasText: "servers of this lesson could not be loaded" }).waitFor();
+  gate.state = "open";
+  await button(tab, "Try again").click();
+  await reaches(tab, "majority");
+  trouble.errors.length = 0;
+}));

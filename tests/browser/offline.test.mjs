@@ -1,0 +1,132 @@
+// The site without a network, and across a release. The host really stops, and the browser really restarts.
+
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { extname, join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { PHONE, button, dialog } from "./lesson_page.mjs";
+import { DIST, SUB_PATH, TYPES, launchWithProfile, running, serveDist, shot } from "./lib.mjs";
+import { CASE_IDS, LESSON_IDS } from "./story.mjs";
+
+const home = await readFile(join(DIST, "index.html"), "utf8");
+const [FIRST_ID, FIRST_PROGRAM] = [/lockscope-build" content="(\w+)/.exec(home)[1], /program-\w+/.exec(home)[0]];
+/** The next release is the same site with another id and another folder for its program. */
+const [NEXT_ID, NEXT_PROGRAM] = ["0123456789abcdef", "program-0123456789abcdef"];
+
+/** `isNext` tells which files the upload of the next release has reached. */
+const host = { isDown: false, isNext: () => false };
+
+async function intercept(request, response) {
+  if (host.isDown) return request.socket.destroy();
+  const name = new URL(request.url, "http://localhost").pathname.slice(SUB_PATH.length) || "index.html";
+  if (!host.isNext(name)) return false;
+  const file = !name.startsWith(FIRST_PROGRAM) && await readFile(join(DIST, name.replace(NEXT_PROGRAM, FIRST_PROGRAM))).catch(() => null);
+  if (!file) return response.writeHead(404).end();
+  const namesRelease = /\.html$|^service-worker/.test(name);
+  const body = namesRelease ? `${file}`.replaceAll(FIRST_ID, NEXT_ID).replaceAll(FIRST_PROGRAM, NEXT_PROGRAM) : file;
+  return response.writeHead(200, { "Content-Type": TYPES[extname(name)], "Cache-Control": "no-store" }).end(body);
+}
+
+// Each test goes on from the state that the one before it has left.
+describe("a phone that has seen the start page once", () => {
+  let server, profile, browser;
+
+  const restart = async () => {
+    await browser?.close();
+    browser = await launchWithProfile(profile, PHONE);
+  };
+  const open = async (address) => {
+    const tab = await browser.newPage();
+    await tab.goto(server.url + address);
+    await running(tab);
+    return tab;
+  };
+  const releaseOf = (tab) => tab.locator('meta[name="lockscope-build"]').getAttribute("content");
+  const cacheCount = (tab) => tab.evaluate(async () => (await caches.keys()).length);
+
+  /** Makes the browser look for a release now. Returns how that ended: `activated`, or `redundant` after a failure. */
+  const update = (tab) => tab.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+    const worker = registration.installing ?? registration.waiting ?? registration.active;
+    while (!["activated", "redundant"].includes(worker.state)) await new Promise((next) => { worker.onstatechange = next; });
+    return worker.state;
+  });
+
+  async function opensEvery(ids, release) {
+    const tab = await open("");
+    for (const id of ids) {
+      await tab.goto(`${server.url}lessons/${id}.html`);
+      await tab.locator(".stage[data-run-hash], #race").waitFor();
+      assert.equal(await releaseOf(tab), release, id);
+    }
+    await tab.close();
+  }
+
+  before(async () => {
+    [server, profile] = await Promise.all([serveDist({ site: DIST, intercept }), mkdtemp(join(tmpdir(), "lockscope-profile-"))]);
+    await restart();
+    const tab = await open("");
+    await tab.getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
+    await shot(tab, "ready-offline");
+    host.isDown = true;
+  });
+
+  after(async () => {
+    await browser?.close();
+    await server.close();
+    await rm(profile, { recursive: true, force: true, maxRetries: 5 });
+  });
+
+  test("opens every lesson without a network, after a restart of the browser", async () => {
+    await restart();
+    await opensEvery([...LESSON_IDS, ...CASE_IDS], FIRST_ID);
+  });
+
+  test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {
+    const old = await open("#/lesson/redlock?event=30&workbench=1");
+    await old.locator(".edition", { hasText: "Edition 1" }).waitFor({ state: "attached" });
+    await old.getByRole("tab", { name: "Change" }).waitFor();
+    await old.goto(`${server.url}lessons/redlock-teacher.html`);
+    await old.getByRole("heading", { name: "On the board" }).waitFor();
+    await old.getByRole("link", { name: "Lockscope" }).click();
+    await old.getByText("Ready offline").waitFor();
+    await old.close();
+  });
+
+  test("keeps its release while the next one is only half uploaded", async () => {
+    const tab = await open("");
+    for (const lacking of ["lessons/herd.html", `${NEXT_PROGRAM}/split_kafka.wasm`]) {
+      Object.assign(host, { isDown: false, isNext: (name) => name !== lacking });
+      // An earlier attempt must not have saved the file already.
+      await tab.evaluate(async (id) => Promise.all((await caches.keys()).filter((name) => name.endsWith(id)).map((name) => caches.delete(name))), NEXT_ID);
+      assert.equal(await update(tab), "redundant", lacking);
+      await opensEvery(["break-it", "herd"], FIRST_ID);
+    }
+    host.isDown = true;
+    await tab.close();
+  });
+
+  test("takes the whole next release, while two tabs of the old one go on", async () => {
+    const tabs = [await open("lessons/break-it.html"), await open("lessons/redlock.html")];
+    Object.assign(host, { isDown: false, isNext: () => true });
+    assert.equal(await update(tabs[0]), "activated");
+    host.isDown = true;
+    await opensEvery(["break-it"], NEXT_ID);
+    // Both tabs load their workbench only now, and the host no longer has it.
+    for (const tab of tabs) {
+      await tab.bringToFront();
+      await button(tab, "Share").click();
+      await dialog(tab).waitFor();
+      assert.equal(await releaseOf(tab), FIRST_ID);
+    }
+    assert.equal(await cacheCount(tabs[0]), 2);
+  });
+
+  test("opens the lessons of the next release without a network, and has dropped the old one", async () => {
+    await restart();
+    await opensEvery(LESSON_IDS, NEXT_ID);
+    assert.equal(await cacheCount(await open("")), 1);
+  });
+});

@@ -1,0 +1,35 @@
+// A host that compresses, and a visit over a slow line. `measure.mjs` and `download.test.mjs` share them.
+
+import { readFile } from "node:fs/promises";
+import { extname, join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { SUB_PATH, TYPES, serveDist } from "./lib.mjs";
+
+/**
+ * Serves a site with gzip, and caches as docs/hosting.md advises. `change` may rewrite a packed lesson on its way.
+ * `sent` lists each answer's file and size.
+ */
+export async function compressingHost(site, change = (_, text) => text) {
+  const [packed, sent] = [new Map(), []];
+  const intercept = async (request, response) => {
+    const name = new URL(request.url, "http://localhost").pathname.slice(SUB_PATH.length) || "index.html";
+    const file = await readFile(join(site, name)).catch(() => null);
+    if (!file) return false;
+    if (!packed.has(name)) packed.set(name, gzipSync(name.endsWith(".json") ? change(name, `${file}`) : file, { level: 9 }));
+    sent.push({ name, bytes: packed.get(name).length });
+    const caching = /\?v=|-[0-9a-f]{16}\//.test(request.url) ? "max-age=31536000, immutable" : "no-cache";
+    response.writeHead(200, { "Content-Type": TYPES[extname(name)], "Content-Encoding": "gzip", "Cache-Control": caching });
+    return response.end(packed.get(name));
+  };
+  return { ...(await serveDist({ site, intercept })), sent };
+}
+
+/** Gives a tab 1.6 Mbit/s, a round trip of 150 ms and a quarter of the processor's speed. */
+export async function slowDown(tab) {
+  const session = await tab.context().newCDPSession(tab);
+  await session.send("Network.enable");
+  await session.send("Network.emulateNetworkConditions", {
+    offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8,
+  });
+  await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+}

@@ -1,0 +1,86 @@
+//! Writes the build's own tags into each page: the release, the preview, and the way to the program.
+
+use lockscope::diagram::Element;
+use lockscope::documents::{BUILD_TAGS, html};
+use lockscope::lesson::Lesson;
+
+use crate::files::{Files, content_hash, versioned};
+use crate::scripts::Imports;
+use crate::wasm::Program;
+use crate::{lessons, previews};
+
+/// What the tags say.
+pub struct Release<'r> {
+    /// The program.
+    pub program: &'r Program,
+    /// The modules that the boot script imports.
+    pub imports: &'r Imports,
+    /// The newest edition of each lesson.
+    pub lessons: &'r [Lesson],
+    /// The site's public address, if the course names it.
+    pub address: Option<&'r str>,
+    /// Whether the pages save the site for offline use.
+    pub offline: bool,
+}
+
+/// Completes every page in `files`, and returns the release's id.
+pub fn write(release: &Release<'_>, files: &mut Files) -> Result<String, String> {
+    let id = content_hash(files.iter().flat_map(|(name, bytes)| [name.as_bytes(), bytes]));
+    let mut running = vec![("index.html".to_owned(), tags(release, None, files)?)];
+    for lesson in release.lessons {
+        running.push((format!("lessons/{}.html", lesson.id), tags(release, Some(lesson), files)?));
+    }
+    let stamp = html(&meta("name", "lockscope-build", &id));
+    for (name, page) in files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+        let more = running.iter().find(|(page, _)| page == name).map_or("", |(_, tags)| tags);
+        *page =
+            String::from_utf8_lossy(page).replacen(BUILD_TAGS, &(stamp.clone() + more), 1).into();
+    }
+    Ok(id)
+}
+
+fn meta(kind: &'static str, name: &str, content: &str) -> Element {
+    Element::new("meta").with(kind, name).with("content", content)
+}
+
+/// The tags of a lesson's page, or else of the start page.
+fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result<String, String> {
+    let up = if lesson.is_some() { "../" } else { "" };
+    let boot = boot_script(release, lesson, files)
+        .with("src", format!("{up}{}", versioned("boot.js", files)?));
+    // The browser would find these only after the boot script has arrived.
+    let imports = release.imports.iter().map(|address| {
+        Element::new("link").with("rel", "modulepreload").with("href", format!("{up}{address}"))
+    });
+    let picture = lesson.or(release.lessons.first()).map(previews::file_of);
+    let preview = picture.filter(|picture| files.contains_key(picture)).map(|picture| {
+        let site =
+            release.address.map_or(up.into(), |site| format!("{}/", site.trim_end_matches('/')));
+        [
+            meta("property", "og:image", &(site + &picture)),
+            meta("name", "twitter:card", "summary_large_image"),
+        ]
+    });
+    Ok(preview.into_iter().flatten().chain([boot]).chain(imports).map(|tag| html(&tag)).collect())
+}
+
+/// The boot script's tag. Its paths start at the site's folder.
+fn boot_script(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Element {
+    let program = release.program;
+    let mut tag = Element::new("script")
+        .with("type", "module")
+        .with("id", "boot")
+        .with("data-modules", program.modules.join(" "))
+        .with("data-wasm", &program.wasm)
+        // Content-Length counts compressed bytes, so the progress bar needs to be told.
+        .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
+        .with("data-reader", &program.reader)
+        .with("data-lessons", lessons::versions(files));
+    if release.offline {
+        tag = tag.with("data-offline", "");
+    }
+    let Some(lesson) = lesson else { return tag };
+    let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
+    tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
+    if lesson.report.is_none() { tag.with("data-in-course", "") } else { tag }
+}

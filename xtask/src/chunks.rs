@@ -1,0 +1,53 @@
+//! Splits the compiled program into a main module and chunks that load on demand.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::files::{Files, read_folder};
+use crate::workspace::about;
+
+/// The script through which the main module loads a chunk.
+pub const LOADER: &str = "chunks.js";
+
+/// How the splitter's script requests a file, and the replacement. The page's own function takes a
+/// request that began earlier, and copes with a host that does not know the file's type.
+const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchModule(new URL(");
+
+/// The files that each chunk needs, by its name. Chunks share the files with their common code.
+pub type ChunkFiles = BTreeMap<String, Vec<String>>;
+
+/// A split program.
+pub struct Split {
+    /// The main module. It still needs its bindings.
+    pub main: PathBuf,
+    /// The chunks' files, and [`LOADER`].
+    pub files: Files,
+    /// Which chunk needs which files.
+    pub chunks: ChunkFiles,
+}
+
+/// Splits a module that was linked with `--emit-relocs`.
+pub fn split(compiled: &Path) -> Result<Split, String> {
+    let wasm = fs::read(compiled).map_err(about(compiled))?;
+    let (folder, main) = (compiled.with_extension("chunks"), compiled.with_file_name("main.wasm"));
+    if folder.exists() {
+        fs::remove_dir_all(&folder).map_err(about(&folder))?;
+    }
+    let link_name = format!("./{LOADER}");
+    let mut options = wasm_split_cli_support::Options::new(&wasm);
+    (options.output_dir, options.main_out_path) = (&folder, &main);
+    (options.link_name, options.main_module) = (&link_name, "./lockscope.js");
+    let split = wasm_split_cli_support::transform(options)
+        .map_err(|error| format!("the program could not be split: {error:#}."))?;
+    let mut files = Files::new();
+    read_folder(&folder, "", &mut files)?;
+    let loader = String::from_utf8_lossy(files.get(LOADER).map_or(&[], Vec::as_slice));
+    if !loader.contains(FETCH.0) {
+        return Err(format!("the splitter's script no longer contains `{}`.", FETCH.0));
+    }
+    files.insert(LOADER.into(), loader.replace(FETCH.0, FETCH.1).into());
+    let names = |stems: Vec<String>| stems.into_iter().map(|stem| stem + ".wasm").collect();
+    let chunks = split.prefetch_map.into_iter().map(|(name, stems)| (name, names(stems))).collect();
+    Ok(Split { main, files, chunks })
+}

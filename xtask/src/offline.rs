@@ -1,0 +1,52 @@
+//! Tells the service worker which files make up a release.
+
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use serde_json::{Map, Value, json};
+use sha2::{Digest as _, Sha256};
+
+use crate::files::{Files, versioned};
+use crate::lessons;
+use crate::scripts::{IMPORTED, Imports};
+
+const WORKER: &str = "service-worker.js";
+/// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
+const NO_RELEASE: &str = r#"{ id: "", files: {} }"#;
+
+/// Whether a reader without a network can do without this file.
+pub fn stays_online(name: &str) -> bool {
+    name.starts_with("evidence/") || name.ends_with(".png") || [WORKER, "boot.mjs"].contains(&name)
+}
+
+/// Writes the list into the worker. `files` must be complete.
+pub fn list_release(id: &str, imports: &Imports, files: &mut Files) -> Result<(), String> {
+    let mut list = Map::new();
+    for (name, bytes) in files.iter().filter(|(name, _)| !stays_online(name)) {
+        if name.ends_with(".html") {
+            list.insert(name.clone(), Value::Null);
+        } else {
+            let integrity = format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(bytes)));
+            list.insert(address(name, imports, files)?, integrity.into());
+        }
+    }
+    let source = String::from_utf8_lossy(files.get(WORKER).map_or(&[], Vec::as_slice));
+    if !source.contains(NO_RELEASE) {
+        return Err(format!("static/{WORKER} must contain `{NO_RELEASE}`."));
+    }
+    let worker = source.replacen(NO_RELEASE, &json!({ "id": id, "files": list }).to_string(), 1);
+    files.insert(WORKER.into(), worker.into());
+    Ok(())
+}
+
+/// The address by which the pages request a file.
+fn address(name: &str, imports: &Imports, files: &Files) -> Result<String, String> {
+    if let Some(index) = IMPORTED.iter().position(|module| *module == name) {
+        Ok(imports[index].clone())
+    } else if name.starts_with("lessons/") {
+        Ok(format!("{name}?v={}", lessons::version(&files[name])))
+    } else if name.contains('/') {
+        // The folder carries the hash.
+        Ok(name.into())
+    } else {
+        versioned(name, files)
+    }
+}

@@ -1,0 +1,41 @@
+//! Ties the page's scripts together, so that no cache can mix those of two releases.
+
+use crate::files::{Files, content_hash};
+
+/// The modules of `static/` that other scripts import.
+pub const IMPORTED: [&str; 5] = ["site.js", "loader.js", "panic.js", "frame.js", "offline.js"];
+
+/// The addresses of the [`IMPORTED`] modules.
+pub type Imports = [String; IMPORTED.len()];
+
+/// Adds a version to each import. The modules import each other, so all share one version.
+pub fn version_imports(files: &mut Files) -> Imports {
+    let version =
+        content_hash(IMPORTED.iter().filter_map(|name| files.get(*name)).map(Vec::as_slice));
+    let imports = IMPORTED.map(|name| format!("{name}?v={version}"));
+    for (_, bytes) in files.iter_mut().filter(|(name, _)| name.rsplit('.').next() == Some("js")) {
+        let mut script = String::from_utf8_lossy(bytes).into_owned();
+        for (name, address) in IMPORTED.iter().zip(&imports) {
+            script = script.replace(&format!("\"./{name}\""), &format!("\"./{address}\""));
+        }
+        *bytes = script.into();
+    }
+    imports
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Files, version_imports};
+
+    #[test]
+    fn a_changed_module_changes_the_scripts_that_import_it() {
+        let boot = |site: &str| {
+            let scripts = [("boot.js", "import \"./site.js\";"), ("site.js", site)];
+            let mut files = Files::from(scripts.map(|(name, text)| (name.into(), text.into())));
+            let [address, ..] = version_imports(&mut files);
+            assert_eq!(files["boot.js"], format!("import \"./{address}\";").as_bytes());
+            address
+        };
+        assert_ne!(boot("one"), boot("another"));
+    }
+}

@@ -1,0 +1,61 @@
+//! Makes the files of a release smaller. The steps that need Node.js are left out without it.
+
+use std::path::Path;
+use std::time::Instant;
+
+use crate::files::{Files, content_hash, read_folder, write_folder};
+use crate::workspace::{about, program, root, run, seconds};
+use crate::{function_order, prerequisites};
+
+/// Inlining would undo what the compiler's flags in `wasm.rs` gain.
+const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
+
+/// Shrinks the program: its main module, its chunks and their scripts.
+pub fn program_files(main: &str, files: &mut Files) -> Result<(), String> {
+    let start = Instant::now();
+    // Only the main module repays the time of wasm-opt: it gains two per cent.
+    through_tool(files, &|name| name == main, &|folder| {
+        let (tool, module) = ("xtask/node_modules/binaryen/bin/wasm-opt", folder.join(main));
+        run(program("node").arg(tool).args(WASM_OPT).arg(&module).arg("-o").arg(&module))
+    })?;
+    for (_, wasm) in files.iter_mut().filter(|(name, _)| has_ending(name, "wasm")) {
+        *wasm = function_order::sorted(wasm)?;
+    }
+    minify(files)?;
+    println!("Shrank the program in {}.", seconds(start.elapsed()));
+    Ok(())
+}
+
+/// Minifies scripts and styles. The service worker's source stays, because the build writes into it.
+pub fn minify(files: &mut Files) -> Result<(), String> {
+    let is_code = |name: &str| has_ending(name, "js") || has_ending(name, "css");
+    let tool = |folder: &Path| run(program("node").arg("xtask/minify.mjs").arg(folder));
+    through_tool(files, &|name| is_code(name) && name != "service-worker.js", &tool)
+}
+
+fn has_ending(name: &str, ending: &str) -> bool {
+    name.rsplit('.').next() == Some(ending)
+}
+
+/// Lets a Node.js tool rewrite some files in a folder. The folder stays, so a second build of the same files is free.
+fn through_tool(
+    files: &mut Files,
+    is_chosen: &dyn Fn(&str) -> bool,
+    tool: &dyn Fn(&Path) -> Result<(), String>,
+) -> Result<(), String> {
+    if let Err(reason) = prerequisites::build_packages() {
+        println!("The site stays larger than it could be: {reason}");
+        return Ok(());
+    }
+    let mut chosen = files.clone();
+    chosen.retain(|name, _| is_chosen(name));
+    let folder =
+        root().join("target/shrunk").join(content_hash(chosen.values().map(Vec::as_slice)));
+    if !folder.exists() {
+        let unfinished = folder.with_extension("unfinished");
+        write_folder(&unfinished, &chosen)?;
+        tool(&unfinished)?;
+        std::fs::rename(&unfinished, &folder).map_err(about(&folder))?;
+    }
+    read_folder(&folder, "", files)
+}
