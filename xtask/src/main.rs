@@ -2,8 +2,9 @@
 //!
 //! Each subcommand has a file: [`build`], [`serve`], [`mod@test`]. [`wasm`] compiles the program.
 //! [`index_page`], [`lessons`] and [`evidence`] add the other [`files`] of `dist/`.
-//! [`sizes`] measures them, [`http`] serves them, and [`prerequisites`] installs missing tools.
+//! [`sizes`] measures them, [`http`] serves them, and [`prerequisites`] and [`browsers`] install missing tools.
 
+mod browsers;
 mod build;
 mod evidence;
 mod failure;

@@ -2,8 +2,8 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 
+use crate::browsers;
 use crate::workspace::{about, ask, npm, program, root, run};
 
 /// The page's compilation target.
@@ -60,15 +60,15 @@ pub fn wasm_opt() -> Result<PathBuf, String> {
     Ok(folder.join("node_modules/binaryen/bin/wasm-opt"))
 }
 
-/// Provides Playwright, axe-core and ESLint.
+/// Provides Playwright, Puppeteer, axe-core and ESLint.
 pub fn test_packages() -> Result<(), String> {
     node().and_then(|()| node_packages(&root().join("tests/browser")))
 }
 
-/// Provides Node.js packages and Chromium. An error lists every missing tool.
+/// Provides Node.js packages and the browsers. An error lists every missing tool.
 pub fn browser_tests() -> Result<(), String> {
     let missing: Vec<String> =
-        [test_packages(), chromium().map(|_| ())].into_iter().filter_map(Result::err).collect();
+        [test_packages(), browsers::provide()].into_iter().filter_map(Result::err).collect();
     if missing.is_empty() {
         return Ok(());
     }
@@ -119,75 +119,6 @@ fn node_packages(folder: &Path) -> Result<(), String> {
         )
     })?;
     fs::write(&stamp, lock).map_err(about(&stamp))
-}
-
-/// The browser that the tests drive, installed if we may.
-pub fn chromium() -> Result<PathBuf, String> {
-    if let Some(chosen) = std::env::var_os("CHROMIUM") {
-        let chosen = PathBuf::from(chosen);
-        return if starts(&chosen) {
-            Ok(chosen)
-        } else {
-            Err(format!("the variable CHROMIUM names {}, which does not start.", chosen.display()))
-        };
-    }
-    if let Some(found) = find_chromium() {
-        return Ok(found);
-    }
-    if is_root() && ask(program("apt-get").arg("--version")).is_some() {
-        install_chromium()?;
-        if let Some(found) = find_chromium() {
-            return Ok(found);
-        }
-    }
-    Err("Chromium or Chrome was not found. On Debian: `apt-get install chromium`; elsewhere install \
-         either browser, and if it is in an unusual place set the variable CHROMIUM to its path."
-        .into())
-}
-
-fn install_chromium() -> Result<(), String> {
-    println!("Installing Chromium with apt-get.");
-    let apt = || {
-        let mut command = program("apt-get");
-        command.env("DEBIAN_FRONTEND", "noninteractive");
-        command
-    };
-    run(apt().args(["update", "--quiet"]))?;
-    // The two fonts make text as wide on a bare machine as on a developer's.
-    let packages = ["chromium-headless-shell", "fonts-liberation", "fonts-dejavu-core"];
-    let mut install = apt();
-    install.args(["install", "--quiet", "--yes", "--no-install-recommends"]).args(packages);
-    run(&mut install)
-}
-
-fn find_chromium() -> Option<PathBuf> {
-    let names = [
-        // The same engine without the browser's own interface. It opens a page in half the time.
-        "chromium-headless-shell",
-        "chromium",
-        "chromium-browser",
-        "google-chrome",
-        "google-chrome-stable",
-        "/Applications/Chromium.app/Contents/MacOS/Chromium",
-        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-    ];
-    let folders = std::env::var_os("PATH").unwrap_or_default();
-    let folders: Vec<PathBuf> = std::env::split_paths(&folders).collect();
-    // Joining an absolute path replaces the folder, so those two are looked at as they are.
-    let mut places =
-        names.iter().flat_map(|name| folders.iter().map(move |folder| folder.join(name)));
-    places.find(|place| place.is_file() && starts(place))
-}
-
-/// Some systems ship a stub under the browser's name that only tells where to get it.
-fn starts(browser: &Path) -> bool {
-    let status =
-        program(browser).arg("--version").stdout(Stdio::null()).stderr(Stdio::null()).status();
-    status.is_ok_and(|status| status.success())
-}
-
-fn is_root() -> bool {
-    ask(program("id").arg("-u")).is_some_and(|id| id == "0")
 }
 
 #[cfg(test)]

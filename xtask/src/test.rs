@@ -238,9 +238,7 @@ fn browser() -> Finding {
         Err(problem) => return one(Err(problem)),
     };
     command.current_dir(root().join("tests/browser"));
-    if let Ok(chromium) = prerequisites::chromium() {
-        command.env("CHROMIUM", chromium);
-    }
+    command.envs(crate::browsers::variables());
     counted(&mut command, node_count)
 }
 
