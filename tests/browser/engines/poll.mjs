@@ -1,0 +1,27 @@
+// Waits for a condition.
+
+import { setTimeout as pause } from "node:timers/promises";
+
+/** Generous, because other test files share the cores. Only a failing test waits this long. */
+export const PATIENCE_MS = 60_000;
+const INTERVAL_MS = 100;
+
+/**
+ * Calls `attempt` until it returns a truthy value, and returns that value.
+ * An attempt may throw, for example while the browser replaces the document.
+ */
+export async function poll(what, attempt) {
+  const deadline = Date.now() + PATIENCE_MS;
+  let cause;
+  while (Date.now() < deadline) {
+    try {
+      const value = await attempt();
+      if (value) return value;
+      cause = undefined;
+    } catch (error) {
+      cause = error;
+    }
+    await pause(INTERVAL_MS);
+  }
+  throw new Error(`Waited ${PATIENCE_MS / 1000} s for ${what}`, { cause });
+}

@@ -1,0 +1,8 @@
+// The main tests in Firefox. Each engine has a file of its own, so that Node runs the engines in parallel.
+
+import { DRIVER_TESTS } from "./engines/driver_tests.mjs";
+import { MAIN_TESTS } from "./engines/main_tests.mjs";
+import { inEngine } from "./engines/suite.mjs";
+import { firefox } from "./engines/firefox.mjs";
+
+inEngine(firefox, { ...DRIVER_TESTS, ...MAIN_TESTS });

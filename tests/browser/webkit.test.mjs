@@ -1,0 +1,8 @@
+// The main tests in WebKit. Each engine has a file of its own, so that Node runs the engines in parallel.
+
+import { DRIVER_TESTS } from "./engines/driver_tests.mjs";
+import { MAIN_TESTS } from "./engines/main_tests.mjs";
+import { inEngine } from "./engines/suite.mjs";
+import { webkit } from "./engines/webkit.mjs";
+
+inEngine(webkit, { ...DRIVER_TESTS, ...MAIN_TESTS });
