@@ -1,9 +1,10 @@
-//! Shared widgets: icons and a dropdown.
+//! Shared widgets: icons, buttons and a dropdown.
 
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Html, Properties, component, use_effect, use_node_ref};
 
 use crate::ui::browser::html::html;
+use crate::ui::strings;
 
 use crate::narrate::Tone;
 
@@ -42,6 +43,13 @@ pub fn tone(tone: Option<Tone>) -> Html {
     };
     html! {
         <svg {class} viewBox="0 0 20 20" width="20" height="20" aria-hidden="true"><path d={path} /></svg>
+    }
+}
+
+/// The button that closes the popover with this id. A tap outside does not close it on iOS before 18.3.
+pub fn close_popover(id: String) -> Html {
+    html! {
+        <button type="button" class="link close-popover" popovertarget={id} popovertargetaction="hide">{ strings::CLOSE }</button>
     }
 }
 

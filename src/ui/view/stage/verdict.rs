@@ -8,7 +8,7 @@ use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
 use crate::ui::state::State;
 use crate::ui::strings;
-use crate::ui::view::widgets::tone;
+use crate::ui::view::widgets::{close_popover, tone};
 
 /// The verdict so far. A click on it shows the full sentence.
 pub fn verdict(props: &StateProps) -> Html {
@@ -57,6 +57,7 @@ fn result(state: &State, headline: &Headline, event: u32, step: Option<String>) 
             <section popover="auto" id="verdict-details" tabindex="0" aria-label={strings::VERDICT_DETAILS}>
                 <p><b>{ &headline.word }</b>{ " " }{ &headline.rest }</p>
                 if is_final { <ul>{ for figures }</ul> }
+                { close_popover("verdict-details".into()) }
             </section>
         </>
     }

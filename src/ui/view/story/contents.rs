@@ -8,7 +8,7 @@ use crate::ui::state::Action;
 use crate::ui::state::action::{PlaybackAction, StoryAction};
 use crate::ui::state::script::Content;
 use crate::ui::state::settings::PageSettings;
-use crate::ui::view::widgets::toggle;
+use crate::ui::view::widgets::{close_popover, toggle};
 use crate::ui::{browser, strings};
 
 /// The bar and its list.
@@ -36,6 +36,7 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
             <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
                 <ol>{ for entries }</ol>
                 if !state.presenter.present { { wait_switch(state.story.always_waits, to) } }
+                { close_popover("contents".into()) }
             </nav>
         </div>
     }

@@ -11,6 +11,7 @@ use crate::ui::state::script::{Content, variant_index};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
 use crate::ui::view::live_number::live_number;
+use crate::ui::view::widgets::close_popover;
 
 /// The popovers for all evidence badges in these blocks.
 pub fn evidence(list: &[Block], state: &State) -> Html {
@@ -26,6 +27,7 @@ pub fn source(id: &str, state: &State) -> Html {
             <p><strong>{ e.kind.word() }</strong>{ ": " }{ strings::basis(e.kind) }</p>
             <p>{ &e.says }</p>
             <p class="quiet">{ &e.place }</p>
+            { close_popover(format!("evidence-{}", e.id)) }
         </div>
     }
 }
