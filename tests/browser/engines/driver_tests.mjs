@@ -6,6 +6,7 @@ import { poll } from "./poll.mjs";
 
 const HEAD = '<!DOCTYPE html><link rel="icon" href="data:,">';
 const PAGES = {
+  "/moved": '<script>location.replace("outer")</script>',
   "/outer": '<p style="height:1000px"></p><iframe src="inner" style="margin-left:300px"></iframe>',
   "/inner": '<button onclick="this.textContent = `trusted: ${event.isTrusted}`">Press</button>',
 };
@@ -29,8 +30,8 @@ export const DRIVER_TESTS = {
     assert.match(errors.toSorted().join(), /thrown.*logged/s);
   }),
 
-  "the driver clicks inside a frame": ({ browser }) => withPages(async (origin) => {
-    await browser.goto(`${origin}/outer`);
+  "the driver follows a redirect, and clicks inside a frame": ({ browser }) => withPages(async (origin) => {
+    await browser.goto(`${origin}/moved`);
     await browser.inFrame("iframe", async () => {
       await browser.click("button");
       assert.equal(await browser.see("button", "trusted"), "trusted: true");
