@@ -1,11 +1,13 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
 //! Each subcommand has a file: [`build`], [`serve`], [`mod@test`]. [`wasm`] compiles the program.
-//! [`chunks`] splits it, and [`shrink`] makes it smaller. [`index_page`], [`lessons`], [`evidence`], [`previews`] and [`scripts`] add the
-//! other [`files`] of `dist/`. [`boot_tags`] connects the pages to the program, and [`offline`] lists them.
-//! [`sizes`] measures them, [`http`] serves them, and [`prerequisites`] installs missing tools.
+//! [`chunks`] splits it, and [`shrink`] makes it smaller. [`index_page`], [`lessons`], [`evidence`],
+//! [`previews`] and [`scripts`] add the other [`files`] of `dist/`. [`boot_tags`] connects the pages
+//! to the program, and [`offline`] lists them for the service worker. [`sizes`] measures them, and
+//! [`http`] serves them. [`prerequisites`] and [`browsers`] install missing tools.
 
 mod boot_tags;
+mod browsers;
 mod build;
 mod chunks;
 mod evidence;
