@@ -47,10 +47,16 @@ function placeInText() {
   return id ? staticPart.querySelector(`#read#${id}, #read #${id}`) : null;
 }
 
-/** The route for the program. It is empty while the reader wants the text. */
-const programRoute = () => (placeInText() ? "" : currentRoute());
+/** The route for the program. It is empty while the static part must stand. */
+function programRoute() {
+  const lesson = lessonOf(currentRoute());
+  const isMissing = lesson && !lesson.isOwnFile && missing.has(lesson.id);
+  return placeInText() || isMissing ? "" : currentRoute();
+}
 
 function showApp() {
+  // The address may have changed while the program opened the lesson.
+  if (!lessonOf(programRoute())) return;
   staticPart.querySelector(".opening")?.remove();
   staticPart.remove();
   app.hidden = false;
@@ -76,7 +82,7 @@ function follow() {
     if (url !== location.href) history.replaceState(null, "", url);
   }
   const lesson = lessonOf(route);
-  if (!lesson || (missing.has(lesson.id) && !lesson.isOwnFile)) {
+  if (!lesson) {
     showStaticPart();
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.

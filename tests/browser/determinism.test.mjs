@@ -88,7 +88,7 @@ async function native(seed) {
   try {
     const { hash } = await lockscope(options);
     const command = options.map((o) => (/^[\w./-]+$/.test(o) ? o : `'${o}'`)).join(" ");
-    return { id, edits, own, drawn, hash, command };
+    return { seed, id, edits, own, drawn, hash, command };
   } catch (error) {
     assert.equal(error.code, 2, `${options.join(" ")}: ${error.stderr}`);
     return null;
@@ -99,32 +99,24 @@ test("random scripts give the same record here as natively", { timeout: 900_000 
   const one = process.env.SEED;
   const seeds = one ? [Number(one)] : Array.from({ length: SCRIPTS }, (_, n) => n);
   const tab = await open("#/lesson/break-it");
-  let tried = 0;
-  const [hashes, kinds] = [new Set(), new Set()];
-  let all = 0;
-  for (let first = 0; first < seeds.length; first += 4) {
-    const some = seeds.slice(first, first + 4);
-    const scripts = await Promise.all(some.map(native));
-    for (const [n, script] of scripts.entries()) {
-      if (!script) continue;
-      const { id, edits, own, drawn, hash, command } = script;
-      const list = edits.map((e) => encodeURIComponent(e)).join(";");
-      await tab.goto(new URL(`${id}.html#seed=${own}&edits=${list}`, tab.url()).href);
-      const same = (wanted) => document.querySelector(".stage")?.getAttribute("data-run-hash") === wanted;
-      await tab.waitForFunction(same, hash, { timeout: 8000 }).catch(async () => {
-        const here = await tab.locator(".stage").getAttribute("data-run-hash");
-        const replay = `SEED=${some[n]} node --test tests/browser/determinism.test.mjs`;
-        assert.fail(`natively ${hash}, here ${here}: lockscope ${command} --format json\nreplay with: ${replay}`);
-      });
-      // The page writes its own address a little later; the next one must not come in between.
-      await tab.waitForFunction(() => location.hash.startsWith("#v="));
-      tried += 1;
-      hashes.add(hash);
-      drawn.forEach(({ kind }) => kinds.add(kind));
-      all = drawn[0].of;
-    }
+  const scripts = [];
+  for (let first = 0; first < seeds.length; first += 4) scripts.push(...await Promise.all(seeds.slice(first, first + 4).map(native)));
+  // Scripts of one lesson follow each other, so that its page loads only once.
+  const valid = scripts.filter(Boolean).sort((a, b) => a.id.localeCompare(b.id));
+  for (const { seed, id, edits, own, hash, command } of valid) {
+    const list = edits.map((e) => encodeURIComponent(e)).join(";");
+    await tab.goto(new URL(`${id}.html#seed=${own}&edits=${list}`, tab.url()).href);
+    const same = (wanted) => document.querySelector(".stage")?.getAttribute("data-run-hash") === wanted;
+    await tab.waitForFunction(same, hash, { timeout: 20_000 }).catch(async () => {
+      const here = await tab.locator(".stage").getAttribute("data-run-hash");
+      const replay = `SEED=${seed} node --test tests/browser/determinism.test.mjs`;
+      assert.fail(`natively ${hash}, here ${here}: lockscope ${command} --format json\nreplay with: ${replay}`);
+    });
+    // The page writes its own address a little later; the next one must not come in between.
+    await tab.waitForURL(/#v=/);
   }
-  console.log(`${tried} scripts of ${seeds.length}, ${hashes.size} different runs`);
-  assert.ok(one || tried > seeds.length / 4, `only ${tried} scripts mean something`);
-  if (!one && SCRIPTS >= 240) assert.equal(kinds.size, all, "edits of every kind are among them");
+  console.log(`${valid.length} scripts of ${seeds.length}, ${new Set(valid.map(({ hash }) => hash)).size} different runs`);
+  assert.ok(one || valid.length > seeds.length / 4, `only ${valid.length} scripts mean something`);
+  const drawn = valid.flatMap((script) => script.drawn);
+  if (!one && SCRIPTS >= 240) assert.equal(new Set(drawn.map(({ kind }) => kind)).size, drawn[0].of, "edits of every kind are among them");
 }));

@@ -30,6 +30,17 @@ async function coursePage({ open, t }, html, options) {
 const threeLessons = (visit, options) => coursePage(visit, text(900) + THREE.join(text(100)) + text(900), options);
 const top = (tab) => tab.evaluate(() => scrollY);
 
+/** A browser lays a frame out only once it is in sight. The picture then scrolls to its news by itself. */
+async function seeEachFrame(tab) {
+  for (const frame of await tab.locator("iframe").all()) {
+    await frame.scrollIntoViewIfNeeded();
+    await frame.contentFrame().locator("body").evaluate(async () => {
+      for (let frames = 0; frames < 5; frames += 1) await new Promise(requestAnimationFrame);
+    });
+  }
+  await tab.evaluate(() => scrollTo(0, 0));
+}
+
 /** Scrolls step by step past all frames. Each step must move the page, and nothing in a frame. */
 async function scrollsThrough(tab, step) {
   const inner = () => Promise.all(tab.frames().slice(1).map((frame) =>
@@ -46,6 +57,7 @@ async function scrollsThrough(tab, step) {
 test("three lessons load without a jump, and let wheel and arrow keys scroll the page", page(async (visit) => {
   const tab = await threeLessons(visit);
   assert.equal(await top(tab), 0);
+  await seeEachFrame(tab);
   for (const x of [150, 800]) {
     await tab.mouse.move(x, 400);
     await scrollsThrough(tab, () => tab.mouse.wheel(0, 200));
@@ -56,6 +68,7 @@ test("three lessons load without a jump, and let wheel and arrow keys scroll the
 
 test("a finger scrolls the page through three lessons", page(async (visit) => {
   const tab = await threeLessons(visit, PHONE);
+  await seeEachFrame(tab);
   const session = await tab.context().newCDPSession(tab);
   const touch = (type, y) => session.send("Input.dispatchTouchEvent", { type, touchPoints: y ? [{ x: 200, y }] : [] });
   await scrollsThrough(tab, async () => {

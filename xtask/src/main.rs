@@ -15,6 +15,7 @@ mod failure;
 mod files;
 mod function_order;
 mod http;
+mod import_names;
 mod index_page;
 mod lessons;
 mod offline;

@@ -1,7 +1,7 @@
 //! Finds the tools that builds and tests need. It installs a missing tool where that is safe.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::OnceLock;
 
 use crate::browsers;

@@ -5,19 +5,21 @@ use std::time::Instant;
 
 use crate::files::{Files, content_hash, read_folder, write_folder};
 use crate::workspace::{about, program, root, run, seconds};
-use crate::{function_order, prerequisites};
+use crate::{function_order, import_names, prerequisites};
 
 /// Inlining would undo what the compiler's flags in `wasm.rs` gain.
 const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
 
 /// Shrinks the program: its main module, its chunks and their scripts.
-pub fn program_files(main: &str, files: &mut Files) -> Result<(), String> {
+pub fn program_files(main: &str, bindings: &str, files: &mut Files) -> Result<(), String> {
     let start = Instant::now();
     // Only the main module repays the time of wasm-opt: it gains two per cent.
     through_tool(files, &|name| name == main, &|folder| {
         let (tool, module) = ("xtask/node_modules/binaryen/bin/wasm-opt", folder.join(main));
         run(program("node").arg(tool).args(WASM_OPT).arg(&module).arg("-o").arg(&module))
     })?;
+    let shortened = import_names::shortened(&files[main], &files[bindings])?;
+    files.extend([main.to_owned(), bindings.to_owned()].into_iter().zip(shortened));
     for (_, wasm) in files.iter_mut().filter(|(name, _)| has_ending(name, "wasm")) {
         *wasm = function_order::sorted(wasm)?;
     }

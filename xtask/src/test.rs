@@ -1,12 +1,14 @@
 //! `cargo xtask test`: runs every check of the project, the quick stages first.
 
+use std::cell::Cell;
+use std::fs;
 use std::path::PathBuf;
-use std::process::Command;
+use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
 use crate::failure::Failure;
 use crate::workspace::{
-    cargo, compile_binaries, concurrently, program, root, run, run_lines, seconds, shown,
+    about, cargo, compile_binaries, program, root, run, run_lines, seconds, shown,
     xtask_path,
 };
 use crate::{build, prerequisites};
@@ -32,7 +34,7 @@ struct Stage {
     needs: fn() -> Result<(), String>,
 }
 
-const STAGES: [Stage; 8] = [
+const STAGES: [Stage; 9] = [
     Stage {
         name: "format",
         about: "the code is formatted",
@@ -48,22 +50,19 @@ const STAGES: [Stage; 8] = [
     Stage {
         name: "clippy",
         about: "no lint complains, natively",
-        check: || clippy(&["--workspace", "--all-targets"]),
+        check: || one(run(linted("build").arg("--all-targets"))),
         needs: prerequisites::lint_tools,
     },
     Stage {
-        name: "clippy-wasm",
-        about: "no lint complains, for the browser",
-        // With `--release`, the build stage reuses the compiled macros and build scripts.
-        check: || {
-            clippy(&["--package", "lockscope", "--release", "--target", prerequisites::WASM_TARGET])
-        },
-        needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
+        name: "unit",
+        about: "the tests inside the source files",
+        check: || counted(linted("test").args(["--lib", "--bins"]), cargo_count),
+        needs: prerequisites::lint_tools,
     },
     Stage {
         name: "native",
         about: "tests of the simulator and the tools",
-        check: native,
+        check: || counted(cargo().args(["test", "--workspace", "--test", "native"]), cargo_count),
         needs: || Ok(()),
     },
     Stage {
@@ -75,8 +74,14 @@ const STAGES: [Stage; 8] = [
     Stage {
         name: "build",
         about: "the page builds",
-        check: || one(build::release()),
+        check: build,
         needs: prerequisites::wasm_target,
+    },
+    Stage {
+        name: "clippy-wasm",
+        about: "no lint complains, for the browser",
+        check: clippy_wasm,
+        needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
     },
     Stage {
         name: "browser",
@@ -103,11 +108,10 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     for stage in &chosen {
         println!("\n=== {}: {}", stage.name, stage.about);
         let stage_start = Instant::now();
-        let finding = if stage.name == "native" && chosen.len() == STAGES.len() {
-            concurrently(stage.check, build_ahead).0
-        } else {
-            (stage.check)()
-        };
+        if stage.name == "clippy" && chosen.len() == STAGES.len() {
+            build_ahead();
+        }
+        let finding = (stage.check)();
         let time = stage_start.elapsed();
         let verdict = if finding.problem.is_none() { "passed" } else { "FAILED" };
         println!("=== {} {verdict} after {}", stage.name, seconds(time));
@@ -116,6 +120,10 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
         if stop {
             break;
         }
+    }
+    // A stage before the build has failed.
+    if let Some(mut build) = BUILD_AHEAD.take() {
+        let _ = build.kill().and_then(|()| build.wait());
     }
     summary(&chosen, &done, start.elapsed())
 }
@@ -191,8 +199,23 @@ fn one(result: Result<(), String>) -> Finding {
     }
 }
 
-fn clippy(arguments: &[&str]) -> Finding {
-    one(run(cargo().arg("clippy").args(arguments).args(["--", "-D", "warnings"])))
+/// A cargo command that lints while it compiles. It has the settings of xtask itself, so it reuses
+/// xtask's dependencies, and the unit tests reuse what it has built.
+fn linted(subcommand: &str) -> Command {
+    let mut command = cargo();
+    command.args([subcommand, "--workspace"]);
+    for setting in ["opt-level=0", "debug-assertions=false", "incremental=false"] {
+        command.args(["--config", &format!("profile.dev.{setting}")]);
+    }
+    command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
+    command
+}
+
+/// With `--release`, this reuses the macros and build scripts of the build stage.
+fn clippy_wasm() -> Finding {
+    let mut command = cargo();
+    command.args(["clippy", "--package", "lockscope", "--package", "lockscope-reader", "--release"]);
+    one(run(command.args(["--target", prerequisites::WASM_TARGET, "--", "-D", "warnings"])))
 }
 
 fn eslint() -> Finding {
@@ -202,20 +225,38 @@ fn eslint() -> Finding {
     one(run(command.args(["tests/browser", "static", "src/reader", "xtask/*.mjs"])))
 }
 
-/// Fills the caches of the build stage. Most of a release build uses one core, so it overlaps well with other work.
+thread_local! {
+    /// The build that runs beside the earlier stages.
+    static BUILD_AHEAD: Cell<Option<Child>> = const { Cell::new(None) };
+}
+
+fn build_log() -> PathBuf {
+    root().join("target/build.log")
+}
+
+/// Starts the build stage early. Most of a release build uses one core, so it overlaps well with other work.
 fn build_ahead() {
-    println!("The page builds in the background. This stage ends when both are done.");
-    // The build stage repeats the command and reports any error.
-    let _ = xtask_path().map(|xtask| program(xtask).arg("build").output());
+    let start = || {
+        let log = fs::File::create(build_log()).ok()?;
+        let mut command = program(xtask_path().ok()?);
+        command.arg("build").stdout(log.try_clone().ok()?).stderr(log).spawn().ok()
+    };
+    // If this does not start, the build stage does the work itself.
+    BUILD_AHEAD.set(start());
+}
+
+fn build() -> Finding {
+    let Some(mut ahead) = BUILD_AHEAD.take() else { return one(build::release()) };
+    let is_built = ahead.wait().is_ok_and(|status| status.success());
+    one(fs::read_to_string(build_log()).map_err(about(&build_log())).and_then(|log| {
+        print!("{log}");
+        if is_built { Ok(()) } else { Err("the page does not build; see above.".into()) }
+    }))
 }
 
 /// Builds the command line. `--workspace` selects the native stage's features, so cargo reuses that build.
 fn command_line() -> Result<PathBuf, String> {
     compile_binaries(["lockscope"], &["--workspace"]).map(|[path]| path)
-}
-
-fn native() -> Finding {
-    counted(cargo().args(["test", "--workspace"]), cargo_count)
 }
 
 /// Runs `lockscope check lessons`.

@@ -44,6 +44,10 @@ impl Program {
     }
 }
 
+/// The names that wasm-bindgen gives a module and its script.
+const MODULE: &str = "lockscope_bg.wasm";
+const BINDINGS: &str = "lockscope.js";
+
 /// The compiler's flags for the smallest download. BENCHMARKS.md has the effect of each.
 const SMALL: [&str; 3] = [
     // Small functions repeat each other's bytes. A function with others inlined does not.
@@ -65,22 +69,19 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
     let path = |name: &str| format!("{folder}/{name}");
     chunks.values_mut().flatten().for_each(|name| *name = path(name));
     Ok(Program {
-        modules: ["lockscope.js", chunks::LOADER].map(path),
+        modules: [BINDINGS, chunks::LOADER].map(path),
         wasm: path(MODULE),
         chunks,
         reader: format!("{reader}/worker.js"),
     })
 }
 
-/// The name that wasm-bindgen gives a module.
-const MODULE: &str = "lockscope_bg.wasm";
-
 /// The main module, its bindings and its chunks.
 fn page_files(profile: Profile, compiled: &Path) -> Result<(Files, ChunkFiles), String> {
     let Split { main, mut files, chunks } = chunks::split(compiled)?;
     files.append(&mut bindings(profile, &main)?);
     if profile == Profile::Release {
-        shrink::program_files(MODULE, &mut files)?;
+        shrink::program_files(MODULE, BINDINGS, &mut files)?;
     }
     Ok((files, chunks))
 }

@@ -56,11 +56,7 @@ impl LiveRegion {
         let said = self.announcer.borrow_mut().due(now);
         let words = said.and_then(|saying| match (saying, &self.heard.borrow().1) {
             (DueAnnouncement::Words(words), _) => Some(words),
-            (DueAnnouncement::Summary, Some(s)) => Some(match s.selection.perspective {
-                Some(_) => s.perspective_summary(),
-                None => s.show.summary(s.head).to_string(),
-            }),
-            (DueAnnouncement::Summary, None) => None,
+            (DueAnnouncement::Summary, state) => state.as_ref().map(|state| state.situation()),
         });
         if let (Some(words), Some(region)) = (words, self.region.cast::<Element>()) {
             region.set_text_content(Some(&words));

@@ -10,9 +10,10 @@ use crate::lesson::Lesson;
 
 /// The stage's width and height in a window of 1280 by 800 pixels, and on a phone.
 const STAGES: [(i32, i32); 2] = [(886, 640), (390, 440)];
-/// The stage for a link's preview, and the most rows of its picture that the preview shows.
+/// The stage for a link's preview. A preview is between these heights, and cuts a taller picture off.
 const PREVIEW: (i32, i32) = (800, 400);
-const PREVIEW_ROWS: i32 = 480;
+const PREVIEW_HEIGHTS: (i32, i32) = (440, 760);
+const PREVIEW_MARGIN: i32 = 20;
 
 /// `None` if the lesson opens with a race, or cannot run.
 pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
@@ -38,10 +39,14 @@ pub fn preview_svg(lesson: &Lesson) -> Option<String> {
     if state.head.event.is_none() {
         state.head = state.show.end();
     }
-    let (width, height) = (PREVIEW_ROWS * 1200 / 630, PREVIEW_ROWS);
-    let view = format!("{} -24 {width} {height}", (PREVIEW.0 - width) / 2);
+    let picture = picture(&state, PREVIEW);
+    let (_, drawn) = picture.attributes.iter().find(|(name, _)| *name == "height")?;
+    let height = drawn.parse::<i32>().ok()? + 2 * PREVIEW_MARGIN;
+    let height = height.clamp(PREVIEW_HEIGHTS.0, PREVIEW_HEIGHTS.1);
+    let width = height * 1200 / 630;
+    let view = format!("{} -{PREVIEW_MARGIN} {width} {height}", (PREVIEW.0 - width) / 2);
     let frame = Element::new("svg").with("viewBox", view).with("width", 1200).with("height", 630);
-    Some(still_svg(&frame.holding([picture(&state, PREVIEW)])))
+    Some(still_svg(&frame.holding([picture])))
 }
 
 fn picture(state: &State, (width, height): (i32, i32)) -> Element {

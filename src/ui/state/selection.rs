@@ -163,6 +163,17 @@ impl State {
         Some(format!("{}. {words}", narrate::reading(seen.local)))
     }
 
+    /// The situation at the playhead, from the current perspective. Until the workbench's code has
+    /// loaded, it names only the holders.
+    pub fn situation(&self) -> String {
+        match (self.logic, self.head.event) {
+            _ if self.selection.perspective.is_some() => self.perspective_summary(),
+            (Some(logic), _) => (logic.summary)(&self.show, self.head).to_string(),
+            (None, Some(event)) => narrate::holders(&self.show.run, EventId(event), self.head.at),
+            (None, None) => strings::AT_START.into(),
+        }
+    }
+
     /// Whether an event is visible from the current perspective.
     pub fn sees(&self, event: u32) -> bool {
         let Some(perspective) = &self.selection.perspective else { return true };

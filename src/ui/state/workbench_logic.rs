@@ -3,7 +3,10 @@
 //! A direct call would put them into the story's download. A call through these pointers lets the
 //! build move them into the workbench's chunk.
 
-use super::shown_run::picture;
+use std::rc::Rc;
+
+use super::playhead::Playhead;
+use super::shown_run::{ShownRun, picture};
 use crate::diagram::Picture;
 use crate::narrate::{self, NodeReport};
 use crate::run::Run;
@@ -15,6 +18,7 @@ use crate::sim::{EventId, Local, ProcId};
 pub struct WorkbenchLogic {
     pub(super) picture: fn(&Run, i32) -> Picture,
     pub(super) sentence: fn(&Run, EventId) -> String,
+    pub(super) summary: fn(&ShownRun, Playhead) -> Rc<str>,
     pub(super) perspective: fn(&Run, ProcId) -> Perspective,
     pub(super) seen_sentence: fn(&Run, ProcId, &Observation) -> String,
     pub(super) worth_telling: fn(&Run, &Observation) -> bool,
@@ -25,6 +29,7 @@ pub struct WorkbenchLogic {
 pub(super) const WORKBENCH_LOGIC: WorkbenchLogic = WorkbenchLogic {
     picture,
     sentence: narrate::sentence_then,
+    summary: ShownRun::summary,
     perspective: Perspective::of,
     seen_sentence: narrate::seen_sentence,
     worth_telling: narrate::worth_telling,

@@ -13,10 +13,8 @@ use super::stage::verdict::verdict;
 use super::story::controls::story_controls;
 use super::story::words::words;
 use super::widgets::toggle;
-use super::workbench::branches::StorageWarning;
 use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::ui::browser::animation::{Nodes, Player};
-use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::{PageStore, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
 use crate::ui::browser::storage::{keeping, use_store};
@@ -41,7 +39,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     use_effect(move || synced.sync(&latest));
     use_store(state, to);
     let has_begun = use_address(state) || !state.work.kept.branches.list().is_empty();
-    use_workbench_chunk(has_begun, store.waiting.len(), to);
+    let is_unkept = keeping().is_some();
+    use_workbench_chunk(has_begun || is_unkept, store.waiting.len(), to);
     let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
     use_focus(state);
     use_preferences(props);
@@ -58,7 +57,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
             { handout }
             if !state.presenter.present { { lesson_header(props) } }
             { link_notes(props) }
-            if keeping().is_some() { { part::<StorageWarning>("unkept", props.clone()) } }
+            if let Some(chunk) = chunk.filter(|_| is_unkept) { { (chunk.storage_warning)(props) } }
             <main id="lesson" tabindex="-1" data-slide={state.slide().content.id(&state.lesson)}
                 data-playing={state.playback.playing.then_some("")}>
                 { words(props) }

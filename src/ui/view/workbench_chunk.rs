@@ -27,6 +27,7 @@ pub struct WorkbenchChunk {
     pub(super) ask_for_file: fn(&str) -> Html,
     pub(super) workbench: fn(&StateProps, Shared<Player>) -> Html,
     pub(super) dialogs: fn(&StateProps) -> Html,
+    pub(super) storage_warning: fn(&StateProps) -> Html,
     pub(super) handout: fn(&State) -> Html,
     /// A task or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
@@ -60,12 +61,12 @@ pub async fn load() -> Option<&'static WorkbenchChunk> {
     Some(chunk)
 }
 
-/// Loads the chunk when the learner has begun, and again whenever more actions wait for it.
+/// Loads the chunk once it is `wanted`, and again whenever more actions wait for it.
 #[hook]
-pub fn use_workbench_chunk(has_begun: bool, waiting: usize, to: &Dispatcher) {
+pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
     let to = to.clone();
-    use_effect_with((has_begun, waiting), move |&(has_begun, waiting)| {
-        if (has_begun || waiting > 0) && loaded().is_none() {
+    use_effect_with((wanted, waiting), move |&(wanted, waiting)| {
+        if (wanted || waiting > 0) && loaded().is_none() {
             wasm_bindgen_futures::spawn_local(async move {
                 load().await;
                 to.dispatch(Action::Page(PageAction::WorkbenchLoadEnded));

@@ -12,6 +12,7 @@ use super::stage::diagram::open_fault_menu;
 use super::stage::perspective::perspective_card;
 use super::stage::topology::{self, OtherPictureProps};
 use super::stage::{drag, selection};
+use super::workbench::branches::StorageWarning;
 use super::workbench::tabs::workbench;
 use super::workbench::tasks::task;
 use super::workbench_chunk::WorkbenchChunk;
@@ -30,6 +31,7 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     ask_for_file,
     workbench,
     dialogs,
+    storage_warning: |props| part::<StorageWarning>("unkept", props.clone()),
     handout,
     words,
     other_picture,

@@ -15,7 +15,7 @@ use yew::{
 use crate::diagram::{Area, LaneStatus, Picture, defs, header};
 use crate::narrate;
 use crate::run::EditNumber;
-use crate::sim::{EventId, Micros, ProcId};
+use crate::sim::{Micros, ProcId};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::component::part;
 use crate::ui::browser::diagram_scroll::in_sight;
@@ -120,8 +120,8 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
         let name = strings::diagram_name(state.show.step(state.head), state.show.stops.len());
         ((chunk.on_diagram)(state, &props.to, props.nodes.viewport.scale.get()), name)
     } else {
-        let holders = |event| narrate::holders(&state.show.run, EventId(event), state.head.at);
-        let newest = state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| holders(e)));
+        let newest =
+            state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
         (Callback::noop(), strings::story_picture_name(newest.as_deref()))
     };
     let moving = MovingProps { picture, nodes: props.nodes.clone(), has_playhead: is_full };

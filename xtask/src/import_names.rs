@@ -1,0 +1,46 @@
+//! Shortens the names by which the main module imports its bindings.
+//!
+//! wasm-bindgen ends each name with a hash, which gzip cannot shrink. Module and script each hold
+//! about 200 such names, and together they weigh 6 kB.
+
+use std::convert::Infallible;
+
+use wasm_encoder::reencode::{Error, Reencode};
+use wasm_encoder::{ImportSection, Module};
+use wasmparser::{ImportSectionReader, Parser};
+
+/// Renames the imports in a module and in the script that provides them.
+pub fn shortened(wasm: &[u8], script: &[u8]) -> Result<[Vec<u8>; 2], String> {
+    let mut renamer = Renamer { script: String::from_utf8_lossy(script).into_owned() };
+    let mut module = Module::new();
+    renamer
+        .parse_core_module(&mut module, Parser::new(0), wasm)
+        .map_err(|error| format!("the program's imports could not be renamed: {error}."))?;
+    Ok([module.finish(), renamer.script.into()])
+}
+
+struct Renamer {
+    script: String,
+}
+
+impl Reencode for Renamer {
+    type Error = Infallible;
+
+    fn parse_import_section(
+        &mut self,
+        imports: &mut ImportSection,
+        section: ImportSectionReader<'_>,
+    ) -> Result<(), Error> {
+        for (index, import) in section.into_imports().enumerate() {
+            let import = import?;
+            let mut name = import.name.to_owned();
+            // The hash also makes the name unique in the script.
+            if name.starts_with("__wbg_") {
+                name = format!("_{index}");
+                self.script = self.script.replace(import.name, &name);
+            }
+            imports.import(import.module, &name, self.entity_type(import.ty)?);
+        }
+        Ok(())
+    }
+}
