@@ -12,6 +12,8 @@ import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 const MODELS = ["break-it"];
 /** All cases share their markup, so two stand for the rest. */
 const OTHERS = [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id));
+/** A phone has the same markup in another layout. These lessons add cards, debate points and a report. */
+const ON_A_PHONE = ["efficiency-or-correctness", "redlock-debate", "evicted"];
 /** What differs between two slides of the same markup, except for the drawings. */
 const CHANGING = ".words, .story-controls, .durations, .news-line";
 const TABS = ["Change", "Inspect", "Runs", "More"];
@@ -100,9 +102,9 @@ const CHECKS = {
     }
   },
 
-  async "each kind of slide of the other lessons and cases"(visit) {
+  async "each kind of slide of the other lessons and cases"(visit, size) {
     const [tab, seen] = [await visit(""), new Set()];
-    for (const id of OTHERS) {
+    for (const id of size === "phone" ? ON_A_PHONE : OTHERS) {
       await go(tab, storyAddress(id));
       await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
     }
@@ -170,7 +172,7 @@ const CHECKS = {
 describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
   for (const [name, check] of Object.entries(CHECKS)) {
     for (const size of ["window", "phone"]) {
-      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]))));
+      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]), size)));
     }
   }
 });

@@ -347,7 +347,7 @@ const WITH_TOOLS = [
     const { tab } = device;
     const copied = () => tab.evaluate(() => navigator.clipboard.readText());
     await device.press(button(tab, "Share"));
-    for (const [name, wanted] of [["Copy link to this moment", /#\/lesson\/lease-expiration\?/], ["Copy as Mermaid", /^sequenceDiagram/]]) {
+    for (const [name, wanted] of [["Copy link to this moment", /lessons\/lease-expiration\.html#v=/], ["Copy as Mermaid", /^sequenceDiagram/]]) {
       await device.press(button(dialog(tab), name));
       await tab.waitForFunction(([source]) => navigator.clipboard.readText().then((text) => new RegExp(source).test(text)), [wanted.source]);
       assert.match(await copied(), wanted);

@@ -139,8 +139,8 @@ test("on paper the debate is a table, and so are designs against attacks; withou
     assert.match(await tab.locator(".pinned").innerText(), /All but “The resource compares versions”[\s\S]*falls off[\s\S]*All of these[\s\S]*stays/);
     await accessible(tab, { rules: { "target-size": { enabled: true } } });
   }
-  const tab = await open(FIRE);
-  await tab.locator(".stage").waitFor();
+  const tab = await open(`${FIRE}?part=story.opening`);
+  await tab.locator("#workbench").waitFor({ state: "attached" });
   assert.equal(await tab.locator(".claims").count(), 0);
   await tab.emulateMedia({ media: "print" });
   await tab.locator(".handout .pinned").waitFor();

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { lockscope } from "./cli.mjs";
 import { DIST, LESSONS, ROOT, focusIs, page, serveDist, shot } from "./lib.mjs";
+import { showTools } from "./workbench.mjs";
 
 const { url, close } = await serveDist({ site: DIST });
 after(close);
@@ -77,5 +78,7 @@ test("the newest edition lists released work, and opens it in the first", page(a
   await focusIs(tab, "rename");
   await shot(tab, "edition-own-rows");
   await toNewest(tab).click();
-  await rows(tab).locator("a", { hasText: "Mine" }).waitFor({ state: "attached" });
+  await shows(tab, newest);
+  await showTools(tab, "Runs");
+  await rows(tab).locator("a", { hasText: "Mine" }).waitFor();
 }));

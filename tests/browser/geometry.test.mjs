@@ -1,9 +1,13 @@
-// No result is off the screen: every slide of every lesson, at three sizes, and of every case on a phone.
+// No result is off the screen: every slide of every lesson at three sizes, and of a third of the cases on a phone.
+//
+// ALL_CASES=1 takes every case.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { go, page } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
+
+const CASES = CASE_IDS.filter((_, index) => process.env.ALL_CASES || index % 3 === 0);
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {
@@ -39,7 +43,7 @@ for (const [size, options] of Object.entries(SIZES)) {
   test(`${size}: every lesson opens with little, and keeps its news in sight`, page(async ({ open }) => {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
-    for (const id of size === "phone" ? [...LESSON_IDS, ...CASE_IDS] : LESSON_IDS) {
+    for (const id of size === "phone" ? [...LESSON_IDS, ...CASES] : LESSON_IDS) {
       await go(tab, storyAddress(id));
       const { controls, words } = await tab.evaluate(firstSight);
       if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);

@@ -87,7 +87,8 @@ test("a return from a lesson restores scroll position and focus", page(async ({ 
     await goBack();
     await viewIs(tab, TITLE);
     await running(tab);
-    assert.equal(await scrolled(tab), top);
+    // The main button's new words may take one more row, and the browser keeps the card in place.
+    assert.ok(Math.abs(await scrolled(tab) - top) < 100);
     assert.ok(await hasFocus(card));
   }
   await navigate(tab, "Lessons");

@@ -168,12 +168,11 @@ const parts = {
       ["the first lesson", "lessons/break-it.html"],
       ["the first lesson, by its old address", "#/lesson/break-it"],
       ["the first lesson, after 4 s on the start page", "lessons/break-it.html", 4],
-      ["a lesson on Redlock", "lessons/redlock.html"],
       ["a lesson on ZooKeeper", "lessons/zookeeper-recipe.html"],
     ]) {
       // The first visit also makes the host compress the files.
       const visits = [];
-      for (let visit = 0; visit < 6; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
+      for (let visit = 0; visit < 4; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
       const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
       console.log(`${what}: first paint after ${median("paint")} s${address && `, main button after ${median("works")} s`}`);
     }

@@ -82,7 +82,7 @@ test("a reader that does not arrive is reported, and the next try works", page(a
   let missing;
   const server = await serveDist({ intercept: (request, response) => missing?.test(request.url) && response.writeHead(404).end() });
   t.after(server.close);
-  for (missing of [/worker\.js$/, /_bg\.wasm$/]) {
+  for (missing of [/worker\.js$/, /reader-.*\.wasm$/]) {
     const tab = await open(START, { url: server.url });
     await choose(tab, SCENARIO);
     await told(tab, "failed to load");

@@ -7,8 +7,8 @@ import { below, page, shot } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 
 const LESSONS = ["break-it", "lease-expiration", "fencing-tokens"];
-const MORE_LESSONS = ["why-a-mutex-does-not-stretch", "efficiency-or-correctness", "ask-the-resource"];
-const PAGES = [...LESSONS, ...MORE_LESSONS].flatMap((id) => [`lessons/${id}.html#read`, `lessons/${id}-teacher.html`]);
+/** `accessibility.test.mjs` checks each kind of markup in the other lessons. */
+const PAGES = ["fencing-tokens", "efficiency-or-correctness"].flatMap((id) => [`lessons/${id}.html#read`, `lessons/${id}-teacher.html`]);
 const still = { javaScriptEnabled: false, started: false };
 
 /** Opens a static page by its path below the start page. */

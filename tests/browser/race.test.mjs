@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button } from "./lesson_page.mjs";
-import { DIST, focusIs, page, serveDist } from "./lib.mjs";
+import { DIST, focusIs, page, running, serveDist } from "./lib.mjs";
 
 const { url, close } = await serveDist({ site: DIST });
 after(close);
@@ -13,6 +13,7 @@ test("a newcomer races the designs, changes the faults and opens a run", page(as
   const tab = await open("", { url, ...PHONE, colorScheme: "dark" });
   const fenced = tab.getByRole("row", { name: /^Lease \+ fencing/ });
   await tab.getByRole("link", { name: /Race the designs/ }).click();
+  await tab.locator("#race").waitFor();
   await fenced.getByText("130, correct").waitFor();
   await focusIs(tab, "race");
 
@@ -36,6 +37,7 @@ test("a newcomer races the designs, changes the faults and opens a run", page(as
 
   await tab.waitForURL(/nonsense/);
   await tab.reload();
+  await running(tab);
   await tab.emulateMedia({ media: "print" });
   await fenced.getByText("100, incomplete").waitFor();
   assert.equal(await tab.getByRole("figure").count(), 7);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, hash, heard, step, verdict } from "./lesson_page.mjs";
-import { focusIs, go, page, passes, shot } from "./lib.mjs";
+import { focusIs, go, page, shot } from "./lib.mjs";
 import { SIZES, main, nextSlide, openToday, reaches, slide, words } from "./story.mjs";
 
 const FIRST = "#/lesson/break-it";

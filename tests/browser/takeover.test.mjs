@@ -72,11 +72,11 @@ test("an old address leads to the lesson's page, and Back leaves it", page(async
   await tab.getByRole("heading", { level: 1, name: "Reported" }).waitFor();
 }));
 
-test("a place in the text opens the text, without the program", page(async ({ open, trouble }) => {
+test("a place in the text opens the text, and starts no program", page(async ({ open, trouble }) => {
   const tab = await openToday(open, `${FIRST}#lost`, { started: false });
   const { y } = await tab.locator("#lost").boundingBox();
   assert.ok(y >= 0 && y < 400, `${y}`);
-  assert.deepEqual(trouble.requests.filter((url) => url.endsWith(".wasm")), []);
+  assert.deepEqual(trouble.requests.filter((url) => url.endsWith("/lockscope.js")), []);
 }));
 
 test("Share leads to the text, and an untouched lesson prints it", page(async ({ open }) => {

@@ -166,10 +166,20 @@ fn nothing_that_a_lesson_says_becomes_markup() {
     }
 }
 
+fn with_page(lesson: Lesson) -> (Lesson, String) {
+    let page = documents::lesson_page(&lesson, None, &SHELL);
+    (lesson, page)
+}
+
+/// Today's lessons with their pages. The race's page takes thousands of runs, so the tests share them.
+fn pages() -> &'static [(Lesson, String)] {
+    static PAGES: std::sync::OnceLock<Vec<(Lesson, String)>> = std::sync::OnceLock::new();
+    PAGES.get_or_init(|| lessons().into_iter().map(with_page).collect())
+}
+
 #[test]
 fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
-    for lesson in lessons() {
-        let page = documents::lesson_page(&lesson, None, &SHELL);
+    for (lesson, page) in pages() {
         for beat in &lesson.beats {
             assert!(
                 page.contains(&format!("<li id=\"{}\">", beat.id)),
@@ -191,8 +201,7 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
 
 #[test]
 fn the_page_of_questions_tells_no_answer() {
-    for lesson in lessons().into_iter().filter(|lesson| !lesson.predictions.is_empty()) {
-        let page = documents::lesson_page(&lesson, None, &SHELL);
+    for (lesson, page) in pages().iter().filter(|(lesson, _)| !lesson.predictions.is_empty()) {
         let (_, after) = page.split_once("<h2>Questions</h2>").expect("there are questions");
         let (between, answers) =
             after.split_once("<section class=\"leaf decided\">").expect("and answers");
@@ -249,10 +258,10 @@ fn routes(page: &str, lesson: &Lesson) -> impl Iterator<Item = String> + use<> {
 
 #[test]
 fn every_link_into_the_page_opens_the_edition_of_its_document() {
-    for lesson in lessons().into_iter().chain(crate::support::earlier()) {
-        let pages = documents::lesson_page(&lesson, None, &SHELL)
-            + &documents::teacher_page(&lesson, &SHELL);
-        let links = routes(&pages, &lesson).filter_map(|route| Link::read(&route));
+    let earlier: Vec<_> = crate::support::earlier().into_iter().map(with_page).collect();
+    for (lesson, page) in pages().iter().chain(&earlier) {
+        let both = page.clone() + &documents::teacher_page(lesson, &SHELL);
+        let links = routes(&both, lesson).filter_map(|route| Link::read(&route));
         let opened: Vec<_> = links.map(|link| (link.edition(), link.unread)).collect();
         assert!(opened.len() > lesson.beats.len());
         assert!(opened.iter().all(|o| *o == (Some(lesson.edition), vec![])), "{}", lesson.id);

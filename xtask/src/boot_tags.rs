@@ -48,10 +48,19 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
     let up = if lesson.is_some() { "../" } else { "" };
     let boot = boot_script(release, lesson, files)
         .with("src", format!("{up}{}", versioned("boot.js", files)?));
-    // The browser would find these only after the boot script has arrived.
-    let imports = release.imports.iter().map(|address| {
-        Element::new("link").with("rel", "modulepreload").with("href", format!("{up}{address}"))
-    });
+    let link = |rel: &str, to: &str| {
+        Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
+    };
+    let ahead: Vec<Element> = match lesson {
+        // The main module takes longest, so its download begins before any script has arrived.
+        Some(_) => {
+            let module =
+                link("preload", &release.program.wasm).with("as", "fetch").with("crossorigin", "");
+            vec![module.with("fetchpriority", "low").with("media", "(scripting: enabled)")]
+        }
+        // An old address waits for these before it can redirect.
+        None => release.imports.iter().map(|address| link("modulepreload", address)).collect(),
+    };
     let picture = lesson.or(release.lessons.first()).map(previews::file_of);
     let preview = picture.filter(|picture| files.contains_key(picture)).map(|picture| {
         let site =
@@ -61,7 +70,7 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
             meta("name", "twitter:card", "summary_large_image"),
         ]
     });
-    Ok(preview.into_iter().flatten().chain([boot]).chain(imports).map(|tag| html(&tag)).collect())
+    Ok(preview.into_iter().flatten().chain([boot]).chain(ahead).map(|tag| html(&tag)).collect())
 }
 
 /// The boot script's tag. Its paths start at the site's folder.

@@ -138,7 +138,7 @@ mod tests {
     #[test]
     fn every_lesson_has_its_files() {
         let mut files = Files::new();
-        let lessons = pack_lessons(&root().join("lessons"), &mut files).unwrap();
+        let lessons = pack_lessons(&root().join("tests/released/lessons"), &mut files).unwrap();
         assert!(!lessons.is_empty());
         assert_eq!(files.len(), lessons.len());
         assert_eq!(versions(&files).split(' ').count(), lessons.len());

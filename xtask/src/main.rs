@@ -25,6 +25,7 @@ mod scripts;
 mod serve;
 mod shrink;
 mod sizes;
+mod small_copies;
 mod style_sheet;
 mod test;
 mod wasm;

@@ -8,8 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::failure::Failure;
 use crate::workspace::{
-    about, cargo, compile_binaries, program, root, run, run_lines, seconds, shown,
-    xtask_path,
+    about, cargo, compile_binaries, program, root, run, run_lines, seconds, shown, xtask_path,
 };
 use crate::{build, prerequisites};
 
@@ -214,7 +213,14 @@ fn linted(subcommand: &str) -> Command {
 /// With `--release`, this reuses the macros and build scripts of the build stage.
 fn clippy_wasm() -> Finding {
     let mut command = cargo();
-    command.args(["clippy", "--package", "lockscope", "--package", "lockscope-reader", "--release"]);
+    command.args([
+        "clippy",
+        "--package",
+        "lockscope",
+        "--package",
+        "lockscope-reader",
+        "--release",
+    ]);
     one(run(command.args(["--target", prerequisites::WASM_TARGET, "--", "-D", "warnings"])))
 }
 

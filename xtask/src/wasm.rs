@@ -52,7 +52,9 @@ const BINDINGS: &str = "lockscope.js";
 const SMALL: [&str; 3] = [
     // Small functions repeat each other's bytes. A function with others inlined does not.
     "-Cllvm-args=-inline-max-stacksize=0",
+    // One instruction moves a struct. `small_copies.rs` makes that fast again.
     "-Cllvm-args=-max-store-memcpy=1",
+    // Strength reduction rewrites each loop in a way of its own.
     "-Cllvm-args=-disable-lsr",
 ];
 

@@ -34,6 +34,9 @@ const FRUGAL = {
   "layout.frame_rate": 20,
 };
 
+/** Puppeteer 24 loses track of a tab after Back has restored a page from memory. */
+const NO_BACK_CACHE = { "browser.sessionhistory.max_total_viewers": 0 };
+
 const proxyPreferences = (port) => ({
   "network.proxy.type": 1,
   "network.proxy.http": "127.0.0.1",
@@ -54,7 +57,7 @@ export const firefox = {
       browser: "firefox",
       executablePath: findProgram(FIREFOX),
       userDataDir: profile,
-      extraPrefsFirefox: { ...QUIET, ...FRUGAL, ...proxyPreferences(proxyPort) },
+      extraPrefsFirefox: { ...QUIET, ...FRUGAL, ...NO_BACK_CACHE, ...proxyPreferences(proxyPort) },
       // A released Firefox ignores `services.settings.server` without this variable.
       env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: "1" },
       // No test reads the network events, and they cost time.

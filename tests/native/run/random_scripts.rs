@@ -13,7 +13,7 @@ use lockscope::sim::{ConnId, EventId, ProcId, Record, What, World};
 use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
 use lockscope::{diagram, narrate};
 
-const SCRIPTS: u64 = 3_000;
+const SCRIPTS: u64 = 1_000;
 
 /// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[

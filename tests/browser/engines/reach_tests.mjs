@@ -1,0 +1,56 @@
+// What differs most between engines: the early download, the service worker and frames.
+// Chromium has longer tests of each, in `download.test.mjs`, `offline.test.mjs` and `frame.test.mjs`.
+
+import assert from "node:assert/strict";
+import { DIST, SUB_PATH, serveDist } from "../lib.mjs";
+
+/** Runs `body` with a host of its own. */
+async function withHost(intercept, body) {
+  const host = await serveDist({ site: DIST, intercept });
+  await body(host).finally(host.close);
+}
+
+/** @type {Record<string, (visit: import("./suite.mjs").Visit) => Promise<void>>} */
+export const REACH_TESTS = {
+  async "a lesson's address downloads the program once, and also shows the text"({ browser }) {
+    const requests = [];
+    await withHost((request) => !requests.push(request.url), async ({ url }) => {
+      await browser.goto(`${url}lessons/break-it.html`);
+      await browser.see("#main", "Pause A");
+      assert.equal(requests.filter((request) => request.endsWith(".wasm")).length, 1);
+      await browser.evaluate(() => { location.hash = "#read"; });
+      await browser.see("#read .frame .still");
+    });
+  },
+
+  async "after one visit to the start page, lessons open without the host"({ browser, engine }) {
+    let isDown = false;
+    await withHost((request) => isDown && request.socket.destroy(), async ({ url }) => {
+      await browser.goto(url);
+      await browser.see("#offline", "Ready offline");
+      isDown = true;
+      if (engine.keepsProfile) await browser.restart();
+      await browser.goto(`${url}#/lesson/zookeeper-recipe?workbench=1`);
+      await browser.see(".workbench [role=tab]");
+      await browser.goto(`${url}lessons/postgresql.html`);
+      await browser.see("#main");
+    });
+  },
+
+  async "a framed lesson takes no focus until it is used"({ browser }) {
+    const course = `<!DOCTYPE html><link rel="icon" href="data:,"><p style="height:2000px">Week 3</p>
+      <iframe src="lessons/break-it.html#part=question.1" width="100%" height="600"></iframe>`;
+    const intercept = (request, response) =>
+      request.url === `${SUB_PATH}course.html` && response.writeHead(200, { "Content-Type": "text/html" }).end(course);
+    await withHost(intercept, async ({ url }) => {
+      await browser.goto(`${url}course.html`);
+      await browser.until(() => frames[0].document.querySelector("#workbench") !== null);
+      assert.deepEqual(await browser.evaluate(() => [scrollY, document.activeElement.tagName]), [0, "BODY"]);
+      await browser.inFrame("iframe", async () => {
+        await browser.see(".unused #question");
+        await browser.click("#words button", "is accepted");
+        await browser.see("html:not(.unused) #verdict", "Lost update");
+      });
+    });
+  },
+};
