@@ -29,12 +29,15 @@ const hasWebAssembly = typeof WebAssembly === "object";
 
 // ---- Files ---------------------------------------------------------------------------------------------------------
 
+/** With these options, a request matches the page's preload in every engine. WebKit would otherwise download twice. */
+const request = (url, priority) => fetch(url, { mode: "no-cors", credentials: "include", priority });
+
 /** Requests that started before the program asked for them, by URL. */
 const early = new Map();
 
 /** Starts a request now, so that it runs beside the program's own download. */
 function fetchEarly(url) {
-  const response = fetch(url);
+  const response = request(url);
   // The program reports a failure when it takes the response.
   response.catch(() => {});
   early.set(url, response);
@@ -43,7 +46,7 @@ function fetchEarly(url) {
 /** Fetches a file of the site. */
 export function fetchFile(address) {
   const url = fileUrl(address);
-  const response = early.get(url) ?? fetch(url);
+  const response = early.get(url) ?? request(url);
   early.delete(url);
   return response;
 }
@@ -60,7 +63,7 @@ export async function fetchModule(address) {
 /** Fills the browser's cache with what a first lesson needs. */
 export async function loadAhead() {
   if (!hasWebAssembly) return;
-  const load = async (file) => (await fetch(fileUrl(file), { priority: "low" })).blob();
+  const load = async (file) => (await request(fileUrl(file), "low")).blob();
   await Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load));
 }
 

@@ -19,8 +19,9 @@ use crate::run::Link;
 
 const RECALL: &str = "Answer first, then look";
 const OPEN: &str = "Open the simulation";
-const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get a hand-out with room to draw. The \
-    answers are on a separate sheet.";
+const PRINT_NOTE: &str = "Print this page (Ctrl+P or ⌘P) to get a hand-out with room to draw.";
+const NO_SCRIPTS: &str =
+    "With JavaScript switched on, this lesson is a simulation that you can change.";
 const OPEN_RACE: &str = "Change these faults in the simulation";
 const DECIDE_FIRST: &str = "Decide first";
 
@@ -95,7 +96,7 @@ fn ways(lesson: &Lesson) -> Element {
     let teacher = said("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
     tag("p", "ways screen", [open])
         .holding(lesson.report.is_none().then_some(teacher))
-        .holding([said("span", "", PRINT_NOTE)])
+        .holding([said("span", "", PRINT_NOTE), said("noscript", "", NO_SCRIPTS)])
 }
 
 /// The predictions, each with an answer that stays collapsed until the learner opens it.

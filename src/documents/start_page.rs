@@ -14,8 +14,8 @@ const TITLE: &str = "Break a distributed lock";
 const LEAD: &str = "Pause a client or cut a link. Does the lock still protect the data?";
 const CASES_LEAD: &str = "Each case turns a public report about real software into a run that you \
     can change. Some reports describe an incident. Other reports ask a question or point out a bug.";
-const TEACHERS_LEAD: &str =
-    "Each lesson comes with a projector view, a teacher’s script and a printable hand-out.";
+const TEACHERS_LEAD: &str = "Each lesson comes with a projector view, a teacher’s script and a \
+    printable hand-out. In a lesson, “Share” copies it for a course page.";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 

@@ -18,22 +18,25 @@ const percentile = (values, share) => {
 const browser = await launch();
 const wide = { viewport: { width: 1280, height: 800 } };
 
-/** Runs in the page before its scripts. Presses the main button as soon as it exists, and notes when the story reacts. */
+/** Runs in the page before its scripts. Presses the main button as soon as it exists, and notes when the press arrives and when the story has reacted. */
 function pressAtOnce() {
   new MutationObserver((_, observer) => {
     const button = document.querySelector("#main");
     if (!button) return;
     observer.disconnect();
     const label = button.textContent;
-    new MutationObserver(() => { globalThis.works ??= button.textContent === label ? undefined : Date.now(); })
+    new MutationObserver(() => { globalThis.works ??= button.textContent === label ? undefined : performance.now(); })
       .observe(button, { subtree: true, childList: true, characterData: true });
-    setTimeout(() => button.click());
+    setTimeout(() => {
+      globalThis.pressed = performance.now();
+      button.click();
+    });
   }).observe(document, { subtree: true, childList: true });
 }
 
 /**
  * Opens an address on the slow line, with an empty cache or after some time on the start page.
- * Returns the milliseconds until the first paint and until the main button has worked.
+ * Returns the milliseconds from the navigation to the first paint, to the first press and to its result.
  */
 async function slowly(site, address, secondsAtHome) {
   const context = await browser.newContext(wide);
@@ -48,11 +51,13 @@ async function slowly(site, address, secondsAtHome) {
   if (address) await tab.locator("#main").waitFor({ timeout: 60_000 });
   const times = await tab.waitForFunction((isLesson) => {
     const paint = performance.getEntriesByName("first-contentful-paint")[0];
-    return paint && (globalThis.works || !isLesson) && [performance.timeOrigin + paint.startTime, globalThis.works];
+    return paint && (globalThis.works || !isLesson) && [performance.timeOrigin, paint.startTime, globalThis.pressed, globalThis.works];
   }, address !== "", { polling: 100 });
-  const [paint, works] = (await times.jsonValue()).map((time) => time - start);
+  const [origin, ...since] = await times.jsonValue();
+  // After a redirect, the page's own clock begins later than the visit.
+  const [paint, pressed, works] = since.map((time) => time + (address.startsWith("#") ? origin - start : 0));
   await context.close();
-  return { paint, works };
+  return { paint, pressed, works };
 }
 
 /** Script time per frame in ms. Stops at the end of the lesson or after `most` ms. */
@@ -172,9 +177,9 @@ const parts = {
     ]) {
       // The first visit also makes the host compress the files.
       const visits = [];
-      for (let visit = 0; visit < 4; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
+      for (let visit = 0; visit < 6; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
       const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
-      console.log(`${what}: first paint after ${median("paint")} s${address && `, main button after ${median("works")} s`}`);
+      console.log(`${what}: first paint after ${median("paint")} s${address && `, press after ${median("pressed")} s, reaction after ${median("works")} s`}`);
     }
     await site.close();
   },

@@ -54,8 +54,7 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
     let ahead: Vec<Element> = match lesson {
         // The main module takes longest, so its download begins before any script has arrived.
         Some(_) => {
-            let module =
-                link("preload", &release.program.wasm).with("as", "fetch").with("crossorigin", "");
+            let module = link("preload", &release.program.wasm).with("as", "fetch");
             vec![module.with("fetchpriority", "low").with("media", "(scripting: enabled)")]
         }
         // An old address waits for these before it can redirect.

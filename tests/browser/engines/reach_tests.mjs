@@ -29,11 +29,11 @@ export const REACH_TESTS = {
       await browser.goto(url);
       await browser.see("#offline", "Ready offline");
       isDown = true;
-      if (engine.keepsProfile) await browser.restart();
-      await browser.goto(`${url}#/lesson/zookeeper-recipe?workbench=1`);
+      // Under automation, WebKit keeps its caches only while a page of the site is open.
+      if (engine.keepsProfile) await browser.restart().then(() => browser.goto(url));
+      await browser.click("#home a", "A lock in ZooKeeper");
+      await browser.click(".top [role=switch]", "Workbench");
       await browser.see(".workbench [role=tab]");
-      await browser.goto(`${url}lessons/postgresql.html`);
-      await browser.see("#main");
     });
   },
 
@@ -45,9 +45,9 @@ export const REACH_TESTS = {
     await withHost(intercept, async ({ url }) => {
       await browser.goto(`${url}course.html`);
       await browser.until(() => frames[0].document.querySelector("#workbench") !== null);
-      assert.deepEqual(await browser.evaluate(() => [scrollY, document.activeElement.tagName]), [0, "BODY"]);
+      const state = () => [scrollY, document.activeElement.tagName, frames[0].document.documentElement.className];
+      assert.deepEqual(await browser.evaluate(state), [0, "BODY", "framed unused"]);
       await browser.inFrame("iframe", async () => {
-        await browser.see(".unused #question");
         await browser.click("#words button", "is accepted");
         await browser.see("html:not(.unused) #verdict", "Lost update");
       });

@@ -58,7 +58,12 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
     let stem = state.lesson.stem();
     let body = html! {
         <>
-            <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
+            <div class="acts column">
+                <button type="button" class="plain suggested" autofocus=true onclick={copy(link)}>{ strings::COPY_MOMENT }</button>
+                if state.own_file.is_none() {
+                    <button type="button" class="plain" onclick={copy(frame)}>{ strings::COPY_FRAME }</button>
+                }
+            </div>
             <p role="status" class="quiet share-status">{ &*told }</p>
             <>if let Some(text) = &*left {
                 <textarea readonly=true rows="4" aria-label={strings::EXPORT} value={text.clone()} />
@@ -73,9 +78,6 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             <h3>{ strings::FOR_A_CLASS }</h3>
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
-                if state.own_file.is_none() {
-                    <button type="button" class="plain" onclick={copy(frame)}>{ strings::COPY_FRAME }</button>
-                }
             </div>
             if state.own_file.is_none() && site::is_built(&stem) {
                 <div class="row">
