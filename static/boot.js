@@ -57,6 +57,8 @@ function programRoute() {
 function showApp() {
   // The address may have changed while the program opened the lesson.
   if (!lessonOf(programRoute())) return;
+  // A stalled download has arrived after all.
+  document.documentElement.classList.remove("without-program");
   staticPart.querySelector(".opening")?.remove();
   staticPart.remove();
   app.hidden = false;

@@ -9,6 +9,9 @@ export const ROOT = new URL("./", import.meta.url);
 /** The facts. `xtask/src/boot_tags.rs` lists them. */
 export const built = document.getElementById("boot").dataset;
 
+// A cache may hold a start page of an earlier release, which lacks these facts. A reload brings today's page.
+if (!built.modules && performance.getEntriesByType("navigation")[0]?.type !== "reload") location.reload();
+
 /** The content hash of each packed lesson, by the stem of its file. */
 const versions = new Map(built.lessons.split(" ").map((pair) => pair.split("=")));
 

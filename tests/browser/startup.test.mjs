@@ -87,6 +87,18 @@ test("a page that a cache kept from an earlier release starts, and from a server
   await tab.locator(".workbench").waitFor();
 }));
 
+test("a cached start page that knows no chunks gives way to today's", page(async ({ open, t }) => {
+  let visits = 0;
+  const url = await strangeServer(t, /\/$/, async (response) => {
+    const file = await readFile(join(TESTED, "index.html"), "utf8");
+    visits += 1;
+    response.writeHead(200, { "Content-Type": "text/html" }).end(visits === 1 ? file.replace("data-modules", "data-js") : file);
+  });
+  const tab = await open("./#/teachers", { url, started: false });
+  await tab.waitForFunction(() => document.querySelector("#boot")?.dataset.modules);
+  assert.equal(visits, 2);
+}));
+
 test("what Firefox says of a lost connection and of a stack that ran out is understood", page(async ({ open, trouble }) => {
   const tab = await open("");
   await tab.addInitScript(() => {
