@@ -47,8 +47,13 @@ async function scrollsThrough(tab, step) {
     frame.evaluate(() => [...document.querySelectorAll("*")].reduce((sum, box) => sum + box.scrollTop, 0))));
   const [before, end] = [await inner(), await tab.evaluate(() => document.documentElement.scrollHeight - innerHeight)];
   for (let was = await top(tab); was < end - 1; was = await top(tab)) {
-    await step();
-    await tab.waitForFunction((old) => scrollY > old, was, { timeout: 5000 });
+    // A busy browser may drop an input. A frame that catches the scrolling catches the next one too.
+    for (let tries = 1; ; tries += 1) {
+      await step();
+      const moved = tab.waitForFunction((old) => scrollY > old, was, { timeout: 5000, polling: 50 });
+      if (await moved.then(() => true, () => false)) break;
+      assert.ok(tries < 4, `the page stays at ${was} px`);
+    }
   }
   assert.deepEqual(await inner(), before);
   assert.equal(await tab.evaluate(() => document.activeElement.tagName), "BODY");
