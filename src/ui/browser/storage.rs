@@ -73,6 +73,11 @@ pub fn keeping() -> Option<(String, bool)> {
     })
 }
 
+/// Whether this browser holds saved work, of any lesson or edition.
+pub fn has_work() -> bool {
+    with_store(|_, local| local.names().iter().any(|name| name == OLD_KEY || name.starts_with(KEY)))
+}
+
 fn tabs() -> [u64; 2] {
     let [now, before] = TABS.get();
     if now != 0 {

@@ -17,7 +17,7 @@ use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::ui::browser::animation::{Nodes, Player};
 use crate::ui::browser::dispatch::{PageStore, Shared, StateProps, on_click};
 use crate::ui::browser::html::html;
-use crate::ui::browser::storage::{keeping, use_store};
+use crate::ui::browser::storage::{has_work, keeping, use_store};
 use crate::ui::state::action::{EditAction, PageAction, PresentAction};
 use crate::ui::state::{Action, State};
 use crate::ui::strings;
@@ -38,7 +38,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (synced, latest) = (player.clone(), state.clone());
     use_effect(move || synced.sync(&latest));
     use_store(state, to);
-    let has_begun = use_address(state) || !state.work.kept.branches.list().is_empty();
+    let is_returning = *use_memo((), |()| has_work());
+    let has_begun = use_address(state) || is_returning;
     let is_unkept = keeping().is_some();
     use_workbench_chunk(has_begun || is_unkept, store.waiting.len(), to);
     let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
