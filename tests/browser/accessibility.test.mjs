@@ -181,13 +181,14 @@ test("each lesson can be read without the program, and axe-core passes each kind
   const shell = await openToday(open, "#/teachers", { started: false, javaScriptEnabled: false });
   const hrefs = await shell.getByRole("link", { name: /^Read and print: / }).evaluateAll((all) => all.map((link) => link.href));
   assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);
-  const [tab, seen] = [await openToday(open, ""), new Set()];
+  const [scripted, seen] = [await openToday(open, ""), new Set()];
   for (const href of hrefs) {
-    await tab.goto(href);
-    assert.equal(await tab.locator("h1:visible").count(), 1, href);
-    assert.ok((await tab.locator("svg").count()) > 2, `${href} has its pictures`);
-    assert.ok((await sideways(tab)) <= 0, href);
-    if (await hasNewMarkup(tab, seen)) await accessible(tab);
+    await shell.goto(href);
+    assert.equal(await shell.locator("h1:visible").count(), 1, href);
+    assert.ok((await shell.locator("svg").count()) > 2, `${href} has its pictures`);
+    assert.ok((await sideways(shell)) <= 0, href);
+    // axe-core needs scripts.
+    if (await hasNewMarkup(shell, seen)) await scripted.goto(href).then(() => accessible(scripted));
   }
 }));
 

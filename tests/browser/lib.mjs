@@ -41,6 +41,9 @@ export const TYPES = {
 
 // ---- Server --------------------------------------------------------------------------------------------------------
 
+/** The sites whose servers only serve files. Tests share profiles for these. */
+const plainSites = new Set();
+
 async function fileFor(site, url) {
   const path = decodeURIComponent(new URL(url, "http://localhost").pathname);
   if (!path.startsWith(SUB_PATH)) return null;
@@ -75,6 +78,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
     server.closeAllConnections();
     return new Promise((resolve) => server.close(resolve));
   };
+  if (!intercept) plainSites.add(origin + SUB_PATH);
   return { origin, url: origin + SUB_PATH, close };
 }
 
@@ -120,10 +124,12 @@ const QUIET = [
   "--disable-sync",
   "--no-first-run",
 ];
+// The tests' own servers are the only hosts. A new tab reuses a renderer, whose start costs as much as a small test.
+const LOCAL = ["--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--process-per-site"];
 // Chromium refuses its sandbox to root, who runs the tests in most containers.
 const SANDBOX = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
-const launchOptions = () => ({ executablePath: chromiumPath(), args: [...QUIET, ...SANDBOX], chromiumSandbox: SANDBOX.length === 0 });
+const launchOptions = () => ({ executablePath: chromiumPath(), args: [...QUIET, ...LOCAL, ...SANDBOX], chromiumSandbox: SANDBOX.length === 0 });
 
 /** Starts a headless Chromium. */
 export const launch = () => chromium.launch(launchOptions());
@@ -203,26 +209,56 @@ function waitAfterInput(tab) {
 
 // ---- Pages ---------------------------------------------------------------------------------------------------------
 
-/** Records a page's errors and requests in `trouble`, and blocks other origins. */
-async function watch(context, origins, trouble) {
-  await context.route(
-    (url) => !origins.includes(url.origin) && !["data:", "blob:"].includes(url.protocol),
-    (route) => {
-      trouble.foreign.push(route.request().url());
-      return route.abort();
+/** Records the errors and requests of a profile's pages in `trouble`, until the returned function is called. */
+function watch(context, origins, trouble) {
+  const listeners = Object.entries({
+    request(request) {
+      const url = new URL(request.url());
+      trouble.requests.push(url.href);
+      if (!origins.includes(url.origin) && !["data:", "blob:"].includes(url.protocol)) trouble.foreign.push(url.href);
     },
-  );
-  context.on("request", (request) => trouble.requests.push(request.url()));
-  context.on("console", (message) => {
-    if (message.type() === "error") trouble.errors.push(`console: ${message.text()}`);
+    console: (message) => message.type() === "error" && trouble.errors.push(`console: ${message.text()}`),
+    weberror: (error) => trouble.errors.push(`thrown: ${error.error().stack ?? error.error()}`),
   });
-  context.on("weberror", (error) => trouble.errors.push(`thrown: ${error.error().stack ?? error.error()}`));
+  for (const [event, listener] of listeners) context.on(event, listener);
+  return () => listeners.forEach(([event, listener]) => context.off(event, listener));
 }
+
+/** The profiles that no test uses at the moment. */
+const spareProfiles = [];
+
+/**
+ * A profile with these options and with empty storage for the site at `url`.
+ * A shared profile has a tab that shows the site's icon. That tab keeps the renderer alive, and empties the storage.
+ */
+async function emptyProfile(browser, url, options) {
+  const kind = JSON.stringify([url, options]);
+  const index = spareProfiles.findIndex((spare) => spare.kind === kind);
+  if (index >= 0) {
+    const [spare] = spareProfiles.splice(index, 1);
+    await spare.keeper.evaluate(() => localStorage.clear());
+    return spare;
+  }
+  // Each profile would save the whole site. `offline.test.mjs` lets the service worker run.
+  const context = await browser.newContext({ serviceWorkers: "block", ...options });
+  const keeper = plainSites.has(url) ? await context.newPage() : null;
+  await keeper?.goto(`${url}favicon.svg`);
+  if (options.javaScriptEnabled !== false) context.on("page", waitAfterInput);
+  return { kind, context, keeper };
+}
+
+async function giveBack(profile) {
+  if (!profile.keeper) return profile.context.close();
+  for (const tab of profile.context.pages()) if (tab !== profile.keeper) await tab.close();
+  spareProfiles.push(profile);
+}
+
+const USUAL = { viewport: { width: 1280, height: 800 }, colorScheme: "light", reducedMotion: "no-preference" };
 
 /**
  * Wraps a test of the page. The test gets
  *
- * - `open(hash, options)`: opens the page in a fresh profile and waits until the program runs (unless
+ * - `open(hash, options)`: opens the page in an empty profile and waits until the program runs (unless
  *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server),
  *   `alsoAllow` (a second origin of the test) and whatever else a Playwright context takes;
  * - `trouble`: `errors`, `foreign` and `requests` so far. A test that provokes an error empties `trouble.errors`.
@@ -230,22 +266,14 @@ async function watch(context, origins, trouble) {
 export function page(body) {
   return async (t) => {
     const { server, browser } = await environment();
-    const contexts = [];
-    // One place for all contexts, so that a test may open the page more than once.
+    const cleanUps = [];
+    // One place for all profiles, so that a test may open the page more than once.
     const trouble = { errors: [], foreign: [], requests: [] };
     const open = async (hash = "", { url = server.url, started = true, alsoAllow, ...options } = {}) => {
-      const context = await browser.newContext({
-        viewport: { width: 1280, height: 800 },
-        colorScheme: "light",
-        reducedMotion: "no-preference",
-        // Each profile would save the whole site. `offline.test.mjs` lets the service worker run.
-        serviceWorkers: "block",
-        ...options,
-      });
-      contexts.push(context);
-      if (options.javaScriptEnabled !== false) context.on("page", waitAfterInput);
-      await watch(context, [new URL(url).origin, alsoAllow], trouble);
-      const tab = await context.newPage();
+      const profile = await emptyProfile(browser, url, { ...USUAL, ...options });
+      const unwatch = watch(profile.context, [new URL(url).origin, alsoAllow], trouble);
+      cleanUps.push(unwatch, () => giveBack(profile));
+      const tab = await profile.context.newPage();
       await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
       return tab;
@@ -255,7 +283,7 @@ export function page(body) {
       assert.deepEqual(trouble.errors, [], "the page logged or threw errors");
       assert.deepEqual(trouble.foreign, [], "the page asked another origin");
     } finally {
-      for (const context of contexts) await context.close();
+      for (const cleanUp of cleanUps) await cleanUp();
     }
   };
 }

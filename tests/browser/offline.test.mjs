@@ -126,7 +126,12 @@ describe("a phone that has seen the start page once", () => {
 
   test("opens the lessons of the next release without a network, and has dropped the old one", async () => {
     await restart();
-    await opensEvery(LESSON_IDS, NEXT_ID);
+    await opensEvery(["break-it", "herd", "postgresql"], NEXT_ID);
+    const lacking = await (await open("")).evaluate(async ([ids, release]) => {
+      const isNext = (id) => fetch(`lessons/${id}.html`).then((page) => page.text()).then((text) => text.includes(release), () => false);
+      return (await Promise.all(ids.map(async (id) => (await isNext(id) ? [] : [id])))).flat();
+    }, [[...LESSON_IDS, ...CASE_IDS], NEXT_ID]);
+    assert.deepEqual(lacking, []);
     assert.equal(await cacheCount(await open("")), 1);
   });
 });

@@ -179,8 +179,8 @@ for (const [what, prepare, words] of [
 ]) {
   test(`where storage is ${what} the page goes on and says so`, page(async ({ open }) => {
     const first = await open("", { started: false });
-    await first.context().addInitScript(prepare);
     const tab = await first.context().newPage();
+    await tab.addInitScript(prepare);
     await tab.goto(`${first.url()}lessons/lease-expiration.html#event=200`);
     await running(tab);
     await add(tab, "at 5s crash client-b");

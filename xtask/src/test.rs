@@ -73,20 +73,20 @@ const STAGES: [Stage; 9] = [
     Stage {
         name: "build",
         about: "the page builds",
-        check: build,
+        check: || one(await_ahead().unwrap_or_else(build::release)),
         needs: prerequisites::wasm_target,
-    },
-    Stage {
-        name: "clippy-wasm",
-        about: "no lint complains, for the browser",
-        check: clippy_wasm,
-        needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
     },
     Stage {
         name: "browser",
         about: "the built page works in a browser",
         check: browser,
         needs: prerequisites::browser_tests,
+    },
+    Stage {
+        name: "clippy-wasm",
+        about: "no lint complains, for the browser",
+        check: || one(await_ahead().unwrap_or_else(|| run(&mut clippy_wasm()))),
+        needs: || prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()),
     },
 ];
 
@@ -107,8 +107,8 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     for stage in &chosen {
         println!("\n=== {}: {}", stage.name, stage.about);
         let stage_start = Instant::now();
-        if stage.name == "clippy" && chosen.len() == STAGES.len() {
-            build_ahead();
+        if chosen.len() == STAGES.len() {
+            start_ahead(stage.name);
         }
         let finding = (stage.check)();
         let time = stage_start.elapsed();
@@ -120,9 +120,9 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
             break;
         }
     }
-    // A stage before the build has failed.
-    if let Some(mut build) = BUILD_AHEAD.take() {
-        let _ = build.kill().and_then(|()| build.wait());
+    // An earlier stage has failed.
+    if let Some(mut ahead) = AHEAD.take() {
+        let _ = ahead.kill().and_then(|()| ahead.wait());
     }
     summary(&chosen, &done, start.elapsed())
 }
@@ -203,7 +203,7 @@ fn one(result: Result<(), String>) -> Finding {
 fn linted(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--workspace"]);
-    for setting in ["opt-level=0", "debug-assertions=false", "incremental=false"] {
+    for setting in ["opt-level=0", "incremental=false"] {
         command.args(["--config", &format!("profile.dev.{setting}")]);
     }
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
@@ -211,7 +211,7 @@ fn linted(subcommand: &str) -> Command {
 }
 
 /// With `--release`, this reuses the macros and build scripts of the build stage.
-fn clippy_wasm() -> Finding {
+fn clippy_wasm() -> Command {
     let mut command = cargo();
     command.args([
         "clippy",
@@ -221,7 +221,8 @@ fn clippy_wasm() -> Finding {
         "lockscope-reader",
         "--release",
     ]);
-    one(run(command.args(["--target", prerequisites::WASM_TARGET, "--", "-D", "warnings"])))
+    command.args(["--target", prerequisites::WASM_TARGET, "--", "-D", "warnings"]);
+    command
 }
 
 fn eslint() -> Finding {
@@ -232,31 +233,39 @@ fn eslint() -> Finding {
 }
 
 thread_local! {
-    /// The build that runs beside the earlier stages.
-    static BUILD_AHEAD: Cell<Option<Child>> = const { Cell::new(None) };
+    /// The work of a later stage, which runs beside the current one.
+    static AHEAD: Cell<Option<Child>> = const { Cell::new(None) };
 }
 
-fn build_log() -> PathBuf {
-    root().join("target/build.log")
+fn ahead_log() -> PathBuf {
+    root().join("target/ahead.log")
 }
 
-/// Starts the build stage early. Most of a release build uses one core, so it overlaps well with other work.
-fn build_ahead() {
-    let start = || {
-        let log = fs::File::create(build_log()).ok()?;
-        let mut command = program(xtask_path().ok()?);
-        command.arg("build").stdout(log.try_clone().ok()?).stderr(log).spawn().ok()
+/// The stages `build` and `clippy-wasm` mostly use one core, so they start beside an earlier stage.
+/// If that fails, they do their work in their turn.
+fn start_ahead(stage: &str) {
+    let mut command = match (stage, xtask_path()) {
+        ("clippy", Ok(xtask)) => {
+            let mut build = program(xtask);
+            build.arg("build");
+            build
+        }
+        ("browser", _) => clippy_wasm(),
+        _ => return,
     };
-    // If this does not start, the build stage does the work itself.
-    BUILD_AHEAD.set(start());
+    let mut start = || {
+        let log = fs::File::create(ahead_log()).ok()?;
+        command.stdout(log.try_clone().ok()?).stderr(log).spawn().ok()
+    };
+    AHEAD.set(start());
 }
 
-fn build() -> Finding {
-    let Some(mut ahead) = BUILD_AHEAD.take() else { return one(build::release()) };
-    let is_built = ahead.wait().is_ok_and(|status| status.success());
-    one(fs::read_to_string(build_log()).map_err(about(&build_log())).and_then(|log| {
+/// Prints the output of the work that has started ahead, if there is any, and returns its result.
+fn await_ahead() -> Option<Result<(), String>> {
+    let has_passed = AHEAD.take()?.wait().is_ok_and(|status| status.success());
+    Some(fs::read_to_string(ahead_log()).map_err(about(&ahead_log())).and_then(|log| {
         print!("{log}");
-        if is_built { Ok(()) } else { Err("the page does not build; see above.".into()) }
+        if has_passed { Ok(()) } else { Err("see above.".into()) }
     }))
 }
 
