@@ -13,6 +13,7 @@ mod adapter;
 mod compare;
 mod display;
 mod environment;
+mod etcd;
 mod fields;
 mod postgres;
 mod protocol;

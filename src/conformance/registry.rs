@@ -6,7 +6,7 @@ use super::transcript::Transcript;
 
 /// The systems, in the order of the evidence page.
 const SYSTEMS: &[RecordedSystem] =
-    &[super::redis::SYSTEM, super::zookeeper::SYSTEM, super::postgres::SYSTEM];
+    &[super::redis::SYSTEM, super::zookeeper::SYSTEM, super::postgres::SYSTEM, super::etcd::SYSTEM];
 
 /// The system that transcripts call by this name.
 pub fn find(name: &str) -> Option<&'static RecordedSystem> {

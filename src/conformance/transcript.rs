@@ -241,13 +241,14 @@ fn step(line: usize, value: &Value, expected: u64) -> Result<Step, Malformed> {
         Some(Value::Object(args)) => args.clone(),
         Some(_) => return malformed(line, "expected an object `args` in `op`"),
     };
-    let node = match op.get("node") {
+    // Transcripts of etcd call the node `server`.
+    let node = match op.get("node").or(op.get("server")) {
         None => None,
         Some(Value::String(node)) => Some(node.clone()),
         Some(_) => return malformed(line, "expected a text `node` in `op`"),
     };
     let strange = unknown(value, &["step", "client", "op", "reply"])
-        .or_else(|| unknown(op, &["name", "args", "argv", "node"]))
+        .or_else(|| unknown(op, &["name", "args", "argv", "node", "server"]))
         .map(|field| format!("with {field}"));
     // A step without `argv` needs `args`, even if empty.
     let bare = argv.is_none() && op.get("args").is_none();

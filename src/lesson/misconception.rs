@@ -1,7 +1,7 @@
 //! Common misconceptions about locks. Wrong answers to predictions refer to them.
 
 /// The misconceptions from `M1` on, each phrased as a learner would state it.
-pub const MISCONCEPTIONS: [&str; 30] = [
+pub const MISCONCEPTIONS: [&str; 31] = [
     "A distributed lock gives the same guarantees as a mutex.",
     "Doing the work twice does no harm.",
     "A client is safe if it checks its lease right before it writes.",
@@ -32,6 +32,7 @@ pub const MISCONCEPTIONS: [&str; 30] = [
     "Only the average wait matters, so a random wait cannot help.",
     "A lock always has a TTL, even if the client sets none.",
     "Reading a value reserves it for the reader.",
+    "Fencing tokens must follow each other without a gap.",
 ];
 
 /// The text of the misconception with this id.

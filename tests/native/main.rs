@@ -14,13 +14,17 @@ mod systems {
     mod conditional_writes;
     mod consensus;
     mod consensus_orders;
+    mod etcd;
     mod evidence;
+    mod handover;
     mod interface;
     mod kafka;
     mod postgres;
     mod postgres_designs;
     mod postgres_engine;
     mod pretend_system;
+    mod raft;
+    mod records;
     mod redis;
     mod redis_failover;
     mod redlock;
@@ -72,6 +76,7 @@ mod lesson {
     mod tasks;
 }
 mod conformance {
+    mod etcd;
     mod postgres;
     mod real_server;
     mod redis;

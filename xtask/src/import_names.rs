@@ -5,18 +5,18 @@
 
 use std::convert::Infallible;
 
+use wasm_encoder::ImportSection;
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{ImportSection, Module};
-use wasmparser::{ImportSectionReader, Parser};
+use wasmparser::ImportSectionReader;
+
+use crate::rewrite::rewritten;
 
 /// Renames the imports in a module and in the script that provides them.
 pub fn shortened(wasm: &[u8], script: &[u8]) -> Result<[Vec<u8>; 2], String> {
     let mut renamer = Renamer { script: String::from_utf8_lossy(script).into_owned() };
-    let mut module = Module::new();
-    renamer
-        .parse_core_module(&mut module, Parser::new(0), wasm)
+    let module = rewritten(wasm, &mut renamer)
         .map_err(|error| format!("the program's imports could not be renamed: {error}."))?;
-    Ok([module.finish(), renamer.script.into()])
+    Ok([module, renamer.script.into()])
 }
 
 struct Renamer {

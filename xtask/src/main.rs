@@ -21,6 +21,7 @@ mod lessons;
 mod offline;
 mod prerequisites;
 mod previews;
+mod rewrite;
 mod scripts;
 mod serve;
 mod shrink;
@@ -28,6 +29,7 @@ mod sizes;
 mod small_copies;
 mod style_sheet;
 mod test;
+mod unused_types;
 mod wasm;
 mod workspace;
 

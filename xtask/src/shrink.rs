@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use crate::files::{Files, content_hash, read_folder, write_folder};
 use crate::workspace::{about, program, root, run, seconds};
-use crate::{function_order, import_names, prerequisites, small_copies};
+use crate::{function_order, import_names, prerequisites, small_copies, unused_types};
 
 /// Inlining would undo what the compiler's flags in `wasm.rs` gain.
 const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
@@ -22,6 +22,7 @@ pub fn program_files(main: &str, bindings: &str, files: &mut Files) -> Result<()
     files.extend([main.to_owned(), bindings.to_owned()].into_iter().zip(shortened));
     for (_, wasm) in files.iter_mut().filter(|(name, _)| has_ending(name, "wasm")) {
         *wasm = function_order::sorted(&small_copies::as_calls(wasm)?)?;
+        *wasm = unused_types::removed(wasm)?;
     }
     minify(files)?;
     println!("Shrank the program in {}.", seconds(start.elapsed()));

@@ -7,23 +7,21 @@
 use std::convert::Infallible;
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
-use wasm_encoder::{CodeSection, Function, FunctionSection, MemArg, Module, TypeSection, ValType};
+use wasm_encoder::{CodeSection, Function, FunctionSection, MemArg, TypeSection, ValType};
 use wasmparser::{
-    CodeSectionReader, FunctionBody, FunctionSectionReader, Operator, Parser, Payload, TypeRef,
+    CodeSectionReader, FunctionBody, FunctionSectionReader, Operator, Parser, Payload,
     TypeSectionReader,
 };
+
+use crate::rewrite::{imported_functions, rewritten};
 
 /// The lengths in bytes that get a function.
 const LENGTHS: [i32; 12] = [12, 16, 20, 24, 28, 32, 36, 40, 44, 48, 56, 64];
 
 /// The same module with a function for each of the [`LENGTHS`].
 pub fn as_calls(wasm: &[u8]) -> Result<Vec<u8>, String> {
-    let rewrite = || {
-        let mut module = Module::new();
-        Rewriter::of(wasm)?.parse_core_module(&mut module, Parser::new(0), wasm)?;
-        Ok(module.finish())
-    };
-    rewrite()
+    Rewriter::of(wasm)
+        .and_then(|mut rewriter| rewritten(wasm, &mut rewriter))
         .map_err(|error: Error| format!("the program's copies could not be rewritten: {error}."))
 }
 
@@ -39,11 +37,7 @@ impl Rewriter {
         for payload in Parser::new(0).parse_all(wasm) {
             match payload? {
                 Payload::TypeSection(section) => types = section.count(),
-                Payload::ImportSection(imports) => {
-                    for import in imports.into_imports() {
-                        functions += u32::from(matches!(import?.ty, TypeRef::Func(_)));
-                    }
-                }
+                Payload::ImportSection(imports) => functions += imported_functions(imports)?,
                 Payload::FunctionSection(section) => functions += section.count(),
                 _ => {}
             }

@@ -85,6 +85,13 @@ pub struct EventMark {
     pub long_label: Option<&'static str>,
 }
 
+impl EventMark {
+    /// A mark without a longer label.
+    pub const fn short(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
+        Some(EventMark { icon, tone, label, long_label: None })
+    }
+}
+
 /// The icons that a system or a fault can choose from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkIcon {

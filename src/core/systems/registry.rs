@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 use super::system::System;
-use super::{kafka, lease, postgres, redis, zookeeper};
+use super::{etcd, kafka, lease, postgres, records, redis, zookeeper};
 
 /// Declares the systems. A chunk has the name of its system.
 macro_rules! systems {
@@ -45,6 +45,9 @@ systems! {
     zookeeper => zookeeper::ZooKeeper,
     postgres => postgres::Postgres,
     kafka => kafka::Kafka,
+    etcd => etcd::Etcd,
+    kubernetes => records::Kubernetes,
+    dynamodb => records::DynamoDb,
 }
 
 #[cfg(target_arch = "wasm32")]

@@ -111,8 +111,8 @@ pub(super) fn lost_after_exit(run: &Run) -> Set<MsgId> {
             ends.insert(event.node, EventId(index as u32));
         }
     }
-    let messages =
-        run.record.messages.iter().enumerate().filter(|_| run.names().deployment.is_consensus());
+    let has_heartbeats = !run.names().deployment.beats().is_empty();
+    let messages = run.record.messages.iter().enumerate().filter(|_| has_heartbeats);
     let late = messages.filter(|(_, info)| {
         let ended = ends.get(&info.to).zip(info.lost);
         info.delivered.is_none() && ended.is_some_and(|(end, lost)| *end < lost)

@@ -23,12 +23,12 @@ pub(crate) fn short(run: &Run, node: ProcId) -> String {
 /// Names a session: `A’s session`. Adds an ordinal if the client had several sessions before the
 /// event.
 pub(crate) fn session(run: &Run, client: ProcId, which: u16, event: EventId) -> String {
-    let who = short(run, client);
+    let (who, noun) = (short(run, client), run.names().wording.untimed_grant);
     let before = event.0.checked_sub(1).map(EventId);
     if which > 1 || before.is_some_and(|last| run.has_had_two_sessions(client, last)) {
-        return format!("{who}’s {} session", narrate::ordinal(which));
+        return format!("{who}’s {} {noun}", narrate::ordinal(which));
     }
-    format!("{who}’s session")
+    format!("{who}’s {noun}")
 }
 
 /// The name of one of a node's tasks.

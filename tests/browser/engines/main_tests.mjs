@@ -16,6 +16,7 @@ const SYSTEMS = {
   ZooKeeper: ["12-zookeeper-recipe", "lowest", "base"],
   PostgreSQL: ["17-postgresql", "no-ttl", "paused"],
   Kafka: ["19-without-a-lock", "queue", "queue"],
+  etcd: ["14-etcd", "raft", "raft"],
 };
 
 /** A lesson takes the focus once it listens to keys. */

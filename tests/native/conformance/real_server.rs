@@ -24,7 +24,8 @@ fn every_line_that_a_lesson_offers_prints_what_the_lesson_says() {
     let at_home = |l: &Lesson| {
         let system = l.scenario.system.as_str();
 
-        l.debate.is_empty() && ["redis", "redlock", "zookeeper", "postgres"].contains(&system)
+        l.debate.is_empty()
+            && ["redis", "redlock", "zookeeper", "postgres", "etcd"].contains(&system)
     };
     for lesson in lessons().iter().filter(|l| at_home(l)) {
         assert!(with.contains(&lesson.id), "{}", lesson.id);

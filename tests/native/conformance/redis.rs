@@ -288,7 +288,9 @@ fn another(reply: &Value) -> Option<Value> {
 #[test]
 fn an_answer_that_was_recorded_otherwise_is_found_where_it_is() {
     let mut changed = 0;
-    for path in golden().iter().step_by(3) {
+    // etcd's errors have another form, so `etcd.rs` changes those recordings.
+    let is_etcd = |path: &PathBuf| text(path).contains(r#""system":"etcd""#);
+    for path in golden().iter().filter(|path| !is_etcd(path)).step_by(3) {
         let all = lines(&text(path));
         for index in 0..all.len() {
             let Some(other) = all[index].get("reply").and_then(another) else { continue };

@@ -39,6 +39,7 @@ const OTHER_WAYS: &[Attempt] = &[
     (11, 1, Challenge, "set acquire.retry 500ms; set acquire.jitter 3s"),
     (12, 2, Challenge, "at 1.6s crash client-b; at 3s restart client-b"),
     (13, 2, Challenge, "set lock.watch predecessor; at 1s pause client-04 for 9s"),
+    (14, 1, Challenge, "at 500ms cut client-a>etcd-a"),
     (15, 1, Challenge, "at 1s cut client-a resource for 15s"),
     (15, 2, Challenge, "at 0s cut {client-b}|{redis-c redis-d redis-e}"),
     (
@@ -52,7 +53,12 @@ const OTHER_WAYS: &[Attempt] = &[
     (18, 1, Challenge, "suspend client-a before write#1 for 2.5s"),
     (18, 2, Challenge, "suspend client-a before write#1 for 2.5s"),
     (19, 1, Challenge, "drop relay>postgres#2"),
-    (20, 1, Challenge, "set resource.check token; at 1s cut client-a resource for 12s"),
+    (
+        20,
+        1,
+        Challenge,
+        "set resource.check token; at 1s cut {client-a}|{resource api-server} for 25s",
+    ),
     (
         22,
         1,
@@ -96,6 +102,7 @@ const CHEATS: &[Attempt] = &[
          at 2s restart redis-c; at 2s restart redis-d; at 2s restart redis-e",
     ),
     (15, 2, Challenge, "at 0.6s crash client-b"),
+    (14, 1, Challenge, "at 1s crash client-a"),
     (16, 1, Help, "at 2500ms kill redis-c"),
     (16, 1, Help, "at 2500ms kill redis-c; at 3s restart redis-c; at 3s kill client-b"),
     (16, 1, Challenge, "suspend client-a before write#1 for 12s"),

@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use crate::support::{self, Case, Draws, busy, random_edit};
 use lockscope::judge::{Finding, IntervalKind, Testimony};
 use lockscope::run::{Run, compile, event, node_ids, parse_edit};
-use lockscope::sim::{ConnId, EventId, ProcId, Record, What, World};
+use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
 use lockscope::{diagram, narrate};
 
-const SCRIPTS: u64 = 1_000;
+const SCRIPTS: u64 = 1_200;
 
 /// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[
@@ -89,7 +89,9 @@ fn value(draws: &mut Draws, spec: &Setting) -> String {
         }
         SettingKind::Span => draws.pick(&["0s", "1ms", "40ms", "350ms", "2s", "10s"]).into(),
         SettingKind::Term => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
-        SettingKind::Least(_) => draws.pick(&["300ms", "1200ms", "4s", "15s"]).into(),
+        SettingKind::Least(least) => {
+            least.max(Micros::from_millis(draws.pick(&[300, 1_200, 4_000, 15_000]))).to_string()
+        }
         SettingKind::Number | SettingKind::UpTo(_) => (1 + draws.up_to(60)).to_string(),
         SettingKind::Choice(words) => draws.pick(words).to_string(),
         SettingKind::Client => draws.pick(&["none", "client-a", "client-b"]).into(),
@@ -104,7 +106,9 @@ fn specs(system: &str) -> Vec<Setting> {
 
 /// The system of a script.
 fn system(seed: u64) -> &'static str {
-    ["lease", "redis", "zookeeper", "redlock", "postgres"][(seed % 5) as usize]
+    const SYSTEMS: [&str; 8] =
+        ["lease", "redis", "zookeeper", "redlock", "postgres", "etcd", "kubernetes", "dynamodb"];
+    SYSTEMS[seed as usize % SYSTEMS.len()]
 }
 
 /// The steps of `acquire` on ZooKeeper.
@@ -127,7 +131,9 @@ fn put_on(case: &mut Case, system: &str) {
     case.scenario.system = system.into();
     let keys: Vec<String> = case.scenario.settings.keys().cloned().collect();
     for key in keys {
-        if !known.iter().any(|spec| spec.key == key) {
+        // A Kubernetes Lease stores whole seconds.
+        if !known.iter().any(|spec| spec.key == key) || system == "kubernetes" && key == "lease.ttl"
+        {
             case.scenario.settings.remove(&key);
         }
     }
@@ -148,7 +154,7 @@ fn put_on(case: &mut Case, system: &str) {
             continue;
         }
         for line in &mut client.program {
-            // A lock on Redis is exclusive.
+            // The other systems have only exclusive locks.
             *line = line.replace("acquire shared", "acquire");
         }
     }
@@ -205,13 +211,15 @@ fn random_line(draws: &mut Draws, case: &Case, all: &[Setting]) -> String {
     let nodes = node_ids(&case.scenario, &Registry::standard());
     let takes_orders =
         |id: &String| id.starts_with("redis-") || id == "postgres" || id == "standby";
-    let servers: Vec<String> = nodes.into_iter().filter(takes_orders).collect();
+    let servers: Vec<String> = nodes.iter().filter(|id| takes_orders(id)).cloned().collect();
     if !servers.is_empty() && draws.up_to(4) == 0 {
         return order(draws, &servers);
     }
     if draws.up_to(4) > 0 {
         let edit = random_edit(draws);
-        let server = servers.get(draws.up_to(6) as usize).or(servers.first());
+        let is_server = |id: &&String| !id.starts_with("client-") && *id != "resource";
+        let services: Vec<&String> = nodes.iter().filter(is_server).collect();
+        let server = services.get(draws.up_to(6) as usize).or(services.first());
         return server.map_or(edit.clone(), |server| edit.replace("lock-service", server));
     }
     let spec = draws.pick(all);

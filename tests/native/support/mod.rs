@@ -3,6 +3,7 @@
 pub mod ensemble;
 pub mod postgres;
 pub mod redis;
+pub mod state_key;
 pub mod storage;
 pub mod zookeeper;
 

@@ -3,7 +3,9 @@
 use std::ops::{Deref, DerefMut};
 
 use super::beliefs::ClientState;
-use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, SectionEnd, Testimony, Token};
+use crate::judge::{
+    Ask, BeliefEnd, Grant, LockId, Mode, Reason, SectionEnd, Testimony, Token, TruthEnd,
+};
 use crate::sim::{Cx, Local, Micros, Outcome};
 use crate::systems::Locks;
 
@@ -48,6 +50,17 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
         self.believe((task, lock), mode, grant, token, deadline);
         self.finish(task, Outcome::Ok);
+    }
+
+    /// Records a grant that the client assumes but the service never gave it. The grant promises
+    /// nothing and is no double grant: the client's own rule was wrong.
+    pub fn assume_grant(&mut self, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
+        let (term, expires) = (Some(Micros::ZERO), Some(self.now()));
+        let (client, asked, woken) = (self.me(), true, false);
+        let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
+        let grant = Grant(self.note(grant));
+        self.note(Testimony::Free(grant, TruthEnd::Forgotten));
+        grant
     }
 
     /// Moves the client's own deadline after an accepted renewal.

@@ -51,6 +51,11 @@ impl<T> Requests<T> {
         self.open.iter().find(|r| r.0 == number).map(|r| &r.1)
     }
 
+    /// Whether a pending request matches.
+    pub fn any(&self, matches: impl Fn(&T) -> bool) -> bool {
+        self.open.iter().any(|r| matches(&r.1))
+    }
+
     /// Whether no request is pending.
     pub fn is_empty(&self) -> bool {
         self.open.is_empty()

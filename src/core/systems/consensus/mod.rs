@@ -1,37 +1,46 @@
 //! Consensus on a replicated log: one server leads, and a majority commits each entry.
 //!
 //! Systems use this log when their servers agree on one order of all changes. This code sends
-//! nothing, sets no timer and knows no process. A [`Member`] takes an input and the time, and
-//! returns each action as an [`MemberEffect`]. Tests can therefore try every event order without a
-//! network.
+//! nothing, sets no timer and knows no process. A member takes an input and returns each action as
+//! an effect. Tests can therefore try every event order without a network.
 //!
-//! The durable log, the majority count and the member's interface are generic. The election
-//! (FastLeaderElection) and the replication protocol (Zab) are ZooKeeper's own. Zab agrees on a new
-//! epoch, synchronises the followers, then proposes entries.
-//!
-//! Sources: Junqueira, Reed, Serafini, *Zab: High-performance broadcast for primary-backup systems*
-//! (DSN 2011), and Apache ZooKeeper's `FastLeaderElection`, `Leader`, `LearnerHandler`, `Learner`
-//! and `Follower`. Where paper and code differ, the model follows the code.
+//! The durable log and the majority count are shared. `zab/` is ZooKeeper's protocol, and `raft/`
+//! is etcd's. Where a paper and the code differ, the model follows the code.
 
 mod log;
 mod progress;
+mod raft;
 mod zab;
 
+pub use raft::member::{RaftEffect, RaftMember};
+pub use raft::message::{RaftEntry, RaftMessage, Rpc};
 pub use zab::election::{ElectionState, Notification, Vote};
 pub use zab::member::Member;
 pub use zab::message::{LeaderLink, Message, QuorumPacket};
-pub use zab::step::{MemberEffect, MemberRole, Timing};
+pub use zab::step::{MemberEffect, Timing};
 
 /// A server's index in its ensemble, from 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Peer(pub u8);
 
-/// An entry's id: the leader's term and the entry's index in that term.
+/// A server's role in the ensemble.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum MemberRole {
+    /// The server has no leader, or is not active yet.
+    Looking,
+    /// The server follows this peer.
+    Following(Peer),
+    /// The server leads.
+    Leading,
+}
+
+/// An entry's id: the leader's term and the entry's index.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Stamp {
     /// The proposing leader's term. ZooKeeper calls it an epoch.
     pub term: u32,
-    /// The index within the term, from 1. Index 0 marks the term's start and belongs to no entry.
+    /// The index, from 1. Zab counts within the term, and Raft through the whole log. Index 0
+    /// belongs to no entry.
     pub index: u32,
 }
 

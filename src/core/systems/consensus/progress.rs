@@ -44,6 +44,11 @@ impl ReplicationProgress {
         }
     }
 
+    /// How many entries a server has acknowledged.
+    pub fn of(&self, peer: Peer) -> usize {
+        self.0.get(usize::from(peer.0)).copied().unwrap_or(0)
+    }
+
     /// For each server by index, whether it has logged this many entries.
     pub fn have(&self, entries: usize) -> impl Iterator<Item = bool> {
         self.0.iter().map(move |known| *known >= entries)

@@ -6,10 +6,6 @@ use crate::sim::{ProcId, reference};
 pub(super) const EVENTS: &[EventSpec] =
     &[APPEND, CONSUME, REDELIVER, COMMIT, REFUSE_COMMIT, REBALANCE, OVERDUE];
 
-const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
-    Some(EventMark { icon, tone, label, long_label: None })
-}
-
 /// An event about a message or an offset in one partition.
 pub(super) fn in_partition(
     spec: &'static EventSpec,
@@ -30,7 +26,7 @@ pub(super) const APPEND: EventSpec = EventSpec {
     about: reference("The broker appends a message to a partition."),
     weight: Weight::Step,
     says: "{node} appends the message “{value}” from {client} to {lock}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "queues “{value}”"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "queues “{value}”"),
 };
 
 pub(super) const CONSUME: EventSpec = EventSpec {
@@ -38,7 +34,7 @@ pub(super) const CONSUME: EventSpec = EventSpec {
     about: reference("A poll returns a message."),
     weight: Weight::Step,
     says: "{node} receives the message “{value}” from {lock}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "gets “{value}”"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "gets “{value}”"),
 };
 
 pub(super) const REDELIVER: EventSpec = EventSpec {
@@ -46,7 +42,7 @@ pub(super) const REDELIVER: EventSpec = EventSpec {
     about: reference("The broker sends a message that it has sent before."),
     weight: Weight::Decision,
     says: "{node} redelivers the message “{value}” to {client}.",
-    mark: mark(MarkIcon::Notice, MarkTone::Stale, "redelivers “{value}”"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "redelivers “{value}”"),
 };
 
 pub(super) const COMMIT: EventSpec = EventSpec {
@@ -55,7 +51,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
     weight: Weight::Step,
     says: "{node} accepts the commit from {client}, so the next consumer of {lock} will start at \
            offset {value}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "offset {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "offset {value}"),
 };
 
 pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
@@ -64,7 +60,7 @@ pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
     weight: Weight::Decision,
     says: "{node} refuses the commit from {client} because the assignment with token {token} has \
            ended.",
-    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "commit refused"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "commit refused"),
 };
 
 pub(super) const REBALANCE: EventSpec = EventSpec {
@@ -72,7 +68,7 @@ pub(super) const REBALANCE: EventSpec = EventSpec {
     about: reference("The broker starts to wait for the consumers to rejoin."),
     weight: Weight::Step,
     says: "{node} starts a rebalance and waits for every consumer to rejoin the group.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "rebalance"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "rebalance"),
 };
 
 pub(super) const OVERDUE: EventSpec = EventSpec {
@@ -80,5 +76,5 @@ pub(super) const OVERDUE: EventSpec = EventSpec {
     about: reference("A consumer leaves the group because its program polls too late."),
     weight: Weight::Decision,
     says: "{node} leaves the consumer group because its program has not polled for {span}.",
-    mark: mark(MarkIcon::Hourglass, MarkTone::Stale, "poll overdue"),
+    mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Stale, "poll overdue"),
 };

@@ -10,10 +10,6 @@ pub(super) fn report(cx: &mut Cx<'_, Locks>, client: ProcId, event: OwnEvent) {
     cx.note(Testimony::Own(OwnEvent { client: Some(client), ..event }));
 }
 
-const fn mark(icon: MarkIcon, tone: MarkTone, label: &'static str) -> Option<EventMark> {
-    Some(EventMark { icon, tone, label, long_label: None })
-}
-
 /// The mark for a changed row. Only the long label names the table.
 const fn row_mark(label: &'static str, long: &'static str) -> Option<EventMark> {
     Some(EventMark {
@@ -45,7 +41,7 @@ pub(super) const NO_ANSWER: EventSpec = EventSpec {
     about: reference("A statement gets no result."),
     weight: Decision,
     says: "{node} closes its connection because its statement got no result.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no result"),
 };
 
 pub(super) const NOT_SENT: EventSpec = EventSpec {
@@ -53,7 +49,7 @@ pub(super) const NOT_SENT: EventSpec = EventSpec {
     about: reference("A client has no connection for a statement."),
     weight: Step,
     says: "{node} cannot send its statement because it has no connection.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Stale, "no connection"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no connection"),
 };
 
 pub(super) const COMMIT: EventSpec = EventSpec {
@@ -61,7 +57,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
     about: reference("A transaction commits."),
     weight: Decision,
     says: "{node} commits {client}'s transaction.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "commit"),
 };
 
 pub(super) const ROLLBACK: EventSpec = EventSpec {
@@ -69,7 +65,7 @@ pub(super) const ROLLBACK: EventSpec = EventSpec {
     about: reference("A transaction is rolled back."),
     weight: Decision,
     says: "{node} rolls back {client}'s transaction.",
-    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "rollback"),
 };
 
 pub(super) const ABORTED: EventSpec = EventSpec {
@@ -86,7 +82,7 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     weight: Step,
     says: "{node} sets “{text}” to {value} inside {client}'s transaction. Other clients cannot see \
            the new value yet.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{value} uncommitted"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "{value} uncommitted"),
 };
 
 pub(super) const LOCK_ROW: EventSpec = EventSpec {
@@ -94,7 +90,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
     about: reference("A transaction locks the row of a cell."),
     weight: Step,
     says: "{node} locks the “{text}” row for {client}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "row locked"),
 };
 
 pub(super) const SELECT: EventSpec = EventSpec {
@@ -102,7 +98,7 @@ pub(super) const SELECT: EventSpec = EventSpec {
     about: reference("A select finds the row whose id is `value`."),
     weight: Step,
     says: "{node} returns row {value} of the {text} table to {client}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "finds row {value}"),
 };
 
 pub(super) const READ_COLUMN: EventSpec = EventSpec {
@@ -110,7 +106,7 @@ pub(super) const READ_COLUMN: EventSpec = EventSpec {
     about: reference("A client reads `value` from a returned row."),
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text} {value}"),
 };
 
 pub(super) const INSERT: EventSpec = EventSpec {
@@ -150,7 +146,7 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
     about: reference("A row’s key already exists."),
     weight: Decision,
     says: "{node} rejects {client}'s row because the {text} table already has that key.",
-    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "key exists"),
 };
 
 pub(super) const ROW_WAIT: EventSpec = EventSpec {
@@ -158,7 +154,7 @@ pub(super) const ROW_WAIT: EventSpec = EventSpec {
     about: reference("A statement waits for another transaction."),
     weight: Step,
     says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "{client} waits"),
 };
 
 pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
@@ -166,7 +162,7 @@ pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
     about: reference("A statement may not wait any longer for a lock."),
     weight: Decision,
     says: "{node} cancels {client}'s statement because a lock is still taken.",
-    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
+    mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "still locked"),
 };
 
 pub(super) const DEADLOCK: EventSpec = EventSpec {
@@ -174,7 +170,7 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
     about: reference("The server cancels the victim of a deadlock."),
     weight: Decision,
     says: "{node} detects a deadlock and cancels {client}'s statement.",
-    mark: mark(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "deadlock"),
 };
 
 pub(super) const STACK: EventSpec = EventSpec {
@@ -182,7 +178,7 @@ pub(super) const STACK: EventSpec = EventSpec {
     about: reference("A session locks or unlocks, and then holds the lock `value` times."),
     weight: Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Hold, "hold count {value}"),
 };
 
 pub(super) const SAME_KEY: EventSpec = EventSpec {
@@ -191,7 +187,7 @@ pub(super) const SAME_KEY: EventSpec = EventSpec {
     weight: Step,
     says: "{node} cannot grant {client} {lock} because {other} holds another lock with the same \
            key.",
-    mark: mark(MarkIcon::Notice, MarkTone::Stale, "same key"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Stale, "same key"),
 };
 
 pub(super) const ASSIGN: EventSpec = EventSpec {
@@ -199,7 +195,7 @@ pub(super) const ASSIGN: EventSpec = EventSpec {
     about: reference("The pool gives a client the session numbered `value`."),
     weight: Step,
     says: "The connection pool gives {client} session {value}.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "session {value}"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "session {value}"),
 };
 
 pub(super) const POOL_WAIT: EventSpec = EventSpec {
@@ -207,7 +203,7 @@ pub(super) const POOL_WAIT: EventSpec = EventSpec {
     about: reference("A client waits for the pool."),
     weight: Step,
     says: "{client} waits because all sessions of the connection pool are in use.",
-    mark: mark(MarkIcon::LabelOnly, MarkTone::Muted, "pool full"),
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Muted, "pool full"),
 };
 
 pub(super) const POOL_CLOSE: EventSpec = EventSpec {
@@ -215,7 +211,7 @@ pub(super) const POOL_CLOSE: EventSpec = EventSpec {
     about: reference("The pool closes an unused session."),
     weight: Decision,
     says: "The connection pool closes session {value} because it was unused for {span}.",
-    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "session {value} closed"),
+    mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "session {value} closed"),
 };
 
 pub(super) const DISCONNECT: EventSpec = EventSpec {
@@ -232,7 +228,7 @@ pub(super) const KEEPALIVE: EventSpec = EventSpec {
     weight: Decision,
     says: "{node} closes {client}'s connection because the client's machine has not answered for \
            {span}.",
-    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "keepalive fails"),
+    mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "keepalive fails"),
 };
 
 pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
@@ -240,7 +236,7 @@ pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
     about: reference("The server ends an idle session."),
     weight: Decision,
     says: "{node} ends {client}'s session because it was idle for {span}.",
-    mark: mark(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
+    mark: EventMark::short(MarkIcon::Hourglass, MarkTone::Neutral, "idle timeout"),
 };
 
 pub(super) const TERMINATE: EventSpec = EventSpec {
@@ -248,7 +244,7 @@ pub(super) const TERMINATE: EventSpec = EventSpec {
     about: reference("An administrator ends a session."),
     weight: Decision,
     says: "{node} ends {client}'s session at an administrator's request.",
-    mark: mark(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Neutral, "session terminated"),
 };
 
 pub(super) const NO_SESSION: EventSpec = EventSpec {
@@ -256,7 +252,7 @@ pub(super) const NO_SESSION: EventSpec = EventSpec {
     about: reference("A request arrives without a session."),
     weight: Step,
     says: "{node} refuses {client}'s request because the connection has no session.",
-    mark: mark(MarkIcon::Notice, MarkTone::Fenced, "no session"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Fenced, "no session"),
 };
 
 pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
@@ -272,7 +268,7 @@ pub(super) const STEP_DOWN: EventSpec = EventSpec {
     about: reference("The old primary learns of a failover."),
     weight: Decision,
     says: "{node} learns of the failover and ends all its sessions.",
-    mark: mark(MarkIcon::Notice, MarkTone::Neutral, "steps down"),
+    mark: EventMark::short(MarkIcon::Notice, MarkTone::Neutral, "steps down"),
 };
 
 pub(super) const EVENTS: &[EventSpec] = &[

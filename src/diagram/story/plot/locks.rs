@@ -126,7 +126,8 @@ impl Plot<'_> {
             _ if deployment.is_consensus() => return,
             _ if deployment.is_independent() => vec![format!("{holder}’s majority is\u{a0}gone")],
             TruthEnd::Expired(_) if !deployment.beats().is_empty() => {
-                vec![format!("{holder}’s session expires"), "session expires".into()]
+                let noun = run.names().wording.untimed_grant;
+                vec![format!("{holder}’s {noun} expires"), format!("{noun} expires")]
             }
             TruthEnd::Expired(at) if *term == Some(at.since(granted.at)) => {
                 let ttl = narrate::span(at.since(granted.at));

@@ -3,10 +3,12 @@
 use super::election::{Elected, Election, ElectionState, Notification, Recipients, Vote};
 use super::follower::Following;
 use super::leader::Leading;
-use super::step::{MemberEffect, MemberRole, MemberState, StepContext, Timing, Transition};
+use super::step::{MemberEffect, MemberState, StepContext, Timing, Transition};
 use crate::sim::{Local, Table};
 use crate::systems::consensus::log::Log;
-use crate::systems::consensus::{LeaderLink, LogEntry, Message, Peer, QuorumPacket, Stamp};
+use crate::systems::consensus::{
+    LeaderLink, LogEntry, MemberRole, Message, Peer, QuorumPacket, Stamp,
+};
 
 /// One server's state machine for the replicated log.
 ///

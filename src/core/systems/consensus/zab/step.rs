@@ -3,7 +3,9 @@
 use super::election::{Notification, Recipients, Vote};
 use crate::sim::{Local, Micros, Table};
 use crate::systems::consensus::log::Log;
-use crate::systems::consensus::{LeaderLink, LogEntry, Message, Peer, QuorumPacket, Stamp};
+use crate::systems::consensus::{
+    LeaderLink, LogEntry, MemberRole, Message, Peer, QuorumPacket, Stamp,
+};
 
 /// How long servers wait for one another.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -28,17 +30,6 @@ impl Timing {
     pub(crate) fn sync(&self) -> Micros {
         Micros(self.tick.0.saturating_mul(self.sync_limit.into()))
     }
-}
-
-/// A server's role in the ensemble.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum MemberRole {
-    /// The server has no leader, or is not active yet.
-    Looking,
-    /// The server follows this peer.
-    Following(Peer),
-    /// The server leads.
-    Leading,
 }
 
 /// An action that the member's caller must perform.

@@ -6,12 +6,12 @@ use super::state::{
     LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
 };
 use super::znode_names::before;
-use crate::judge::{Ask, Grant, LockId, Mode, Testimony, Token, TruthEnd};
-use crate::sim::{Cx, Micros, Outcome};
+use crate::judge::{Ask, LockId, Mode, Testimony, Token};
+use crate::sim::Outcome;
 use crate::systems::zookeeper::observer::QueueObserver;
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::protocol::{Code, CreateMode, Reply, Request, SessionId, Stat};
-use crate::systems::{ClientCx, Locks, asks};
+use crate::systems::{ClientCx, asks};
 use std::rc::Rc;
 
 impl ZooKeeperClient {
@@ -277,7 +277,7 @@ impl ZooKeeperClient {
                 }
                 grant
             }
-            None => void_grant(cx, lock, mode, token),
+            None => cx.assume_grant(lock, mode, token),
         };
         self.told(cx, lock, Outcome::Ok);
         cx.believe((attempt.task, lock), mode, grant, token, None);
@@ -302,15 +302,4 @@ fn shown(
         TokenOf::Pzxid => parent?.pzxid.token(),
         TokenOf::Session => session?.token(),
     })
-}
-
-/// Records a grant that the client assumes but the service never gave it. The grant promises
-/// nothing and is no double grant: the client's own rule was wrong.
-fn void_grant(cx: &mut Cx<'_, Locks>, lock: LockId, mode: Mode, token: Option<Token>) -> Grant {
-    let (term, expires) = (Some(Micros::ZERO), Some(cx.now()));
-    let (client, asked, woken) = (cx.me(), true, false);
-    let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
-    let grant = Grant(cx.note(grant));
-    cx.note(Testimony::Free(grant, TruthEnd::Forgotten));
-    grant
 }

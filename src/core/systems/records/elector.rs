@@ -1,0 +1,393 @@
+//! Kubernetes' leader election. `acquire` runs an elector, and `release` cancels it.
+//!
+//! The elector renews in the background, so a program needs no `renew`.
+//! Source: `tools/leaderelection/leaderelection.go` of client-go 0.31.0 and 4.0.0.
+
+use super::events::SUCCESSOR;
+use super::protocol::{Identity, Record, Reply, Request, Write};
+use super::sighting::Sighting;
+use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Reason, Testimony, Token};
+use crate::sim::{
+    ClockKind, Clocks, ConnId, Flow, Local, Micros, Outcome, ProcId, Purpose, Table, Waiting, up_to,
+};
+use crate::systems::{Body, ClientCx, Fact, LockCall, LockClient, Requests, Settings, asks};
+
+/// A reply or a timer that an elector waits for.
+#[derive(Clone, Copy, PartialEq)]
+enum Awaited {
+    Get,
+    /// The update to this record. After a failure on the fast path, the elector reads the Lease.
+    Update {
+        record: Record,
+        is_fast_path: bool,
+    },
+    /// The release, and the task that waits for it.
+    Release(Option<usize>),
+    NextTry,
+    /// The end of the renew deadline, or of a candidate's `within`.
+    Deadline,
+}
+
+#[derive(Clone, Copy)]
+struct Options {
+    duration: Micros,
+    renew_deadline: Micros,
+    retry_period: Micros,
+    jitter_percent: u64,
+    request_timeout: Option<Micros>,
+    /// The loop of 2017 cannot interrupt a request.
+    is_old_loop: bool,
+    shares_identity: bool,
+    releases: bool,
+    has_epoch: bool,
+}
+
+impl Options {
+    fn of(settings: &Settings) -> Options {
+        let renew_deadline = settings.span("leader.renew_deadline");
+        let half = Micros(renew_deadline.0 / 2).max(Micros::from_secs(1));
+        Options {
+            duration: Micros::from_secs(settings.span("lease.ttl").0 / 1_000_000),
+            renew_deadline,
+            retry_period: settings.span("leader.retry_period"),
+            jitter_percent: settings.number("leader.jitter"),
+            request_timeout: (settings.word("leader.timeout") == "half-deadline").then_some(half),
+            is_old_loop: settings.word("leader.timeout") == "none",
+            shares_identity: settings.word("leader.identity") == "shared",
+            releases: settings.word("leader.release") == "on-cancel",
+            has_epoch: settings.word("lock.token") == "transitions",
+        }
+    }
+}
+
+/// One running election.
+#[derive(Clone, Copy, Default)]
+struct Election {
+    task: usize,
+    leads: bool,
+    seen: Option<Sighting>,
+    /// The start of the current try. The library compares its sighting with this moment.
+    tried: Local,
+    /// The number of tries since the last success.
+    tries: u32,
+    /// The start of the ticker that repeats a failed renewal.
+    ticker: Option<Local>,
+    /// The end of the current renewal.
+    deadline: Local,
+}
+
+#[derive(Clone)]
+pub(super) struct Elector {
+    server: ProcId,
+    options: Options,
+    elections: Table<LockId, Election>,
+    awaited: Requests<(LockId, Awaited)>,
+}
+
+impl Elector {
+    pub fn new(settings: &Settings, server: ProcId) -> Elector {
+        let options = Options::of(settings);
+        Elector { server, options, elections: Table::new(), awaited: Requests::default() }
+    }
+
+    fn election(&mut self, lock: LockId) -> &mut Election {
+        self.elections.entry(lock).or_default()
+    }
+
+    fn identity(&self, cx: &ClientCx) -> Option<Identity> {
+        let own = Identity::Process(cx.me(), cx.state.life());
+        Some(if self.options.shares_identity { Identity::Shared } else { own })
+    }
+
+    fn token(&self, record: Record) -> Option<Token> {
+        self.options.has_epoch.then_some(Token(record.transitions))
+    }
+
+    fn set_timer(&mut self, cx: &mut ClientCx, lock: LockId, at: Local, what: Awaited) {
+        let (number, span) = (cx.state.request(), cx.clock(ClockKind::Mono).until(at));
+        self.awaited.add(cx, number, Some(span), (lock, what));
+    }
+
+    /// Drops the requests and timers of an election. A release goes on.
+    fn forget(&mut self, cx: &mut ClientCx, lock: LockId) {
+        self.awaited
+            .take_where(cx, |(of, what)| *of == lock && !matches!(what, Awaited::Release(_)));
+    }
+
+    fn send(
+        &mut self,
+        cx: &mut ClientCx,
+        request: Request,
+        note: Option<Testimony>,
+        what: (LockId, Awaited),
+    ) {
+        let number = cx.state.request();
+        cx.ask(self.server, request.body(number), note);
+        self.awaited.add(cx, number, self.options.request_timeout, what);
+    }
+
+    /// `tryAcquireOrRenew`. A leader whose own lease is still valid skips the read.
+    fn begin_try(&mut self, cx: &mut ClientCx, lock: LockId) {
+        let (now, me, options) = (cx.clock(ClockKind::Mono), self.identity(cx), self.options);
+        let election = self.election(lock);
+        (election.tried, election.tries) = (now, election.tries + 1);
+        let Election { leads, seen, tries, .. } = *election;
+        if leads && tries == 1 && !options.is_old_loop {
+            election.deadline = now.plus(options.renew_deadline);
+            self.set_timer(cx, lock, now.plus(options.renew_deadline), Awaited::Deadline);
+        }
+        let note = asks(lock, if leads { Ask::Renew } else { Ask::Acquire }, tries == 1, None);
+        let own = seen.filter(|seen| seen.record.holder == me && !seen.has_expired(now));
+        match own.filter(|_| !options.is_old_loop) {
+            Some(seen) => self.update(cx, lock, Some(seen.record), note, true),
+            None => self.send(cx, Request::Get(lock), note, (lock, Awaited::Get)),
+        }
+    }
+
+    fn found(&mut self, cx: &mut ClientCx, lock: LockId, found: Option<Record>) {
+        let me = self.identity(cx);
+        if let Some(record) = found {
+            let election = self.election(lock);
+            let is_foreign = record.holder.is_some() && record.holder != me;
+            if is_foreign && election.leads && election.seen.is_some_and(|s| s.record.holder == me)
+            {
+                cx.note(Testimony::Own(SUCCESSOR.event()));
+            }
+            let seen = Sighting::after(election.seen, cx, record, is_foreign);
+            election.seen = Some(seen);
+            if is_foreign && !seen.has_expired(election.tried) {
+                return self.failed(cx, lock);
+            }
+            if is_foreign {
+                seen.report_takeover(cx, lock);
+            }
+        }
+        self.update(cx, lock, found, None, false);
+    }
+
+    fn update(
+        &mut self,
+        cx: &mut ClientCx,
+        lock: LockId,
+        old: Option<Record>,
+        note: Option<Testimony>,
+        is_fast_path: bool,
+    ) {
+        let holder = self.identity(cx);
+        let record = Record {
+            holder,
+            duration: self.options.duration,
+            version: old.map_or(1, |old| old.version + 1),
+            transitions: old.map_or(0, |old| old.transitions + i64::from(old.holder != holder)),
+        };
+        let ask = if self.election(lock).leads { Ask::Renew } else { Ask::Acquire };
+        let (expected, token) = ([old.map(|old| old.version); 2], self.token(record));
+        let request = Request::Write(lock, Write { expected, record: Some(record), ask, token });
+        self.send(cx, request, note, (lock, Awaited::Update { record, is_fast_path }));
+    }
+
+    /// The next renewal counts from the arrival of this reply, however late that is.
+    fn succeeded(&mut self, cx: &mut ClientCx, lock: LockId, record: Record, grant: Grant) {
+        let (now, options, token) = (cx.clock(ClockKind::Mono), self.options, self.token(record));
+        self.forget(cx, lock);
+        let Election { task, leads, .. } = *self.election(lock);
+        *self.election(lock) = Election {
+            task,
+            leads: true,
+            seen: Some(Sighting { record, since: now }),
+            ticker: options.is_old_loop.then_some(now),
+            deadline: now.plus(options.renew_deadline),
+            ..Election::default()
+        };
+        if !leads && !cx.waits(task) {
+            return self.give_up(cx, lock);
+        }
+        if leads {
+            cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Ok));
+            if cx.state.believes(lock) && cx.state.last_grant(lock) != Some(grant) {
+                cx.believe((task, lock), Mode::Exclusive, grant, token, None);
+            }
+        } else {
+            cx.acquired((task, lock), Mode::Exclusive, grant, token, None);
+        }
+        // The renew loop of a new leader begins at once.
+        let wait = if leads || options.is_old_loop { options.retry_period } else { Micros::ZERO };
+        self.set_timer(cx, lock, now.plus(wait), Awaited::NextTry);
+    }
+
+    fn failed(&mut self, cx: &mut ClientCx, lock: LockId) {
+        let (now, options) = (cx.clock(ClockKind::Mono), self.options);
+        let (period, election) = (options.retry_period, self.election(lock));
+        let next = if election.leads {
+            let start = *election.ticker.get_or_insert(now);
+            let tick = start.plus(Micros((start.until(now).0 / period.0 + 1) * period.0));
+            if options.is_old_loop && election.tried >= election.deadline {
+                return self.stop_leading(cx, lock);
+            }
+            // The old loop makes one last try when its deadline has passed.
+            if options.is_old_loop { tick.min(election.deadline) } else { tick }
+        } else {
+            let random = cx.random(Purpose::Backoff, cx.state.last_request());
+            let jitter_ms = up_to(random, period.0 / 1000 * options.jitter_percent / 100);
+            now.plus(period).plus(Micros::from_millis(jitter_ms))
+        };
+        self.set_timer(cx, lock, next, Awaited::NextTry);
+    }
+
+    fn unanswered(&mut self, cx: &mut ClientCx, lock: LockId, what: Awaited, how: Outcome) {
+        match what {
+            Awaited::Update { is_fast_path: true, .. } => {
+                self.send(cx, Request::Get(lock), None, (lock, Awaited::Get));
+            }
+            Awaited::Release(task) => released(cx, lock, task, how),
+            _ => self.failed(cx, lock),
+        }
+    }
+
+    fn stop_leading(&mut self, cx: &mut ClientCx, lock: LockId) {
+        cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Timeout));
+        cx.doubt(lock, BeliefEnd::Deadline);
+        self.cancel(cx, lock, None);
+    }
+
+    fn give_up(&mut self, cx: &mut ClientCx, lock: LockId) {
+        self.forget(cx, lock);
+        if let Some(election) = self.elections.remove(&lock) {
+            cx.too_late(election.task, lock, Outcome::Timeout);
+        }
+    }
+
+    /// Ends the renewals. Returns whether the elector sends a release.
+    fn cancel(&mut self, cx: &mut ClientCx, lock: LockId, task: Option<usize>) -> bool {
+        self.forget(cx, lock);
+        let seen = self.elections.remove(&lock).and_then(|election| election.seen);
+        let own = seen.map(|seen| seen.record).filter(|record| record.holder == self.identity(cx));
+        let Some(old) = own.filter(|_| self.options.releases) else { return false };
+        let record = Some(Record { holder: None, version: old.version + 1, ..old });
+        let write =
+            Write { expected: [Some(old.version); 2], record, ask: Ask::Release, token: None };
+        let (number, within) = (cx.state.request(), Some(self.options.renew_deadline));
+        let note = asks(lock, Ask::Release, true, within);
+        cx.ask(self.server, Request::Write(lock, write).body(number), note);
+        self.awaited.add(cx, number, within, (lock, Awaited::Release(task)));
+        true
+    }
+}
+
+fn released(cx: &mut ClientCx, lock: LockId, task: Option<usize>, outcome: Outcome) {
+    cx.note(Testimony::Answer(lock, Ask::Release, outcome));
+    if let Some(task) = task {
+        cx.finish(task, outcome);
+    }
+}
+
+impl LockClient for Elector {
+    fn boxed(&self) -> Box<dyn LockClient> {
+        Box::new(self.clone())
+    }
+
+    fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        let (LockCall { task, lock, .. }, until) = (call, call.deadline(cx));
+        let is_running =
+            |e: &Election| if e.leads { cx.state.believes(lock) } else { e.task != task };
+        if self.elections.get(&lock).is_some_and(is_running) {
+            cx.refuse_locally(
+                lock,
+                Ask::Acquire,
+                Reason::Because("its elector is running already"),
+            );
+            return Flow::Done(Outcome::Refused);
+        }
+        self.forget(cx, lock);
+        self.elections.insert(lock, Election { task, ..Election::default() });
+        if let Some(until) = until {
+            self.set_timer(cx, lock, until, Awaited::Deadline);
+        }
+        self.begin_try(cx, lock);
+        Flow::Wait(Waiting { verb: "acquire", on: self.server, until })
+    }
+
+    fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        Flow::Done(if cx.state.believes(call.lock) { Outcome::Ok } else { Outcome::Refused })
+    }
+
+    fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
+        if !self.elections.get(&call.lock).is_some_and(|election| election.leads) {
+            cx.refuse_locally(call.lock, Ask::Release, Reason::Nothing);
+            return Flow::Done(Outcome::Refused);
+        }
+        let why = if self.options.releases { BeliefEnd::Released } else { BeliefEnd::GivenUp };
+        cx.doubt(call.lock, why);
+        if !self.cancel(cx, call.lock, Some(call.task)) {
+            return Flow::Done(Outcome::Ok);
+        }
+        let until = Some(cx.clock(ClockKind::Mono).plus(self.options.renew_deadline));
+        Flow::Wait(Waiting { verb: "release", on: self.server, until })
+    }
+
+    fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
+        let (Some((lock, what)), Some(reply)) = (self.awaited.take(cx, body.request), body.get())
+        else {
+            return;
+        };
+        match (what, *reply) {
+            (_, Reply::Found(record)) => self.found(cx, lock, record),
+            (Awaited::Update { record, .. }, Reply::Written(Some(grant))) => {
+                self.succeeded(cx, lock, record, grant);
+            }
+            (Awaited::Release(task), Reply::Written(_)) => released(cx, lock, task, Outcome::Ok),
+            _ => self.unanswered(cx, lock, what, Outcome::Refused),
+        }
+    }
+
+    fn on_timer(&mut self, cx: &mut ClientCx, number: u64) {
+        let Some((lock, what)) = self.awaited.take(cx, number) else { return };
+        let Election { leads, task, .. } = self.elections.get(&lock).copied().unwrap_or_default();
+        match what {
+            Awaited::NextTry if leads || cx.waits(task) => self.begin_try(cx, lock),
+            Awaited::Deadline if leads => self.stop_leading(cx, lock),
+            Awaited::NextTry | Awaited::Deadline => self.give_up(cx, lock),
+            _ => {
+                cx.abandon(self.server);
+                self.unanswered(cx, lock, what, Outcome::Timeout);
+            }
+        }
+    }
+
+    fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
+        if peer != self.server || cx.connection(peer) > Some(conn) {
+            return;
+        }
+        let is_sent = |(_, what): &(_, _)| !matches!(what, Awaited::NextTry | Awaited::Deadline);
+        for (lock, what) in self.awaited.take_where(cx, is_sent) {
+            self.unanswered(cx, lock, what, Outcome::Closed);
+        }
+    }
+
+    fn on_exit(&mut self, cx: &mut ClientCx) {
+        self.awaited.take_where(cx, |_| true);
+        self.on_crash();
+    }
+
+    /// A candidate's task runs the elector. A leader's renewals run beside its program.
+    fn task_of(&self, number: u64) -> Option<usize> {
+        match self.awaited.get(number)? {
+            (_, Awaited::Release(task)) => *task,
+            (lock, _) => self.elections.get(lock).filter(|e| !e.leads).map(|e| e.task),
+        }
+    }
+
+    fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
+        let elections = self.elections.iter();
+        elections.filter_map(|(lock, e)| Some(e.seen?.fact(*lock, now, clocks))).collect()
+    }
+
+    fn on_crash(&mut self) {
+        self.awaited.clear();
+        self.elections = Table::new();
+    }
+
+    fn on_settings(&mut self, settings: &Settings) {
+        self.options = Options::of(settings);
+    }
+}

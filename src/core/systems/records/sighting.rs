@@ -1,0 +1,55 @@
+//! A client's own watch over a record: which version it has seen, and since when.
+
+use super::events::{OBSERVE, TAKE_OVER};
+use super::protocol::Record;
+use crate::judge::{LockId, OwnEvent, Testimony};
+use crate::sim::{ClockKind, Clocks, Local, Micros};
+use crate::systems::{ClientCx, Fact, Piece};
+
+#[derive(Clone, Copy)]
+pub(super) struct Sighting {
+    pub record: Record,
+    /// When the first reply with this version arrived. The record's own times play no part.
+    pub since: Local,
+}
+
+impl Sighting {
+    /// The sighting after a reply with this record. `is_foreign` says that another client holds it.
+    pub fn after(
+        before: Option<Sighting>,
+        cx: &mut ClientCx,
+        record: Record,
+        is_foreign: bool,
+    ) -> Sighting {
+        before.filter(|known| known.record.version == record.version).unwrap_or_else(|| {
+            if is_foreign {
+                cx.note(Testimony::Own(OwnEvent {
+                    span: Some(record.duration),
+                    ..OBSERVE.event()
+                }));
+            }
+            Sighting { record, since: cx.clock(ClockKind::Mono) }
+        })
+    }
+
+    pub fn has_expired(&self, now: Local) -> bool {
+        self.since.plus(self.record.duration) <= now
+    }
+
+    pub fn report_takeover(&self, cx: &mut ClientCx, lock: LockId) {
+        let span = Some(self.since.until(cx.clock(ClockKind::Mono)));
+        cx.note(Testimony::Own(OwnEvent { lock: Some(lock), span, ..TAKE_OVER.event() }));
+    }
+
+    pub fn fact(&self, lock: LockId, now: Micros, clocks: &Clocks) -> Fact {
+        Fact::Row {
+            key: vec![Piece::Word("record of"), Piece::Lock(lock)],
+            value: vec![
+                Piece::Word("version"),
+                Piece::Number(self.record.version),
+                Piece::Word("seen for"),
+                Piece::Span(self.since.until(clocks.mono.read(now))),
+            ],
+        }
+    }
+}

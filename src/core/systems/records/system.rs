@@ -1,0 +1,118 @@
+//! The `System` implementations of Kubernetes and DynamoDB.
+
+use super::elector::Elector;
+use super::events::{ELECTOR_EVENTS, LOCK_CLIENT_EVENTS};
+use super::lock_client::DynamoLockClient;
+use super::protocol::Record;
+use super::server::RecordStore;
+use super::{rules, settings};
+use crate::judge::EventSpec;
+use crate::sim::{Micros, ProcId, reference};
+use crate::systems::{
+    Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
+};
+
+const EXAMPLES: &[Example] =
+    &[Example { edits: &["pause client-a before write#1 for 30s"], ..Example::COUNTER }];
+const ONE_HOLDER: Option<&str> = Some("a record names only one holder");
+
+/// Leader election on a Kubernetes Lease.
+#[derive(Clone, Copy, Debug)]
+pub struct Kubernetes;
+
+impl System for Kubernetes {
+    fn name(&self) -> &'static str {
+        "kubernetes"
+    }
+
+    fn about(&self) -> &'static str {
+        reference(
+            "Clients elect a leader on a Lease object, as client-go does. The server's node is \
+             `api-server`.",
+        )
+    }
+
+    fn wording(&self, _: &Settings) -> Wording {
+        Wording { token: "epoch", ..Wording::default() }
+    }
+
+    fn settings(&self) -> &'static [Setting] {
+        settings::ELECTOR
+    }
+
+    fn rules(&self) -> &'static [Rules] {
+        &[rules::ELECTOR]
+    }
+
+    fn events(&self) -> &'static [EventSpec] {
+        ELECTOR_EVENTS
+    }
+
+    fn examples(&self) -> &'static [Example] {
+        EXAMPLES
+    }
+
+    fn exclusive(&self) -> Option<&'static str> {
+        ONE_HOLDER
+    }
+
+    fn servers(&self, settings: &Settings, locks: usize, _: ProcId) -> Vec<ServerSpec> {
+        let transitions = settings.number("lock.first_token").cast_signed() - 1;
+        let free = Record { holder: None, duration: Micros::ZERO, version: 1, transitions };
+        let store = RecordStore::new(locks, (transitions >= 0).then_some(free));
+        vec![ServerSpec::new("api-server", "Kubernetes", Box::new(store))]
+    }
+
+    fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
+        Box::new(Elector::new(settings, servers[0]))
+    }
+}
+
+/// A lock in a DynamoDB table.
+#[derive(Clone, Copy, Debug)]
+pub struct DynamoDb;
+
+impl System for DynamoDb {
+    fn name(&self) -> &'static str {
+        "dynamodb"
+    }
+
+    fn about(&self) -> &'static str {
+        reference(
+            "Clients lock with conditional writes and heartbeats, as the DynamoDB lock client does. \
+             The server's node is `dynamodb`.",
+        )
+    }
+
+    fn wording(&self, _: &Settings) -> Wording {
+        Wording { token: UNORDERED, ..Wording::default() }
+    }
+
+    fn settings(&self) -> &'static [Setting] {
+        settings::LOCK_CLIENT
+    }
+
+    fn rules(&self) -> &'static [Rules] {
+        &[rules::LOCK_CLIENT]
+    }
+
+    fn events(&self) -> &'static [EventSpec] {
+        LOCK_CLIENT_EVENTS
+    }
+
+    fn examples(&self) -> &'static [Example] {
+        EXAMPLES
+    }
+
+    fn exclusive(&self) -> Option<&'static str> {
+        ONE_HOLDER
+    }
+
+    fn servers(&self, _: &Settings, locks: usize, _: ProcId) -> Vec<ServerSpec> {
+        vec![ServerSpec::new("dynamodb", "DynamoDB", Box::new(RecordStore::new(locks, None)))]
+    }
+
+    fn client(&self, settings: &Settings, servers: &[ProcId]) -> Box<dyn LockClient> {
+        Box::new(DynamoLockClient::new(settings, servers[0]))
+    }
+}
