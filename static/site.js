@@ -12,17 +12,14 @@ export const built = document.getElementById("boot").dataset;
 // A cache may hold a start page of an earlier release, which lacks these facts. A reload brings today's page.
 if (!built.modules && performance.getEntriesByType("navigation")[0]?.type !== "reload") location.reload();
 
-/** The content hash of each packed lesson, by the stem of its file. */
-const versions = new Map(built.lessons.split(" ").map((pair) => pair.split("=")));
-
 /** The full URL of a file of the site. */
 export const fileUrl = (path) => new URL(path, ROOT).href;
 
-/** The URL of a packed lesson. Its hash keeps a cache from giving an old lesson to a new program. */
-export const lessonFile = (stem) => fileUrl(`lessons/${stem}.json${versions.has(stem) ? `?v=${versions.get(stem)}` : ""}`);
-
 /** Whether the build wrote this lesson, or this edition of one. */
-export const isBuilt = (stem) => versions.has(stem);
+export const isBuilt = (stem) => built.lessons.split(" ").includes(stem);
+
+/** The URL of a packed lesson. Its hash keeps a cache from giving an old lesson to a new program. */
+export const lessonFile = (stem) => fileUrl(`lessons/${stem}.json${isBuilt(stem) ? `?v=${built.lessonsVersion}` : ""}`);
 
 /** The lesson that a route names, if any. */
 export function lessonOf(route) {

@@ -83,7 +83,8 @@ fn boot_script(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) ->
         // Content-Length counts compressed bytes, so the progress bar needs to be told.
         .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
         .with("data-reader", &program.reader)
-        .with("data-lessons", lessons::versions(files));
+        .with("data-lessons", lessons::stems(files))
+        .with("data-lessons-version", lessons::version(files));
     if release.offline {
         tag = tag.with("data-offline", "");
     }

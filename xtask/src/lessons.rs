@@ -51,19 +51,22 @@ fn link_course(lessons: &mut [Lesson]) {
     }
 }
 
-/// Lists `ID=VERSION` for each packed lesson, separated by spaces.
-/// The page requests that version, so no cache gives an old lesson to a new program.
-pub fn versions(files: &Files) -> String {
-    let entry = |(name, bytes): (&String, &Vec<u8>)| {
-        let id = name.strip_prefix("lessons/")?.strip_suffix(".json")?;
-        Some(format!("{id}={}", version(bytes)))
-    };
-    files.iter().filter_map(entry).collect::<Vec<_>>().join(" ")
+/// The packed lessons, by the stems of their files.
+fn packed(files: &Files) -> impl Iterator<Item = (&str, &[u8])> {
+    files.iter().filter_map(|(name, bytes)| {
+        Some((name.strip_prefix("lessons/")?.strip_suffix(".json")?, bytes.as_slice()))
+    })
 }
 
-/// The version of a packed lesson.
-pub fn version(packed: &[u8]) -> String {
-    content_hash([packed])[..8].into()
+/// The stems of all packed lessons, separated by spaces.
+pub fn stems(files: &Files) -> String {
+    packed(files).map(|(stem, _)| stem).collect::<Vec<_>>().join(" ")
+}
+
+/// The version that pages request, so that no cache gives an old lesson to a new program.
+/// All lessons share it, because every page would otherwise carry a hash for each lesson.
+pub fn version(files: &Files) -> String {
+    content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into()
 }
 
 /// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
@@ -141,7 +144,7 @@ mod tests {
         let lessons = pack_lessons(&root().join("tests/released/lessons"), &mut files).unwrap();
         assert!(!lessons.is_empty());
         assert_eq!(files.len(), lessons.len());
-        assert_eq!(versions(&files).split(' ').count(), lessons.len());
+        assert_eq!(stems(&files).split(' ').count(), lessons.len());
         for name in ["style.css", "favicon.svg"] {
             files.insert(name.into(), Vec::new());
         }

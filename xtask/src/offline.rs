@@ -42,7 +42,7 @@ fn address(name: &str, imports: &Imports, files: &Files) -> Result<String, Strin
     if let Some(index) = IMPORTED.iter().position(|module| *module == name) {
         Ok(imports[index].clone())
     } else if name.starts_with("lessons/") {
-        Ok(format!("{name}?v={}", lessons::version(&files[name])))
+        Ok(format!("{name}?v={}", lessons::version(files)))
     } else if name.contains('/') {
         // The folder carries the hash.
         Ok(name.into())
