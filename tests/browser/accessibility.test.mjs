@@ -10,8 +10,10 @@ import { addEdits, showTools, tool, workbench } from "./workbench.mjs";
 
 /** axe-core checks every slide of these lessons. In the others it checks each slide that has new markup. */
 const MODELS = ["break-it"];
-/** All cases share their markup, so two stand for the rest. */
-const OTHERS = [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id));
+/** These lessons and this case have the kinds of markup that the others repeat. ALL_CASES=1 takes every lesson. */
+const OTHERS = process.env.ALL_CASES
+  ? [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id))
+  : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "race-the-designs", "redlock-debate", "evicted"];
 /** A phone has the same markup in another layout. These lessons add cards, debate points and a report. */
 const ON_A_PHONE = ["efficiency-or-correctness", "redlock-debate", "evicted"];
 /** What differs between two slides of the same markup, except for the drawings. */
@@ -26,7 +28,9 @@ const at = (part, id = "break-it") => `#/lesson/${id}?edition=2&part=${part}`;
 const SCHEMES = { light: {}, dark: { runOnly: ["color-contrast", "link-in-text-block"] } };
 
 async function inBothSchemes(tab, within) {
-  for (const [colorScheme, rules] of Object.entries(SCHEMES)) {
+  // A phone has the window's colours.
+  const schemes = tab.viewportSize().width === PHONE.viewport.width ? { light: SCHEMES.light } : SCHEMES;
+  for (const [colorScheme, rules] of Object.entries(schemes)) {
     await tab.emulateMedia({ colorScheme });
     await accessible(tab, { within, ...rules });
   }

@@ -286,9 +286,9 @@ fn browser() -> Finding {
     let mut command = program("node");
     // A test that hangs is a failure with a name, not a silent end of the whole run.
     command.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
-    // Tests often wait for the page's timers, so one more file than cores keeps every core busy.
+    // Tests often wait for the page's timers, so two files for each core keep every core busy.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    command.arg(format!("--test-concurrency={}", cores + 1));
+    command.arg(format!("--test-concurrency={}", 2 * cores));
     match command_line() {
         Ok(binary) => command.env("LOCKSCOPE_BIN", binary),
         Err(problem) => return one(Err(problem)),
