@@ -15,6 +15,7 @@ pub mod input;
 pub mod json;
 pub mod lesson;
 pub mod narrate;
+pub mod sandbox;
 pub mod ui;
 
 // Callers need not know that these rooms are a separate package.

@@ -6,7 +6,7 @@ import { keepStillInFrame } from "./frame.js";
 import { fetchFile, fetchModule, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
-import { built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, urlOf } from "./site.js";
+import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, urlOf } from "./site.js";
 
 const LAST_LESSON_KEY = "lockscope.last-lesson";
 const LAST_PART_KEY = "lockscope.last-part";
@@ -14,19 +14,6 @@ const LAST_PART_KEY = "lockscope.last-part";
 const app = document.getElementById("app");
 /** The static part is detached while the program draws. That keeps the DOM small and its ids unique. */
 const staticPart = document.querySelector(".static-part");
-
-/** Applies the reader's theme without the program, which loads late and never runs the start page. */
-function applyTheme() {
-  let kept = null;
-  try {
-    kept = localStorage.getItem("lockscope.settings");
-  } catch {
-    // Storage may be blocked. The system theme is then the default.
-  }
-  const asked = /[?&#]theme=(auto|light|dark)\b/.exec(location.search + location.hash);
-  const theme = asked ?? /\btheme=(auto|light|dark)\b/.exec(kept ?? "");
-  document.documentElement.dataset.theme = theme?.[1] ?? "auto";
-}
 
 /** Lessons that the server does not have. */
 const missing = new Set();
@@ -142,7 +129,8 @@ keepStillInFrame();
 follow();
 addEventListener("hashchange", follow);
 if (built.lesson) saveAfterFirstUse();
-if ("inCourse" in built) {
+// A framed lesson is not where its reader goes on.
+if ("inCourse" in built && window === window.top) {
   rememberLesson();
   addEventListener("pagehide", rememberLesson);
 }

@@ -2,7 +2,8 @@
 
 /** While the frame is not in use, `frame.css` lets wheel and touch pass through its scrolling boxes. */
 export function keepStillInFrame() {
-  if (window === window.top) return;
+  // The interview room gives its frame the whole window.
+  if (window === window.top || window.name === "whole-window") return;
   const { classList } = document.documentElement;
   classList.add("framed", "unused");
   // A touch that scrolls begins with `pointerdown` but ends without `click`. Keys arrive only after `focus`.

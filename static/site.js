@@ -59,3 +59,16 @@ export function gatherAddress() {
   url.hash = `#/lesson/${lesson.id}?${[...pairs, "present=1"].join("&")}`;
   history.replaceState(null, "", url);
 }
+
+/** Applies the reader's theme without the program, which loads late and never runs the start page. */
+export function applyTheme() {
+  let kept = null;
+  try {
+    kept = localStorage.getItem("lockscope.settings");
+  } catch {
+    // Storage may be blocked. The system theme is then the default.
+  }
+  const asked = /[?&#]theme=(auto|light|dark)\b/.exec(location.search + location.hash);
+  const theme = asked ?? /\btheme=(auto|light|dark)\b/.exec(kept ?? "");
+  document.documentElement.dataset.theme = theme?.[1] ?? "auto";
+}

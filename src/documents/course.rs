@@ -15,6 +15,29 @@ pub struct Course {
     pub(super) paths: Vec<LearningPath>,
 }
 
+/// A page beside the lessons.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Tool {
+    /// Leads from six questions to a design.
+    Advisor,
+    /// Asks an interviewer's questions.
+    Interview,
+    /// An empty stage.
+    Sandbox,
+}
+
+impl Tool {
+    /// The tool's file in the site.
+    pub const fn page(self) -> &'static str {
+        match self {
+            Tool::Advisor => "advisor.html",
+            Tool::Interview => "interview.html",
+            Tool::Sandbox => "lessons/sandbox.html",
+        }
+    }
+}
+
 /// The lesson that a first visit offers, and the words that offer it.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -29,7 +52,11 @@ pub(super) struct Start {
 #[serde(deny_unknown_fields)]
 pub(super) struct Group {
     pub title: String,
+    #[serde(default)]
     pub lessons: Vec<String>,
+    /// Tools, whose cards follow those of the lessons.
+    #[serde(default)]
+    pub tools: Vec<Tool>,
     /// Whether a path leaves these lessons out of its length.
     #[serde(default)]
     pub optional: bool,
@@ -46,6 +73,8 @@ pub(super) struct LearningPath {
     /// Whether the lessons open in the class view.
     #[serde(default)]
     pub present: bool,
+    /// A tool that the path's door opens instead, if the site has it.
+    pub door: Option<Tool>,
     pub groups: Vec<Group>,
 }
 

@@ -34,9 +34,11 @@ mod start_page;
 mod static_page;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod tools;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use course::Course;
+pub use course::{Course, Tool};
 pub use debate::{RunLinks, debate, figures, withstood};
 #[cfg(not(target_arch = "wasm32"))]
 pub use evidence::{Recording, evidence_page, recording_page};

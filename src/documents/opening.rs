@@ -29,17 +29,22 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>, shell: &Shell
     let slide = tag("section", "slide", [said("h1", "", &lesson.title)])
         .holding(opening.hook.map(|hook| said("p", "hook", hook)))
         .holding(blocks.map(|blocks| tag("div", "prose", prose.blocks(blocks))));
-    let label = said("label", "", LOADING).with("for", "loading-progress");
-    let progress = Element::new("progress").with("id", "loading-progress").with("max", 1);
-    let loading = tag("div", "", [progress.with("value", 0), label.with("id", "loading-words")]);
     let read = said("a", "", READ).with("href", "#read");
     let regions = [
         tag("div", "words", [slide]),
-        tag("div", "story-controls", [loading.with("id", "loading"), read]),
+        tag("div", "story-controls", [loading(), read]),
         tag("div", "opening-picture", opening.pictures.clone()),
         tag("div", "news", []),
     ];
     tag("div", "opening", [header(shell), tag("main", "opening-grid", regions)])
+}
+
+/// The download's progress, which `static/loader.js` keeps up to date.
+pub(super) fn loading() -> Element {
+    let label = said("label", "", LOADING).with("for", "loading-progress");
+    let progress = Element::new("progress").with("id", "loading-progress").with("max", 1);
+    tag("div", "", [progress.with("value", 0), label.with("id", "loading-words")])
+        .with("id", "loading")
 }
 
 /// The note in which `static/loader.js` explains a failed start.

@@ -2,7 +2,7 @@
 //!
 //! The page works without scripts. A view's id is its URL fragment, so `:target` selects it.
 
-use super::course::{Course, LearningPath};
+use super::course::{Course, Group, LearningPath, Tool};
 use super::html::html;
 use super::prose::{said, tag};
 use super::teacher::TEACHER;
@@ -20,25 +20,42 @@ const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 
 /// The HTML of all views. Outdated editions are not listed.
-pub fn start_page(course: &Course, lessons: &[Lesson]) -> String {
+pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String {
     let (cases, lessons): (Vec<_>, Vec<_>) = lessons
         .iter()
         .filter(|lesson| lesson.newest_edition.is_none())
         .partition(|lesson| lesson.report.is_some());
     let paths: Vec<_> = course.paths.iter().filter(|p| !p.required(&lessons).is_empty()).collect();
-    let mut views = vec![lessons_view(course, &paths, &lessons)];
-    views.extend(paths.iter().map(|path| path_view(path, &lessons)));
+    let mut views = vec![lessons_view(course, &paths, &lessons, tools)];
+    views.extend(paths.iter().map(|path| path_view(path, &lessons, tools)));
     views.extend([cases_view(&cases), teachers_view(&lessons, &cases)]);
     views.iter().map(html).collect()
 }
 
-fn lessons_view(course: &Course, paths: &[&LearningPath], lessons: &[&Lesson]) -> Element {
+fn lessons_view(
+    course: &Course,
+    paths: &[&LearningPath],
+    lessons: &[&Lesson],
+    tools: &[Tool],
+) -> Element {
     let doors = paths.iter().map(|path| {
+        if let Some(tool) = path.door.filter(|tool| tools.contains(tool)) {
+            return card(
+                tool_link(tool),
+                &path.title,
+                tool_words(tool)[1],
+                tool_words(tool)[2].into(),
+            );
+        }
         let link = tag("a", "", []).with("href", format!("#/path/{}", path.id));
         card(link, &path.title, &path.hook, length(&path.required(lessons)))
     });
     let groups = course.groups.iter().filter_map(|group| {
-        section(&group.title, "cards", group.among(lessons).into_iter().map(lesson_card))
+        section(
+            &group.title,
+            "cards",
+            group.among(lessons).into_iter().map(lesson_card).chain(tool_cards(group, tools)),
+        )
     });
     let is_grouped = |lesson: &Lesson| course.groups.iter().any(|g| g.lessons.contains(&lesson.id));
     let rest: Vec<_> = lessons.iter().copied().filter(|lesson| !is_grouped(lesson)).collect();
@@ -65,10 +82,14 @@ fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
     tag("div", "hero", [heading(TITLE, lead)]).holding(button)
 }
 
-fn path_view(path: &LearningPath, lessons: &[&Lesson]) -> Element {
+fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {
     let card = if path.present { class_card } else { lesson_card };
     let groups = path.groups.iter().filter_map(|group| {
-        section(&group.title, "cards", group.among(lessons).into_iter().map(card))
+        section(
+            &group.title,
+            "cards",
+            group.among(lessons).into_iter().map(card).chain(tool_cards(group, tools)),
+        )
     });
     let lead = format!("{}. {}", length(&path.required(lessons)), path.lead);
     view(&format!("/path/{}", path.id), &path.title, &lead).holding(groups)
@@ -114,6 +135,37 @@ fn section(title: &str, class: &str, items: impl Iterator<Item = Element>) -> Op
 
 fn lesson_card(lesson: &Lesson) -> Element {
     card(lesson_link(lesson, false), &lesson.title, &lesson.hook, minutes(&[lesson]))
+}
+
+/// A tool's title, hook and facts.
+fn tool_words(tool: Tool) -> [&'static str; 3] {
+    match tool {
+        Tool::Advisor => [
+            "Advisor",
+            "Get a design for your job, and what it guarantees",
+            "Up to six questions, 3 min",
+        ],
+        Tool::Interview => [
+            "Interview room",
+            "Answer aloud, show it in a run, and compare with a model answer",
+            "With a cheat sheet",
+        ],
+        Tool::Sandbox => {
+            ["Sandbox", "Build your own scenario, or rebuild an incident", "An empty stage"]
+        }
+    }
+}
+
+fn tool_link(tool: Tool) -> Element {
+    tag("a", "", []).with("href", tool.page())
+}
+
+/// The cards of a group's tools that the site has.
+fn tool_cards(group: &Group, tools: &[Tool]) -> impl Iterator<Item = Element> {
+    group.tools.iter().filter(|tool| tools.contains(tool)).map(|tool| {
+        let [title, hook, facts] = tool_words(*tool);
+        card(tool_link(*tool), title, hook, facts.into())
+    })
 }
 
 fn class_card(lesson: &Lesson) -> Element {

@@ -10,7 +10,7 @@ pub const BUILD_TAGS: &str = "<!--build-->";
 
 /// The Content Security Policy. `index.html` has the same one, and explains it.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; \
-    connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
+    frame-src 'self'; connect-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; img-src 'self' data: blob:; \
     base-uri 'none'; form-action 'none'";
 
 /// The URLs that all static pages share.

@@ -14,7 +14,7 @@ const FIRST_VISIT = "Break a lock in sixty seconds";
 
 const link = (tab, name) => tab.getByRole("link", { name });
 const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
-const cards = (tab) => tab.locator(".cards .card-link:visible");
+const cards = (tab) => tab.locator(".cards .card-link[data-lesson]:visible");
 const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
 const scrolled = (tab) => tab.evaluate(() => scrollY);
@@ -97,7 +97,7 @@ test("a return from a lesson restores scroll position and focus", page(async ({ 
 
 test("each door opens its path, and the class path opens for the projector", page(async ({ open }) => {
   const tab = await open("", { url });
-  for (const name of ["An interview tonight", "I have to choose a lock"]) {
+  for (const name of ["An interview tonight", "Ten minutes in class"]) {
     await link(tab, name).click();
     await viewIs(tab, name);
     await tab.goBack();

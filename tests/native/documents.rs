@@ -155,7 +155,7 @@ fn nothing_that_a_lesson_says_becomes_markup() {
     for page in [
         documents::lesson_page(&lesson, first_slide(&lesson).as_ref(), &SHELL),
         documents::teacher_page(&lesson, &SHELL),
-        documents::start_page(&documents::Course::default(), &[lesson]),
+        documents::start_page(&documents::Course::default(), &[lesson], &[]),
     ] {
         for foreign in
             ["<script", "<b>", "<i>", "<u>", "<now>", "<it>", "<x>", "<here>", "<!>", "<?>"]

@@ -92,6 +92,7 @@ mod ui {
     mod number_field;
     mod own_file;
     mod page;
+    mod sandbox;
     mod saved_work;
     mod stage;
     mod story;
@@ -108,3 +109,4 @@ mod fuzz;
 mod released;
 mod start_page;
 mod support;
+mod tools;

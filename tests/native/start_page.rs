@@ -25,7 +25,7 @@ fn lesson(id: &str, minutes: u32) -> Lesson {
 }
 
 fn page(course: &str, lessons: &[Lesson]) -> String {
-    start_page(&Course::parse(course).expect("the course is valid"), lessons)
+    start_page(&Course::parse(course).expect("the course is valid"), lessons, &[])
 }
 
 #[test]

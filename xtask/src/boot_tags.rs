@@ -1,11 +1,13 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
 use lockscope::diagram::Element;
-use lockscope::documents::{BUILD_TAGS, html};
+use lockscope::documents::{BUILD_TAGS, Tool, html};
 use lockscope::lesson::Lesson;
+use lockscope::sandbox::SANDBOX;
 
 use crate::files::{Files, content_hash, versioned};
 use crate::scripts::Imports;
+use crate::tools::{self, CHEAT_SHEET, Tools};
 use crate::wasm::Program;
 use crate::{lessons, previews};
 
@@ -17,6 +19,8 @@ pub struct Release<'r> {
     pub imports: &'r Imports,
     /// The newest edition of each lesson.
     pub lessons: &'r [Lesson],
+    /// The pages beside the lessons.
+    pub tools: &'r Tools,
     /// The site's public address, if the course names it.
     pub address: Option<&'r str>,
     /// Whether the pages save the site for offline use.
@@ -30,6 +34,7 @@ pub fn write(release: &Release<'_>, files: &mut Files) -> Result<String, String>
     for lesson in release.lessons {
         running.push((format!("lessons/{}.html", lesson.id), tags(release, Some(lesson), files)?));
     }
+    running.extend(tool_tags(release, files)?);
     let stamp = html(&meta("name", "lockscope-build", &id));
     for (name, page) in files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
         let more = running.iter().find(|(page, _)| page == name).map_or("", |(_, tags)| tags);
@@ -37,6 +42,26 @@ pub fn write(release: &Release<'_>, files: &mut Files) -> Result<String, String>
             String::from_utf8_lossy(page).replacen(BUILD_TAGS, &(stamp.clone() + more), 1).into();
     }
     Ok(id)
+}
+
+/// Each tool's page with its tags. The advisor and the interview room have scripts of their own in place of the boot script.
+fn tool_tags(release: &Release<'_>, files: &Files) -> Result<Vec<(String, String)>, String> {
+    let style = versioned(tools::STYLE, files)?;
+    let style = |up: &str| {
+        html(&Element::new("link").with("rel", "stylesheet").with("href", format!("{up}{style}")))
+    };
+    let mut pages = vec![(CHEAT_SHEET.to_owned(), style(""))];
+    for (tool, script) in [(Tool::Advisor, "advisor.js"), (Tool::Interview, "interview.js")] {
+        let script = boot_script(release, None, files).with("src", versioned(script, files)?);
+        pages.push((tool.page().into(), style("") + &html(&script)));
+    }
+    if let Some(sandbox) = &release.tools.sandbox {
+        pages.push((
+            Tool::Sandbox.page().into(),
+            style("../") + &tags(release, Some(sandbox), files)?,
+        ));
+    }
+    Ok(pages)
 }
 
 fn meta(kind: &'static str, name: &str, content: &str) -> Element {
@@ -91,5 +116,9 @@ fn boot_script(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) ->
     let Some(lesson) = lesson else { return tag };
     let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
     tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
-    if lesson.report.is_none() { tag.with("data-in-course", "") } else { tag }
+    if lesson.report.is_none() && lesson.id != SANDBOX {
+        tag.with("data-in-course", "")
+    } else {
+        tag
+    }
 }

@@ -10,6 +10,7 @@ use crate::boot_tags::{self, Release};
 use crate::failure::Failure;
 use crate::files::{Files, read_folder, write_folder};
 use crate::scripts::{self, Imports};
+use crate::tools::{self, Tools};
 use crate::wasm::Profile;
 use crate::workspace::{concurrently, dev_page, dist, root, seconds, tested};
 use crate::{
@@ -55,7 +56,7 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
     );
     let program = program?;
     for (content, (_, folder)) in contents?.into_iter().zip(pages) {
-        let Content { mut files, lessons, course, imports } = content;
+        let Content { mut files, lessons, course, tools, imports } = content;
         files.extend(program_files.clone());
         let is_published = *folder == dist();
         if is_published {
@@ -64,8 +65,14 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
         // An author who builds again must see the change at the first reload.
         let offline = profile == Profile::Release;
         let address = course.address.as_deref();
-        let release =
-            Release { program: &program, imports: &imports, lessons: &lessons, address, offline };
+        let release = Release {
+            program: &program,
+            imports: &imports,
+            lessons: &lessons,
+            tools: &tools,
+            address,
+            offline,
+        };
         let id = boot_tags::write(&release, &mut files)?;
         if offline {
             offline::list_release(&id, &imports, &mut files)?;
@@ -85,6 +92,7 @@ struct Content {
     /// The newest edition of each lesson.
     lessons: Vec<Lesson>,
     course: Course,
+    tools: Tools,
     imports: Imports,
 }
 
@@ -101,6 +109,7 @@ fn content(profile: Profile, folder: &str) -> Result<Content, String> {
     lessons.retain(|lesson| lesson.newest_edition.is_none());
     evidence::pages(&mut files)?;
     let course = index_page::course(&folder, &lessons)?;
-    index_page::add(&course, &lessons, &mut files)?;
-    Ok(Content { files, lessons, course, imports })
+    let tools = tools::add(&folder, &lessons, &mut files)?;
+    index_page::add(&course, &lessons, &tools.all, &mut files)?;
+    Ok(Content { files, lessons, course, tools, imports })
 }

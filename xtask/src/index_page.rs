@@ -4,7 +4,7 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use lockscope::documents::{self, Course};
+use lockscope::documents::{self, Course, Tool};
 use lockscope::lesson::Lesson;
 
 use crate::files::{Files, versioned};
@@ -25,25 +25,37 @@ pub fn course(folder: &Path, lessons: &[Lesson]) -> Result<Course, String> {
 }
 
 /// Adds `index.html` to `files`, which must already hold the files of `static/`.
-pub fn add(course: &Course, lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
+pub fn add(
+    course: &Course,
+    lessons: &[Lesson],
+    tools: &[Tool],
+    files: &mut Files,
+) -> Result<(), String> {
     let path = root().join("index.html");
     let template = fs::read_to_string(&path).map_err(about(&path))?;
-    let html = fill(&template, &documents::start_page(course, lessons), files)?;
+    let sandbox = tools
+        .contains(&Tool::Sandbox)
+        .then(|| format!("<a href=\"{}\">Sandbox</a>", Tool::Sandbox.page()));
+    let parts = [
+        ("views", documents::start_page(course, lessons, tools)),
+        ("sandbox", sandbox.unwrap_or_default()),
+    ];
+    let html = fill(&template, &parts, files)?;
     files.insert("index.html".into(), html.into_bytes());
     Ok(())
 }
 
-/// Replaces each `{{name}}` of the template. An unknown name is an error.
-fn fill(template: &str, views: &str, files: &Files) -> Result<String, String> {
+/// Replaces each `{{name}}` of the template with that part, or with that file's address. An unknown name is an error.
+fn fill(template: &str, parts: &[(&str, String)], files: &Files) -> Result<String, String> {
     let mut html = String::new();
     let mut rest = template;
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) =
             after.split_once("}}").ok_or("index.html: a \"{{\" has no \"}}\" after it.")?;
         html.push_str(before);
-        html.push_str(&match name.trim() {
-            "views" => views.to_owned(),
-            name => versioned(name, files)?,
+        html.push_str(&match parts.iter().find(|(part, _)| *part == name.trim()) {
+            Some((_, html)) => html.clone(),
+            None => versioned(name.trim(), files)?,
         });
         rest = after;
     }
@@ -58,7 +70,7 @@ mod tests {
 
     fn filled(template: &str) -> Result<String, String> {
         let files = Files::from([("style.css".to_owned(), b"foobar".to_vec())]);
-        fill(template, "<p>", &files)
+        fill(template, &[("views", "<p>".into())], &files)
     }
 
     #[test]

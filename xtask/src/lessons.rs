@@ -107,7 +107,8 @@ fn sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(sources)
 }
 
-fn complaint(path: &Path, error: &ReadError) -> String {
+/// The errors of a lesson file, as the build reports them.
+pub fn complaint(path: &Path, error: &ReadError) -> String {
     match error {
         ReadError::Unreadable(why) => format!("{}: {why}", path.display()),
         ReadError::Wrong(errors) => {

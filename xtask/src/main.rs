@@ -29,6 +29,7 @@ mod sizes;
 mod small_copies;
 mod style_sheet;
 mod test;
+mod tools;
 mod unused_types;
 mod wasm;
 mod workspace;

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use lockscope::lesson::Lesson;
+use lockscope::sandbox::SANDBOX;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::chunks::{self, ChunkFiles, Split};
@@ -38,8 +39,9 @@ pub struct Program {
 impl Program {
     /// The files that a lesson needs besides the main module, without repetition.
     pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
-        // The workbench's chunk has the race's page.
-        let names = lesson.systems().chain(lesson.race.as_ref().map(|_| "workbench"));
+        // The workbench's chunk has the race's page and the sandbox.
+        let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
+        let names = lesson.systems().chain(needs_workbench.then_some("workbench"));
         names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
     }
 }

@@ -199,11 +199,9 @@ impl Checker<'_, '_, '_> {
     }
 
     fn compile(&mut self, lesson: &Lesson, variant: &Variant) -> Option<Compiled> {
-        let extra: Vec<String> = if variant.name == BASE {
-            lesson.defences.iter().map(|d| d.edit.text.clone()).collect()
-        } else {
-            Vec::new()
-        };
+        let switches = if variant.name == BASE { switches_of_base(lesson) } else { Vec::new() };
+        let extra: Vec<String> =
+            switches.iter().map(|i| lesson.defences[*i].edit.text.clone()).collect();
         let clients = &lesson.scenario.clients;
         // A variant may have more copies of a client than the scenario, but others only with its own system.
         let known = |id: &String| {
@@ -220,15 +218,16 @@ impl Checker<'_, '_, '_> {
             Ok(compiled) => Some(compiled),
             Err(errors) => {
                 for error in errors {
-                    self.scenario_error(variant, &error);
+                    self.scenario_error(variant, &switches, &error);
                 }
                 None
             }
         }
     }
 
-    /// Reports a scenario error at the file position that caused it.
-    fn scenario_error(&mut self, variant: &Variant, error: &ScenarioError) {
+    /// Reports a scenario error at the file position that caused it. `switches` are the
+    /// defences whose edits followed the variant's own.
+    fn scenario_error(&mut self, variant: &Variant, switches: &[usize], error: &ScenarioError) {
         let path: Vec<&str> = error.place.path.iter().map(String::as_str).collect();
         let (at, message) = (error.place.at, &error.message);
         match path.as_slice() {
@@ -238,7 +237,7 @@ impl Checker<'_, '_, '_> {
                 if number < own {
                     self.wrong(&["variants", &variant.name, "edits", index], at, message);
                 } else {
-                    let defence = (number - own).to_string();
+                    let defence = switches[number - own].to_string();
                     self.wrong(&["defence", &defence, "edit"], at, message);
                 }
             }
@@ -388,4 +387,15 @@ fn entry<'v, 't>(
         return None;
     };
     inner.get_key_value(rest).map(|(k, v)| (k.span(), v))
+}
+
+/// The indices of the defences that the base must take: all but those that fit only another design.
+fn switches_of_base(lesson: &Lesson) -> Vec<usize> {
+    let designs = || lesson.variants.iter().filter(|variant| variant.system.is_some());
+    let belongs_elsewhere = |index: &usize| {
+        let edit = std::slice::from_ref(&lesson.defences[*index].edit.text);
+        let fits = |name: &str| lesson.compile(name, edit).is_ok();
+        designs().any(|design| fits(&design.name)) && !fits(BASE)
+    };
+    (0..lesson.defences.len()).filter(|index| !belongs_elsewhere(index)).collect()
 }

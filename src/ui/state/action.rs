@@ -91,6 +91,8 @@ pub enum EditAction {
     Remove(usize),
     /// Shows the run of this variant with these edits, at this event.
     Open(usize, Vec<String>, u32),
+    /// Shows the sandbox's setup with this text, and those of the edits that fit it.
+    Build(String, Rc<Vec<String>>),
     /// Runs the same edits with this seed.
     Seed(u64),
     /// Sets the TTL of the lock.

@@ -177,10 +177,11 @@ impl State {
 
     /// Whether a course is one of the lesson's own, unedited runs.
     pub fn is_lessons(&self, run_key: &RunKey) -> bool {
+        // In the sandbox, the learner has made every variant but the empty stage.
+        let is_given = |variant: &usize| *variant == 0 || !self.is_sandbox();
+        let variant = self.variant_of(run_key).filter(is_given);
         run_key.seed.is_none()
-            && self
-                .variant_of(run_key)
-                .is_some_and(|v| own_edits(&self.lesson, v) == *run_key.edits)
+            && variant.is_some_and(|v| own_edits(&self.lesson, v) == *run_key.edits)
     }
 
     /// The lesson's own run with this id.

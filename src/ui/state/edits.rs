@@ -33,6 +33,7 @@ impl State {
                 self.edit(self.variant, edits, None, strings::removed(&gone));
             }
             EditAction::Open(variant, edits, event) => self.open_run(variant, edits, event),
+            EditAction::Build(setup, edits) => self.build(&setup, &edits),
             EditAction::Seed(seed) => self.reseed(seed),
             EditAction::Variant(index) => {
                 let Some(variant) = self.lesson.variants.get(index) else { return };
@@ -64,10 +65,12 @@ impl State {
     pub fn defences(&self) -> Vec<(usize, &Defence)> {
         let compiled = &self.show.run.compiled;
         let nodes: Vec<&str> = compiled.names.nodes.iter().map(|node| node.id.as_str()).collect();
-        let has = |key: &str| compiled.settings.specs().iter().any(|spec| spec.key == key);
         let fits = |defence: &Defence| {
-            parse_edit(&defence.edit.text, &nodes)
-                .is_ok_and(|edit| edit.setting().is_none_or(|(key, ..)| has(key)))
+            parse_edit(&defence.edit.text, &nodes).is_ok_and(|edit| {
+                edit.setting().is_none_or(|(key, value, _)| {
+                    (*compiled.settings).clone().set(key, value).is_ok()
+                })
+            })
         };
         self.lesson.defences.iter().enumerate().filter(|(_, defence)| fits(defence)).collect()
     }
@@ -140,7 +143,7 @@ impl State {
     }
 
     /// Announces a change of the run, and shows the same words in the workbench.
-    fn report(&mut self, words: String) {
+    pub(super) fn report(&mut self, words: String) {
         self.tools.report = Some((self.run_key().id(), words.clone()));
         self.done(words);
     }

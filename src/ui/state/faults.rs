@@ -113,7 +113,11 @@ impl State {
         let names = self.show.run.names();
         let span = self.ttl().map_or(Micros::ZERO, |ttl| ttl.1).plus(PAST_TTL).max(SUGGESTED_PAUSE);
         let mut edits = Vec::new();
-        for word in ["write", "release"].into_iter().filter(|_| self.offers("pause")) {
+        let goal = self.task().map_or(&[][..], |(_, task)| &task.done);
+        let forbids_pauses = goal.iter().any(|line| line.text.starts_with("without pause"));
+        for word in
+            ["write", "release"].into_iter().filter(|_| self.offers("pause") && !forbids_pauses)
+        {
             for client in names.of_kind(NodeKind::Client).take(2) {
                 edits.push(format!("pause {} before {word}#1 for {span}", names.node(client).id));
             }

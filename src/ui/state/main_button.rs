@@ -92,15 +92,14 @@ impl State {
         self.head.event >= Some(self.show.decided)
     }
 
-    /// A task or the learner's own run plays to its outcome. Then the button leads back.
+    /// The learner's own run plays to its outcome. Then the button leads back. In a task it always
+    /// plays, because a press after each attempt must not leave the task.
     fn button_beside_story(&self) -> (String, Action) {
-        if !self.is_decided() {
+        if !self.is_decided() || self.tasks.level.is_some() {
             return (strings::PLAY_THIS_RUN.into(), Action::Playback(PlaybackAction::Play));
         }
         let label = match self.changed_numbers(self.slide().variant).as_slice() {
-            [(_, value)] if self.tasks.level.is_none() => {
-                strings::back_to_value(&value.to_string())
-            }
+            [(_, value)] => strings::back_to_value(&value.to_string()),
             _ => strings::RESUME_STORY.into(),
         };
         (label, Action::Story(StoryAction::Resume))

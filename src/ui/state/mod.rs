@@ -34,6 +34,7 @@ mod presenter;
 pub mod progress;
 pub mod race;
 mod reducer;
+mod sandbox;
 pub mod saved_format;
 pub mod saved_key;
 pub mod saved_store;

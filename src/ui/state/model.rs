@@ -459,6 +459,8 @@ pub enum DialogKind {
     Help,
     /// Changes the settings.
     Settings,
+    /// Builds the sandbox's run from five answers.
+    Incident,
     /// Tries every pause on the variant with this index.
     EveryPause(usize),
 }

@@ -9,6 +9,7 @@ use super::model::{
     View, Work,
 };
 use super::playhead::{Playhead, StepSize};
+use super::sandbox::add_variant;
 use super::saved_work::SavedWork;
 use super::script::Script;
 use super::shown_run::{ShownRun, own_edits, simulated};
@@ -17,6 +18,7 @@ use super::workbench_logic::WORKBENCH_LOGIC;
 use crate::lesson::{Lesson, Level};
 use crate::run::link::{Integrity, RULES, VERSION, run_mark};
 use crate::run::{MOST_EDITS, Run, lengthen, node_ids};
+use crate::sandbox::SANDBOX;
 use crate::sim::{Micros, ProcId};
 use crate::systems::Registry;
 use crate::ui::strings;
@@ -76,8 +78,13 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open(lesson: Lesson, place: &Destination) -> Result<State, String> {
+    pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
+        let is_sandbox = lesson.id == SANDBOX && !place.own_file;
+        if let Some(name) = place.variant.as_ref().filter(|_| is_sandbox) {
+            add_variant(&mut lesson, name);
+        }
         let mut state = State::open_without_workbench(lesson, place)?;
+        state.workbench |= is_sandbox && !place.present;
         state.logic = Some(&WORKBENCH_LOGIC);
         if let Some(id) = &place.perspective {
             state.look_through(id);

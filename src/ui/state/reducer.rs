@@ -51,8 +51,12 @@ impl State {
     /// The state after an action.
     #[must_use]
     pub fn after(&self, action: Action) -> State {
-        let next = State { logic: Some(&WORKBENCH_LOGIC), ..self.clone() };
-        self.reduce(next, action, &mut State::take)
+        let mut next = State { logic: Some(&WORKBENCH_LOGIC), ..self.clone() };
+        next.add_saved_setups();
+        let mut next = self.reduce(next, action, &mut State::take);
+        // The action itself may have brought saved runs, which the page now lists.
+        next.add_saved_setups();
+        next
     }
 
     /// The state after an action, or `None` if the action needs the workbench's code. The page uses

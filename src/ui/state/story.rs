@@ -239,7 +239,8 @@ impl State {
 
     /// Whether *Back* leads anywhere.
     pub fn can_go_back(&self) -> bool {
-        self.story.slide > 0 || !self.shows_slide()
+        // A scenario has no story to go back to.
+        !self.lesson.beats.is_empty() && (self.story.slide > 0 || !self.shows_slide())
     }
 
     fn go_back(&mut self) {

@@ -11,6 +11,7 @@ use super::lesson_page::{LessonPage, LessonPageProps};
 use super::story::edition::newest_link;
 use super::workbench_chunk::{self, DOWNLOAD, Download, WorkbenchChunk};
 use crate::lesson::Lesson;
+use crate::sandbox::SANDBOX;
 use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::Shared;
 use crate::ui::browser::html::html;
@@ -147,8 +148,8 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let is_given = place.part.is_some() && place.event.is_some() || browser::is_framed();
     let remembered = browser::settings().workbench && !is_given;
     let place = Destination { workbench: place.workbench || remembered, ..place.clone() };
-    let open =
-        if place.needs_workbench() { chunk().await?.open } else { State::open_without_workbench };
+    let needs_workbench = place.needs_workbench() || id == SANDBOX;
+    let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };
     let mut state =
         open(lesson, &place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);

@@ -11,6 +11,7 @@ mod live_number;
 mod open_file;
 mod page_effects;
 mod race_page;
+mod sandbox;
 mod shortcuts;
 mod stage;
 mod story;

@@ -29,7 +29,7 @@ pub struct WorkbenchChunk {
     pub(super) dialogs: fn(&StateProps) -> Html,
     pub(super) storage_warning: fn(&StateProps) -> Html,
     pub(super) handout: fn(&State) -> Html,
-    /// A task or a node's perspective, in place of the story's words.
+    /// A task, the sandbox or a node's perspective, in place of the story's words.
     pub(super) words: fn(&StateProps) -> Html,
     /// The topology or a node's perspective, in place of the diagram.
     pub(super) other_picture: fn(&StateProps) -> Html,

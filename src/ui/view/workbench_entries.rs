@@ -8,6 +8,7 @@ use super::dialogs::current::dialogs;
 use super::handout::handout;
 use super::open_file::{OpenFile, OpenFileProps};
 use super::race_page::{RacePage, RacePageProps};
+use super::sandbox::panel::sandbox;
 use super::stage::diagram::open_fault_menu;
 use super::stage::perspective::perspective_card;
 use super::stage::topology::{self, OtherPictureProps};
@@ -55,6 +56,7 @@ fn ask_for_file(id: &str) -> Html {
 fn words(props: &StateProps) -> Html {
     match props.state.selection.perspective {
         Some(_) => perspective_card(&props.state, &props.to),
+        None if props.state.is_sandbox() => sandbox(props),
         None => task(props),
     }
 }

@@ -8,7 +8,10 @@ use source::{files, sources};
 
 /// Each folder's parts from the bottom up. A part may use only the parts before it.
 const LAYERS: [(&str, &str); 4] = [
-    ("src", "core json input narrate diagram lesson conformance documents ui cli lib main reader"),
+    (
+        "src",
+        "core json input narrate diagram lesson sandbox conformance documents ui cli lib main reader",
+    ),
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",

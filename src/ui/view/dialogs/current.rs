@@ -16,6 +16,7 @@ use crate::ui::browser::component::part;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::state::model::DialogKind;
 use crate::ui::state::settings::PageSettings;
+use crate::ui::view::sandbox::incident::IncidentDialog;
 use crate::ui::view::story::debate::claims_dialog;
 
 /// The open dialog, if any.
@@ -32,6 +33,7 @@ pub fn dialogs(props: &StateProps) -> Html {
             let node = state.program;
             part::<FaultMenu>("fault", FaultMenuProps { state, to, node, act, on_close })
         }
+        DialogKind::Incident => part::<IncidentDialog>("incident", props.clone()),
         DialogKind::GoToStep => go(&state, &to, on_close),
         DialogKind::Share => part::<ExportDialog>("share", ExportProps { state, on_close }),
         DialogKind::Help | DialogKind::Settings => part::<WithSettings>("settings", props.clone()),

@@ -79,7 +79,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             <div class="row">
                 <button type="button" class="plain" onclick={print}>{ strings::PRINT }</button>
             </div>
-            if state.own_file.is_none() && site::is_built(&stem) {
+            if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
                 <div class="row">
                     <a href={site::file_url(&format!("lessons/{stem}.html#read"))}>{ strings::READ_AS_TEXT }</a>
                     if state.lesson.report.is_none() {

@@ -28,16 +28,21 @@ pub fn fixes(props: &StateProps) -> Html {
         html! {
             <li key={i}>
                 { toggle(&defence.title, on, onclick) }
-                <button type="button" class="link quiet" aria-haspopup="dialog" onclick={compare}
-                    aria-label={strings::act_on(label, &defence.title)}>{ label }</button>
+                // Many switches of the sandbox are mistakes, and no fixes.
+                if !state.is_sandbox() {
+                    <button type="button" class="link quiet" aria-haspopup="dialog" onclick={compare}
+                        aria-label={strings::act_on(label, &defence.title)}>{ label }</button>
+                }
             </li>
         }
     });
     html! {
         <section class="panel fixes" aria-labelledby="fixes-title">
-            <h2 id="fixes-title">{ strings::FIXES }</h2>
+            <h2 id="fixes-title">{ if state.is_sandbox() { strings::DESIGN } else { strings::FIXES } }</h2>
+            // The sandbox has so many switches that they would hide the TTL.
+            <>if state.is_sandbox() { { part::<Ttl>("ttl", props.clone()) } }</>
             <ul>{ for switches }</ul>
-            { part::<Ttl>("ttl", props.clone()) }
+            <>if !state.is_sandbox() { { part::<Ttl>("ttl", props.clone()) } }</>
         </section>
     }
 }

@@ -10,8 +10,8 @@ use crate::ui::state::own_edits;
 use crate::ui::strings;
 
 pub fn lesson_runs(StateProps { state, to }: &StateProps) -> Html {
-    // In a task, the learner must build the run.
-    if state.tasks.level.is_some() {
+    // In a task and in the sandbox, the learner builds the run.
+    if state.tasks.level.is_some() || state.is_sandbox() {
         return html! {};
     }
     let shown = Some(state.show.variant).filter(|v| own_edits(&state.lesson, *v) == state.edits);

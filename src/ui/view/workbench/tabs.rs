@@ -22,6 +22,7 @@ use crate::ui::state::model::{DialogKind, Panel, Tab};
 use crate::ui::state::{Action, State};
 use crate::ui::view::dialogs::exhaustive::{self, SearchDriver, use_search_driver};
 use crate::ui::view::dialogs::frame::opener;
+use crate::ui::view::sandbox::panel::sandbox_in_workbench;
 use crate::ui::{browser, strings};
 
 /// Each tab with its element id and its name.
@@ -146,6 +147,7 @@ fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Ht
         Tab::Change => html! {
             <div key="change">
                 { task_in_brief(page) }
+                { sandbox_in_workbench(page) }
                 { faults(page) }
                 { exhaustive::section(page, driver) }
                 { fixes(page) }

@@ -1,0 +1,18 @@
+//! The pages beside the lessons: the advisor, the interview room with its cheat sheet, and the sandbox.
+//!
+//! The first two are data files that refer to the lessons' runs. The build writes all their content as
+//! HTML, and a small script shows one part at a time.
+
+mod advisor;
+mod advisor_page;
+mod comparison;
+mod interview;
+mod interview_page;
+mod lesson_run;
+mod sandbox_page;
+
+pub use advisor::{Advisor, Answer, Question};
+pub use advisor_page::advisor_page;
+pub use interview::Interview;
+pub use interview_page::{cheat_sheet, interview_page};
+pub use sandbox_page::sandbox_page;

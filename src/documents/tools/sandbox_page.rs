@@ -1,0 +1,22 @@
+//! The sandbox's page, until the program takes it over.
+
+use crate::documents::opening::{loading, trouble_note};
+use crate::documents::prose::{said, tag};
+use crate::documents::static_page::{Shell, document, header};
+use crate::lesson::Lesson;
+
+const NO_SCRIPTS: &str = "The sandbox needs JavaScript. The lessons open without it.";
+
+/// The page.
+pub fn sandbox_page(sandbox: &Lesson, shell: &Shell<'_>) -> String {
+    let parts = [
+        said("h1", "", &sandbox.title),
+        said("p", "", &sandbox.hook),
+        loading().with("class", "needs-script"),
+        said("noscript", "", NO_SCRIPTS),
+        trouble_note(),
+    ];
+    let static_part = tag("div", "static-part", [header(shell), tag("main", "shell", parts)]);
+    let app = tag("div", "", []).with("id", "app").with("hidden", "");
+    document(shell, &sandbox.title, &sandbox.hook, [static_part, app])
+}

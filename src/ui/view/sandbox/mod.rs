@@ -1,0 +1,7 @@
+//! The sandbox's controls. They take the place of a lesson's words.
+
+mod clients;
+pub(super) mod incident;
+pub(super) mod panel;
+mod saving;
+mod seconds_field;

@@ -1,0 +1,134 @@
+// The advisor's script. The address holds the answers, so Back, a reload and a copied link all work.
+
+import { loadAhead } from "./loader.js";
+import { saveAfterFirstUse } from "./offline.js";
+import { applyTheme } from "./site.js";
+
+const WORDS = {
+  question: (number) => `Question ${number} of at most 6`,
+  change: "Change",
+  copied: "Copied as Markdown.",
+  notCopied: "The browser refused to copy. The statement is selected, so press Ctrl+C or ⌘C.",
+  todo: "To do",
+  source: "Answers and runs",
+};
+
+/** The job whose words the user has typed. */
+const OWN_JOB = "own";
+
+const advisor = document.querySelector(".advisor");
+const all = (selector, within = advisor) => [...within.querySelectorAll(selector)];
+const questions = all("section[data-question]");
+const ownJob = advisor.querySelector(".own-job form");
+const element = (name, properties) => Object.assign(document.createElement(name), properties);
+
+/**
+ * @typedef {{ id: string, answer: string, question: HTMLElement, text: string }} Step
+ * @typedef {{ steps: Step[], words: Record<string, string>, todos: string[], design?: string, open?: HTMLElement }} Path
+ */
+
+/** The typed words of the user's own job. An empty field keeps the usual word. */
+function ownWords(answers) {
+  const typed = all("input", ownJob).map(({ name, maxLength }) => [name, answers.get(name)?.trim().slice(0, maxLength)]);
+  return Object.fromEntries(typed.filter(([, text]) => text));
+}
+
+/**
+ * Follows the answers from the first question on, up to the first one that is still open.
+ * @returns {Path}
+ */
+function follow(answers) {
+  const path = { steps: [], words: JSON.parse(advisor.dataset.words), todos: [] };
+  for (let question = questions[0]; question;) {
+    const { question: id } = question.dataset;
+    const answer = answers.get(id);
+    const button = all(".choices button", question).find(({ value }) => value === answer);
+    const isJob = question === questions[0];
+    if (!button && !(isJob && answer === OWN_JOB)) return { ...path, open: question };
+    const { next, design, todo, words } = button?.dataset ?? {};
+    Object.assign(path.words, button ? JSON.parse(words) : ownWords(answers));
+    path.steps.push({ id, answer, question, text: button?.textContent ?? path.words.action });
+    if (todo) path.todos.push(todo);
+    path.design ??= design;
+    question = isJob ? questions[1] : questions.find(({ dataset }) => dataset.question === next);
+  }
+  return path;
+}
+
+const answersInAddress = () => new URLSearchParams(location.hash.slice(1));
+
+/** The address with these steps, and with the user's own words if they belong to them. */
+function addressOf(steps, words) {
+  const own = steps[0]?.answer === OWN_JOB ? Object.entries(words) : [];
+  return `#${new URLSearchParams([...steps.map(({ id, answer }) => [id, answer]), ...own])}`;
+}
+
+function answer(id, value, words = ownWords(answersInAddress())) {
+  location.hash = addressOf([...follow(answersInAddress()).steps, { id, answer: value }], words);
+}
+
+function listAnswers({ steps }) {
+  const words = ownWords(answersInAddress());
+  const rows = steps.map(({ question, text }, index) => {
+    const link = element("a", { href: addressOf(steps.slice(0, index), words), textContent: WORDS.change, ariaLabel: `${WORDS.change}: ${text}` });
+    const row = element("li", { textContent: `${question.querySelector(".asks").textContent} ` });
+    row.append(element("strong", { textContent: text }), " ", link);
+    return row;
+  });
+  advisor.querySelector(".answered").hidden = steps.length === 0;
+  advisor.querySelector(".answered ol").replaceChildren(...rows);
+}
+
+function show() {
+  const path = follow(answersInAddress());
+  const shown = path.open ?? all(".design").find(({ dataset }) => dataset.design === path.design);
+  for (const section of [...questions, ...all(".design")]) section.hidden = section !== shown;
+  for (const span of all("[data-word]")) span.textContent = path.words[span.dataset.word];
+  for (const hint of all("[data-job]", shown)) hint.hidden = hint.dataset.job !== path.steps[0].answer;
+  if (path.open && path.steps.length > 0) shown.querySelector(".kicker").textContent = WORDS.question(path.steps.length);
+  for (const list of all(".todo", shown)) {
+    list.replaceChildren(...path.todos.map((todo) => element("li", { textContent: `${WORDS.todo}: ${todo}` })));
+    list.hidden = path.todos.length === 0;
+  }
+  listAnswers(path);
+  advisor.querySelector(".comparison").hidden = Boolean(path.open) && path.steps.length > 0;
+  for (const row of all("tr[data-row]")) row.classList.toggle("chosen-row", row.dataset.row === shown.dataset.row);
+  shown.querySelector("h1").focus({ preventScroll: true });
+  scrollTo(0, 0);
+}
+
+function markdownOf(design) {
+  const lines = all("dt", design).map((title) => `- **${title.textContent}.** ${title.nextElementSibling.textContent.trim()}`);
+  const todos = all(".todo li", design).map(({ textContent }) => `- [ ] ${textContent}`);
+  const parts = [`## ${design.querySelector("h1").textContent}`, lines.join("\n"), todos.join("\n"), `[${WORDS.source}](${location.href})`];
+  return `${parts.filter(Boolean).join("\n\n")}\n`;
+}
+
+async function copyStatement(design) {
+  const status = design.querySelector("[role=status]");
+  try {
+    await navigator.clipboard.writeText(markdownOf(design));
+    status.textContent = WORDS.copied;
+  } catch {
+    getSelection().selectAllChildren(design.querySelector(".statement"));
+    status.textContent = WORDS.notCopied;
+  }
+}
+
+advisor.addEventListener("click", ({ target, detail }) => {
+  const choice = target.closest(".choices button");
+  // The second click of a double click would answer the next question unread.
+  if (choice && detail < 2) answer(choice.closest("section").dataset.question, choice.value);
+  if (target.closest("[data-copy]")) copyStatement(target.closest(".design"));
+});
+ownJob.addEventListener("submit", (event) => {
+  event.preventDefault();
+  answer(questions[0].dataset.question, OWN_JOB, ownWords(new FormData(ownJob)));
+});
+addEventListener("hashchange", show);
+
+applyTheme();
+show();
+advisor.classList.add("running");
+saveAfterFirstUse();
+loadAhead();

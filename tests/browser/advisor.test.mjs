@@ -1,0 +1,72 @@
+// The advisor: from a job to a design, its statement and its two runs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, sideways, verdict } from "./lesson_page.mjs";
+import { page, running } from "./lib.mjs";
+import { openToday } from "./story.mjs";
+
+const heading = (tab) => tab.getByRole("heading", { level: 1 });
+const design = (tab) => tab.locator(".design:visible");
+const openAdvisor = (open, hash, options) => openToday(open, `advisor.html${hash}`, { started: false, ...options });
+
+async function choose(tab, answers) {
+  for (const name of answers) await tab.getByRole("button", { name }).click();
+}
+
+const JOBS = [
+  [["Charge a card once", /costs money/, /idempotency key/, "Not yet"], /^An idempotency key/, /the payment provider/],
+  [[/nightly digest/, /annoying/, /^No/, "Up to a minute", /not built/, /^Yes/], /^One Redis lock/, /a TTL of 3 min/],
+  [[/object storage/, /overwrites/, /ETags/, /^Yes/], /^A conditional write/, /write the file/],
+];
+
+test("the third door leads three jobs to their designs, each with a filled statement and two runs", page(async ({ open }) => {
+  for (const [answers, title, filled] of JOBS) {
+    const tab = await openToday(open, "");
+    await tab.getByRole("link", { name: /^I have to choose a lock/ }).click();
+    await choose(tab, answers);
+    await design(tab).waitFor();
+    assert.match(await heading(tab).innerText(), title);
+    assert.equal(await design(tab).locator("dd").count(), 9);
+    const statement = await design(tab).locator(".statement").innerText();
+    assert.match(statement, filled);
+    assert.doesNotMatch(statement, /[{}]|do the job\.|undefined/);
+    assert.equal(await design(tab).locator(".still").count(), 2);
+    const printed = await design(tab).locator(".ends strong").last().innerText();
+    await design(tab).getByRole("link", { name: /^Open this run/ }).last().click();
+    await tab.waitForURL(/lessons/);
+    await running(tab);
+    assert.ok((await verdict(tab).innerText()).startsWith(printed.slice(0, -1)), printed);
+  }
+}));
+
+test("own words stay text, Back and Change return to a question, and the statement is copied", page(async ({ open }) => {
+  const tab = await openAdvisor(open, "", { permissions: ["clipboard-read", "clipboard-write"] });
+  await tab.getByText("Something else").click();
+  await tab.getByLabel("The workers have to").fill("<b>ship</b> & bill");
+  await tab.keyboard.press("Enter");
+  await heading(tab).getByText("Two workers <b>ship</b> & bill at the same time.").waitFor();
+  await choose(tab, [/overwrites/, /^No/, /accepts every write/, /do not know/, /^It deletes/, "Not yet"]);
+  await tab.reload();
+  await tab.getByRole("button", { name: "Copy the statement" }).click();
+  await tab.getByText("Copied as Markdown.").waitFor();
+  const copied = await tab.evaluate(() => navigator.clipboard.readText());
+  assert.match(copied, /^## A lock in etcd.*<b>ship<\/b> & bill.*Data can be lost.*- \[ \] To do: Make the release/s);
+  await tab.goBack();
+  await heading(tab).getByText(/^Would you notice/).waitFor();
+  await tab.getByRole("link", { name: /^Change: One worker overwrites/ }).click();
+  await heading(tab).getByText(/What is the damage/).waitFor();
+}));
+
+test("each screen is accessible, and a page without scripts has all designs", page(async ({ open }) => {
+  for (const options of [{ colorScheme: "dark" }, PHONE]) {
+    const tab = await openAdvisor(open, "", options);
+    for (const answers of [[], [/object storage/, /overwrites/], [/ETags/, "Not yet"]]) {
+      await choose(tab, answers);
+      await accessible(tab);
+      assert.ok((await sideways(tab)) <= 0);
+    }
+  }
+  assert.equal(await design(await openAdvisor(open, "", { javaScriptEnabled: false })).count(), 8);
+}));

@@ -1,0 +1,84 @@
+// The interview room: answer, show, compare, and repeat on another day.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { PHONE, sideways } from "./lesson_page.mjs";
+import { page } from "./lib.mjs";
+import { openToday } from "./story.mjs";
+
+const link = (tab, name) => tab.getByRole("link", { name });
+const openRoom = (open, hash, options) => openToday(open, `interview.html${hash}`, { started: false, ...options });
+
+/** Goes to a question's model answer, ticks so many points, and moves on. */
+async function grade(tab, id, ticks) {
+  await tab.goto(new URL(`#${id}/answer`, tab.url()).href);
+  await tab.locator(`#${id}`).waitFor();
+  for (const point of (await tab.getByRole("checkbox").all()).slice(0, ticks)) await point.check();
+  await tab.getByRole("button", { name: "Next question" }).click();
+}
+
+test("a candidate answers against the clock, shows it in a run, and compares", page(async ({ open }) => {
+  const tab = await openToday(open, "#/path/interview");
+  await link(tab, /^Interview room/).click();
+  await link(tab, "Ask me a question").click();
+  await tab.getByRole("timer").getByText(/0:0[1-9]/).waitFor();
+  await tab.getByRole("textbox").fill("Slow looks like <dead>.");
+  await link(tab, "Now show it in a run").click();
+
+  const run = tab.frameLocator("iframe");
+  await run.getByRole("button", { name: "Add a fault" }).click();
+  await run.getByRole("button", { name: /^Pause Client A just before its write/ }).click();
+  await run.locator("#stage").press("End");
+  await run.locator("#words").getByText("This run reaches the goal.").waitFor();
+
+  await link(tab, "Model answer").click();
+  await tab.getByRole("paragraph").getByText("Slow looks like <dead>.").waitFor();
+  await tab.getByText("Why not leave out the timeout?").click();
+  await tab.getByText(/blocks all other clients/).waitFor();
+  await tab.getByRole("checkbox").first().check();
+  await link(tab, "All questions").click();
+  await tab.getByText("Weak, again tomorrow").waitFor();
+  assert.equal(await tab.evaluate(() => localStorage.getItem("lockscope.last-lesson")), null);
+}));
+
+test("a weak answer comes again the next day, and a complete one later", page(async ({ open }) => {
+  const tab = await openRoom(open, "");
+  const on = async (day) => {
+    await tab.evaluate((time) => sessionStorage.setItem("today", time), `2030-${day}T23:30`);
+    await tab.goto(new URL("interview.html", tab.url()).href);
+  };
+  await tab.addInitScript(() => {
+    globalThis.Date = class extends Date {
+      constructor(...time) { super(time[0] ?? sessionStorage.getItem("today")); }
+    };
+  });
+  await tab.evaluate(() => localStorage.setItem("lockscope.interview", '{"ttl":7,"mutex":{"due":"soon"}}'));
+  await on("01-31");
+  await grade(tab, "fencing", 2);
+  await tab.getByText("You said 2 of 3 points. That question comes again tomorrow.").waitFor();
+  await grade(tab, "pause", 3);
+  await tab.getByText(/comes again in 3 days/).waitFor();
+  await link(tab, "All questions").click();
+  await link(tab, "Repeat a weak answer now").click();
+  await tab.getByRole("heading", { name: /^What is a fencing token/ }).waitFor();
+  await on("02-01");
+  await link(tab, "Repeat 1 question").click();
+  await tab.getByRole("heading", { name: /^What is a fencing token/ }).waitFor();
+  await on("02-03");
+  await link(tab, "Repeat 2 questions").waitFor();
+}));
+
+test("each screen is accessible, and the cheat sheet fits one page", page(async ({ open }) => {
+  for (const options of [{ colorScheme: "dark" }, PHONE]) {
+    const tab = await openRoom(open, "", options);
+    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/answer", "cheat-sheet.html"]) {
+      await tab.goto(new URL(address, tab.url()).href);
+      await accessible(tab);
+      assert.ok((await sideways(tab)) <= 0, address);
+    }
+    for (const format of ["A4", "Letter"]) {
+      assert.equal((await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length, 1, format);
+    }
+  }
+}));

@@ -1,0 +1,64 @@
+// The sandbox: an incident is built by hand or from five answers, then saved, shared and exported.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { lockscope } from "./cli.mjs";
+import { PHONE, dialog, sideways, verdict } from "./lesson_page.mjs";
+import { below, page, running } from "./lib.mjs";
+import { openToday } from "./story.mjs";
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const client = (tab, letter) => tab.getByRole("group", { name: `Client ${letter}` });
+const hash = (tab) => tab.locator(".stage").getAttribute("data-run-hash");
+
+async function type(field, text) {
+  await field.fill(text);
+  await field.press("Enter");
+}
+
+test("an incident is built by hand, saved, shared and exported", page(async ({ open }) => {
+  const tab = await openToday(open, "");
+  await tab.getByRole("navigation").getByRole("link", { name: "Sandbox" }).click();
+  await tab.getByRole("combobox", { name: "Lock service" }).selectOption("Redis");
+  await button(tab, "Make a deposit").click();
+  await button(tab, "Add a client").click();
+  assert.match(await verdict(tab).innerText(), /^Safe/);
+  await type(client(tab, "A").getByLabel("Work for, seconds"), "12");
+  assert.match(await verdict(tab).innerText(), /^Lost update/);
+
+  await client(tab, "A").getByRole("combobox").selectOption("heartbeat");
+  await button(client(tab, "A"), "Move up: Keep renewing, every").focus();
+  for (let presses = 0; presses < 3; presses += 1) await tab.keyboard.press("Enter");
+  assert.match(await verdict(tab).innerText(), /^Safe/);
+  await tab.locator(".stage-head").getByRole("button", { name: /Client A/ }).click();
+  await dialog(tab).getByRole("button", { name: /^Pause Client A just before its write/ }).click();
+  assert.match(await verdict(tab).innerText(), /^Lost update/);
+  await accessible(tab);
+
+  await type(tab.getByRole("textbox", { name: "Name of this run" }), "Tuesday’s <outage>");
+  const [built, download] = [await hash(tab), tab.waitForEvent("download")];
+  await button(tab, "Download as a lesson file").click();
+  assert.equal((await lockscope(["run", await (await download).path()])).hash, built);
+
+  await tab.waitForURL(/&e=/);
+  assert.equal(await hash(await openToday(open, below(tab.url()))), built);
+  await tab.goto(new URL("sandbox.html", tab.url()).href);
+  await running(tab);
+  await button(tab, "Tuesday’s <outage>").click();
+  assert.equal(await hash(tab), built);
+}));
+
+test("five answers on a phone give the incident, and a switch fixes it", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html", PHONE);
+  await button(tab, "My incident").tap();
+  await dialog(tab).getByLabel(/^1\./).selectOption("ZooKeeper");
+  await dialog(tab).getByLabel(/^3\./).fill("20");
+  await accessible(tab);
+  await button(tab, "Show the run").tap();
+  assert.match(await verdict(tab).innerText(), /^Lost update/);
+  await tab.getByText("Client A is paused for 30 s before its write.").first().waitFor();
+  await tab.getByRole("switch", { name: "The storage compares tokens" }).tap();
+  assert.match(await verdict(tab).innerText(), /rejected/);
+  assert.ok((await sideways(tab)) <= 0);
+}));
