@@ -42,12 +42,16 @@ fn overview(interview: &Interview) -> Element {
         said("a", "", "Repeat a weak answer now").with("id", "repeat-now").with("hidden", "");
     let sheet = said("a", "", "Cheat sheet to print").with("href", "cheat-sheet.html");
     let ways = tag("p", "onward", [start, again, sheet]);
-    let result =
-        tag("p", "note", []).with("id", "result").with("role", "status").with("hidden", "");
     tag(
         "section",
         "",
-        [heading(TITLE), said("p", "lead", ABOUT), result, ways, tag("ol", "question-list", rows)],
+        [
+            heading(TITLE),
+            said("p", "lead", ABOUT),
+            result_note(),
+            ways,
+            tag("ol", "question-list", rows),
+        ],
     )
     .with("id", "overview")
 }
@@ -57,11 +61,11 @@ fn answering() -> Element {
     let clock = [
         said("span", "", "0:00").with("id", "clock").with("role", "timer"),
         said("span", "quiet", "A good answer takes about a minute."),
-        button("link", "stop-clock", "Stop the clock"),
+        said("button", "link", "Stop the clock").with("type", "button").with("id", "stop-clock"),
     ];
     let field = Element::new("textarea").with("id", "own-answer").with("rows", 4);
     let parts = [
-        tag("p", "note", []).with("id", "last-result").with("role", "status").with("hidden", ""),
+        result_note(),
         said("p", "kicker", "Step 1 of 3: answer"),
         heading(""),
         tag("p", "clock", clock),
@@ -135,8 +139,9 @@ fn heading(text: &str) -> Element {
     said("h1", "", text).with("tabindex", "-1")
 }
 
-fn button(class: &str, id: &str, text: &str) -> Element {
-    said("button", class, text).with("type", "button").with("id", id)
+/// The script writes the last question's result here.
+fn result_note() -> Element {
+    tag("p", "note", []).with("role", "status").with("hidden", "")
 }
 
 fn all_questions() -> Element {
