@@ -48,13 +48,13 @@ fn scenario(rounds: u32) -> Compiled {
 
 /// Seconds of the fastest of several rounds.
 fn best(mut work: impl FnMut()) -> f64 {
-    let mut best = f64::MAX;
-    for _ in 0..ROUNDS {
-        let start = Instant::now();
-        work();
-        best = best.min(start.elapsed().as_secs_f64());
-    }
-    best
+    (0..ROUNDS).map(|_| seconds(&mut work)).fold(f64::MAX, f64::min)
+}
+
+fn seconds(work: impl FnOnce()) -> f64 {
+    let start = Instant::now();
+    work();
+    start.elapsed().as_secs_f64()
 }
 
 /// The baseline: a bare loop that pops, records and pushes `events` events. No kernel can be
@@ -76,24 +76,36 @@ fn bare_heap(events: usize) {
 }
 
 fn main() {
-    let compiled = scenario(5_000);
-    let mut events = 0;
-    let kernel = best(|| {
-        let mut world = compiled.world();
-        let mut record: Record<Locks> = Record::default();
-        world.run(&mut record);
-        events = record.events.len();
-        black_box(&record);
-    });
-    let bare = best(|| bare_heap(events));
-    println!("kernel, full record     {:>8.2} M events/s", events as f64 / kernel / 1e6);
-    println!("bare binary heap        {:>8.2} M events/s", events as f64 / bare / 1e6);
-    println!("kernel / bare heap      {:>8.1} %", bare / kernel * 100.0);
+    kernel(13_000);
+    kernel(200_000);
     seek(10_000);
     seek(100_000);
     judged();
     searched();
     crowded();
+}
+
+/// Measures the kernel with a full record, in turns with the bare heap, in runs of about `wanted`
+/// events. The record of a long run needs new pages from the operating system.
+fn kernel(wanted: usize) {
+    let (compiled, repeats) = (scenario((wanted / 66) as u32), 1_000_000 / wanted);
+    let (mut events, mut kernel, mut bare) = (0, f64::MAX, f64::MAX);
+    for _ in 0..ROUNDS {
+        let simulate = |_| {
+            let mut record: Record<Locks> = Record::default();
+            compiled.simulate(&mut record);
+            events = black_box(&record).events.len();
+        };
+        kernel = kernel.min(seconds(|| (0..repeats).for_each(simulate)));
+        bare = bare.min(seconds(|| (0..repeats).for_each(|_| bare_heap(events))));
+    }
+    let millions = (events * repeats) as f64 / 1e6;
+    println!(
+        "kernel, {events:>6} events    {:>8.1} % of a bare heap: {:.1} against {:.1} M events/s",
+        bare / kernel * 100.0,
+        millions / kernel,
+        millions / bare
+    );
 }
 
 /// Measures seeking to pseudo-random events in a run of about `wanted` events.
@@ -122,11 +134,7 @@ fn judged() {
     const RUNS: usize = 2_000;
     let time = best(|| {
         for _ in 0..RUNS {
-            let mut world = compiled.world();
-            let mut record = Record::default();
-            world.run(&mut record);
-            let end = world.now();
-            black_box(lockscope::judge::judge(&record.events, &compiled.setup, end));
+            black_box(compiled.judge());
         }
     });
     println!("short runs judged       {:>8.1} k runs/s", RUNS as f64 / time / 1e3);

@@ -10,6 +10,21 @@ use std::io::{self, Read};
 /// The largest file that is read; lessons and transcripts are a few kilobytes.
 pub const MOST_BYTES: u64 = 1024 * 1024;
 
+/// The largest exported run that is read. A run with the most events has about 100 MiB.
+const MOST_JSON_BYTES: u64 = 256 * MOST_BYTES;
+
+/// Whether a file begins with a brace, which no lesson or scenario does.
+pub fn begins_as_json(bytes: &[u8]) -> bool {
+    // This skips byte-order marks, white space and the zero bytes of UTF-16.
+    bytes.iter().find(|byte| byte.is_ascii_graphic()) == Some(&b'{')
+}
+
+/// Whether a file is an exported run, by its first key.
+pub fn is_exported_run(bytes: &[u8]) -> bool {
+    let signs = bytes.iter().copied().filter(u8::is_ascii_graphic);
+    signs.take(9).eq(*b"{\"schema\"")
+}
+
 /// A decoding error.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Undecoded {
@@ -19,16 +34,20 @@ pub struct Undecoded {
     pub message: String,
 }
 
-/// Reads a file, or standard input for `-`. Reads at most one byte more than [`MOST_BYTES`].
+/// Reads a file, or standard input for `-`. Stops one byte past the limit for its kind.
 ///
 /// # Errors
 /// Returns a plain message if the input cannot be read.
 pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
+    let mut read_from = |source: &mut dyn Read| {
+        source.take(MOST_BYTES + 1).read_to_end(&mut bytes)?;
+        source.take(limit(&bytes) - MOST_BYTES).read_to_end(&mut bytes)
+    };
     let read = if file == "-" {
-        io::stdin().lock().take(MOST_BYTES + 1).read_to_end(&mut bytes)
+        read_from(&mut io::stdin().lock())
     } else {
-        File::open(file).and_then(|open| open.take(MOST_BYTES + 1).read_to_end(&mut bytes))
+        File::open(file).and_then(|mut open| read_from(&mut open))
     };
     match read {
         Ok(_) => Ok(bytes),
@@ -46,8 +65,11 @@ pub fn bytes(file: &str) -> Result<Vec<u8>, String> {
 /// # Errors
 /// Fails if the input is too large or is not valid text.
 pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
-    if bytes.len() as u64 > MOST_BYTES {
-        let message = "found a file of more than 1 MiB, expected a few kilobytes";
+    if bytes.len() as u64 > limit(bytes) {
+        let message = match is_exported_run(bytes) {
+            true => "found a run of more than 256 MiB, expected one that Lockscope exported",
+            false => "found a file of more than 1 MiB, expected a few kilobytes",
+        };
         return Err(Undecoded { before: String::new(), message: message.into() });
     }
     let text = match bytes {
@@ -61,6 +83,10 @@ pub fn text(bytes: &[u8]) -> Result<String, Undecoded> {
         return Err(refused(&text[..zero], message));
     }
     Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+fn limit(bytes: &[u8]) -> u64 {
+    if is_exported_run(bytes) { MOST_JSON_BYTES } else { MOST_BYTES }
 }
 
 fn utf_8(bytes: &[u8]) -> Result<String, Undecoded> {

@@ -54,6 +54,13 @@ impl Json {
         Json::Object(there.collect())
     }
 
+    /// The value in indented lines, as it stands at this depth of a larger text.
+    pub fn indented(&self, depth: usize) -> String {
+        let mut out = String::new();
+        self.write(&mut out, Some(depth));
+        out
+    }
+
     fn write(&self, out: &mut String, indent: Option<usize>) {
         match self {
             Json::Null => out.push_str("null"),

@@ -15,8 +15,13 @@ pub mod input;
 pub mod json;
 pub mod lesson;
 pub mod narrate;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod parallel;
 pub mod sandbox;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod site;
 pub mod ui;
 
-// Callers need not know that these rooms are a separate package.
+// Callers need not know that these rooms are separate packages.
 pub use lockscope_core::{judge, run, search, sim, systems};
+pub use lockscope_sweep as sweep;

@@ -18,5 +18,6 @@ fn main() {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    lockscope::cli::main()
+    // `build.rs` explains where the bundle comes from.
+    lockscope::cli::main(include_bytes!(env!("LOCKSCOPE_BUNDLE")))
 }

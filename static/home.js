@@ -18,6 +18,7 @@ const LAST_PART_KEY = "lockscope.last-part";
 const PATH_KEY = "lockscope.path";
 const PLACES_KEY = "lockscope.places";
 
+const siteTitle = document.title;
 const home = document.getElementById("home");
 const startButton = home.querySelector(".start-button");
 /** The views by their URL fragment. */
@@ -112,7 +113,7 @@ function explainUnknownAddress(lessonId) {
 function showView(view) {
   for (const other of views.values()) other.hidden = other !== view;
   for (const link of home.querySelectorAll("nav a")) link.ariaCurrent = views.get(link.hash) === view ? "page" : null;
-  document.title = view === views.get(LESSONS) ? "Lockscope" : `${view.querySelector("h1").textContent} · Lockscope`;
+  document.title = view === views.get(LESSONS) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }
 
 let prepared;

@@ -60,6 +60,21 @@ export async function fetchModule(address) {
   return new Response(response.body, { headers: { "Content-Type": WASM_TYPE } });
 }
 
+let workbenchStyle;
+
+/** Adds the style sheet of the workbench, once. After a failure, the next call tries again. */
+export function loadWorkbenchStyle() {
+  workbenchStyle ??= new Promise((onload, reject) => {
+    const onerror = ({ target }) => {
+      target.remove();
+      workbenchStyle = undefined;
+      reject(new Error("The workbench's style did not arrive."));
+    };
+    document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: fileUrl(built.style), onload, onerror }));
+  });
+  return workbenchStyle;
+}
+
 /** Fills the browser's cache with what a first lesson needs. */
 export async function loadAhead() {
   if (!hasWebAssembly) return;

@@ -6,7 +6,7 @@
 /** The folder of the site. */
 export const ROOT = new URL("./", import.meta.url);
 
-/** The facts. `xtask/src/boot_tags.rs` lists them. */
+/** The facts. `src/site/boot_tags.rs` lists them. */
 export const built = document.getElementById("boot").dataset;
 
 // A cache may hold a start page of an earlier release, which lacks these facts. A reload brings today's page.

@@ -1,13 +1,13 @@
 //! `lockscope check`: validates lesson files and runs their assertions.
 
-use std::fs;
 use std::path::Path;
 
 use super::args::Args;
 use super::lesson_file::{draft, located};
 use super::output::{Report, clean};
-use crate::conformance;
 use crate::lesson::{self, Checked, Lesson, Located, SourcePosition};
+use crate::site::Folder;
+use crate::{conformance, parallel};
 
 /// The text for `--help`.
 pub const HELP: &str = "\
@@ -18,9 +18,6 @@ Prints each error as file:line:column, including anything that a published lesso
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed
 ";
-
-/// The maximum depth of the folder search.
-const DEEPEST: usize = 8;
 
 /// Runs the command.
 pub fn command(arguments: &[&str]) -> Report {
@@ -38,6 +35,13 @@ pub fn command(arguments: &[&str]) -> Report {
     totals.report()
 }
 
+/// The errors and failed assertions of a file or folder.
+pub fn problems(path: &str) -> Vec<String> {
+    let mut totals = CheckTotals::default();
+    totals.path(path);
+    totals.errors
+}
+
 #[derive(Default)]
 struct CheckTotals {
     lessons: usize,
@@ -53,26 +57,59 @@ struct CheckTotals {
 impl CheckTotals {
     fn path(&mut self, path: &str) {
         if path == "-" || !Path::new(path).is_dir() {
-            self.file(path);
-            return;
+            return self.add(CheckTotals::of_file(path));
         }
-        let mut found = FoundFiles::default();
-        if let Err(error) = found.look(Path::new(path), 0) {
-            self.refuse(vec![format!("{path}: this folder cannot be read: {error}")]);
-        }
+        let folder = Folder::Disk(path.into());
+        let found = match folder.list() {
+            Ok(found) => found,
+            Err(why) => {
+                return self.refuse(vec![format!("{path}: this folder cannot be read: {why}")]);
+            }
+        };
         if found.lessons.is_empty() {
             self.refuse(vec![format!("{path}: there is no lesson in this folder")]);
         }
-        for file in found.lessons {
-            self.file(&file);
+        for file in parallel::map(&found.lessons, |name| CheckTotals::of_file(&folder.shown(name)))
+        {
+            self.add(file);
         }
         if let [first, more @ ..] = found.others.as_slice() {
+            let first = folder.shown(first);
             let more =
                 if more.is_empty() { String::new() } else { format!(" and {} more", more.len()) };
             self.say(&format!(
                 "{first}{more}: skipped because lesson files end in .md (no failure)"
             ));
         }
+    }
+
+    fn of_file(file: &str) -> CheckTotals {
+        let mut totals = CheckTotals::default();
+        totals.file(file);
+        totals
+    }
+
+    fn add(&mut self, mut more: CheckTotals) {
+        for (id, edition, file) in &more.seen {
+            let twin = self
+                .seen
+                .iter()
+                .find(|seen| (&seen.0, seen.1) == (id, *edition) && seen.2 != *file);
+            if let Some((.., other)) = twin {
+                let message = format!(
+                    "{file}:1:1: found the id `{id}` of {other} again, expected another id, another `edition` or one of the files"
+                );
+                self.failed += 1;
+                self.refuse(vec![message]);
+            }
+        }
+        self.lessons += more.lessons;
+        self.passed += more.passed;
+        self.failed += more.failed;
+        self.unreadable |= more.unreadable;
+        self.out += &more.out;
+        self.errors.append(&mut more.errors);
+        self.seen.append(&mut more.seen);
     }
 
     fn say(&mut self, line: &str) {
@@ -107,17 +144,6 @@ impl CheckTotals {
     }
 
     fn lesson(&mut self, file: &str, lesson: &Lesson) {
-        let twin = self.seen.iter().find(|(id, edition, other)| {
-            *id == lesson.id && *edition == lesson.edition && other != file
-        });
-        if let Some((.., other)) = twin {
-            let message = format!(
-                "{file}:1:1: found the id `{}` of {other} again, expected another id, another `edition` or one of the files",
-                lesson.id
-            );
-            self.failed += 1;
-            self.refuse(vec![message]);
-        }
         self.seen.push((lesson.id.clone(), lesson.edition, file.into()));
         let mut checked = lesson::check(lesson);
         check_real_servers(lesson, &mut checked);
@@ -170,41 +196,5 @@ fn check_real_servers(lesson: &Lesson, checked: &mut Checked) {
                 Err(what) => wrong(line.text.place, format!("not modelled: {what}")),
             }
         }
-    }
-}
-
-/// The files under a folder, sorted by name.
-#[derive(Default)]
-struct FoundFiles {
-    lessons: Vec<String>,
-    others: Vec<String>,
-}
-
-impl FoundFiles {
-    /// Scans a folder. Skips hidden files, the manual and the course file.
-    fn look(&mut self, folder: &Path, depth: usize) -> std::io::Result<()> {
-        let mut entries = Vec::new();
-        for entry in fs::read_dir(folder)? {
-            entries.push(entry?.path());
-        }
-        entries.sort();
-        for path in entries {
-            let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-            if name.starts_with('.') || name == "readme.md" || name == "course.toml" {
-                continue;
-            }
-            let file = path.display().to_string();
-            if path.is_dir() {
-                if depth < DEEPEST {
-                    self.look(&path, depth + 1)?;
-                }
-            // The Windows editor appends `.txt`, and Windows hides that extension.
-            } else if [".md", ".md.txt", ".markdown"].iter().any(|end| name.ends_with(end)) {
-                self.lessons.push(file);
-            } else {
-                self.others.push(file);
-            }
-        }
-        Ok(())
     }
 }

@@ -14,6 +14,8 @@ pub struct LessonArgs<'a> {
     pub variant: &'a str,
     /// Edits after the variant's own.
     pub edits: Vec<String>,
+    /// Whether the variant's own edits apply.
+    pub own_edits: bool,
     /// The seed that overrides the lesson's, if any.
     pub seed: Option<u64>,
 }
@@ -32,7 +34,15 @@ impl<'a> LessonArgs<'a> {
         };
         let wrong = |text| format!("Found `{text}` for --seed, expected a whole number.");
         let seed = args.one("--seed")?.map(|text| text.parse().map_err(|_| wrong(text)));
+        let own_edits = match args.one("--own-edits")? {
+            None | Some("keep") => true,
+            Some("drop") => false,
+            Some(word) => {
+                return Err(format!("Found `{word}` for --own-edits, expected keep or drop."));
+            }
+        };
         Ok(LessonArgs {
+            own_edits,
             file,
             variant: args.one("--variant")?.unwrap_or(BASE),
             edits: args.all("--edit").map(String::from).collect(),

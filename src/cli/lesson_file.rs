@@ -1,11 +1,20 @@
 //! Loads a lesson file for a command, and formats its errors.
 
+use std::path::Path;
+
+use super::built_in;
+use super::output::complain;
 use crate::lesson::{self, Draft, Lesson, Located};
+use crate::sim::meant;
 
 /// Loads the runnable part of a file, or of standard input for `-`. Errors have the form
 /// `file:line:column: …`.
 pub fn runnable(file: &str) -> Result<Lesson, Vec<String>> {
-    draft(file)?.runnable().map_err(|errors| located(file, &errors))
+    let draft = draft(file)?;
+    if let Some(difference) = &draft.difference {
+        complain(&format!("{file}: {difference}"));
+    }
+    draft.runnable().map_err(|errors| located(file, &errors))
 }
 
 /// Like `runnable`, but requires a complete lesson that the page can show.
@@ -23,9 +32,20 @@ pub fn published(file: &str) -> Result<Lesson, Vec<String>> {
     })
 }
 
-/// Loads a file that may be incomplete or invalid.
+/// Loads a file that may be incomplete or invalid. If no file has this name, a built-in lesson may.
 pub fn draft(file: &str) -> Result<Draft, Vec<String>> {
-    lesson::draft(file).map_err(|why| vec![format!("{file}: {why}")])
+    if file == "-" || file.contains(['/', '\\', '.']) || Path::new(file).is_file() {
+        return lesson::draft(file).map_err(|why| vec![format!("{file}: {why}")]);
+    }
+    let lessons = built_in::lessons();
+    let files = built_in::lesson_files(&lessons);
+    if let Some((_, found)) = files.iter().find(|(id, _)| id == lesson::id_of_stem(file)) {
+        return lessons.draft(found).map_err(|why| vec![why]);
+    }
+    lesson::draft(file).map_err(|why| {
+        let meant = meant(file, files.iter().map(|(id, _)| id.as_str()));
+        vec![format!("{file}: {why}, and `lockscope list` has no such lesson{meant}")]
+    })
 }
 
 /// Puts the file name before each error.

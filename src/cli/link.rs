@@ -14,7 +14,7 @@ pub const HELP: &str = "\
 lockscope link FILE [OPTION]...
 
 Prints the URL fragment, from `#` on, that opens a run of a lesson. The site must have the lesson.
-To add it, run `lockscope pack FILE > lessons/ID.json` in the site's folder.
+`lockscope build` makes such a site.
 
   --variant NAME    The variant to run. [base]
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.

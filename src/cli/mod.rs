@@ -8,17 +8,25 @@
 //! Results go to standard output. Errors go to standard error, in plain words.
 
 mod args;
+mod build;
+mod built_in;
 mod check;
 mod lesson_args;
 mod lesson_file;
 mod link;
+mod list;
+mod new;
 mod output;
 mod pack;
+mod progress;
 mod race;
 mod replay;
 mod run;
 mod schema;
 mod search;
+mod serve;
+mod site_source;
+mod sweep;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -33,8 +41,13 @@ struct Subcommand {
 }
 
 const COMMANDS: &[Subcommand] = &[
+    Subcommand { name: "serve", help: serve::HELP, run: serve::command },
+    Subcommand { name: "list", help: list::HELP, run: list::command },
+    Subcommand { name: "new", help: new::HELP, run: new::command },
+    Subcommand { name: "build", help: build::HELP, run: build::command },
     Subcommand { name: "run", help: run::HELP, run: run::command },
     Subcommand { name: "search", help: search::HELP, run: search::command },
+    Subcommand { name: "sweep", help: sweep::HELP, run: sweep::command },
     Subcommand { name: "race", help: race::HELP, run: race::command },
     Subcommand { name: "check", help: check::HELP, run: check::command },
     Subcommand { name: "replay", help: replay::HELP, run: replay::command },
@@ -46,28 +59,33 @@ const COMMANDS: &[Subcommand] = &[
 const HELP: &str = "\
 Lockscope shows why a distributed lock is not a mutex.
 
+lockscope serve [DIR]   Show the lessons in your browser: the built-in ones, or those of a folder.
+lockscope list          List the built-in lessons.
+lockscope new           Start a folder of your own lessons.
+lockscope build DIR     Make a site of a folder of lessons.
+
 lockscope run FILE      Run a lesson and print what happens.
 lockscope search FILE   Try every pause at every instruction, and say which do harm.
+lockscope sweep FILE    Vary a setting or a fault over thousands of runs.
 lockscope race FILE     Apply the same faults to several designs, and print a scoreboard.
 lockscope check PATH... Check lessons and run every assertion in them.
 lockscope replay FILE.. Compare the simulated servers with transcripts of real servers.
 lockscope link FILE     Print the address that shows a run.
 lockscope pack FILE     Print a lesson as the page fetches it.
 lockscope schema        Print the grammar of lessons and edits as JSON.
-lockscope help          Print this text.
+lockscope help [PAGE]   Print this text, or a page of the manual: own-lessons, writing, format,
+                        command-line, hosting, sweeps, model, verdict or upgrading.
 
 `lockscope run --help` says more about one command.
-FILE may be `-` for standard input. Files and edits are described in lessons/README.md.
+FILE may be the name of a built-in lesson, an exported run, or `-` for standard input.
 
 Exit code: 0 success; 1 a check or replay failed, or a search reached its goal;
            2 bad usage, unreadable input or a bad edit.
 ";
 
-/// Planned commands. They get their own error, so that users do not look for a typo.
-const PLANNED: [&str; 1] = ["sweep"];
-
-/// Carries out the command line of this process.
-pub fn main() -> ExitCode {
+/// Carries out the command line of this process. `bundle` is what the program carries.
+pub fn main(bundle: &'static [u8]) -> ExitCode {
+    built_in::BUNDLE.get_or_init(|| bundle);
     let arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     dispatch(&arguments).print()
 }
@@ -95,8 +113,21 @@ fn dispatch(arguments: &[OsString]) -> Report {
 fn help_of(name: &str) -> Report {
     match name {
         "help" | "--help" | "-h" => Report::done(HELP.into()),
-        _ => find(name).map_or_else(|| unknown(name), |command| Report::done(command.help.into())),
+        _ => {
+            let help = find(name).map(|command| command.help.into()).or_else(|| manual_page(name));
+            help.map_or_else(|| unknown(name), Report::done)
+        }
     }
+}
+
+fn manual_page(name: &str) -> Option<String> {
+    let text = match name {
+        "writing" => built_in::lessons().text("README.md"),
+        "format" => built_in::docs().text("lesson-format.md"),
+        _ if name.contains(['/', '\\']) => return None,
+        _ => built_in::docs().text(&format!("{name}.md")),
+    };
+    text.ok().flatten()
 }
 
 fn find(name: &str) -> Option<&'static Subcommand> {
@@ -104,9 +135,6 @@ fn find(name: &str) -> Option<&'static Subcommand> {
 }
 
 fn unknown(name: &str) -> Report {
-    if PLANNED.contains(&name) {
-        return Report::usage(format!("`lockscope {name}` is not implemented."));
-    }
     let names = COMMANDS.iter().map(|command| command.name).chain(["help"]);
     let known = crate::sim::instead(name, "commands", names);
     Report::usage(format!("There is no command `{name}`{known}"))

@@ -1,5 +1,6 @@
 //! A command's output and exit code, and how they reach the terminal.
 
+use std::fmt::Display;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
@@ -28,36 +29,38 @@ impl Report {
         Report::refused(vec![message.into(), "Try `lockscope help`.".into()])
     }
 
+    /// Prints an output that is too large to keep, and returns the report of that.
+    pub fn streamed(out: &dyn Display) -> Report {
+        match print(out) {
+            Ok(()) => Report::default(),
+            Err(error) => Report::refused(vec![format!("The output cannot be written: {error}.")]),
+        }
+    }
+
     /// Prints the report and returns its exit code.
     pub fn print(&self) -> ExitCode {
         // Print errors first, so that the summary stays last when both streams are merged.
-        for error in &self.errors {
-            let words = clean(error);
-            let words = words.split(' ').map(|word| beginning(word, LONGEST_WORD));
-            complain(&words.collect::<Vec<_>>().join(" "));
-        }
-        match print(&self.out) {
-            Ok(()) => ExitCode::from(self.code),
-            Err(error) => {
-                complain(&format!("The output cannot be written: {error}."));
-                ExitCode::from(2)
-            }
-        }
+        self.errors.iter().for_each(|error| complain(error));
+        let printed = Report::streamed(&self.out);
+        printed.errors.iter().for_each(|error| complain(error));
+        ExitCode::from(self.code.max(printed.code))
     }
 }
 
 /// Prints to standard output. A broken pipe is not an error.
-fn print(out: &str) -> io::Result<()> {
-    let mut stdout = io::stdout().lock();
-    match stdout.write_all(out.as_bytes()).and_then(|()| stdout.flush()) {
+fn print(out: &dyn Display) -> io::Result<()> {
+    let mut stdout = io::BufWriter::new(io::stdout().lock());
+    match write!(stdout, "{out}").and_then(|()| stdout.flush()) {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
         result => result,
     }
 }
 
 /// Prints to standard error. Write failures are ignored, because no channel is left to report them.
-fn complain(line: &str) {
-    let _ = writeln!(io::stderr(), "{line}");
+pub fn complain(line: &str) {
+    let line = clean(line);
+    let words: Vec<_> = line.split(' ').map(|word| beginning(word, LONGEST_WORD)).collect();
+    let _ = writeln!(io::stderr(), "{}", words.join(" "));
 }
 
 /// The maximum word length in an error message. Arguments and files may contain longer words.

@@ -12,7 +12,8 @@ use crate::{diagram, narrate};
 pub const HELP: &str = "\
 lockscope run FILE [OPTION]...
 
-Runs a variant of a lesson, judges it and prints it.
+Runs a variant of a lesson, judges it and prints it. FILE may also be a name from `lockscope list`,
+or a run that was exported as JSON.
 
   --variant NAME    The variant to run. [base]
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
@@ -41,7 +42,6 @@ pub fn command(arguments: &[&str]) -> Report {
 /// The parsed arguments.
 struct RunOptions<'a> {
     lesson_args: LessonArgs<'a>,
-    own_edits: bool,
     until: Option<&'a str>,
     /// The output format. `None` selects the log with repetitions folded.
     format: Option<&'a str>,
@@ -57,20 +57,13 @@ fn parse<'a>(arguments: &[&'a str]) -> Result<RunOptions<'a>, String> {
         let known = list(FORMATS);
         return Err(format!("There is no format `{format}`; the formats are {known}."));
     }
-    let own_edits = match args.one("--own-edits")? {
-        None | Some("keep") => true,
-        Some("drop") => false,
-        Some(word) => {
-            return Err(format!("Found `{word}` for --own-edits, expected keep or drop."));
-        }
-    };
     let until = args.one("--until")?;
     if let Some(text) = until
         && Micros::parse(text).is_none()
     {
         return Err(format!("Found `{text}` for --until, expected {}.", Micros::wanted(text)));
     }
-    Ok(RunOptions { lesson_args, own_edits, until, format, why: args.one("--why")? })
+    Ok(RunOptions { lesson_args, until, format, why: args.one("--why")? })
 }
 
 fn carry_out(options: &RunOptions<'_>) -> Report {
@@ -82,7 +75,7 @@ fn carry_out(options: &RunOptions<'_>) -> Report {
     if let Some(until) = options.until {
         lesson.scenario.until = until.into();
     }
-    if !options.own_edits {
+    if !lesson_args.own_edits {
         lesson.variants.iter_mut().for_each(|v| v.edits.clear());
     }
     match lesson.compile(lesson_args.variant, &lesson_args.edits) {
@@ -103,7 +96,7 @@ fn carry_out(options: &RunOptions<'_>) -> Report {
 fn printed(run: &Run, format: Option<&str>) -> Report {
     let Some(format) = format else { return Report::done(narrate::folded_log(run)) };
     let out = match format {
-        "json" => format!("{:#}\n", narrate::json(run)),
+        "json" => return Report::streamed(&narrate::json(run)),
         "mermaid" => narrate::mermaid(run),
         "svg" => diagram::svg(run, &diagram::layout(run, &diagram::Layout::default())),
         "markdown" => narrate::markdown(run),

@@ -3,17 +3,17 @@
 mod crash_points;
 mod options;
 
-use std::io::{IsTerminal, Write};
-use std::time::{Duration, Instant};
+use std::ops::ControlFlow;
 
 use super::output::{Report, clean};
+use super::progress::Progress;
 use crate::json::Json;
 use crate::judge::Verdict;
 use crate::lesson::Lesson;
-use crate::narrate;
 use crate::run::{self, ScenarioError};
 use crate::search::{CheckResult, ExhaustiveSearch, MOST_WORK};
 use crate::systems::Registry;
+use crate::{narrate, parallel};
 use options::{SearchOptions, parse, replay};
 
 /// The text for `--help`.
@@ -24,7 +24,8 @@ Tries every placement of one pause in a variant of a lesson. The search pauses e
 instruction, with one pause length per possible order of events. It counts the harm under each resource
 check. It leaves out the variant's own edits that stop a process.
 The search prints its bounds: at most 400 instructions, 100,000,000 events to find the pauses, and as
-many events to try them. It reports progress on standard error. Ctrl+C stops it.
+many events to try them. Past that, it tries two fixed lengths for each instruction, and says so.
+It uses all cores, and reports progress on standard error. Ctrl+C stops it.
 
   --variant NAME    The variant. [base]
   --edit \"EDIT\"     One more edit, after the variant's own; may be repeated.
@@ -60,17 +61,6 @@ fn carry_out(options: &SearchOptions<'_>) -> Report {
         return report.unwrap_or_else(|errors| options.lesson_args.refused(&lesson, &errors));
     }
     match searched(&lesson, options) {
-        // The search tried nothing, so there is no result.
-        Ok(search) if search.exhausted && search.places.is_empty() => {
-            let mut said = narrate::bounds(&search);
-            said.truncate(1);
-            let shorter = "Use fewer repetitions, equal clock rates, or an earlier `until`.";
-            Report::refused(vec![format!(
-                "{}: {} {shorter}",
-                options.lesson_args.file,
-                said.concat()
-            )])
-        }
         Ok(search) => {
             let own = search.rows.get(search.own);
             let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
@@ -89,55 +79,39 @@ fn searched(
     lesson: &Lesson,
     options: &SearchOptions<'_>,
 ) -> Result<ExhaustiveSearch, Vec<ScenarioError>> {
-    // Compiling first reports a bad variant name or a bad edit.
-    let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
-    let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
-    let registry = Registry::standard();
-    let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
-    let mut search = ExhaustiveSearch::new(&compile, &edits, options.goal)?;
-    search.most = MOST_HERE;
-    let mut meter = Meter::new();
-    while search.step() {
-        meter.show(&search);
-    }
-    meter.clear();
+    let prepare = || {
+        // Compiling first reports a bad variant name or a bad edit.
+        let given = lesson.compile(options.lesson_args.variant, &options.lesson_args.edits)?;
+        let edits: Vec<String> = given.edits.iter().map(ToString::to_string).collect();
+        let registry = Registry::standard();
+        let compile = |edits: &[String]| run::compile(&given.scenario, edits, &registry);
+        let mut search = ExhaustiveSearch::new(&compile, &edits, options.goal)?;
+        search.most = MOST_HERE;
+        Ok::<_, Vec<ScenarioError>>(search)
+    };
+    let (mut search, mut progress) = (prepare()?, Progress::new());
+    search.judge_baselines();
+    let until = |is_over| if is_over { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
+    let scanner = || {
+        let mut own = prepare().ok();
+        move |place| own.as_mut()?.scan_place(place)
+    };
+    parallel::in_order(search.places.len(), scanner, |scanned| {
+        search.add_place(scanned);
+        progress.show(search.counted_places(), search.places.len(), "instructions examined");
+        until(search.counted())
+    });
+    let schedules = &search.schedules.clone();
+    let trier = || {
+        let mut own = prepare().ok();
+        move |index: usize| Some(own.as_mut()?.try_schedule(schedules[index]))
+    };
+    parallel::in_order(schedules.len(), trier, |tried| {
+        tried.into_iter().for_each(|tried| search.add_tried(tried));
+        progress.show(search.tried, schedules.len(), "pauses tried");
+        until(search.is_done())
+    });
     Ok(search)
-}
-
-/// Reports search progress on standard error. A terminal gets updates in place. Other outputs get
-/// an occasional line once the search takes long.
-struct Meter {
-    terminal: bool,
-    said: Instant,
-    lines: u32,
-}
-
-impl Meter {
-    fn new() -> Meter {
-        Meter { terminal: std::io::stderr().is_terminal(), said: Instant::now(), lines: 0 }
-    }
-
-    fn show(&mut self, search: &ExhaustiveSearch) {
-        let every = if self.terminal { 200 } else { 10_000 };
-        if self.said.elapsed() < Duration::from_millis(every) {
-            return;
-        }
-        let words = if search.counted() {
-            format!("{} of {} pauses tried", search.tried, search.schedules.len())
-        } else {
-            format!("{} of {} instructions examined", search.counted_places(), search.places.len())
-        };
-        let line = if self.terminal { format!("\r\x1b[K{words}") } else { format!("{words}\n") };
-        // A failed progress write must not stop the search.
-        let _ = std::io::stderr().write_all(line.as_bytes());
-        (self.said, self.lines) = (Instant::now(), self.lines + 1);
-    }
-
-    fn clear(&self) {
-        if self.terminal && self.lines > 0 {
-            let _ = std::io::stderr().write_all(b"\r\x1b[K");
-        }
-    }
 }
 
 fn text(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> String {
@@ -184,6 +158,7 @@ fn json(options: &SearchOptions<'_>, search: &ExhaustiveSearch) -> Json {
         ("instructions", some((search.places.len() as u64).into())),
         ("schedules", some((search.schedules.len() as u64).into())),
         ("untried_instructions", some((search.untried_places as u64).into())),
+        ("sampled_instructions", some((search.sampled_places as u64).into())),
         ("untried_schedules", some((search.untried_schedules as u64).into())),
         ("runs", some(search.runs.into())),
         ("checks", some(rows)),

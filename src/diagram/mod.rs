@@ -18,6 +18,7 @@
 //! | how a mark looks | `paint/shapes.rs`, `paint/arrows.rs`, `paint/icons.rs` |
 //! | how a mark is explained | `paint/legend.rs` |
 
+mod chart;
 mod hit_test;
 mod layout;
 mod paint;
@@ -29,6 +30,7 @@ mod story;
 mod text_width;
 mod topology;
 
+pub use chart::{chart, charts_svg};
 pub use hit_test::hit;
 pub use layout::time_axis::Frozen;
 pub use layout::{layout, layout_both, layout_frozen};

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::lesson::Lesson;
+use crate::lesson::{self, Lesson};
 
 /// How the start page presents the lessons. The default lists them all under one heading.
 #[derive(Default, Debug, Deserialize)]
@@ -10,6 +10,13 @@ use crate::lesson::Lesson;
 pub struct Course {
     /// The site's public address. Most link previews need it to find their picture.
     pub address: Option<String>,
+    /// The start page's heading, in place of Lockscope's.
+    pub title: Option<String>,
+    /// The sentence under the heading.
+    pub lead: Option<String>,
+    /// Whether the site also has the lessons, cases and tools of Lockscope.
+    pub built_in_lessons: bool,
+    pub(super) links: Vec<OwnLink>,
     pub(super) start: Option<Start>,
     pub(super) groups: Vec<Group>,
     pub(super) paths: Vec<LearningPath>,
@@ -36,6 +43,14 @@ impl Tool {
             Tool::Sandbox => "lessons/sandbox.html",
         }
     }
+}
+
+/// A link below the start page's heading.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct OwnLink {
+    pub title: String,
+    pub url: String,
 }
 
 /// The lesson that a first visit offers, and the words that offer it.
@@ -81,7 +96,15 @@ pub(super) struct LearningPath {
 impl Course {
     /// Parses the text of a course file.
     pub fn parse(text: &str) -> Result<Course, String> {
-        let course: Course = toml::from_str(text).map_err(|error| error.to_string())?;
+        let course: Course =
+            toml::from_str(&lesson::plain_toml(text)).map_err(|error| error.to_string())?;
+        let is_known =
+            |url: &str| ["https://", "http://", "mailto:"].iter().any(|s| url.starts_with(s));
+        if let Some(OwnLink { url, .. }) = course.links.iter().find(|link| !is_known(&link.url)) {
+            return Err(format!(
+                "found the link `{url}`, expected one with `https://` or `mailto:`"
+            ));
+        }
         if let Some(address) = course.address.as_ref().filter(|a| !a.starts_with("http")) {
             return Err(format!("found the address `{address}`, expected one with `https://`"));
         }
@@ -96,6 +119,23 @@ impl Course {
             }
         }
         Ok(course)
+    }
+
+    /// Gives a course without groups those of another one, after a group of all other lessons.
+    pub fn borrow_groups(&mut self, other: Course, lessons: &[Lesson]) {
+        if !self.groups.is_empty() {
+            return;
+        }
+        let ids = lessons.iter().map(|lesson| lesson.id.clone());
+        let own = ids.filter(|id| other.groups.iter().all(|group| !group.lessons.contains(id)));
+        let title = "This course".into();
+        self.groups.push(Group {
+            title,
+            lessons: own.collect(),
+            tools: Vec::new(),
+            optional: false,
+        });
+        self.groups.extend(other.groups);
     }
 
     /// The ids that name none of `lessons`, sorted. The start page leaves them out.

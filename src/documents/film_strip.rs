@@ -1,6 +1,7 @@
 //! The film strip: a captioned diagram crop for each key moment of a run.
 
 use super::prose::{Prose, address, plain, run_link, said, tag};
+use super::sweep::charts;
 use crate::diagram::{Element, Picture, Still, still};
 use crate::lesson::{Beat, Block, Lesson};
 use crate::narrate;
@@ -10,6 +11,7 @@ use crate::sim::{EventId, Micros, What, sort};
 
 const NOTHING_DONE: &str = "none.";
 pub(super) const LOG: &str = "What happened";
+const MOVE_THE_PIN: &str = "Move the pin in the simulation";
 const TIME: &str = "Time";
 /// The word between the two ends of a time range.
 const UNTIL: &str = "to";
@@ -82,7 +84,10 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
     let items = frames.iter().enumerate().map(|(index, frame)| {
         let at = run.record.events.get(frame.event.0 as usize).map_or(run.end, |e| e.at);
         let shown = begun(run, frame.event).filter(|_| at == Micros::ZERO).unwrap_or(at);
-        let image = still(run, picture, &window(picture, before, shown, frame.event));
+        let sweep = frame.beat.and_then(|beat| prose.lesson.sweep_of(beat));
+        let charts = sweep.and_then(|sweep| charts(prose.lesson, sweep, WIDTH));
+        let image = charts
+            .unwrap_or_else(|| still(run, picture, &window(picture, before, shown, frame.event)));
         before = at;
         let mut moment = narrate::moment(at);
         if shown > at {
@@ -134,8 +139,9 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
         part: Some(beat.id.clone()),
         ..run_link(prose.lesson, &beat.variant)
     };
-    let link =
-        said("a", "", see_moment(&narrate::moment(at))).with("href", address(prose.lesson, to));
+    let words =
+        if beat.sweep.is_some() { MOVE_THE_PIN.into() } else { see_moment(&narrate::moment(at)) };
+    let link = said("a", "", words).with("href", address(prose.lesson, to));
     Some(tag("p", "quiet screen needs-program", [link]))
 }
 

@@ -32,6 +32,7 @@ pub mod scoreboard;
 mod start_page;
 #[cfg(not(target_arch = "wasm32"))]
 mod static_page;
+mod sweep;
 #[cfg(not(target_arch = "wasm32"))]
 mod teacher;
 #[cfg(not(target_arch = "wasm32"))]
@@ -55,8 +56,9 @@ pub use read_and_print::lesson_page;
 pub use real_server::shell_lines;
 pub use scenes::{PrintedRun, heading};
 #[cfg(not(target_arch = "wasm32"))]
-pub use start_page::start_page;
+pub use start_page::{navigation, start_page};
 #[cfg(not(target_arch = "wasm32"))]
 pub use static_page::{BUILD_TAGS, Shell};
+pub use sweep::sweep_table;
 #[cfg(not(target_arch = "wasm32"))]
 pub use teacher::{teacher, teacher_page};

@@ -32,6 +32,18 @@ pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String
     views.iter().map(html).collect()
 }
 
+/// The HTML of the links in the start page's header.
+pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
+    let links = [
+        (true, "Lessons", "#/"),
+        (lessons.iter().any(|lesson| lesson.report.is_some()), "Reported", "#/cases"),
+        (tools.contains(&Tool::Sandbox), "Sandbox", Tool::Sandbox.page()),
+        (true, "Teachers", "#/teachers"),
+    ];
+    let links = links.iter().filter(|(is_there, ..)| *is_there);
+    links.map(|(_, words, to)| html(&said("a", "", *words).with("href", to))).collect()
+}
+
 fn lessons_view(
     course: &Course,
     paths: &[&LearningPath],
@@ -79,7 +91,11 @@ fn hero(course: &Course, lessons: &[&Lesson]) -> Element {
     let button = button.map(|(lesson, text)| {
         Element { text, ..lesson_link(lesson, false) }.with("class", "start-button")
     });
-    tag("div", "hero", [heading(TITLE, lead)]).holding(button)
+    let links = course.links.iter().map(|link| said("a", "", &link.title).with("href", &link.url));
+    let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
+    let (title, own_lead) = (course.title.as_deref(), course.lead.as_deref());
+    let heading = heading(title.unwrap_or(TITLE), own_lead.unwrap_or(lead));
+    tag("div", "hero", [heading]).holding(button).holding(links)
 }
 
 fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> Element {

@@ -494,7 +494,7 @@ fn pauses_do_harm(harmful: usize, tried: usize, run: &Run) -> Result<(), String>
     let mut search =
         ExhaustiveSearch::new(&compile, &edits, SearchGoal::Harm).map_err(|e| cannot_start(&e))?;
     search.finish();
-    if search.exhausted || search.untried_places + search.untried_schedules > 0 {
+    if !search.is_exhaustive() {
         return Err(format!("the search reached its limit after {} pauses", search.tried));
     }
     let found = search.rows[search.own].harmful;

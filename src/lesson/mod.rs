@@ -21,6 +21,8 @@ mod position;
 mod race;
 mod restriction;
 mod standings;
+mod sweep;
+mod sweep_plan;
 mod text;
 mod unmet;
 
@@ -31,8 +33,8 @@ pub use edition::earlier_stem;
 pub use exercise::{Answer, LessonTask, Level, Predict, Recall, TaskStep};
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
-    Checked, Draft, Located, ReadError, check, draft, pack, parse, read, read_for_page, schema,
-    schema_of,
+    Checked, Draft, Located, ReadError, check, draft, draft_of_bytes, id_of_stem, pack, parse,
+    plain_toml, read, read_for_page, schema, schema_of,
 };
 pub use misconception::{MISCONCEPTIONS, misconception};
 pub use model::{
@@ -43,5 +45,6 @@ pub use packed::unpack;
 pub use position::{SourcePosition, SourceText};
 pub use race::{FaultScript, RACE_VIEW, Race};
 pub use standings::{Finish, RaceSearch, SkippedFault, Standing, Standings};
+pub use sweep::{Sweep, SweepLine};
 pub use text::{Block, Inline, LinkTarget};
 pub use unmet::unmet;

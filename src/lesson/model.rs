@@ -6,6 +6,7 @@ use super::debate::{DebatePoint, Pin, Ruling};
 use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
 use super::race::Race;
+use super::sweep::Sweep;
 use super::text::{Block, LinkTarget};
 use crate::judge::Verdict;
 use crate::run::{self, ClientSpec, Compiled, ResourceSpec, Scenario, ScenarioError};
@@ -80,6 +81,9 @@ pub struct Lesson {
     /// Designs that face the same faults side by side. The page opens on the race.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub race: Option<Race>,
+    /// Charts of many runs, which parts show.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub sweeps: Vec<Sweep>,
     /// Sources for the claims that no run can demonstrate.
     #[serde(default)]
     pub evidence: Vec<Evidence>,
@@ -262,6 +266,9 @@ pub struct Beat {
     /// What the learner does before the story goes on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub deed: Option<Deed>,
+    /// The id of a sweep whose chart stands in place of the run's picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sweep: Option<String>,
     /// Whether the beat stands below `# Go deeper`, outside the story.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub deeper: bool,
@@ -411,6 +418,44 @@ impl Variant {
 }
 
 impl Lesson {
+    /// A lesson without words, whose only run is this scenario.
+    pub fn of_scenario(scenario: Scenario) -> Lesson {
+        Lesson {
+            id: String::new(),
+            edition: first_edition(),
+            newest_edition: None,
+            next: None,
+            number: None,
+            title: String::new(),
+            minutes: 0,
+            class: Class::Correctness,
+            covers: Vec::new(),
+            faults: Vec::new(),
+            hook: String::new(),
+            ask: None,
+            say: String::new(),
+            scenario,
+            variants: vec![Variant::plain(BASE, String::new())],
+            defences: Vec::new(),
+            predictions: Vec::new(),
+            recall: Vec::new(),
+            tasks: Vec::new(),
+            cards: Vec::new(),
+            debate: Vec::new(),
+            rulings: Vec::new(),
+            pin: None,
+            race: None,
+            sweeps: Vec::new(),
+            evidence: Vec::new(),
+            machines: Vec::new(),
+            report: None,
+            teach: Teach::default(),
+            intro: Vec::new(),
+            beats: Vec::new(),
+            remember: Vec::new(),
+        }
+    }
+
     /// The beats of the story, without those below `# Go deeper`.
     pub fn story(&self) -> &[Beat] {
         &self.beats[..self.beats.partition_point(|beat| !beat.deeper)]

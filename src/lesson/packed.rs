@@ -11,6 +11,7 @@ use super::model::{
 };
 use super::position::{SourcePosition, SourceText};
 use super::race::{FaultScript, Race};
+use super::sweep::{Sweep, SweepLine};
 use super::text::{Block, Inline, LinkTarget};
 use crate::json::Json;
 use crate::run::link::FIRST_EDITION;
@@ -217,12 +218,12 @@ packed! {
     Lesson {
         id, number, title, minutes, class, covers, faults, hook, say, scenario, variants, defences, predictions, recall, tasks,
         cards, debate, rulings = "verdict", pin, evidence, machines, report, teach, intro, beats,
-        edition: FIRST_EDITION, newest_edition, next, ask, remember, race,
+        edition: FIRST_EDITION, newest_edition, next, ask, remember, race, sweeps,
     }
     NextLesson { id, title }
     Variant { name, title, system, locks, resources, tables, settings, clients, cells, labels, invariant, gateway, edits, expect, shows, at }
     Defence { title, edit }
-    Beat { id, title, at, variant, blocks, deed, deeper }
+    Beat { id, title, at, variant, blocks, deed, sweep, deeper }
     Deed { variant, button, goal, hint }
     Predict { id, question, at, variant, answers, shown, look, why }
     Answer { text, when, misconception, why }
@@ -235,6 +236,8 @@ packed! {
     Ruling { when, correctness, efficiency, says }
     Race { designs, cell, expected, scripts }
     FaultScript { id, title, shows, edits, correct }
+    Sweep { id, label, vary, runs, until, lines, limits, draws, draw_label, says }
+    SweepLine { title, variant, edits, figures }
     Pin { label, attacks, needs }
     Evidence { id, kind, says, place = "where" }
     RealServer { title, needs, lines }

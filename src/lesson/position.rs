@@ -20,7 +20,7 @@ impl fmt::Display for SourcePosition {
 }
 
 /// A line of source text that is parsed later, such as an edit or an assertion.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SourceText {
     /// The text as written.

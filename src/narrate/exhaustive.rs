@@ -40,15 +40,19 @@ pub fn bounds(search: &ExhaustiveSearch) -> Vec<String> {
     if search.untried_places > 0 {
         let left = search.untried_places;
         let s = if left == 1 { "" } else { "s" };
-        let why = if search.exhausted { worked(search) } else { " because the run is long".into() };
-        said.push(format!("The search skips the last {left} instruction{s}{why}."));
+        said.push(format!(
+            "The search skips the last {left} instruction{s} because the run is long."
+        ));
+    }
+    if search.sampled_places > 0 {
+        said.insert(0, partial(search));
     }
     if search.untried_schedules > 0 {
         let left = search.untried_schedules;
         let s = if left == 1 { "" } else { "s" };
         said.push(format!("The search skips the last {left} schedule{s}{}.", worked(search)));
     }
-    if search.counted() {
+    if search.counted() && search.sampled_places == 0 {
         said.push(how_long_it_is(search));
     }
     if let Some(period) = search.period {
@@ -81,6 +85,22 @@ pub fn bounds(search: &ExhaustiveSearch) -> Vec<String> {
     said
 }
 
+fn partial(search: &ExhaustiveSearch) -> String {
+    let [short, long] = search.sample_lengths().map(span);
+    let (which, others) = match search.places.len() - search.sampled_places {
+        0 => ("each instruction".into(), String::new()),
+        exact => (
+            format!("the last {} instructions", search.sampled_places),
+            format!(" For the first {exact}, it tries every order of events."),
+        ),
+    };
+    format!(
+        "This answer is partial, because finding every order of events would exceed the budget of {} \
+         events. Before {which}, the search tries only pauses of {short} and {long}.{others}",
+        thousands(search.most)
+    )
+}
+
 /// The clause that explains why a search stopped early.
 fn worked(search: &ExhaustiveSearch) -> String {
     format!(" because it stops after {} events", thousands(search.most))
@@ -92,13 +112,9 @@ fn where_it_begins(search: &ExhaustiveSearch) -> String {
         (count > 0)
             .then(|| format!("{count} in {}", with_article(&search.names.node(client).label)))
     });
-    let (clients, count) = (and(&clients.collect::<Vec<_>>()), search.places.len());
-    if count == 0 && search.exhausted {
-        return format!(
-            "The search is too large because the first instruction alone needs over {} events.",
-            thousands(search.most)
-        );
-    }
+    let (clients, count): (Vec<_>, _) = (clients.collect(), search.places.len());
+    let clients =
+        if clients.len() > 6 { format!("in {} clients", clients.len()) } else { and(&clients) };
     if count == 0 {
         return "No client executes an instruction, so there is nothing to pause.".into();
     }

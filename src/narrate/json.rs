@@ -1,5 +1,7 @@
 //! Exports a run as JSON, schema version 1.
 
+use std::fmt;
+
 use super::sentence::sentence;
 use crate::json::Json;
 use crate::judge::{Seat, Testimony};
@@ -7,30 +9,65 @@ use crate::run::{ClientSpec, ResourceSpec, Run, Scenario, event};
 use crate::sim::{Discard, EventId, Micros, MsgId, ProcId, Table, What};
 
 /// Exports the run. New keys may be added, but existing keys must keep their meaning.
-pub fn json(run: &Run) -> Json {
-    let nodes = run.names().nodes.iter().map(|n| {
-        object([
-            ("id", n.id.as_str().into()),
-            ("kind", n.kind.word().into()),
-            ("label", n.label.as_str().into()),
-        ])
-    });
-    let clocks = wall_clocks(run).into_iter().enumerate();
-    let edits = run.compiled.edits.iter().map(|e| e.to_string().into());
-    object([
-        ("schema", 1_u64.into()),
-        ("scenario", scenario(&run.compiled.scenario)),
-        ("seed", run.compiled.plan.seed.into()),
-        ("edits", edits.collect()),
-        // The edits that never triggered.
-        ("unused_edits", unused(run).collect()),
-        ("nodes", nodes.collect()),
-        ("events", clocks.map(|(i, local)| event(run, EventId(i as u32), local)).collect()),
-        ("intervals", intervals(run)),
-        ("verdict", figures(run.judgement.verdict.figures())),
-        ("metrics", figures(run.judgement.metrics.figures())),
-        ("hash", format!("{:016x}", run.hash()).into()),
-    ])
+///
+/// The text is written event by event, so it needs no more memory for a longer run.
+pub fn json(run: &Run) -> impl fmt::Display {
+    fmt::from_fn(|out| {
+        let one = Field::One;
+        let nodes = run.names().nodes.iter().map(|n| {
+            object([
+                ("id", n.id.as_str().into()),
+                ("kind", n.kind.word().into()),
+                ("label", n.label.as_str().into()),
+            ])
+        });
+        let clocks = wall_clocks(run).enumerate();
+        let mut events = clocks.map(|(i, local)| event(run, EventId(i as u32), local));
+        let fields = [
+            // A reader tells an export from other files by this first key.
+            ("schema", one(1_u64.into())),
+            ("scenario", one(scenario(&run.compiled.scenario))),
+            ("seed", one(run.compiled.plan.seed.into())),
+            ("edits", one(run.compiled.edits.iter().map(|e| e.to_string().into()).collect())),
+            // The edits that never triggered.
+            ("unused_edits", one(unused(run).collect())),
+            ("nodes", one(nodes.collect())),
+            ("events", Field::Many(&mut events)),
+            ("intervals", Field::Many(&mut intervals(run))),
+            ("verdict", one(figures(run.judgement.verdict.figures()))),
+            ("metrics", one(figures(run.judgement.metrics.figures()))),
+            ("hash", one(format!("{:016x}", run.hash()).into())),
+        ];
+        write_object(out, fields)
+    })
+}
+
+/// A value of the export's outer object.
+enum Field<'i> {
+    One(Json),
+    /// A list that is never in memory as a whole.
+    Many(&'i mut dyn Iterator<Item = Json>),
+}
+
+fn write_object<'i>(
+    out: &mut fmt::Formatter<'_>,
+    fields: impl IntoIterator<Item = (&'static str, Field<'i>)>,
+) -> fmt::Result {
+    for (index, (name, field)) in fields.into_iter().enumerate() {
+        write!(out, "{}\n  \"{name}\": ", if index == 0 { '{' } else { ',' })?;
+        match field {
+            Field::One(value) => out.write_str(&value.indented(1))?,
+            Field::Many(values) => {
+                let mut before = '[';
+                for value in values {
+                    write!(out, "{before}\n    {}", value.indented(2))?;
+                    before = ',';
+                }
+                out.write_str(if before == '[' { "[]" } else { "\n  ]" })?;
+            }
+        }
+    }
+    out.write_str("\n}\n")
 }
 
 fn object<const N: usize>(fields: [(&'static str, Json); N]) -> Json {
@@ -49,18 +86,23 @@ fn texts(list: &[String]) -> Json {
     list.iter().map(|text| text.as_str().into()).collect()
 }
 
-fn scenario(scenario: &Scenario) -> Json {
-    object([
-        ("system", scenario.system.as_str().into()),
-        ("until", scenario.until.as_str().into()),
-        ("seed", scenario.seed.into()),
-        ("settings", table(&scenario.settings, |s| s.as_str().into())),
-        ("locks", texts(&scenario.locks)),
-        ("cells", table(&scenario.cells, |c| (*c).into())),
-        ("resources", table(&scenario.resources, resource)),
-        ("gateway", scenario.gateway.into()),
-        ("invariant", scenario.invariant.clone().into()),
-        ("clients", table(&scenario.clients, client)),
+/// A scenario, in the form that its `Deserialize` reads.
+pub fn scenario(scenario: &Scenario) -> Json {
+    let Scenario { tables, labels, .. } = scenario;
+    Json::object([
+        ("system", Some(scenario.system.as_str().into())),
+        ("until", Some(scenario.until.as_str().into())),
+        ("seed", Some(scenario.seed.into())),
+        ("settings", Some(table(&scenario.settings, |s| s.as_str().into()))),
+        ("locks", Some(texts(&scenario.locks))),
+        ("cells", Some(table(&scenario.cells, |c| (*c).into()))),
+        ("tables", (!tables.is_empty()).then(|| table(tables, |columns| texts(columns)))),
+        ("resources", Some(table(&scenario.resources, resource))),
+        ("gateway", Some(scenario.gateway.into())),
+        ("invariant", Some(scenario.invariant.clone().into())),
+        ("labels", (!labels.is_empty()).then(|| table(labels, |label| label.as_str().into()))),
+        ("currency", scenario.currency.as_deref().map(Json::from)),
+        ("clients", Some(table(&scenario.clients, client))),
     ])
 }
 
@@ -88,22 +130,13 @@ fn unused(run: &Run) -> impl Iterator<Item = Json> {
 }
 
 /// The node's wall clock reading at each event, found by simulating the run again.
-fn wall_clocks(run: &Run) -> Vec<i64> {
-    let events = &run.record.events;
+fn wall_clocks(run: &Run) -> impl Iterator<Item = i64> {
     let mut world = run.compiled.world();
-    let mut shown = Vec::with_capacity(events.len());
-    loop {
-        let goes_on = world.step(&mut Discard);
+    run.record.events.iter().zip(0..).map(move |(event, id)| {
         // A clock changes in a step of its own, so that one reading holds for a whole step.
-        while let Some(event) =
-            events.get(shown.len()).filter(|_| shown.len() < world.events() as usize)
-        {
-            shown.push(world.clocks(event.node).wall.read(event.at).0);
-        }
-        if !goes_on {
-            return shown;
-        }
-    }
+        while world.events() <= id && world.step(&mut Discard) {}
+        world.clocks(event.node).wall.read(event.at).0
+    })
 }
 
 fn id(run: &Run, node: ProcId) -> &str {
@@ -206,7 +239,7 @@ fn message(run: &Run, msg: MsgId) -> Json {
     ])
 }
 
-fn intervals(run: &Run) -> Json {
+fn intervals(run: &Run) -> impl Iterator<Item = Json> {
     let names = run.names();
     let judged = run.judgement.intervals.iter().map(|i| {
         Json::object([
@@ -233,7 +266,7 @@ fn intervals(run: &Run) -> Json {
             ("open", to.is_none().into()),
         ])
     });
-    judged.chain(pauses).collect()
+    judged.chain(pauses)
 }
 
 /// Each node's pauses, with overlaps merged. A pause that outlasts the run has no end time.

@@ -6,7 +6,7 @@ import { ROOT } from "./lib.mjs";
 
 const OPTIONS = { cwd: ROOT, encoding: "utf8", maxBuffer: 1e8 };
 
-let binary = process.env.LOCKSCOPE_BIN;
+let built = process.env.LOCKSCOPE_BIN;
 
 /** Asks cargo once: a `cargo run` for each of hundreds of runs would cost more than the runs. */
 function build() {
@@ -15,10 +15,12 @@ function build() {
   return output.trim().split("\n").map((line) => JSON.parse(line).executable).find(Boolean);
 }
 
+/** The path of the program. */
+export const binary = () => (built ??= build());
+
 /** The command's JSON output. A failure is an error with `code`, `stdout` and `stderr`. */
 export async function lockscope(args, input) {
-  binary ??= build();
-  const finished = promisify(execFile)(binary, [...args, "--format", "json"], OPTIONS);
+  const finished = promisify(execFile)(binary(), [...args, "--format", "json"], OPTIONS);
   finished.child.stdin.end(input);
   return JSON.parse((await finished).stdout);
 }

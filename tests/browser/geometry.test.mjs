@@ -1,23 +1,26 @@
-// No result is off the screen: every slide of every lesson at three sizes, and of a third of the cases on a phone.
+// No result is off the screen: every slide of every lesson and of a third of the cases on a phone.
+// A window and a zoomed window take the lessons in turn.
 //
-// ALL_CASES=1 takes every case.
+// ALL_CASES=1 takes every lesson at each size, and every case.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { go, page } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
-const CASES = CASE_IDS.filter((_, index) => process.env.ALL_CASES || index % 3 === 0);
+const sample = (ids, every, first) => ids.filter((_, index) => process.env.ALL_CASES || index % every === first);
+const IDS = { window: sample(LESSON_IDS, 2, 0), zoomed: sample(LESSON_IDS, 2, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 3, 0)] };
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {
   const box = (selector) => document.querySelector(selector)?.getBoundingClientRect().toJSON();
   const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
-  const picture = { ...box("#stage"), top: box(".stage-head").bottom };
+  const picture = { ...box("#stage"), top: box(".stage-head")?.bottom };
   const within = (inner, outer) => inner.left >= outer.left - 1 && inner.right <= outer.right + 1
     && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
   const begun = Number(document.querySelector(".stage").dataset.step) > 0;
-  const needed = [["#main", screen], ["#verdict", screen], ["#stage", screen], ["#words h1", box("#words")]];
+  const result = box(".sweep") ? ["#sweep-pin", box("#stage")] : ["#verdict", screen];
+  const needed = [["#main", screen], result, ["#stage", screen], ["#words h1", box("#words")]];
   const ifThere = [[".news .switch", screen], [".ring > *", picture], [".answer.happened", box("#words")]];
   (begun ? needed : ifThere).push([".news-area", picture]);
   const lost = [...needed, ...ifThere.filter(([selector]) => box(selector))]
@@ -40,10 +43,10 @@ function firstSight() {
 }
 
 for (const [size, options] of Object.entries(SIZES)) {
-  test(`${size}: every lesson opens with little, and keeps its news in sight`, page(async ({ open }) => {
+  test(`${size}: a lesson opens with little, and keeps its news in sight`, page(async ({ open }) => {
     const tab = await openToday(open, "", { ...options, reducedMotion: "reduce" });
     const faults = [];
-    for (const id of size === "phone" ? [...LESSON_IDS, ...CASES] : LESSON_IDS) {
+    for (const id of IDS[size]) {
       await go(tab, storyAddress(id));
       const { controls, words } = await tab.evaluate(firstSight);
       if (controls > 12 || words > 90) faults.push(`${id} opens with ${controls} controls and ${words} words`);

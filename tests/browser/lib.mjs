@@ -74,7 +74,13 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${server.address().port}`;
-  const close = () => {
+  const close = async () => {
+    // Another server may get this port.
+    plainSites.delete(origin + SUB_PATH);
+    for (const spare of spareProfiles.filter(({ kind }) => kind.includes(origin + SUB_PATH))) {
+      spareProfiles.splice(spareProfiles.indexOf(spare), 1);
+      await spare.context.close();
+    }
     server.closeAllConnections();
     return new Promise((resolve) => server.close(resolve));
   };
@@ -132,18 +138,21 @@ const SANDBOX = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 const launchOptions = () => ({ executablePath: chromiumPath(), args: [...QUIET, ...LOCAL, ...SANDBOX], chromiumSandbox: SANDBOX.length === 0 });
 
 /** Starts a headless Chromium. */
-export const launch = () => chromium.launch(launchOptions());
+export const launch = (flags = []) => chromium.launch({ ...launchOptions(), args: [...launchOptions().args, ...flags] });
+
+// A test's page ends before optimised code repays its compilation. The main tests and the measurements keep all tiers.
+const THRIFTY = process.env.FL ? process.env.FL.split("|") : ["--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering --no-opt --no-maglev --single-threaded-gc", "--in-process-gpu"];
 
 /** Starts a headless Chromium that keeps its storage and caches in a folder. */
 export const launchWithProfile = (folder, options) => chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
 
 let shared;
 
-/** One browser and one server for all tests of a file; both end with the file. */
+/** One browser and one server for all tests of a process; both end with it. */
 function environment() {
   shared ??= (async () => {
     const server = await serveDist();
-    return { server, browser: await launch() };
+    return { server, browser: await launch(THRIFTY) };
   })();
   return shared;
 }

@@ -1,7 +1,7 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd]
+//     cargo xtask build && node tests/browser/measure.mjs [line | frames | long | crowd | sweep]
 
 import { DIST, TESTED, launch } from "./lib.mjs";
 import { compressingHost, slowDown } from "./slow_line.mjs";
@@ -58,6 +58,26 @@ async function slowly(site, address, secondsAtHome) {
   const [paint, pressed, works] = since.map((time) => time + (address.startsWith("#") ? origin - start : 0));
   await context.close();
   return { paint, pressed, works };
+}
+
+/** Runs in the page. Starts the form's sweep, and moves the pin every 200 ms. A move counts from when it is due to the next frame. */
+async function sweepWithPresses() {
+  const [start, presses] = [performance.now(), []];
+  const pause = (ms) => new Promise((next) => { setTimeout(next, ms); });
+  let ms;
+  new MutationObserver(() => { ms ??= document.querySelector(".sweep[data-measured]") ? performance.now() - start : undefined; })
+    .observe(document.querySelector("dialog"), { subtree: true, attributeFilter: ["data-measured"] });
+  document.querySelector(".sweep-form button").click();
+  while (!ms) {
+    const due = performance.now() + 200;
+    await pause(200);
+    const pin = document.querySelector("#sweep-pin");
+    pin.stepUp();
+    pin.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    await new Promise((next) => { requestAnimationFrame(next); });
+    presses.push(performance.now() - due);
+  }
+  return { ms, presses, words: document.querySelector(".sweep-progress").textContent };
 }
 
 /** Script time per frame in ms. Stops at the end of the lesson or after `most` ms. */
@@ -253,6 +273,31 @@ const parts = {
     const crowded = await frames(`${crowd.url}lessons/herd.html#run=fifty`, "1×", 20_000);
     told("playing them at 1×", crowded.times);
     crowd.close();
+  },
+
+  async sweep() {
+    const [site, today] = [await host(), await compressingHost(DIST)];
+    for (let round = 0; round < 5; round += 1) {
+      const context = await browser.newContext({ ...wide, serviceWorkers: "block" });
+      const tab = await context.newPage();
+      await tab.goto(`${site.url}lessons/lease-expiration.html#workbench=1&edits=pause+client-a+before+write%231+for+12s`);
+      await tab.getByRole("button", { name: "Sweep…" }).click();
+      await tab.locator(".sweep[data-measured]").waitFor();
+      await tab.getByLabel("Runs per value").fill("1000");
+      await tab.waitForTimeout(500);
+      const { ms, presses, words } = await tab.evaluate(sweepWithPresses);
+      console.log(`${words} ${Math.round(ms)} ms; ${presses.length} moves of the pin, the slowest drawn after ${Math.round(Math.max(...presses))} ms`);
+      await context.close();
+      const fresh = await browser.newPage({ ...wide, serviceWorkers: "block" });
+      await fresh.goto(`${today.url}lessons/choose-a-ttl.html#part=curves`);
+      await fresh.locator(".sweep").waitFor();
+      const start = Date.now();
+      await fresh.locator(".sweep[data-measured]").waitFor();
+      console.log(`  the TTL lesson's chart, with the workers' download and start: ${Date.now() - start} ms`);
+      await fresh.close();
+    }
+    site.close();
+    today.close();
   },
 };
 const wanted = process.argv.slice(2);

@@ -51,6 +51,14 @@ test("elsewhere the address asks for the file, and then opens its run", page(asy
   await shows(tab, SCENARIO, "--edit", "at 3s crash client-a");
 }));
 
+test("an exported run opens again", page(async ({ open }) => {
+  const exported = await lockscope(["run", `${LESSONS}/15-redlock.md`, "--seed", "9", "--edit", "at 1s crash redis-a"]);
+  const tab = await open(START);
+  await input(tab).setInputFiles({ name: "run.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(exported)) });
+  await tab.locator(`.stage[data-run-hash="${exported.hash}"]`).waitFor();
+  assert.equal(await tab.locator(".edition").innerText(), "From your file run.json.");
+}));
+
 test("a bad file gets the errors of the command line, as text", page(async ({ open }) => {
   const tab = await open(START);
   const wrong = SCENARIO.replace('"lease"', '"<b>lease</b>"');

@@ -226,7 +226,10 @@ fn check_reads_folders_and_sums_up_in_its_last_line() {
     assert!(said.err.contains("02-bad.md:15:12: "), "{}", said.err);
     let said = lockscope(&["check", "no-such-folder"], b"");
     assert_eq!(said.code, Some(2));
-    assert_eq!(said.err, "no-such-folder: there is no such file\n");
+    assert_eq!(
+        said.err,
+        "no-such-folder: there is no such file, and `lockscope list` has no such lesson\n"
+    );
     let said = lockscope(&["check"], b"");
     assert_eq!(said.code, Some(2));
 }
@@ -592,8 +595,17 @@ fn run_prints_every_format_and_the_learners_edit_changes_the_verdict() {
 fn bad_usage_is_answered_in_words_with_exit_2() {
     let cases: &[(&[&str], &str)] = &[
         (&[], "lockscope run FILE"),
-        (&["fly"], "There is no command `fly`; the commands are `run`"),
-        (&["sweep"], "not implemented"),
+        (&["fly"], "There is no command `fly`; the nearest commands are"),
+        (&["sweep", RACE], "Say what to vary"),
+        (
+            &["sweep", RACE, "--vary", "lease.ttl=1s..2s", "--measure", "harn"],
+            "did you mean `harm`",
+        ),
+        (&["run", "lease-expiraton"], "did you mean `lease-expiration`"),
+        (&["serve", RACE], "takes the folder that it is in"),
+        (&["serve", "--port", "web"], "expected a number"),
+        (&["build", "no-such-folder"], "`lockscope new` starts one"),
+        (&["new", "My Lesson.md"], "such as 02-late-payment.md"),
         (&["replay"], "takes the FILE of a transcript"),
         (&["link"], "takes one FILE"),
         (&["link", RACE, "--level", "hard"], "the levels are `help` and `challenge`"),
@@ -708,13 +720,80 @@ fn a_search_that_finds_nothing_says_so_by_its_exit_code_and_what_is_not_built_is
 fn help_names_what_is_built_and_nothing_else() {
     let help = lockscope(&["--help"], b"");
     assert_eq!((help.code, help.err.as_str()), (Some(0), ""));
-    for command in ["run", "search", "check", "replay", "link", "pack", "schema"] {
+    for command in "serve list new build run search sweep check replay link pack schema".split(' ')
+    {
         assert!(help.out.contains(&format!("lockscope {command}")), "{command}");
         assert_eq!(lockscope(&[command, "--help"], b"").code, Some(0));
         assert_eq!(lockscope(&["help", command], b"").code, Some(0));
     }
-    assert!(!help.out.contains("sweep"));
-    assert_eq!(lockscope(&["sweep", "--help"], b"").code, Some(2));
+    let pages = help.out.split_once("manual:").and_then(|(_, rest)| rest.split_once('.'));
+    for page in
+        pages.expect("it names them").0.split([',', ' ', '\n']).filter(|word| word.len() > 2)
+    {
+        assert!(lockscope(&["help", page], b"").out.starts_with("# "), "{page}");
+    }
+}
+
+#[test]
+fn a_listed_name_stands_for_its_file() {
+    let list = lockscope(&["list"], b"").out;
+    let names: Vec<_> =
+        list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).collect();
+    let all = [crate::support::lessons(), crate::support::cases()].concat();
+    assert_eq!(names, all.iter().map(|lesson| &lesson.id).collect::<Vec<_>>());
+    for (name, file) in [("herd", "lessons/13-herd.md"), ("evicted", "lessons/cases/evicted.md")] {
+        assert_eq!(lockscope(&["run", name], b"").out, lockscope(&["run", file], b"").out);
+    }
+    assert!(lockscope(&["list", "break-it"], b"").out.contains("\n  fixed "));
+}
+
+#[test]
+fn an_exported_run_is_read_again() {
+    let export = |arguments: &[&str], input: &[u8]| {
+        lockscope(&[&["run"], arguments, &["--format", "json"]].concat(), input)
+    };
+    // Tables, labels, and a file above the limit for lessons.
+    let large =
+        ["contention", "--variant", "twenty", "--seed", "4", "--edit", "at 1s crash client-01"];
+    for arguments in [&["postgresql"][..], &["outbox-skips-a-row"], &large] {
+        let first = export(arguments, b"").out;
+        let again = export(&["-"], first.as_bytes());
+        assert!(again.out == first && again.err.is_empty(), "{arguments:?}: {}", again.err);
+    }
+    let first = export(&[RACE, "--edit", "at 1s pause client-a for 12s"], b"").out;
+    // PowerShell redirects output into UTF-16.
+    let wide: Vec<u8> =
+        format!("\u{feff}{first}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_eq!(export(&["-"], &wide).out, first);
+    let edited = export(&["-"], first.replacen("for 12s", "for 2s", 1).as_bytes());
+    assert!(
+        edited.code == Some(0) && edited.err.contains("differs from the events"),
+        "{}",
+        edited.err
+    );
+    let cut = export(&["-"], &first.as_bytes()[..first.len() / 2]);
+    assert!(cut.code == Some(2) && cut.err.contains("export the run again"), "{}", cut.err);
+}
+
+#[test]
+fn a_sweep_has_the_same_rows_in_csv_and_json() {
+    let sweep = |format| {
+        let options = "--vary lease.ttl=5s,20s --runs 4 --measure harm,longest_wait --format";
+        let options: Vec<_> = options.split(' ').collect();
+        lockscope(&[&["sweep", "choose-a-ttl"], &options[..], &[format]].concat(), b"").out
+    };
+    let (csv, json) = (sweep("csv"), sweep("json"));
+    let json: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
+    let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    assert_eq!(rows.len(), 5);
+    for (index, row) in rows[1..].iter().enumerate() {
+        assert_eq!(
+            rows[0].iter().map(|key| json["rows"][index][key].to_string()).collect::<Vec<_>>(),
+            *row
+        );
+    }
+    assert_eq!([0, 2].map(|row| json["rows"][row]["mean"].as_u64()), [Some(1), Some(0)]);
+    assert!(sweep("text").contains("100 %") && sweep("svg").contains("Longest wait"));
 }
 
 #[test]

@@ -188,9 +188,14 @@ fn every_beat_of_every_lesson_has_its_frame_on_the_page() {
                 beat.id
             );
         }
-        // Expect one picture per beat and per design of a race, plus one with empty lifelines.
+        let figures = |sweep| lesson.plan(sweep, 0).expect("it is right").figures().len();
         assert_eq!(
-            page.matches("class=\"still\"").count(),
+            page.matches("class=\"chart\"").count(),
+            lesson.sweeps.iter().map(figures).sum::<usize>()
+        );
+        // Expect one picture or sweep per beat and per design of a race, plus one with empty lifelines.
+        assert_eq!(
+            page.matches("class=\"still\"").count() + lesson.sweeps.len(),
             lesson.beats.len() + lesson.race.as_ref().map_or(0, |race| race.designs.len()) + 1,
             "{}",
             lesson.id

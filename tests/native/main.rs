@@ -109,4 +109,5 @@ mod fuzz;
 mod released;
 mod start_page;
 mod support;
+mod sweep;
 mod tools;

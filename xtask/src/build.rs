@@ -1,22 +1,16 @@
 //! `cargo xtask build`: writes the page to a folder that any static host can serve.
 
+use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
-use lockscope::documents::Course;
-use lockscope::lesson::Lesson;
+use lockscope::site::files::{Files, about, read_folder, write_folder};
+use lockscope::site::{Folder, Program, Site, bundle};
 
-use crate::boot_tags::{self, Release};
 use crate::failure::Failure;
-use crate::files::{Files, read_folder, write_folder};
-use crate::scripts::{self, Imports};
-use crate::tools::{self, Tools};
-use crate::wasm::Profile;
+use crate::profile::Profile;
 use crate::workspace::{concurrently, dev_page, dist, root, seconds, tested};
-use crate::{
-    evidence, index_page, lessons, offline, prerequisites, previews, shrink, sizes, style_sheet,
-    wasm,
-};
+use crate::{evidence, prerequisites, previews, shrink, sizes, style_sheet, wasm};
 
 const RELEASED_LESSONS: &str = "tests/released/lessons";
 
@@ -34,6 +28,14 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     }
 }
 
+/// Runs `cargo xtask bundle FILE` for `build.rs`. It writes nothing into the sources.
+pub fn bundle_command(arguments: &[String]) -> Result<(), Failure> {
+    let [file] = arguments else { return Err(Failure::Usage("bundle takes one file.".into())) };
+    let mut base = assets(Profile::Install)?;
+    let program = wasm::program(Profile::Install, &mut base)?;
+    Ok(write_bundle(Path::new(file), base, &program)?)
+}
+
 /// Writes `dist/`, and the same page with released lessons for the browser tests.
 pub fn release() -> Result<(), String> {
     build(Profile::Release, &[("lessons", &dist()), (RELEASED_LESSONS, &tested())])
@@ -45,71 +47,55 @@ pub fn build(profile: Profile, pages: &[(&str, &Path)]) -> Result<(), String> {
     let start = Instant::now();
     prerequisites::wasm_target()?;
     let mut program_files = Files::new();
-    let (program, contents) = concurrently(
+    let (program, sites) = concurrently(
         || wasm::program(profile, &mut program_files),
         || {
-            pages
-                .iter()
-                .map(|(lessons, _)| content(profile, lessons))
-                .collect::<Result<Vec<_>, _>>()
+            let assets = assets(profile)?;
+            let built_in = Folder::Disk(root().join("lessons"));
+            let site = |(lessons, _): &(&str, _)| {
+                Site::new(assets.clone(), &Folder::Disk(root().join(lessons)), &built_in)
+            };
+            Ok::<_, String>((pages.iter().map(site).collect::<Result<Vec<_>, _>>()?, assets))
         },
     );
-    let program = program?;
-    for (content, (_, folder)) in contents?.into_iter().zip(pages) {
-        let Content { mut files, lessons, course, tools, imports } = content;
-        files.extend(program_files.clone());
+    let (program, (sites, mut base)) = (program?, sites?);
+    for (mut site, (_, folder)) in sites.into_iter().zip(pages) {
+        site.warnings.iter().for_each(|warning| eprintln!("{warning}"));
+        site.files.extend(program_files.clone());
         let is_published = *folder == dist();
         if is_published {
-            previews::add(&lessons, &mut files)?;
+            previews::add(&site.lessons, &mut site.files)?;
         }
         // An author who builds again must see the change at the first reload.
-        let offline = profile == Profile::Release;
-        let address = course.address.as_deref();
-        let release = Release {
-            program: &program,
-            imports: &imports,
-            lessons: &lessons,
-            tools: &tools,
-            address,
-            offline,
-        };
-        let id = boot_tags::write(&release, &mut files)?;
-        if offline {
-            offline::list_release(&id, &imports, &mut files)?;
-        }
-        write_folder(folder, &files)?;
+        site.finish(&program, profile == Profile::Release)?;
+        write_folder(folder, &site.files)?;
         if is_published {
-            print!("{}", sizes::table(&program, &lessons, &files));
+            print!("{}", sizes::table(&program, &site.lessons, &site.files));
         }
         println!("Wrote {} in {}.", folder.display(), seconds(start.elapsed()));
     }
-    Ok(())
+    base.append(&mut program_files);
+    write_bundle(&root().join(bundle::IN_A_CLONE), base, &program)
 }
 
-/// Everything of a site that does not depend on the program.
-struct Content {
-    files: Files,
-    /// The newest edition of each lesson.
-    lessons: Vec<Lesson>,
-    course: Course,
-    tools: Tools,
-    imports: Imports,
-}
-
-fn content(profile: Profile, folder: &str) -> Result<Content, String> {
-    let (folder, mut files) = (root().join(folder), Files::new());
-    let mut lessons = lessons::pack_lessons(&folder, &mut files)?;
+/// The base of every site, without the program.
+fn assets(profile: Profile) -> Result<Files, String> {
+    let mut files = Files::new();
     read_folder(&root().join("static"), "", &mut files)?;
     style_sheet::join(&mut files)?;
-    if profile == Profile::Release {
-        shrink::minify(&mut files)?;
-    }
-    let imports = scripts::version_imports(&mut files);
-    lessons::pages(&lessons, &mut files)?;
-    lessons.retain(|lesson| lesson.newest_edition.is_none());
+    shrink::minify(profile, &mut files)?;
     evidence::pages(&mut files)?;
-    let course = index_page::course(&folder, &lessons)?;
-    let tools = tools::add(&folder, &lessons, &mut files)?;
-    index_page::add(&course, &lessons, &tools.all, &mut files)?;
-    Ok(Content { files, lessons, course, tools, imports })
+    let template = root().join("index.html");
+    files.insert("index.html".into(), fs::read(&template).map_err(about(&template))?);
+    Ok(files)
+}
+
+fn write_bundle(path: &Path, mut base: Files, program: &Program) -> Result<(), String> {
+    program.store(&mut base);
+    let mut files: Files =
+        base.into_iter().map(|(name, bytes)| (format!("{}{name}", bundle::BASE), bytes)).collect();
+    for folder in [bundle::LESSONS, bundle::DOCS] {
+        read_folder(&root().join(folder), folder, &mut files)?;
+    }
+    fs::write(path, bundle::join(&files)).map_err(about(path))
 }

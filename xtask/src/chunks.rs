@@ -1,11 +1,10 @@
 //! Splits the compiled program into a main module and chunks that load on demand.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::files::{Files, read_folder};
-use crate::workspace::about;
+use lockscope::site::ChunkFiles;
+use lockscope::site::files::{Files, about, read_folder};
 
 /// The script through which the main module loads a chunk.
 pub const LOADER: &str = "chunks.js";
@@ -13,9 +12,6 @@ pub const LOADER: &str = "chunks.js";
 /// How the splitter's script requests a file, and the replacement. The page's own function takes a
 /// request that began earlier, and copes with a host that does not know the file's type.
 const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchModule(new URL(");
-
-/// The files that each chunk needs, by its name. Chunks share the files with their common code.
-pub type ChunkFiles = BTreeMap<String, Vec<String>>;
 
 /// A split program.
 pub struct Split {

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 
 use lockscope::conformance;
 use lockscope::documents::{self, Recording, Shell};
+use lockscope::site::files::{Files, about, versioned};
 
-use crate::files::{Files, versioned};
-use crate::workspace::{about, root};
+use crate::workspace::root;
 
 /// Adds `evidence/index.html` and a page for each transcript of `tests/golden/`.
 /// `files` must already hold the style sheet and the icon.

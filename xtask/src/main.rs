@@ -1,35 +1,28 @@
 //! The project's own tool: builds, serves and tests Lockscope with nothing but cargo.
 //!
-//! Each subcommand has a file: [`build`], [`serve`], [`mod@test`]. [`wasm`] compiles the program.
-//! [`chunks`] splits it, and [`shrink`] makes it smaller. [`index_page`], [`lessons`], [`evidence`],
-//! [`previews`] and [`scripts`] add the other [`files`] of `dist/`. [`boot_tags`] connects the pages
-//! to the program, and [`offline`] lists them for the service worker. [`sizes`] measures them, and
-//! [`http`] serves them. [`prerequisites`] and [`browsers`] install missing tools.
+//! Each subcommand has a file: [`build`], [`serve`], [`package`], [`mod@test`]. [`wasm`] compiles the
+//! program. [`chunks`] splits it, and [`shrink`] makes it smaller. [`style_sheet`] and [`evidence`]
+//! complete the base of a site, to which `lockscope::site` adds the lessons. [`previews`] draws their
+//! pictures, and [`sizes`] measures the result. [`prerequisites`] and [`browsers`] install missing tools.
 
-mod boot_tags;
 mod browsers;
 mod build;
 mod chunks;
 mod evidence;
 mod failure;
-mod files;
 mod function_order;
-mod http;
 mod import_names;
-mod index_page;
-mod lessons;
-mod offline;
+mod package;
 mod prerequisites;
 mod previews;
+mod profile;
 mod rewrite;
-mod scripts;
 mod serve;
 mod shrink;
 mod sizes;
 mod small_copies;
 mod style_sheet;
 mod test;
-mod tools;
 mod unused_types;
 mod wasm;
 mod workspace;
@@ -47,6 +40,8 @@ cargo xtask COMMAND
                           Build the page and serve it at http://127.0.0.1:8080.
                           --dev (the default) compiles quickly, without optimisation;
                           --release is the fast, small page that visitors get.
+  package [--site]        Write the files of a release to target/packages/: the site as a zip and
+                          as an npm package, and, without --site, the program for this machine.
   test [--only STAGE]     Run every check, first installing what the browser tests need.
                           Stages, in this order: STAGES.
   help                    Show this text.
@@ -74,6 +69,8 @@ fn dispatch(arguments: &[String]) -> Result<(), Failure> {
     };
     match command.as_str() {
         "build" => build::command(rest),
+        "bundle" => build::bundle_command(rest),
+        "package" => package::command(rest),
         "serve" => serve::command(rest),
         "test" => test::command(rest),
         "help" | "--help" | "-h" => {

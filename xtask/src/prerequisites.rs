@@ -4,8 +4,10 @@ use std::fs;
 use std::path::Path;
 use std::sync::OnceLock;
 
+use lockscope::site::files::about;
+
 use crate::browsers;
-use crate::workspace::{about, ask, npm, program, root, run};
+use crate::workspace::{ask, npm, program, root, run};
 
 /// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";

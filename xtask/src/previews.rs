@@ -1,16 +1,11 @@
 //! Draws the picture that a chat or a course page shows for a link to a lesson.
 
 use lockscope::lesson::Lesson;
+use lockscope::site::files::{Files, read_folder, write_folder};
 use lockscope::ui::state::first_slide::preview_svg;
 
-use crate::files::{Files, read_folder, write_folder};
 use crate::prerequisites;
 use crate::workspace::{program, root, run};
-
-/// The picture's path in the site.
-pub fn file_of(lesson: &Lesson) -> String {
-    format!("previews/{}.png", lesson.id)
-}
 
 /// Adds the pictures, if Node.js is there to draw them. Link previews take no SVG.
 pub fn add(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {

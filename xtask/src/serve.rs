@@ -1,12 +1,14 @@
 //! `cargo xtask serve`: builds the page and serves it on this machine.
 
-use std::net::TcpListener;
 use std::time::Instant;
 
+use lockscope::site::files::{Files, read_folder};
+use lockscope::site::http;
+
+use crate::build;
 use crate::failure::Failure;
-use crate::wasm::Profile;
+use crate::profile::Profile;
 use crate::workspace::{dev_page, dist, seconds};
-use crate::{build, http};
 
 const DEFAULT_PORT: u16 = 8080;
 
@@ -15,11 +17,8 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let start = Instant::now();
     let options = Options::parse(arguments)?;
     // Bind first, so that a busy port fails before the long build.
-    let listener = listen(options.port)?;
-    let folder = match options.profile {
-        Profile::Release => dist(),
-        Profile::Dev => dev_page(),
-    };
+    let listener = http::listen(Some(options.port))?;
+    let folder = if options.profile == Profile::Dev { dev_page() } else { dist() };
     build::build(options.profile, &[("lessons", &folder)])?;
     let address = listener.local_addr().map_err(|error| format!("the server: {error}."))?;
     println!("Ready after {}. Open http://{address}/", seconds(start.elapsed()));
@@ -27,19 +26,10 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
         println!("This build is not optimised. For fast searches and long runs, add --release.");
     }
     println!("Ctrl-C stops it. To see changed code, stop it and run it again.");
-    http::serve(&listener, &folder).map_err(|error| format!("the server stopped: {error}."))?;
-    Ok(())
-}
-
-fn listen(port: u16) -> Result<TcpListener, String> {
-    TcpListener::bind(("127.0.0.1", port)).map_err(|error| match error.kind() {
-        std::io::ErrorKind::AddrInUse => format!(
-            "port {port} is in use by another program. Stop that one, or choose another port: \
-             `cargo xtask serve --port {}`.",
-            port.checked_add(1).unwrap_or(DEFAULT_PORT)
-        ),
-        _ => format!("port {port} cannot be used: {error}."),
-    })
+    let mut files = Files::new();
+    read_folder(&folder, "", &mut files)?;
+    let error = http::serve(&listener, &|path| files.get(path).cloned());
+    Err(Failure::Work(format!("the server stopped: {error}.")))
 }
 
 #[derive(Debug, PartialEq)]
@@ -100,13 +90,5 @@ mod tests {
         for arguments in [&["--port"][..], &["--port", "web"], &["--port=70000"], &["now"]] {
             assert!(matches!(parsed(arguments), Err(Failure::Usage(_))), "{arguments:?}");
         }
-    }
-
-    #[test]
-    fn a_port_in_use_is_explained() {
-        let first = listen(0).unwrap();
-        let port = first.local_addr().unwrap().port();
-        let message = listen(port).unwrap_err();
-        assert!(message.contains(&format!("port {port} is in use")), "{message}");
     }
 }

@@ -3,18 +3,25 @@
 use std::path::Path;
 use std::time::Instant;
 
-use crate::files::{Files, content_hash, read_folder, write_folder};
-use crate::workspace::{about, program, root, run, seconds};
+use lockscope::site::files::{Files, about, content_hash, read_folder, write_folder};
+
+use crate::profile::Profile;
+use crate::workspace::{program, root, run, seconds};
 use crate::{function_order, import_names, prerequisites, small_copies, unused_types};
 
 /// Inlining would undo what the compiler's flags in `wasm.rs` gain.
 const WASM_OPT: [&str; 2] = ["-Oz", "--skip-pass=inlining-optimizing"];
 
 /// Shrinks the program: its main module, its chunks and their scripts.
-pub fn program_files(main: &str, bindings: &str, files: &mut Files) -> Result<(), String> {
+pub fn program_files(
+    profile: Profile,
+    main: &str,
+    bindings: &str,
+    files: &mut Files,
+) -> Result<(), String> {
     let start = Instant::now();
     // Only the main module repays the time of wasm-opt: it gains two per cent.
-    through_tool(files, &|name| name == main, &|folder| {
+    through_tool(profile, files, &|name| name == main, &|folder| {
         let (tool, module) = ("xtask/node_modules/binaryen/bin/wasm-opt", folder.join(main));
         run(program("node").arg(tool).args(WASM_OPT).arg(&module).arg("-o").arg(&module))
     })?;
@@ -24,16 +31,16 @@ pub fn program_files(main: &str, bindings: &str, files: &mut Files) -> Result<()
         *wasm = function_order::sorted(&small_copies::as_calls(wasm)?)?;
         *wasm = unused_types::removed(wasm)?;
     }
-    minify(files)?;
+    minify(profile, files)?;
     println!("Shrank the program in {}.", seconds(start.elapsed()));
     Ok(())
 }
 
 /// Minifies scripts and styles. The service worker's source stays, because the build writes into it.
-pub fn minify(files: &mut Files) -> Result<(), String> {
+pub fn minify(profile: Profile, files: &mut Files) -> Result<(), String> {
     let is_code = |name: &str| has_ending(name, "js") || has_ending(name, "css");
     let tool = |folder: &Path| run(program("node").arg("xtask/minify.mjs").arg(folder));
-    through_tool(files, &|name| is_code(name) && name != "service-worker.js", &tool)
+    through_tool(profile, files, &|name| is_code(name) && name != "service-worker.js", &tool)
 }
 
 fn has_ending(name: &str, ending: &str) -> bool {
@@ -42,10 +49,14 @@ fn has_ending(name: &str, ending: &str) -> bool {
 
 /// Lets a Node.js tool rewrite some files in a folder. The folder stays, so a second build of the same files is free.
 fn through_tool(
+    profile: Profile,
     files: &mut Files,
     is_chosen: &dyn Fn(&str) -> bool,
     tool: &dyn Fn(&Path) -> Result<(), String>,
 ) -> Result<(), String> {
+    if profile != Profile::Release {
+        return Ok(());
+    }
     if let Err(reason) = prerequisites::build_packages() {
         println!("The site stays larger than it could be: {reason}");
         return Ok(());

@@ -5,14 +5,11 @@ use std::io::Write as _;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use lockscope::lesson::Lesson;
-
-use crate::files::Files;
-use crate::offline::stays_online;
-use crate::scripts::IMPORTED;
-use crate::wasm::Program;
+use lockscope::site::files::Files;
+use lockscope::site::{IMPORTED, Program, stays_online};
 
 /// The files that every page with scripts loads.
-const SHARED: [&str; 3] = ["style.css", "favicon.svg", "boot.js"];
+const SHARED: [&str; 4] = ["from-file.js", "style.css", "favicon.svg", "boot.js"];
 
 /// A table of the downloads. `tests/browser/download.test.mjs` holds the first lesson to its budget.
 pub fn table(program: &Program, lessons: &[Lesson], files: &Files) -> String {

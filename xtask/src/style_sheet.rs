@@ -1,11 +1,17 @@
 //! Joins the files of `static/style/` into `style.css`, and fills in its colours.
+//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench's chunk.
 
 use lockscope::diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
+use lockscope::site::files::Files;
 
-use crate::files::Files;
-
-/// Replaces the parts in `files` with `style.css`. Pages link to it by its hash, so this comes first.
+/// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
+    join_folder("style/workbench/", "workbench.css", files)?;
+    join_folder("style/", "style.css", files)
+}
+
+fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), String> {
+    let is_part = |name: &str| name.starts_with(folder);
     let mut parts: Vec<_> = files.iter().filter(|(name, _)| is_part(name)).collect();
     parts.sort_by_key(|&(name, _)| (rank(name), name));
     let mut sheet = String::new();
@@ -15,12 +21,8 @@ pub fn join(files: &mut Files) -> Result<(), String> {
         sheet.push('\n');
     }
     files.retain(|name, _| !is_part(name));
-    files.insert("style.css".into(), sheet.into_bytes());
+    files.insert(joined.into(), sheet.into_bytes());
     Ok(())
-}
-
-fn is_part(name: &str) -> bool {
-    name.starts_with("style/") && name.rsplit('.').next() == Some("css")
 }
 
 /// Later rules win. So the shared rules come first, and the rules for print come last.
@@ -63,8 +65,9 @@ mod tests {
     fn parts_are_joined_in_cascade_order_and_not_published() {
         let order = ["tokens", "base", "controls", "added", "story", "documents"];
         let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
+        files.insert("style/workbench/dialogs.css".into(), "later".into());
         join(&mut files).unwrap();
-        assert_eq!(files.len(), 1);
+        assert_eq!((files.len(), &files["workbench.css"][..]), (2, &b"later\n"[..]));
         assert!(String::from_utf8_lossy(&files["style.css"]).lines().eq(order));
     }
 

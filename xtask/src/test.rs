@@ -6,11 +6,14 @@ use std::path::PathBuf;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
+use lockscope::site::files::about;
+
 use crate::failure::Failure;
 use crate::workspace::{
-    about, cargo, compile_binaries, program, root, run, run_lines, seconds, shown, xtask_path,
+    cargo, compile_binaries, compile_with_bundle, program, root, run, run_lines, seconds, shown,
+    xtask_path,
 };
-use crate::{build, prerequisites};
+use crate::{build, prerequisites, wasm};
 
 /// How many checks a stage made, and how they went.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -210,18 +213,13 @@ fn linted(subcommand: &str) -> Command {
     command
 }
 
-/// With `--release`, this reuses the macros and build scripts of the build stage.
+/// With the page's profile, this reuses the macros and build scripts of the build stage.
 fn clippy_wasm() -> Command {
     let mut command = cargo();
-    command.args([
-        "clippy",
-        "--package",
-        "lockscope",
-        "--package",
-        "lockscope-reader",
-        "--release",
-    ]);
-    command.args(["--target", prerequisites::WASM_TARGET, "--", "-D", "warnings"]);
+    command
+        .args(["clippy", "--profile=page"])
+        .args(wasm::WASM_PACKAGES)
+        .args(["--", "-D", "warnings"]);
     command
 }
 
@@ -229,7 +227,7 @@ fn eslint() -> Finding {
     let mut command = program("node");
     command.arg("tests/browser/node_modules/eslint/bin/eslint.js");
     command.args(["--config", "tests/browser/eslint.config.mjs", "--max-warnings=0"]);
-    one(run(command.args(["tests/browser", "static", "src/reader", "xtask/*.mjs"])))
+    one(run(command.args(["tests/browser", "static", "src", "xtask/*.mjs"])))
 }
 
 thread_local! {
@@ -284,16 +282,11 @@ fn lessons() -> Finding {
 
 fn browser() -> Finding {
     let mut command = program("node");
-    // A test that hangs is a failure with a name, not a silent end of the whole run.
-    command.args(["--test", "--test-reporter=spec", "--test-timeout=1800000"]);
-    // Tests often wait for the page's timers, so two files for each core keep every core busy.
-    let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    command.arg(format!("--test-concurrency={}", 2 * cores));
-    match command_line() {
+    command.arg("tests/browser/all.mjs");
+    match compile_with_bundle(&["--workspace"]) {
         Ok(binary) => command.env("LOCKSCOPE_BIN", binary),
         Err(problem) => return one(Err(problem)),
     };
-    command.current_dir(root().join("tests/browser"));
     command.envs(crate::browsers::variables());
     counted(&mut command, node_count)
 }

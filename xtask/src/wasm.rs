@@ -1,54 +1,30 @@
-//! Compiles the program and the file reader to WebAssembly, and makes their bindings.
+//! Compiles the program and its two workers to WebAssembly, and makes their bindings.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use lockscope::lesson::Lesson;
-use lockscope::sandbox::SANDBOX;
+use lockscope::site::files::{Files, about, content_hash, read_folder};
+use lockscope::site::{ChunkFiles, Program};
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::chunks::{self, ChunkFiles, Split};
-use crate::files::{Files, content_hash, read_folder};
-use crate::workspace::{about, compile_binaries, concurrently, root, seconds};
+use crate::chunks::{self, Split};
+use crate::profile::Profile;
+use crate::workspace::{compile_binaries, concurrently, root, seconds};
 use crate::{prerequisites, shrink};
-
-/// The optimisation level.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Profile {
-    /// Cargo's profile `quick`. It compiles quickly; the page is large and slower.
-    Dev,
-    /// Fully optimised, for publishing.
-    Release,
-}
-
-/// The paths of the program's files in [`Files`]. Their folders carry the hash of their content.
-#[derive(Clone, Debug, Default)]
-pub struct Program {
-    /// The ES modules: the bindings, then the loader of the chunks.
-    pub modules: [String; 2],
-    /// The main module.
-    pub wasm: String,
-    /// The files of each chunk.
-    pub chunks: ChunkFiles,
-    /// The worker that reads a user's own file.
-    pub reader: String,
-}
-
-impl Program {
-    /// The files that a lesson needs besides the main module, without repetition.
-    pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
-        // The workbench's chunk has the race's page and the sandbox.
-        let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
-        let names = lesson.systems().chain(needs_workbench.then_some("workbench"));
-        names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
-    }
-}
 
 /// The names that wasm-bindgen gives a module and its script.
 const MODULE: &str = "lockscope_bg.wasm";
 const BINDINGS: &str = "lockscope.js";
+
+/// Every cargo call for the browser names all three. They then agree on features, and share macros.
+pub const WASM_PACKAGES: [&str; 5] = [
+    "--package=lockscope",
+    "--package=lockscope-reader",
+    "--package=lockscope-sweep",
+    "--target",
+    prerequisites::WASM_TARGET,
+];
 
 /// The compiler's flags for the smallest download. BENCHMARKS.md has the effect of each.
 const SMALL: [&str; 3] = [
@@ -60,23 +36,44 @@ const SMALL: [&str; 3] = [
     "-Cllvm-args=-disable-lsr",
 ];
 
+/// The compiler's flags for the fastest sweep. A browser makes a call of each `memory.copy`, so
+/// events and messages move by vector instructions instead.
+const FAST: [&str; 3] = [
+    "-Ctarget-feature=+simd128",
+    "-Cllvm-args=-max-store-memcpy=24",
+    "-Cllvm-args=-max-store-memmove=24",
+];
+
 /// Compiles the program and puts its files into `files`.
 pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
     let start = Instant::now();
     let [page, reader] = compile(profile)?;
     println!("Compiled in {}.", seconds(start.elapsed()));
-    let (page, reader) = concurrently(|| page_files(profile, &page), || bindings(profile, &reader));
-    let ((page, mut chunks), mut reader) = (page?, reader?);
-    reader.insert("worker.js".into(), include_bytes!("../../src/reader/worker.js").into());
-    let (folder, reader) =
-        (add_folder("program", page, files), add_folder("reader", reader, files));
+    let (page, workers) = concurrently(
+        || page_files(profile, &page),
+        || {
+            Ok::<_, String>([
+                bindings(profile, &reader)?,
+                bindings(profile, &compile_sweeper(profile)?)?,
+            ])
+        },
+    );
+    let ((page, mut chunks), [reader, sweeper]) = (page?, workers?);
+    let mut add_worker = |name: &str, mut made: Files, script: &[u8]| {
+        made.insert("worker.js".into(), script.into());
+        format!("{}/worker.js", add_folder(name, made, files))
+    };
+    let reader = add_worker("reader", reader, include_bytes!("../../src/reader/worker.js"));
+    let sweeper = add_worker("sweeper", sweeper, include_bytes!("../../src/sweep/worker.js"));
+    let folder = add_folder("program", page, files);
     let path = |name: &str| format!("{folder}/{name}");
     chunks.values_mut().flatten().for_each(|name| *name = path(name));
     Ok(Program {
         modules: [BINDINGS, chunks::LOADER].map(path),
         wasm: path(MODULE),
         chunks,
-        reader: format!("{reader}/worker.js"),
+        reader,
+        sweeper,
     })
 }
 
@@ -84,8 +81,8 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
 fn page_files(profile: Profile, compiled: &Path) -> Result<(Files, ChunkFiles), String> {
     let Split { main, mut files, chunks } = chunks::split(compiled)?;
     files.append(&mut bindings(profile, &main)?);
-    if profile == Profile::Release {
-        shrink::program_files(MODULE, BINDINGS, &mut files)?;
+    if profile != Profile::Dev {
+        shrink::program_files(profile, MODULE, BINDINGS, &mut files)?;
     }
     Ok((files, chunks))
 }
@@ -100,23 +97,34 @@ fn add_folder(name: &str, made: Files, files: &mut Files) -> String {
 /// Returns the paths of the compiled program and reader. One cargo call links both side by side.
 fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
     let names = ["lockscope", "lockscope-reader"];
-    let target =
-        ["--package", names[0], "--package", names[1], "--target", prerequisites::WASM_TARGET];
     let (cargo_profile, duration) = match profile {
         Profile::Dev => ("quick", "about a minute"),
-        Profile::Release => ("release", "a few minutes"),
+        Profile::Release | Profile::Install => ("page", "a few minutes"),
     };
     println!("Compiling the program for the browser. The first time takes {duration}.");
-    let options = ["--profile", cargo_profile, "--config", &rustflags(profile)];
-    compile_binaries(names, &[&target[..], &options].concat())
+    // The splitter follows the relocations.
+    let mut flags = vec!["-Clink-arg=--emit-relocs"];
+    flags.extend(SMALL.iter().filter(|_| profile != Profile::Dev));
+    let options = ["--profile", cargo_profile, "--config", &rustflags(profile, &flags)];
+    compile_binaries(names, &[&WASM_PACKAGES[..], &options].concat())
+}
+
+/// Compiles the sweep's worker. Only a sweep downloads it, so a release compiles it for speed.
+fn compile_sweeper(profile: Profile) -> Result<PathBuf, String> {
+    let mut settings = vec![rustflags(profile, &FAST)];
+    // A profile of its own would compile every macro again.
+    let fast = ["opt-level=3", "package.lockscope-core.opt-level=3"];
+    settings.extend(fast.map(|setting| format!("profile.page.{setting}")));
+    let mut options = WASM_PACKAGES.to_vec();
+    options.extend(["--profile", if profile == Profile::Dev { "quick" } else { "page" }]);
+    options.extend(settings.iter().flat_map(|setting| ["--config", setting]));
+    compile_binaries(["lockscope-sweeper"], &options).map(|[path]| path)
 }
 
 /// The compiler's flags, as a cargo setting.
-fn rustflags(profile: Profile) -> String {
-    // The splitter follows the relocations.
-    let mut flags = vec!["-Clink-arg=--emit-relocs".to_owned()];
-    if profile == Profile::Release {
-        flags.extend(SMALL.map(String::from));
+fn rustflags(profile: Profile, own: &[&str]) -> String {
+    let mut flags: Vec<String> = own.iter().map(|flag| (*flag).into()).collect();
+    if profile != Profile::Dev {
         flags.extend(hide_local_paths());
     }
     format!("target.{}.rustflags={}", prerequisites::WASM_TARGET, serde_json::Value::from(flags))
@@ -142,7 +150,7 @@ fn bindings(profile: Profile, compiled: &Path) -> Result<Files, String> {
     let start = Instant::now();
     let name = compiled.file_name().unwrap_or_default().display();
     println!("Making the JavaScript bindings of {name}.");
-    let release = profile == Profile::Release;
+    let release = profile != Profile::Dev;
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(about(folder))?;
     }

@@ -96,7 +96,21 @@ pub fn compile_binaries<const N: usize>(
     names: [&str; N],
     options: &[&str],
 ) -> Result<[PathBuf; N], String> {
+    compile_in(cargo(), names, options)
+}
+
+/// Compiles the command line with the bundle of the last build inside, as an installed one has it.
+pub fn compile_with_bundle(options: &[&str]) -> Result<PathBuf, String> {
     let mut command = cargo();
+    command.env("LOCKSCOPE_BUNDLE", root().join(lockscope::site::bundle::IN_A_CLONE));
+    compile_in(command, ["lockscope"], options).map(|[path]| path)
+}
+
+fn compile_in<const N: usize>(
+    mut command: Command,
+    names: [&str; N],
+    options: &[&str],
+) -> Result<[PathBuf; N], String> {
     command.args(["build", "--message-format=json-render-diagnostics"]).args(options);
     command.args(names.iter().flat_map(|name| ["--bin", name]));
     let mut messages = Vec::new();
@@ -139,11 +153,6 @@ pub fn seconds(span: Duration) -> String {
     } else {
         format!("{:.1} s", span.as_secs_f64())
     }
-}
-
-/// Adds the path to a file system error.
-pub fn about(path: &Path) -> impl FnOnce(std::io::Error) -> String {
-    move |error| format!("{}: {error}.", path.display())
 }
 
 #[cfg(test)]

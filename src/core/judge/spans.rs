@@ -9,14 +9,14 @@ pub type Span = (Micros, Micros);
 pub fn union(mut spans: Vec<Span>) -> Vec<Span> {
     spans.retain(|s| s.0 < s.1);
     sort(&mut spans);
-    let mut merged: Vec<Span> = Vec::with_capacity(spans.len());
-    for span in spans {
-        match merged.last_mut() {
-            Some(last) if span.0 <= last.1 => last.1 = last.1.max(span.1),
-            _ => merged.push(span),
+    spans.dedup_by(|span, last| {
+        let touches = span.0 <= last.1;
+        if touches {
+            last.1 = last.1.max(span.1);
         }
-    }
-    merged
+        touches
+    });
+    spans
 }
 
 /// The moments of `from` that are in none of `holes`.

@@ -8,13 +8,20 @@
 //! ([`super::reorderings`]). The search distinguishes orders under all checks together, so every check
 //! faces the same complete set of schedules. If the resume order makes a difference, the search
 //! tries both.
+//!
+//! Where finding the orders takes too long, the remaining instructions get two fixed durations.
+//!
+//! [`ExhaustiveSearch::step`] does all the work in small parts. Other threads can take over the two
+//! long phases: each has a search of its own, which scans instructions and tries schedules.
 
 use std::rc::Rc;
 
 use super::fingerprint::Fingerprint;
-use super::reorderings::{PausedWorld, Sweep};
+use super::reorderings::{PausedWorld, Scan};
+use super::schedules::{
+    CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule,
+};
 use super::threshold::Compile;
-use crate::judge::Verdict;
 use crate::run::{Compiled, Edit, Names, Scenario, ScenarioError};
 use crate::sim::{Discard, Execution, Micros, Set, sort};
 
@@ -25,95 +32,12 @@ const MOST_PLACES: usize = 400;
 /// The work budget, in events over all runs. Enumerating the schedules gets this much, and trying
 /// them gets as much again. Lessons need only a small fraction.
 pub const MOST_WORK: u32 = 20_000_000;
+/// One instruction may use this part of the budget. The next ones would hardly need less.
+const PLACE_SHARE: u64 = 4;
 const CHECK: &str = "resource.check";
 const ORDER: &str = "resume.order";
 /// Both orders on resume.
 const ORDERS: [&str; 2] = ["program-first", "timers-first"];
-
-/// The outcome that the search looks for in each run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SearchGoal {
-    /// Harm of any kind.
-    Harm,
-    /// An accepted history that no order of sections explains.
-    Corruption,
-    /// Two clients that believe in conflicting modes.
-    Overlap,
-    /// A client whose acquire is open at the end.
-    Stall,
-}
-
-impl SearchGoal {
-    /// All aims with their names.
-    pub const ALL: [(&'static str, SearchGoal); 4] = [
-        ("harm", SearchGoal::Harm),
-        ("corruption", SearchGoal::Corruption),
-        ("overlap", SearchGoal::Overlap),
-        ("stall", SearchGoal::Stall),
-    ];
-
-    /// Whether a run with this verdict meets the goal.
-    pub fn is_met_by(self, verdict: &Verdict) -> bool {
-        match self {
-            SearchGoal::Harm => verdict.harmed(),
-            SearchGoal::Corruption => verdict.corruption > 0,
-            SearchGoal::Overlap => verdict.overlap_us > 0,
-            SearchGoal::Stall => verdict.stalled > 0,
-        }
-    }
-
-    fn is_met(self, harm: [bool; 5], sink: Fingerprint, end: Micros) -> bool {
-        match self {
-            SearchGoal::Harm => harm.contains(&true),
-            SearchGoal::Corruption => harm[0],
-            SearchGoal::Overlap | SearchGoal::Stall => self.is_met_by(&sink.close(end).verdict),
-        }
-    }
-}
-
-/// A pause before an instruction. Its duration represents all durations that give the same event
-/// order.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Schedule {
-    /// Which instruction: an index into [`ExhaustiveSearch::places`].
-    pub place: usize,
-    /// Whether the resume order is the opposite of the scenario's.
-    pub turned: bool,
-    /// How long the pause is.
-    pub length: Micros,
-    /// The shortest and the longest length that lead to this order.
-    pub span: (Micros, Micros),
-}
-
-/// The results under one resource check.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct CheckResult {
-    /// The check.
-    pub check: String,
-    /// The outcome of the run without a pause. `None` until that run is judged.
-    pub plain: Option<Baseline>,
-    /// How many schedules did harm.
-    pub harmful: usize,
-    /// How many schedules caused each of [`Verdict::HARMS`].
-    pub kinds: [usize; 5],
-    /// How many schedules met the aim.
-    pub met: usize,
-    /// The first schedule that did harm.
-    pub first: Option<usize>,
-    /// The first schedule for each kind of harm.
-    pub firsts: [Option<usize>; 5],
-    /// The first schedule that met the aim.
-    pub first_met: Option<usize>,
-}
-
-/// The outcome of the run without a pause.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct Baseline {
-    /// Whether the run causes each of [`Verdict::HARMS`].
-    pub harm: [bool; 5],
-    /// Whether the run meets the aim.
-    pub met: bool,
-}
 
 /// An incremental exhaustive search. Each [`ExhaustiveSearch::step`] does a small part of the work.
 #[derive(Debug)]
@@ -138,8 +62,8 @@ pub struct ExhaustiveSearch {
     pub work: u64,
     /// The work budget, by default [`MOST_WORK`].
     pub most: u32,
-    /// Whether the budget ran out before all schedules were enumerated.
-    pub exhausted: bool,
+    /// How many of the last `places` have only fixed durations, because the budget ran out.
+    pub sampled_places: usize,
     /// The longest period that the search used to skip resume times. If the world is periodic
     /// during a pause, one period represents the later ones.
     pub period: Option<Micros>,
@@ -157,8 +81,8 @@ pub struct ExhaustiveSearch {
     /// For each resume order and check: the edits that select them, and the compiled scenario.
     worlds: Vec<(Vec<String>, Compiled)>,
     /// One for each world; none where the instruction is not executed under that check.
-    sweeps: Vec<Option<Sweep>>,
-    /// The next placement to be swept.
+    scans: Vec<Option<Scan>>,
+    /// The next placement to be scanned.
     next: usize,
     stills: Vec<Option<PausedWorld>>,
     stills_of: Option<(usize, bool)>,
@@ -210,7 +134,7 @@ impl ExhaustiveSearch {
             runs: 0,
             work: 0,
             most: MOST_WORK,
-            exhausted: false,
+            sampled_places: 0,
             period: None,
             left_out: given.edits.iter().filter(|e| e.is_stop()).count(),
             scenario: given.scenario.clone(),
@@ -220,7 +144,7 @@ impl ExhaustiveSearch {
             aim,
             kept,
             worlds,
-            sweeps: Vec::new(),
+            scans: Vec::new(),
             next: 0,
             stills: Vec::new(),
             stills_of: None,
@@ -238,17 +162,22 @@ impl ExhaustiveSearch {
 
     /// Whether all schedules have been enumerated.
     pub fn counted(&self) -> bool {
-        self.next >= self.places.len() && self.sweeps.is_empty()
+        self.next >= self.places.len()
     }
 
     /// How many instructions' schedules are known.
     pub fn counted_places(&self) -> usize {
-        self.next.saturating_sub(usize::from(!self.sweeps.is_empty()))
+        self.next
     }
 
     /// Whether the search is over.
     pub fn is_done(&self) -> bool {
         self.unjudged().is_none() && self.counted() && self.tried == self.schedules.len()
+    }
+
+    /// Whether no limit has made the search leave anything out.
+    pub fn is_exhaustive(&self) -> bool {
+        self.untried_places + self.sampled_places + self.untried_schedules == 0
     }
 
     /// The first check under which the run without a pause is not judged yet.
@@ -266,29 +195,69 @@ impl ExhaustiveSearch {
         if let Some(row) = self.unjudged() {
             self.judge_plain(row);
         } else if !self.counted() {
-            self.sweep();
+            self.scan();
         } else if self.tried < self.schedules.len() {
-            self.try_next();
+            let tried = self.try_schedule(self.schedules[self.tried]);
+            self.add_tried(tried);
         }
-        self.give_in();
         !self.is_done()
     }
 
-    /// Cuts the search short when the work budget runs out. The results so far remain valid.
-    fn give_in(&mut self) {
-        let most = u64::from(self.most);
-        if self.counted() {
-            if self.work > 2 * most {
-                self.untried_schedules += self.schedules.len() - self.tried;
-                self.schedules.truncate(self.tried);
-            }
-        } else if self.work + self.sweeps.iter().flatten().map(|s| s.work).sum::<u64>() > most {
-            let known = self.counted_places();
-            self.untried_places += self.places.len() - known;
-            self.places.truncate(known);
-            self.sweeps.clear();
-            (self.next, self.exhausted, self.work) = (known, true, most);
+    /// Judges the runs without a pause.
+    pub fn judge_baselines(&mut self) {
+        while let Some(row) = self.unjudged() {
+            self.judge_plain(row);
         }
+    }
+
+    /// Scans one instruction for another search. `None` if that takes too long.
+    pub fn scan_place(&mut self, place: usize) -> Option<ScannedPlace> {
+        (self.next, self.scans) = (place, Vec::new());
+        while self.scan_stretch() {
+            if self.is_over_budget(self.scan_work()) {
+                return None;
+            }
+        }
+        Some(self.merge())
+    }
+
+    /// Takes the schedules of the next instruction. Without them, or over the budget, this
+    /// instruction and all later ones get fixed durations.
+    pub fn add_place(&mut self, scanned: Option<ScannedPlace>) {
+        let Some(mut scanned) = scanned.filter(|scanned| !self.is_over_budget(scanned.work)) else {
+            return self.sample_the_rest();
+        };
+        self.schedules.append(&mut scanned.schedules);
+        self.period = self.period.max(scanned.period);
+        self.runs += scanned.runs;
+        self.work += scanned.work;
+        self.next += 1;
+    }
+
+    fn is_over_budget(&self, place_work: u64) -> bool {
+        let most = u64::from(self.most);
+        self.work + place_work > most || place_work > most / PLACE_SHARE
+    }
+
+    fn scan_work(&self) -> u64 {
+        self.scans.iter().flatten().map(|scan| scan.work).sum()
+    }
+
+    /// The fixed durations: half the TTL, and twice the TTL.
+    pub fn sample_lengths(&self) -> [Micros; 2] {
+        let settings = &self.worlds[0].1.settings;
+        let ttl = settings.ttl_key().map(|key| settings.span(key)).filter(|ttl| ttl.0 > 0);
+        let ttl = ttl.unwrap_or_else(|| settings.longest());
+        [Micros(ttl.0.div_ceil(2)), ttl.plus(ttl)]
+    }
+
+    fn sample_the_rest(&mut self) {
+        for place in self.next..self.places.len() {
+            let sample = |length| Schedule { place, turned: false, length, span: (length, length) };
+            self.schedules.extend(self.sample_lengths().map(sample));
+        }
+        self.sampled_places = self.places.len() - self.next;
+        (self.next, self.scans, self.work) = (self.places.len(), Vec::new(), self.most.into());
     }
 
     /// Does all of the work.
@@ -300,7 +269,7 @@ impl ExhaustiveSearch {
     fn judge_plain(&mut self, row: usize) {
         let (sink, end) = heard(&self.worlds[row].1);
         let harm = sink.harm();
-        self.rows[row].plain = Some(Baseline { harm, met: self.aim.is_met(harm, sink, end) });
+        self.rows[row].plain = Some(PauseOutcome { harm, met: self.aim.is_met(harm, sink, end) });
         self.runs += 1;
     }
 
@@ -325,42 +294,51 @@ impl ExhaustiveSearch {
         format!("pause {} before {word}#{number} for {length}", self.names.node(who).id)
     }
 
-    /// Finds the event orders that a pause at one instruction can cause, one stretch of durations
-    /// per call.
-    fn sweep(&mut self) {
-        if self.sweeps.is_empty() {
-            let step = self.places[self.next];
-            self.sweeps = self.worlds.iter().map(|w| Sweep::new(&w.1, step)).collect();
-            self.next += 1;
+    fn scan(&mut self) {
+        if !self.scan_stretch() {
+            let scanned = self.merge();
+            self.add_place(Some(scanned));
+        } else if self.is_over_budget(self.scan_work()) {
+            self.add_place(None);
         }
-        let open = |s: &Option<Sweep>| s.as_ref().is_some_and(|s| !s.is_done());
-        let Some(index) = self.sweeps.iter().position(open) else { return self.merge() };
+    }
+
+    /// Finds the event orders that a pause at the next instruction can cause, one stretch of
+    /// durations per call. False when none is left.
+    fn scan_stretch(&mut self) -> bool {
+        if self.scans.is_empty() {
+            let step = self.places[self.next];
+            self.scans = self.worlds.iter().map(|w| Scan::new(&w.1, step)).collect();
+        }
+        let open = |s: &Option<Scan>| s.as_ref().is_some_and(|s| !s.is_done());
+        let Some(index) = self.scans.iter().position(open) else { return false };
         // Worlds with the same resume order are adjacent. The first one leads the others.
         let lead = index - index % self.rows.len();
-        let (before, rest) = self.sweeps.split_at_mut(index);
-        let Some(Some(sweep)) = rest.first_mut() else { return };
+        let (before, rest) = self.scans.split_at_mut(index);
+        let Some(Some(scan)) = rest.first_mut() else { return false };
         match before.get(lead) {
-            Some(Some(lead)) => sweep.step_behind(lead),
-            _ => sweep.step(),
+            Some(Some(lead)) => scan.step_behind(lead),
+            _ => scan.step(),
         }
+        true
     }
 
     /// Turns the stretches found at one instruction into schedules. A new schedule begins wherever
     /// the order changes under any check, unless that combination of orders occurred before.
-    fn merge(&mut self) {
-        let sweeps = std::mem::take(&mut self.sweeps);
-        let place = self.next - 1;
+    fn merge(&mut self) -> ScannedPlace {
+        let scans = std::mem::take(&mut self.scans);
+        let (place, mut scanned) = (self.next, ScannedPlace::default());
         let mut seen: Set<Vec<u64>> = Set::new();
-        for (turned, sweeps) in [false, true].into_iter().zip(sweeps.chunks(self.rows.len())) {
-            let there = || sweeps.iter().flatten();
+        for (turned, scans) in [false, true].into_iter().zip(scans.chunks(self.rows.len())) {
+            let there = || scans.iter().flatten();
             let mut starts: Vec<Micros> = there().flat_map(|s| &s.found).map(|s| s.from).collect();
             sort(&mut starts);
             starts.dedup();
-            let longest = there().map(Sweep::longest).max().unwrap_or_default();
+            let longest = there().map(Scan::longest).max().unwrap_or_default();
             for (index, start) in starts.iter().enumerate() {
                 let end = starts.get(index + 1).map_or(longest, |next| Micros(next.0 - 1));
-                let order = |s: &Option<Sweep>| s.as_ref().map_or(0, |s| s.order_at(*start));
-                if seen.insert(sweeps.iter().map(order).collect()) {
+                let order = |s: &Option<Scan>| s.as_ref().map_or(0, |s| s.order_at(*start));
+                if seen.insert(scans.iter().map(order).collect()) {
                     // An order's span ends where skipped durations begin.
                     let skips = there().filter_map(|s| s.skipped).map(|s| s.from);
                     let end = skips
@@ -368,20 +346,20 @@ impl ExhaustiveSearch {
                         .fold(end, |end, from| end.min(Micros(from.0 - 1)));
                     let span = (*start, end.max(*start));
                     let length = roundest(span);
-                    self.schedules.push(Schedule { place, turned, length, span });
+                    scanned.schedules.push(Schedule { place, turned, length, span });
                 }
             }
             let periods = there().filter_map(|s| s.skipped).map(|s| s.period);
-            self.period = periods.chain(self.period).max();
-            self.runs += there().map(|s| s.runs).sum::<u64>();
-            self.work += there().map(|s| s.work).sum::<u64>();
+            scanned.period = periods.chain(scanned.period).max();
+            scanned.runs += there().map(|s| s.runs).sum::<u64>();
+            scanned.work += there().map(|s| s.work).sum::<u64>();
         }
+        scanned
     }
 
-    /// Runs the next schedule under every check.
-    fn try_next(&mut self) {
-        let index = self.tried;
-        let Schedule { place, turned, length, .. } = self.schedules[index];
+    /// Runs a schedule under every check. The calls must follow the order of the schedules.
+    pub fn try_schedule(&mut self, schedule: Schedule) -> TriedSchedule {
+        let Schedule { place, turned, length, .. } = schedule;
         let checks = self.rows.len();
         if self.stills_of != Some((place, turned)) {
             let worlds = self.worlds.iter().skip(usize::from(turned) * checks).take(checks);
@@ -391,7 +369,8 @@ impl ExhaustiveSearch {
             self.stills_of = Some((place, turned));
         }
         let worlds = self.worlds.iter().skip(usize::from(turned) * checks);
-        for ((still, row), world) in self.stills.iter_mut().zip(&mut self.rows).zip(worlds) {
+        let mut tried = TriedSchedule { outcomes: Vec::new(), work: 0 };
+        for (still, world) in self.stills.iter_mut().zip(worlds) {
             let mut before = 0;
             let (sink, end) = match still {
                 Some(still) => {
@@ -402,29 +381,24 @@ impl ExhaustiveSearch {
                 }
                 None => heard(&world.1),
             };
-            self.work += u64::from(sink.heard() - before);
+            tried.work += u64::from(sink.heard() - before);
             let harm = sink.harm();
-            row.count(index, harm, self.aim.is_met(harm, sink, end));
+            tried.outcomes.push(PauseOutcome { harm, met: self.aim.is_met(harm, sink, end) });
+        }
+        tried
+    }
+
+    /// Counts the outcome of the next schedule. Past the budget, the search skips the others.
+    pub fn add_tried(&mut self, tried: TriedSchedule) {
+        for (row, PauseOutcome { harm, met }) in self.rows.iter_mut().zip(tried.outcomes) {
+            row.count(self.tried, harm, met);
             self.runs += 1;
         }
+        self.work += tried.work;
         self.tried += 1;
-    }
-}
-
-impl CheckResult {
-    fn count(&mut self, index: usize, harm: [bool; 5], met: bool) {
-        let each = self.kinds.iter_mut().zip(&mut self.firsts).zip(harm);
-        for ((count, first), _) in each.filter(|(_, harmed)| *harmed) {
-            *count += 1;
-            first.get_or_insert(index);
-        }
-        if harm.contains(&true) {
-            self.harmful += 1;
-            self.first.get_or_insert(index);
-        }
-        if met {
-            self.met += 1;
-            self.first_met.get_or_insert(index);
+        if self.work > 2 * u64::from(self.most) {
+            self.untried_schedules = self.schedules.len() - self.tried;
+            self.schedules.truncate(self.tried);
         }
     }
 }

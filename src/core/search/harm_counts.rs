@@ -1,7 +1,8 @@
 //! Counts how many pauses and how many crashes harm a scenario, in small steps.
 
 use super::crash_points::CrashSearch;
-use super::exhaustive::{ExhaustiveSearch, SearchGoal};
+use super::exhaustive::ExhaustiveSearch;
+use super::schedules::SearchGoal;
 use crate::run::{Compiled, ScenarioError, compile};
 use crate::systems::Registry;
 
@@ -58,7 +59,7 @@ impl HarmCounter {
             pauses: HarmCount {
                 harmful: pauses.rows[pauses.own].harmful,
                 tried: pauses.tried,
-                complete: pauses.untried_places + pauses.untried_schedules == 0,
+                complete: pauses.is_exhaustive(),
             },
             crashes: HarmCount {
                 harmful: *harmful_crashes,

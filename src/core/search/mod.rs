@@ -7,13 +7,13 @@ mod fingerprint;
 mod harm_counts;
 mod periodicity;
 mod reorderings;
+mod schedules;
 mod threshold;
 
 pub use crash_points::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
-pub use exhaustive::{
-    Baseline, CHECKS, CheckResult, ExhaustiveSearch, MOST_WORK, Schedule, SearchGoal,
-};
+pub use exhaustive::{CHECKS, ExhaustiveSearch, MOST_WORK};
 pub use harm_counts::{HarmCount, HarmCounter, HarmCounts};
+pub use schedules::{CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule};
 pub use threshold::{
     Compile, Goal, NoThreshold, Swap, Threshold, find_threshold, find_threshold_between,
 };

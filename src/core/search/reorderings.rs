@@ -58,6 +58,7 @@ impl PausedWorld {
         plan.edits.push(Halt::Pause.word());
         let nodes = plan.procs.len();
         let mut world = World::new(Rc::new(plan), compiled.actors.to_vec());
+        world.keep_cancelled();
         let mut sink = Fingerprint::new(nodes, setup);
         while world.halt(who).map(|h| h.1) != Some(FOREVER) {
             if !world.step(&mut sink) {
@@ -240,12 +241,12 @@ pub(super) struct DurationRange {
     pub order: u64,
 }
 
-/// Pause durations that the sweep skips because the preceding period represents them.
+/// Pause durations that the scan skips because the preceding period represents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Skipped {
     /// The first skipped duration.
     pub from: Micros,
-    /// The duration at which the sweep continues.
+    /// The duration at which the scan continues.
     pub to: Micros,
     /// The period.
     pub period: Micros,
@@ -253,10 +254,10 @@ pub(super) struct Skipped {
 
 /// Scans the resume times of a pause from earliest to latest.
 #[derive(Clone, Debug)]
-pub(super) struct Sweep {
+pub(super) struct Scan {
     still: PausedWorld,
-    /// The initial state, and how many stretches of the lead sweep matched here. `None` once this
-    /// sweep has diverged.
+    /// The initial state, and how many stretches of the lead scan matched here. `None` once this
+    /// scan has diverged.
     behind: Option<(Box<PausedWorld>, usize)>,
     /// The next resume time to try.
     at: Micros,
@@ -275,13 +276,13 @@ pub(super) struct Sweep {
     pub work: u64,
 }
 
-impl Sweep {
+impl Scan {
     /// Prepares to vary the length of a pause before an instruction.
-    pub fn new(compiled: &Compiled, step: Execution) -> Option<Sweep> {
+    pub fn new(compiled: &Compiled, step: Execution) -> Option<Scan> {
         let still = PausedWorld::before(compiled, step, None)?;
         let at = still.from.plus(TICK);
         let (last, repeat) = still.last();
-        Some(Sweep {
+        Some(Scan {
             behind: Some((Box::new(still.clone()), 0)),
             still,
             at,
@@ -295,7 +296,7 @@ impl Sweep {
         })
     }
 
-    /// The longest pause that the sweep tries.
+    /// The longest pause that the scan tries.
     pub fn longest(&self) -> Micros {
         self.last.since(self.still.from).max(TICK)
     }
@@ -315,11 +316,11 @@ impl Sweep {
         after.checked_sub(1).and_then(|i| self.found.get(i)).map_or(0, |s| s.order)
     }
 
-    /// Tests whether the next stretch of the finished sweep `lead` also holds under this world's
+    /// Tests whether the next stretch of the finished scan `lead` also holds under this world's
     /// resource check. A check that accepted everything has changed nothing. It accepts the same
     /// operations whenever the order is the same. So one run confirms the whole stretch. After a
-    /// mismatch, this sweep starts over independently.
-    pub fn step_behind(&mut self, lead: &Sweep) {
+    /// mismatch, this scan starts over independently.
+    pub fn step_behind(&mut self, lead: &Scan) {
         let Some((_, place)) = self.behind else { return self.step() };
         let Some(stretch) = lead.found.get(place) else {
             (self.found, self.skipped) = (lead.found.clone(), lead.skipped);

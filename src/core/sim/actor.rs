@@ -4,9 +4,10 @@
 use std::fmt::Debug;
 
 use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId};
-use super::kernel::{Due, Kernel};
+use super::kernel::Kernel;
 use super::process::{TaskState, Waiting};
 use super::program::{Instr, Outcome, Pc, Trigger};
+use super::queue::Due;
 use super::record::{Causes, Sink, What};
 use super::rng::{Purpose, keyed};
 use super::time::{ClockKind, Clocks, Local, Micros};

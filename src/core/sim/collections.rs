@@ -317,6 +317,10 @@ pub fn sort_by<T>(items: &mut [T], in_order: impl Fn(&T, &T) -> bool) {
 /// is compiled once for all item types.
 #[inline(never)]
 fn swaps(count: usize, in_order: &dyn Fn(usize, usize) -> bool) -> Vec<(usize, usize)> {
+    // Most lists arrive sorted, and then need no memory.
+    if (1..count).all(|index| in_order(index - 1, index)) {
+        return Vec::new();
+    }
     let mut order: Vec<usize> = (0..count).collect();
     let mut width = 1;
     while width < count {

@@ -259,9 +259,11 @@ impl<B: Clone> Network<B> {
 
     /// Takes the first message of a stream, if it is due.
     pub fn take_due(&mut self, conn: ConnId, from: ProcId) -> Option<InFlight<B>> {
-        let front = *self.stream(conn, from).waiting.front()?;
+        let side = self.side(conn, from);
+        let waiting = &mut self.conns[conn.0 as usize].streams[side].as_mut()?.waiting;
+        let front = *waiting.front()?;
         self.store[front as usize].as_ref().filter(|m| m.due)?;
-        self.stream(conn, from).waiting.pop_front();
+        waiting.pop_front();
         self.free.push(front);
         self.in_flight -= 1;
         self.rest(conn);

@@ -1,12 +1,12 @@
 //! Control of a world from outside. Conformance tests advance time and inject faults. Searches
 //! inspect the event queue, log executed instructions and reschedule the end of a pause.
 
-use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::domain::{Domain, Halt, MsgId, ProcId};
-use super::kernel::{Due, Execution, Kernel};
+use super::kernel::{Execution, Kernel};
 use super::plan::Fault;
+use super::queue::{Due, Entry};
 use super::record::Sink;
 use super::time::Micros;
 use super::world::World;
@@ -50,15 +50,20 @@ impl<D: Domain> World<D> {
 
     /// The next queue entry. It may be a cancelled entry that has no effect.
     pub fn next_due(&self) -> Option<Pending> {
-        let Reverse((at, _, due)) = self.kernel.queue.peek()?;
+        let Entry { at, due, .. } = self.kernel.queue.heap.peek()?;
         Some(self.kernel.pending(*at, *due))
     }
 
     /// All queue entries, in order.
     pub fn all_due(&self) -> Vec<Pending> {
-        let mut queue = self.kernel.queue.clone();
-        let next = || queue.pop().map(|Reverse((at, _, due))| self.kernel.pending(at, due));
+        let mut queue = self.kernel.queue.heap.clone();
+        let next = || queue.pop().map(|Entry { at, due, .. }| self.kernel.pending(at, due));
         std::iter::from_fn(next).collect()
+    }
+
+    /// Keeps cancelled entries in the queue until they are due, so that two runs' queues compare.
+    pub fn keep_cancelled(&mut self) {
+        self.kernel.queue.tidy_at = usize::MAX;
     }
 
     /// Starts logging the instructions that main tasks execute, in this world and its clones.
@@ -80,13 +85,13 @@ impl<D: Domain> World<D> {
         let world = &mut self;
         let proc = &mut world.kernel.procs[usize::from(p.0)];
         let until = proc.halts[Halt::Pause as usize].replace(at);
-        let mut due = std::mem::take(&mut world.kernel.queue).into_vec();
+        let mut due = std::mem::take(&mut world.kernel.queue.heap).into_vec();
         // A stop of another kind that ends at the same time has its own entry.
-        let own = due.iter_mut().filter(|d| Some(d.0.0) == until && d.0.2 == Due::Resume(p.0));
-        if let Some(Reverse((when, ..))) = own.max_by_key(|d| d.0.1) {
-            *when = at;
+        let own = due.iter_mut().filter(|d| Some(d.at) == until && d.due == Due::Resume(p.0));
+        if let Some(entry) = own.max_by_key(|d| d.created) {
+            entry.at = at;
         }
-        world.kernel.queue = BinaryHeap::from(due);
+        world.kernel.queue.heap = BinaryHeap::from(due);
         self
     }
 }

@@ -1,9 +1,9 @@
 //! Applies faults to a world: stops, network cuts, clock changes, crashes and restarts.
 
 use super::domain::{CrashKind, Domain, EventId, ProcId};
-use super::kernel::Due;
 use super::plan::Fault;
 use super::process::InboxEntry;
+use super::queue::Due;
 use super::record::{Causes, Sink, What};
 use super::time::{Clocks, Micros};
 use super::world::World;

@@ -2,9 +2,9 @@
 
 use super::actor::Flow;
 use super::domain::{Domain, EventId, ProcId};
-use super::kernel::Due;
 use super::process::{TaskNow, TaskState, TimerKey};
 use super::program::{Instr, Outcome};
+use super::queue::Due;
 use super::record::{Causes, Limit, Sink, What};
 use super::time::ClockKind;
 use super::world::World;

@@ -1,39 +1,23 @@
 //! The simulation kernel: event queue, processes and network. Actors change it only through `Cx`.
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
 use std::rc::Rc;
 
-use super::connections::{Network, Slot};
-use super::domain::{ConnId, Domain, EventId, ProcId};
+use super::connections::Network;
+use super::domain::{Domain, EventId, ProcId};
 use super::plan::Plan;
 use super::process::Process;
+use super::queue::{Due, Queue};
 use super::record::{Causes, Event, Sink, What};
 use super::time::Micros;
 
 /// One execution of an instruction by a main task: process, verb and occurrence number.
 pub type Execution = (ProcId, &'static str, u32);
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Due {
-    Start(u16),
-    Arrive(Slot),
-    Timer(u16, u32, u32),
-    Work(u16, u16, u32),
-    Resume(u16),
-    ResumeTask(u16, u16),
-    Reset(u16, ConnId, u32),
-    Fault(u32),
-    FaultEnd(u32),
-    Leave(u16),
-}
-
 #[derive(Clone, Debug)]
 pub(super) struct Kernel<D: Domain> {
     pub(super) plan: Rc<Plan<D>>,
     pub(super) now: Micros,
-    pub(super) created: u64,
-    pub(super) queue: BinaryHeap<Reverse<(Micros, u64, Due)>>,
+    pub(super) queue: Queue,
     pub(super) procs: Vec<Process<D::Body>>,
     pub(super) network: Network<D::Body>,
     pub(super) settings: Rc<D::Settings>,
@@ -55,23 +39,19 @@ pub(super) struct Kernel<D: Domain> {
 
 impl<D: Domain> Kernel<D> {
     pub(super) fn schedule(&mut self, at: Micros, due: Due) {
-        self.created += 1;
-        self.queue.push(Reverse((at, self.created, due)));
+        self.queue.push(at, due);
     }
 
-    /// Whether a queue entry still has an effect. Cancelled entries stay in the queue.
+    /// Whether a queue entry still has an effect. Cancelled entries stay in the queue for a while.
     pub(super) fn is_live(&self, due: Due) -> bool {
         match due {
-            Due::Timer(p, slot, planned) => {
-                let timer = &self.procs[usize::from(p)].timers[slot as usize];
-                timer.live && timer.planned == planned
-            }
-            Due::Work(p, task, generation) => {
-                self.procs[usize::from(p)].tasks[usize::from(task)].generation == generation
-            }
             Due::Resume(p) => self.procs[usize::from(p)].is_stopped(),
-            _ => true,
+            _ => !is_cancelled(&self.procs, due),
         }
+    }
+
+    pub(super) fn tidy_queue(&mut self) {
+        self.queue.tidy(|due| is_cancelled(&self.procs, due));
     }
 
     pub(super) fn emit(
@@ -93,5 +73,18 @@ impl<D: Domain> Kernel<D> {
         let generation = now.generation;
         let at = self.now.plus(left);
         self.schedule(at, Due::Work(p.0, task as u16, generation));
+    }
+}
+
+fn is_cancelled<B>(procs: &[Process<B>], due: Due) -> bool {
+    match due {
+        Due::Timer(p, slot, planned) => {
+            let timer = &procs[usize::from(p)].timers[slot as usize];
+            !timer.live || timer.planned != planned
+        }
+        Due::Work(p, task, generation) => {
+            procs[usize::from(p)].tasks[usize::from(task)].generation != generation
+        }
+        _ => false,
     }
 }

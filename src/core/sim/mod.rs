@@ -21,6 +21,7 @@ mod pauses;
 mod plan;
 mod process;
 mod program;
+mod queue;
 mod record;
 mod reference;
 mod rng;

@@ -4,9 +4,10 @@
 use super::actor::Cx;
 use super::connections::{Arrival, Departure, InFlight, Slot};
 use super::domain::{ConnId, Domain, EventId, Halt, MsgId, ProcId};
-use super::kernel::{Due, Kernel};
+use super::kernel::Kernel;
 use super::plan::MessageFault;
 use super::process::InboxEntry;
+use super::queue::Due;
 use super::record::{Causes, MessageInfo, Sink, What};
 use super::rng::{Purpose, keyed, up_to};
 use super::time::Micros;

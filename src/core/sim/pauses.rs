@@ -1,10 +1,11 @@
 //! Pauses, suspends and freezes: stops a process or a task, and resumes it.
 
 use super::domain::{Domain, EventId, Halt, ProcId};
-use super::kernel::{Due, Kernel};
+use super::kernel::Kernel;
 use super::plan::StopEffect;
 use super::process::TaskState;
 use super::program::Instr;
+use super::queue::Due;
 use super::record::{Causes, Sink, What};
 use super::time::Micros;
 use super::world::World;

@@ -28,11 +28,12 @@ impl Causes {
 
     /// These causes and one more, if it is new and there is room.
     #[must_use]
+    #[inline]
     pub fn and(mut self, id: Option<EventId>) -> Causes {
         let Some(id) = id else { return self };
-        let known = self.0.contains(&id.0);
-        if let Some(free) = self.0.iter_mut().find(|c| **c == NOBODY && !known) {
-            *free = id.0;
+        // The causes fill from the front, so a known one comes before the first free place.
+        if let Some(place) = self.0.iter_mut().find(|c| **c == NOBODY || **c == id.0) {
+            *place = id.0;
         }
         self
     }

@@ -13,6 +13,8 @@ pub enum Purpose {
     LockValue = 2,
     /// The wait before a retry.
     Backoff = 3,
+    /// A time that a sweep draws from a distribution.
+    Draw = 4,
 }
 
 /// The random number for this key: 64 uniform bits.

@@ -2,8 +2,9 @@
 
 use super::actor::Cx;
 use super::domain::{Domain, ProcId, TimerId};
-use super::kernel::{Due, Kernel};
+use super::kernel::Kernel;
 use super::process::{Deferred, TaskState, TimerKey, TimerSlot};
+use super::queue::Due;
 use super::record::{Causes, Sink};
 use super::time::{ClockKind, Local};
 use super::world::World;

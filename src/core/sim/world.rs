@@ -1,16 +1,15 @@
 //! The simulated world: its event loop, and read access to its state.
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
 use std::rc::Rc;
 
 use super::actor::{Actor, Cx};
 use super::connections::Network;
 use super::domain::{CrashKind, Domain, EventId, Halt, ProcId, TimerId};
-use super::kernel::{Due, Kernel};
+use super::kernel::Kernel;
 use super::plan::Plan;
 use super::process::{Process, TaskState};
 use super::program::{Pc, Trigger};
+use super::queue::{Due, Entry, Queue};
 use super::record::{Causes, Limit, Sink, What};
 use super::time::{Clocks, Micros};
 
@@ -34,8 +33,7 @@ impl<D: Domain> World<D> {
         let network = Network::new(procs.len(), plan.latency.clone());
         let mut kernel = Kernel {
             now: Micros::ZERO,
-            created: 0,
-            queue: BinaryHeap::with_capacity(64),
+            queue: Queue::new(),
             network,
             settings: plan.settings.clone(),
             next_event: 0,
@@ -66,10 +64,11 @@ impl<D: Domain> World<D> {
         if self.kernel.over {
             return false;
         }
-        let next = self.kernel.queue.pop();
-        let Some(Reverse((at, _, due))) = next.filter(|n| n.0.0 <= self.kernel.plan.until) else {
-            let later = next.iter().chain(&self.kernel.queue);
-            self.kernel.dry = !later.map(|entry| entry.0.2).any(|due| self.kernel.is_live(due));
+        self.kernel.tidy_queue();
+        let next = self.kernel.queue.heap.pop();
+        let Some(Entry { at, due, .. }) = next.filter(|n| n.at <= self.kernel.plan.until) else {
+            let later = next.iter().chain(&self.kernel.queue.heap);
+            self.kernel.dry = !later.map(|entry| entry.due).any(|due| self.kernel.is_live(due));
             self.kernel.now = self.kernel.plan.until;
             self.kernel.over = true;
             return false;

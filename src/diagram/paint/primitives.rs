@@ -271,7 +271,7 @@ pub(super) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
     Primitive::Line { from: Point { x: left, y }, to: Point { x: right, y }, pen }
 }
 
-pub(super) fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitive {
+pub fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitive {
     Primitive::Rect {
         at: Point { x: area.left, y: area.top },
         width: area.right - area.left,

@@ -46,6 +46,7 @@ impl FrontMatterReader<'_, '_> {
         let rulings = self.optional(&mut f, "verdict", Self::rulings).unwrap_or_default();
         let pin = self.optional(&mut f, "pin", Self::pin);
         let race = self.optional(&mut f, "race", Self::race);
+        let sweeps = self.optional(&mut f, "sweep", Self::sweeps).unwrap_or_default();
         let evidence = self.optional(&mut f, "evidence", Self::evidence).unwrap_or_default();
         let machines = self.optional(&mut f, "machine", Self::machines).unwrap_or_default();
         let report = self.optional(&mut f, "report", Self::report);
@@ -58,9 +59,6 @@ impl FrontMatterReader<'_, '_> {
         Some(Lesson {
             id: id.unwrap_or_default(),
             edition,
-            newest_edition: None,
-            next: None,
-            number: None,
             title: title.unwrap_or_default(),
             minutes: minutes.unwrap_or_default(),
             class: class.unwrap_or(Class::Correctness),
@@ -69,7 +67,6 @@ impl FrontMatterReader<'_, '_> {
             hook: hook.unwrap_or_default(),
             ask,
             say: say.unwrap_or_default(),
-            scenario: scenario?,
             variants: variants.unwrap_or_else(|| vec![default_base()]),
             defences,
             predictions,
@@ -80,13 +77,12 @@ impl FrontMatterReader<'_, '_> {
             rulings,
             pin,
             race,
+            sweeps,
             evidence,
             machines,
             report,
             teach: teach.unwrap_or_default(),
-            intro: Vec::new(),
-            beats: Vec::new(),
-            remember: Vec::new(),
+            ..Lesson::of_scenario(scenario?)
         })
     }
 

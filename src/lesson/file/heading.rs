@@ -7,7 +7,7 @@ use super::toml_reader::{is_id, one_of, short};
 use crate::lesson::model::{BASE, Beat, Deed};
 use crate::lesson::position::SourceText;
 
-const KEYS: [&str; 6] = ["at", "variant", "do", "button", "goal", "hint"];
+const KEYS: [&str; 7] = ["at", "variant", "do", "button", "goal", "hint", "sweep"];
 const WANTED: &str = "expected `{#id at=\"EVENT\"}` at the end of the heading";
 
 /// A beat, with the byte offsets of its attributes. A missing attribute has that of the heading.
@@ -27,7 +27,7 @@ type Attribute<'t> = Option<(&'t str, usize)>;
 /// Reads the heading in this range of the file as a beat without title and text.
 pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft> {
     let heading_byte = heading.start;
-    let (id, [at, variant, leads_to, button, goal, hint]) = attributes(source, heading)?;
+    let (id, [at, variant, leads_to, button, goal, hint, sweep]) = attributes(source, heading)?;
     let (Some((id, id_byte)), Some((at, at_byte))) = (id, at) else {
         source.wrong(heading_byte, format!("found no anchor, {WANTED}"));
         return None;
@@ -43,6 +43,7 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         variant: variant.map_or(BASE, |(name, _)| name).into(),
         blocks: Vec::new(),
         deed: deed(source, [leads_to, button, goal, hint]),
+        sweep: sweep.map(|(id, _)| id.into()),
         deeper: false,
     };
     let [variant_byte, do_byte, goal_byte] =

@@ -1,4 +1,4 @@
-//! Reads a user's own lesson or scenario file for the page.
+//! Reads a user's own lesson, scenario or exported run for the page.
 
 use serde_json::json;
 
@@ -6,6 +6,7 @@ use super::check::check;
 use super::pack::pack;
 use super::read::draft_with;
 use super::source::Located;
+use crate::lesson::position::SourcePosition;
 
 /// Reads and checks a file, and replies in JSON.
 ///
@@ -19,6 +20,7 @@ pub fn read_for_page(name: &str, bytes: &[u8]) -> String {
     // A browser cannot look for the neighbouring files that a lesson links to.
     let draft = draft_with(bytes, &|_| true);
     let mut problems = draft.lacks.clone();
+    let difference = draft.difference.clone();
     let mut lesson = match draft.runnable() {
         Ok(lesson) => lesson,
         Err(errors) => return reply(None, &errors),
@@ -28,6 +30,8 @@ pub fn read_for_page(name: &str, bytes: &[u8]) -> String {
         problems.clear();
     }
     problems.extend(check(&lesson).failed);
+    let place = SourcePosition { line: 1, column: 1 };
+    problems.extend(difference.map(|message| Located { place, message }));
     problems.sort();
     if lesson.id.is_empty() {
         lesson.id = id_of(name);

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use toml::de::DeTable;
 
+use super::exported_run;
 use super::front_matter::front;
 use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
@@ -34,6 +35,8 @@ pub struct Draft {
     pub(super) lacks: Vec<Located>,
     /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
+    /// A warning if the file is an exported run, and the simulation now gives another one.
+    pub difference: Option<String>,
 }
 
 impl Draft {
@@ -78,6 +81,18 @@ pub fn draft(file: &str) -> Result<Draft, String> {
     let mut draft = draft_with(&bytes, &|name| folder.join(name).is_file());
     draft.named_alike(path);
     Ok(draft)
+}
+
+/// Parses the content of a file whose neighbours are known to exist.
+pub fn draft_of_bytes(name: &str, bytes: &[u8]) -> Draft {
+    let mut draft = draft_with(bytes, &|_| true);
+    draft.named_alike(Path::new(name));
+    draft
+}
+
+/// A TOML text with plain quotes and spaces in place of those that word processors insert.
+pub fn plain_toml(text: &str) -> String {
+    plain(text).0
 }
 
 /// Reads a lesson file.
@@ -128,6 +143,20 @@ impl Draft {
 }
 
 pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
+    if input::begins_as_json(bytes) {
+        let place = SourcePosition { line: 1, column: 1 };
+        let at_top = |message: String| Located { place, message };
+        return match exported_run::read(bytes) {
+            Ok((lesson, difference)) => Draft {
+                lesson: Some(lesson),
+                wrong: Vec::new(),
+                lacks: vec![at_top("found an exported run, expected a lesson".into())],
+                notes: Vec::new(),
+                difference,
+            },
+            Err(message) => Draft { wrong: vec![at_top(message)], ..Draft::default() },
+        };
+    }
     let text = match input::text(bytes) {
         Ok(text) => text,
         Err(error) => {
@@ -145,7 +174,13 @@ pub(super) fn draft_with(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Draft {
         errors
     };
     let Source { errors, lacks, notes, .. } = source;
-    Draft { lesson, wrong: sorted(errors), lacks: sorted(lacks), notes: sorted(notes) }
+    Draft {
+        lesson,
+        wrong: sorted(errors),
+        lacks: sorted(lacks),
+        notes: sorted(notes),
+        difference: None,
+    }
 }
 
 fn lesson(

@@ -14,6 +14,7 @@ use super::toml_reader::short;
 use crate::lesson::assertion::{Assertion, EventRef};
 use crate::lesson::exercise::{LessonTask, Predict};
 use crate::lesson::model::{BASE, Lesson, Variant};
+use crate::narrate::sweep::fill_in;
 use crate::run::{self, ClientSpec, Compiled, Names, ScenarioError};
 use crate::sim::{LineError, Scanner, instead, list};
 use crate::systems::Registry;
@@ -68,6 +69,7 @@ impl Checker<'_, '_, '_> {
         self.debate(lesson);
         self.pin(lesson);
         self.race(lesson);
+        self.sweeps(lesson, words);
         for (index, prediction) in lesson.predictions.iter().enumerate() {
             if let Some(message) = unknown_variant(lesson, &prediction.variant) {
                 self.wrong(&["predict", &index.to_string(), "variant"], 0, message);
@@ -101,6 +103,29 @@ impl Checker<'_, '_, '_> {
                 let known = instead(&race.cell, "cells", names.cells.iter().map(String::as_str));
                 let message = format!("this design has no cell `{}`{known}", short(&race.cell));
                 self.source.wrong_at(design.place, message);
+            }
+        }
+    }
+
+    /// Checks that each sweep can run with each distribution, and that each part's sweep exists.
+    fn sweeps(&mut self, lesson: &Lesson, words: &LessonBody) {
+        for sweep in &lesson.sweeps {
+            let checked = (0..sweep.draws.len().max(1)).try_for_each(|draw| {
+                let results = lesson.plan(sweep, draw)?;
+                let says = fill_in(sweep.says.as_deref().unwrap_or_default(), &results, 0);
+                let Some(rest) = says.find('{').map(|open| short(&says[open..])) else {
+                    return Ok(());
+                };
+                Err(format!("found `{rest}` in `says`, expected `{{value}}` or a figure of a line"))
+            });
+            if let Err(message) = checked {
+                self.source.wrong_at(sweep.vary.place, format!("in this sweep: {message}"));
+            }
+        }
+        for BeatDraft { beat, heading_byte, .. } in &words.beats {
+            if let Some(id) = beat.sweep.as_ref().filter(|_| lesson.sweep_of(beat).is_none()) {
+                let known = instead(id, "sweeps", lesson.sweeps.iter().map(|s| s.id.as_str()));
+                self.source.wrong(*heading_byte, format!("no sweep `{}`{known}", short(id)));
             }
         }
     }

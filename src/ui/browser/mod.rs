@@ -21,8 +21,10 @@ pub(super) mod site;
 pub(super) mod storage;
 pub(super) mod svg_layer;
 pub(super) mod svg_nodes;
+pub(super) mod sweep_workers;
 pub(super) mod tab_memory;
 mod transfer;
+pub(super) mod worker;
 
 pub use device::{apple, is_dark, is_framed, is_narrow, now, reduced_motion, use_media};
 pub use dom::{

@@ -2,37 +2,23 @@
 
 use std::cell::RefCell;
 
-use js_sys::{Array, Reflect, Uint8Array};
-use wasm_bindgen::JsValue;
-use wasm_bindgen::prelude::wasm_bindgen;
+use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{EventTarget, File, Storage};
+use web_sys::{File, Storage};
 
-use super::dom::{Listener, built, window};
-use super::site::file_url;
+use super::dom::window;
+use super::worker::Worker;
 use crate::sim::Table;
 use crate::ui::strings;
 
 /// The largest file that the page takes into memory. The reader has a lower limit for lessons.
-const MOST_MIB: u32 = 32;
+const MOST_MIB: u32 = 128;
 /// The session storage key prefix for the reader's reply. The lesson's id follows.
 const KEY: &str = "lockscope.file.";
 
 thread_local! {
     /// The replies by lesson id, for when session storage is blocked or full.
     static REPLIES: RefCell<Table<String, String>> = RefCell::default();
-}
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(extends = EventTarget)]
-    type Worker;
-    #[wasm_bindgen(constructor, catch)]
-    fn new(url: &str, options: &JsValue) -> Result<Worker, JsValue>;
-    #[wasm_bindgen(method, js_name = postMessage)]
-    fn post_message(this: &Worker, message: &JsValue);
-    #[wasm_bindgen(method)]
-    fn terminate(this: &Worker);
 }
 
 /// The content of a file.
@@ -47,35 +33,15 @@ pub async fn bytes(file: &File) -> Result<Vec<u8>, String> {
     Ok(Uint8Array::new(&buffer).to_vec())
 }
 
-/// The reader module at work on one file. Dropping it cancels the work.
-pub struct Reader {
-    worker: Worker,
-    _listeners: [Listener; 2],
-}
-
-impl Reader {
-    /// Loads the reader and passes it a file. `done` gets the reply, or `None` if the reader fails.
-    pub fn start(
-        name: &str,
-        bytes: &[u8],
-        done: impl Fn(Option<String>) + Clone + 'static,
-    ) -> Option<Reader> {
-        let options = js_sys::Object::new();
-        Reflect::set(&options, &"type".into(), &"module".into()).ok()?;
-        let worker = Worker::new(&file_url(&built("data-reader")?), &options).ok()?;
-        let hear = move |event: web_sys::Event| {
-            done(Reflect::get(&event, &"data".into()).ok().and_then(|data| data.as_string()));
-        };
-        let listeners = ["message", "error"].map(|name| Listener::new(&worker, name, hear.clone()));
-        worker.post_message(&Array::of2(&name.into(), &Uint8Array::from(bytes)));
-        Some(Reader { worker, _listeners: listeners })
-    }
-}
-
-impl Drop for Reader {
-    fn drop(&mut self) {
-        self.worker.terminate();
-    }
+/// Loads the reader and passes it a file. `done` gets the reply, or `None` if the reader fails.
+pub fn read(
+    name: &str,
+    bytes: &[u8],
+    done: impl Fn(Option<String>) + Clone + 'static,
+) -> Option<Worker> {
+    let reader = Worker::start("data-reader", done)?;
+    reader.send(name, &Uint8Array::from(bytes));
+    Some(reader)
 }
 
 fn session() -> Option<Storage> {

@@ -48,6 +48,7 @@ mod slide_text;
 mod stage;
 mod story;
 mod story_fit;
+pub mod sweep;
 pub mod tasks;
 mod threshold;
 pub mod time_scale;

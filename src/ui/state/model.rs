@@ -461,6 +461,8 @@ pub enum DialogKind {
     Settings,
     /// Builds the sandbox's run from five answers.
     Incident,
+    /// Varies a value of the run on screen over many runs.
+    Sweep,
     /// Tries every pause on the variant with this index.
     EveryPause(usize),
 }

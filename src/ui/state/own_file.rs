@@ -1,5 +1,6 @@
 //! A lesson or scenario from the user's own file, as the reader module reports it.
 
+use crate::input;
 use crate::json::Json;
 use crate::lesson::{self, Lesson};
 
@@ -27,8 +28,7 @@ impl OwnFile {
     }
 }
 
-/// Whether a file is meant as saved work. No lesson or scenario begins with a brace.
+/// Whether a file is meant as saved work.
 pub fn is_saved_work(bytes: &[u8]) -> bool {
-    // This skips byte-order marks, white space and the zero bytes of UTF-16.
-    bytes.iter().find(|byte| byte.is_ascii_graphic()) == Some(&b'{')
+    input::begins_as_json(bytes) && !input::is_exported_run(bytes)
 }

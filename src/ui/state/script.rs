@@ -230,6 +230,10 @@ impl Writer<'_> {
             let later = same_run.any(|s| s.stops && s.content.deed(self.lesson).is_none());
             slides[index].stops |= !later && slides[index - 1].content.deed(self.lesson).is_some();
         }
+        for slide in slides {
+            let has_sweep = |beat: usize| self.lesson.beats[beat].sweep.is_some();
+            slide.stops |= matches!(slide.content, Content::Part(beat) if has_sweep(beat));
+        }
     }
 
     fn speaks_of_tokens(&self, slide: &Slide) -> bool {

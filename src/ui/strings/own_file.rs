@@ -10,7 +10,7 @@ pub fn reading(name: &str) -> String {
 }
 
 pub fn too_large(most_mib: u32) -> String {
-    format!("the file is larger than {most_mib} MiB. Lessons and saved work are much smaller")
+    format!("the file is larger than {most_mib} MiB. Lessons, runs and saved work are smaller")
 }
 
 pub fn file_not_opened(name: &str, why: &str) -> String {

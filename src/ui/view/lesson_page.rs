@@ -41,7 +41,11 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let is_returning = *use_memo((), |()| has_work());
     let has_begun = use_address(state) || is_returning;
     let is_unkept = keeping().is_some();
-    use_workbench_chunk(has_begun || is_unkept, store.waiting.len(), to);
+    use_workbench_chunk(
+        has_begun || is_unkept || state.shown_sweep().is_some(),
+        store.waiting.len(),
+        to,
+    );
     let (chunk, waits) = (workbench_chunk::loaded(), !store.waiting.is_empty());
     use_focus(state);
     use_preferences(props);

@@ -15,6 +15,7 @@ mod sandbox;
 mod shortcuts;
 mod stage;
 mod story;
+mod sweep;
 mod widgets;
 mod workbench;
 mod workbench_chunk;

@@ -1,4 +1,4 @@
-//! The page's one file input. It takes saved work, a lesson or a scenario.
+//! The page's one file input. It takes saved work, a lesson, a scenario or an exported run.
 
 use std::rc::Rc;
 
@@ -11,7 +11,8 @@ use yew::{
 use crate::lesson::Lesson;
 use crate::ui::browser::dispatch::StateProps;
 use crate::ui::browser::html::html;
-use crate::ui::browser::own_file::{self, Reader};
+use crate::ui::browser::own_file;
+use crate::ui::browser::worker::Worker;
 use crate::ui::browser::{self, storage};
 use crate::ui::state::own_file::{OwnFile, is_saved_work};
 use crate::ui::strings;
@@ -44,7 +45,7 @@ impl From<String> for Status {
 pub fn OpenFile(props: &OpenFileProps) -> Html {
     let status = use_state_eq(Status::default);
     // Another file, or leaving the lesson, drops the reader and so cancels it.
-    let reader = use_mut_ref(|| None::<Reader>);
+    let reader = use_mut_ref(|| None::<Worker>);
     let (props, setter, reader) = (props.clone(), status.setter(), Rc::downgrade(&reader));
     let onchange = Callback::from(move |event: yew::Event| {
         let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
@@ -88,7 +89,7 @@ async fn open(
     file: &File,
     props: OpenFileProps,
     status: UseStateSetter<Status>,
-) -> Result<Option<Reader>, String> {
+) -> Result<Option<Worker>, String> {
     let (name, bytes) = (file.name(), own_file::bytes(file).await?);
     if is_saved_work(&bytes) {
         let words = storage::import(&bytes, props.page.as_ref());
@@ -110,7 +111,7 @@ async fn open(
             }
         }
     };
-    Ok(Some(Reader::start(&file.name(), &bytes, done).ok_or(strings::NO_READER)?))
+    Ok(Some(own_file::read(&file.name(), &bytes, done).ok_or(strings::NO_READER)?))
 }
 
 /// Where a lesson from a file opens. A link that waited for this file keeps its run and position.

@@ -1,7 +1,7 @@
 //! Shared widgets: icons, buttons and a dropdown.
 
 use web_sys::HtmlSelectElement;
-use yew::{Callback, Html, Properties, component, use_effect, use_node_ref};
+use yew::{AttrValue, Callback, Html, Properties, component, use_effect, use_node_ref};
 
 use crate::ui::browser::html::html;
 use crate::ui::strings;
@@ -55,7 +55,7 @@ pub fn close_popover(id: String) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub struct ChoiceProps {
-    pub label: &'static str,
+    pub label: AttrValue,
     /// Exposes the label to screen readers only.
     #[prop_or_default]
     pub unseen: bool,
@@ -68,6 +68,27 @@ pub struct ChoiceProps {
     pub options: Vec<(String, String)>,
     pub value: String,
     pub on_choice: Callback<String>,
+}
+
+impl ChoiceProps {
+    /// A dropdown with a visible label.
+    pub fn new(
+        label: impl Into<AttrValue>,
+        class: &'static str,
+        options: Vec<(String, String)>,
+        value: String,
+        on_choice: Callback<String>,
+    ) -> ChoiceProps {
+        ChoiceProps {
+            label: label.into(),
+            unseen: false,
+            class,
+            autofocus: false,
+            options,
+            value,
+            on_choice,
+        }
+    }
 }
 
 /// A dropdown that always shows `value`.
@@ -93,7 +114,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     });
     html! {
         <label class={props.class}>
-            <span class={props.unseen.then_some("aloud")}>{ props.label }</span>
+            <span class={props.unseen.then_some("aloud")}>{ &*props.label }</span>
             <select ref={select} autofocus={props.autofocus} {onchange}>{ for options }</select>
         </label>
     }

@@ -6,12 +6,14 @@
 use std::cell::Cell;
 use std::pin::Pin;
 
+use wasm_bindgen_futures::JsFuture;
 use web_sys::MouseEvent;
 use yew::{Callback, Html, UseStateHandle, hook, use_effect_with};
 
 use crate::lesson::Lesson;
 use crate::ui::browser::animation::Player;
 use crate::ui::browser::dispatch::{Dispatcher, FULL_REDUCER, Reducer, Shared, StateProps};
+use crate::ui::browser::site;
 use crate::ui::state::action::PageAction;
 use crate::ui::state::model::Number;
 use crate::ui::state::{Action, Destination, State};
@@ -33,6 +35,8 @@ pub struct WorkbenchChunk {
     pub(super) words: fn(&StateProps) -> Html,
     /// The topology or a node's perspective, in place of the diagram.
     pub(super) other_picture: fn(&StateProps) -> Html,
+    /// A part's sweep, in place of the diagram.
+    pub(super) sweep: fn(&StateProps) -> Html,
     pub(super) drag_handles: fn(&StateProps, &Shared<Player>, &OpenNumber) -> Html,
     /// The controls over the diagram.
     pub(super) selection: fn(&StateProps) -> Html,
@@ -55,7 +59,9 @@ pub fn loaded() -> Option<&'static WorkbenchChunk> {
 
 /// Loads the chunk. After a failure, the next call tries again.
 pub async fn load() -> Option<&'static WorkbenchChunk> {
+    let style = JsFuture::from(site::load_workbench_style());
     let chunk = DOWNLOAD.get()?().await?;
+    style.await.ok()?;
     LOADED.set(Some(chunk));
     FULL_REDUCER.set(Some(chunk.after));
     Some(chunk)

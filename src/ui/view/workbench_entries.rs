@@ -13,6 +13,7 @@ use super::stage::diagram::open_fault_menu;
 use super::stage::perspective::perspective_card;
 use super::stage::topology::{self, OtherPictureProps};
 use super::stage::{drag, selection};
+use super::sweep::stage::SweepStage;
 use super::workbench::branches::StorageWarning;
 use super::workbench::tabs::workbench;
 use super::workbench::tasks::task;
@@ -36,6 +37,7 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
     handout,
     words,
     other_picture,
+    sweep: |props| part::<SweepStage>("sweep", props.clone()),
     drag_handles: |props, player, open| drag::drag_handles(&props.state, &props.to, player, open),
     selection: |StateProps { state, to }| {
         html! { <>{ selection::corner(state, to) }{ selection::chosen(state, to) }</> }

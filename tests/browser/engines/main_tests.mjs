@@ -106,6 +106,16 @@ export const MAIN_TESTS = {
     await showsRun(browser, FIRST, "--variant", "fixed");
   },
 
+  async "a sweep runs in workers, and a key moves its pin"(visit) {
+    const { browser } = visit;
+    await openLesson(visit, "contention?part=crowd");
+    await browser.see(".sweep-words", "Clients: 60");
+    await browser.evaluate(() => document.querySelector("#sweep-pin").focus());
+    await browser.press("Home");
+    await browser.see(".sweep-words", "Clients: 2");
+    await browser.until(() => document.querySelectorAll(".sweep-words td")[2].textContent === "7");
+  },
+
   async "keys turn the story, answer the question and switch the fix on"(visit) {
     const { browser } = visit;
     await openLesson(visit, "break-it?part=b-deposits");

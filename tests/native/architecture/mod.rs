@@ -10,12 +10,12 @@ use source::{files, sources};
 const LAYERS: [(&str, &str); 4] = [
     (
         "src",
-        "core json input narrate diagram lesson sandbox conformance documents ui cli lib main reader",
+        "core sweep json input parallel narrate diagram lesson sandbox conformance documents ui site cli lib main reader",
     ),
     ("src/core", "sim judge systems run search lib"),
     (
         "src/diagram",
-        "palette text_width picture hit_test scene layout story paint topology perspective mod",
+        "palette text_width picture hit_test scene layout story paint chart topology perspective mod",
     ),
     ("src/ui", "strings state browser view mod"),
 ];
@@ -60,7 +60,9 @@ fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
 #[test]
 fn only_the_browser_layer_and_the_views_touch_the_web() {
     let web = ["yew", "web_sys", "js_sys", "wasm_bindgen", "gloo_timers"];
-    for source in sources_outside(&["src/ui/browser/", "src/ui/view/", "src/reader/"]) {
+    for source in
+        sources_outside(&["src/ui/browser/", "src/ui/view/", "src/reader/", "src/sweep/main.rs"])
+    {
         assert_eq!(source.mentions(&web), None, "{}", source.file);
     }
 }

@@ -459,7 +459,7 @@ fn labels_that_mean_something_to_mermaid_or_markdown_stay_labels() {
 }
 
 /// Parses the export with serde, as another program would.
-fn read(json: &lockscope::json::Json) -> serde_json::Value {
+fn read(json: &impl ToString) -> serde_json::Value {
     serde_json::from_str(&json.to_string()).expect("it is JSON")
 }
 

@@ -2,11 +2,12 @@
 //! individual runs.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::support::{Case, Draws, busy, race, seeds, transfer};
 use lockscope::judge::{Testimony, Verdict};
-use lockscope::run::{NodeKind, Run, compile, event};
-use lockscope::search::{CHECKS, ExhaustiveSearch, SearchGoal};
+use lockscope::run::{EditNumber, NodeKind, Run, compile, event};
+use lockscope::search::{CHECKS, ExhaustiveSearch, Schedule, SearchGoal};
 use lockscope::sim::{Micros, What};
 use lockscope::systems::Registry;
 
@@ -23,12 +24,14 @@ fn proof(case: &Case, aim: SearchGoal) -> ExhaustiveSearch {
 
 /// The event order at each node, plus the global order of the events that the judge uses. This
 /// reads the record and shares no code with the search.
-fn order(run: &Run) -> String {
-    let mut lanes: BTreeMap<String, Vec<String>> = BTreeMap::new();
+fn order(run: &Run) -> u64 {
+    // The judge has the lane after the last node.
+    let mut lanes = vec![DefaultHasher::new(); run.names().nodes.len() + 1];
+    let judge = lanes.len() - 1;
     for event in &run.record.events {
-        let node = run.names().node(event.node).id.clone();
-        let address = event.message().map(|m| run.names().message(run.record.message(m)));
-        let words = format!("{} {}", event::kind(event), address.unwrap_or_default());
+        let address =
+            event.message().map(|m| run.record.message(m)).map(|m| (m.from, m.to, m.number));
+        let what = (event::kind(event), address);
         let section = matches!(
             event.note(),
             Some(
@@ -47,11 +50,13 @@ fn order(run: &Run) -> String {
             )
         );
         if section || matches!(event.what, What::Lose(_)) {
-            lanes.entry("judge".into()).or_default().push(format!("{node} {words}"));
+            (event.node, what).hash(&mut lanes[judge]);
         }
-        lanes.entry(node).or_default().push(words);
+        what.hash(&mut lanes[usize::from(event.node.0)]);
     }
-    format!("{lanes:?}")
+    let mut all = DefaultHasher::new();
+    lanes.iter().for_each(|lane| all.write_u64(lane.finish()));
+    all.finish()
 }
 
 /// Every instruction that the unpaused run executes, as client, keyword and ordinal.
@@ -87,20 +92,22 @@ fn brute_force(
 ) -> (usize, Vec<(usize, [usize; 5])>) {
     let (mut count, mut rows) = (0, vec![(0, [0; 5]); CHECKS.len()]);
     for (client, word, number) in instructions(case, edits) {
-        let mut classes: BTreeMap<Vec<String>, Vec<[bool; 5]>> = BTreeMap::new();
+        let mut classes: BTreeMap<Vec<u64>, Vec<[bool; 5]>> = BTreeMap::new();
         for order_on_resume in ["program-first", "timers-first"] {
-            for length in (1..=longest / grid).map(|n| n * grid) {
-                let runs: Vec<Run> = CHECKS
-                    .iter()
-                    .map(|check| {
-                        let more = [
-                            format!("set resume.order {order_on_resume}"),
-                            format!("set resource.check {check}"),
-                            format!("pause {client} before {word}#{number} for {length}ms"),
-                        ];
-                        compiled(case, &[edits, &more].concat())
-                    })
-                    .collect();
+            let mut worlds = CHECKS.map(|check| {
+                let more = [
+                    format!("set resume.order {order_on_resume}"),
+                    format!("set resource.check {check}"),
+                    format!("pause {client} before {word}#{number} for 1s"),
+                ];
+                compiled(case, &[edits, &more].concat()).compiled
+            });
+            for length in (1..=longest / grid).map(|n| Micros::from_millis(n * grid)) {
+                let runs = worlds.each_mut().map(|world| {
+                    let pause = (edits.len() + 2, EditNumber::Length, length);
+                    world.retime(case.scenario.seed, [pause].into_iter());
+                    Run::of(world.clone())
+                });
                 let harm = runs.iter().map(|r| harm(&r.judgement.verdict)).collect();
                 let known = classes.insert(runs.iter().map(order).collect(), Clone::clone(&harm));
                 assert!(known.is_none_or(|known| known == harm), "one order, two verdicts");
@@ -190,14 +197,14 @@ fn no_length_leads_to_an_order_that_was_not_tried() {
         let mut draws = Draws::new(seed);
         let mut case = busy(&mut draws).until("9s");
         case.scenario.clients.remove("client-c");
-        let mut known: BTreeMap<usize, BTreeSet<Vec<String>>> = BTreeMap::new();
+        let mut known: BTreeMap<usize, BTreeSet<Vec<u64>>> = BTreeMap::new();
         let proof = proof(&case, SearchGoal::Harm);
         let longest = |place: usize| {
             let here = proof.schedules.iter().filter(|s| s.place == place);
             here.map(|s| s.span.1.0).max().unwrap_or(1)
         };
         let cut = std::cell::Cell::new(false);
-        let runs = |edits: &dyn Fn(usize) -> Vec<String>| -> Vec<String> {
+        let runs = |edits: &dyn Fn(usize) -> Vec<String>| -> Vec<u64> {
             cut.set(false);
             let one = |row| {
                 let run = compiled(&case, &edits(row));
@@ -288,6 +295,34 @@ fn pauses_of_the_variant_are_left_out_and_its_own_check_has_a_row() {
 }
 
 #[test]
+fn searches_that_share_the_work_find_the_same() {
+    let case = heartbeat();
+    let compile = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
+    for most in [lockscope::search::MOST_WORK, 30_000] {
+        let [mut alone, mut shared, mut others @ ..] = [(); 4].map(|()| {
+            let mut search =
+                ExhaustiveSearch::new(&compile, &[], SearchGoal::Harm).expect("it compiles");
+            search.most = most;
+            search
+        });
+        alone.finish();
+        shared.judge_baselines();
+        while !shared.counted() {
+            let place = shared.counted_places();
+            shared.add_place(others[place % 2].scan_place(place));
+        }
+        while !shared.is_done() {
+            shared.add_tried(others[shared.tried % 2].try_schedule(shared.schedules[shared.tried]));
+        }
+        assert_eq!(alone.is_exhaustive(), most > 30_000);
+        assert_eq!(
+            (shared.rows, shared.schedules, shared.runs),
+            (alone.rows, alone.schedules, alone.runs)
+        );
+    }
+}
+
+#[test]
 fn a_search_has_a_bound_and_says_what_it_left_out() {
     let case = race();
     let compile = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
@@ -299,26 +334,23 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
         proof
     };
     let whole = bounded(lockscope::search::MOST_WORK);
-    assert_eq!((whole.untried_places, whole.untried_schedules), (0, 0));
     let said = |proof: &ExhaustiveSearch| lockscope::narrate::bounds(proof).join(" ");
-    assert!(!said(&whole).contains("not tried:"), "{}", said(&whole));
-    let mut fewer = 0;
-    for most in [u32::try_from(whole.work).expect("it is small") / 3, 4_000, 2_000] {
+    assert!(whole.is_exhaustive() && !said(&whole).contains("partial"), "{}", said(&whole));
+    for most in [u32::try_from(whole.work).expect("it is small") / 2, 4_000] {
         let part = bounded(most);
-        assert_eq!(part.places.len() + part.untried_places, whole.places.len());
-        // The bounded search tries a prefix of the full search's schedules.
-        assert_eq!(part.schedules[..], whole.schedules[..part.schedules.len()]);
-        assert!(part.rows.iter().zip(&whole.rows).all(|(p, w)| p.harmful <= w.harmful));
-        assert!(part.is_done());
-        if part.untried_places + part.untried_schedules > 0 {
-            fewer += 1;
-            assert!(said(&part).contains("because it stops after"), "{}", said(&part));
-        }
+        assert!(part.is_done() && part.places == whole.places && part.sampled_places > 0);
+        assert!(said(&part).starts_with("This answer is partial"), "{}", said(&part));
+        // The first instructions have the full search's schedules, and each later one has two.
+        let exact = whole.places.len() - part.sampled_places;
+        let (scanned, sampled): (Vec<&Schedule>, Vec<_>) =
+            part.schedules.iter().partition(|s| s.place < exact);
+        assert!(scanned.into_iter().eq(whole.schedules.iter().filter(|s| s.place < exact)));
+        assert_eq!(sampled.len() + part.untried_schedules, 2 * part.sampled_places);
+        let harmful = part.rows[0].first.expect("twice the TTL does harm");
+        assert!(compiled(&case, &part.edits(harmful, 0)).judgement.verdict.harmed());
     }
-    assert!(fewer > 0);
-    let none = bounded(10);
-    assert!(none.places.is_empty() && none.schedules.is_empty());
-    assert!(said(&none).starts_with("The search is too large"), "{}", said(&none));
+    let least = bounded(10);
+    assert!(least.untried_schedules > 0 && said(&least).contains("because it stops after"));
 }
 
 #[test]
@@ -340,7 +372,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
     let case = case.edits(whole);
     let long = proof(&case, SearchGoal::Harm);
     assert!(short.period == Some(Micros::from_secs(1)) && long.period.is_none());
-    assert!(!short.exhausted && !long.exhausted && short.places == long.places);
+    assert!(short.is_exhaustive() && long.is_exhaustive() && short.places == long.places);
     assert!(10 * short.work < 9 * long.work, "{} {}", short.work, long.work);
     let mut harmful = 0;
     for (a, b) in short.rows.iter().zip(&long.rows) {

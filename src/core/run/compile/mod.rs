@@ -1,55 +1,28 @@
 //! Compiles a scenario and its edits into a plan for the simulator. Errors carry their position.
 
 mod builder;
+mod compiled;
 mod edits;
 mod judge_setup;
 mod names;
 mod processes;
 mod programs;
+mod repeat;
 mod settings;
 
 use std::rc::Rc;
 
-use crate::judge::Setup;
-use crate::run::edit::Edit;
-use crate::run::names::Names;
 use crate::run::scenario::Scenario;
-use crate::sim::{Micros, Plan, World, list};
-use crate::systems::{Locks, Registry, Settings};
+use crate::sim::{Micros, Plan, list};
+use crate::systems::Registry;
 use builder::Builder;
 use edits::place_edits;
 use judge_setup::setup;
-use processes::Actors;
 use settings::defaults;
 
 pub use builder::{ErrorPath, ScenarioError};
+pub use compiled::Compiled;
 pub use names::{MOST_CELLS, MOST_NODES};
-
-/// A scenario with its edits, ready to run.
-#[derive(Clone, Debug)]
-pub struct Compiled {
-    /// The scenario as written.
-    pub scenario: Rc<Scenario>,
-    /// The parsed edits.
-    pub edits: Vec<Edit>,
-    /// The plan for the simulator.
-    pub plan: Rc<Plan<Locks>>,
-    /// The actor of each process, in its initial state.
-    pub(crate) actors: Rc<Actors>,
-    /// The name tables.
-    pub names: Rc<Names>,
-    /// The judge's configuration.
-    pub setup: Setup,
-    /// The settings at the start, edits included.
-    pub settings: Rc<Settings>,
-}
-
-impl Compiled {
-    /// The world before anything happens.
-    pub fn world(&self) -> World<Locks> {
-        World::new(self.plan.clone(), self.actors.to_vec())
-    }
-}
 
 /// The longest run.
 pub const LONGEST: Micros = Micros::from_secs(24 * 60 * 60);

@@ -18,6 +18,7 @@ use crate::ui::state::model::DialogKind;
 use crate::ui::state::settings::PageSettings;
 use crate::ui::view::sandbox::incident::IncidentDialog;
 use crate::ui::view::story::debate::claims_dialog;
+use crate::ui::view::sweep::dialog::SweepDialog;
 
 /// The open dialog, if any.
 pub fn dialogs(props: &StateProps) -> Html {
@@ -34,6 +35,7 @@ pub fn dialogs(props: &StateProps) -> Html {
             part::<FaultMenu>("fault", FaultMenuProps { state, to, node, act, on_close })
         }
         DialogKind::Incident => part::<IncidentDialog>("incident", props.clone()),
+        DialogKind::Sweep => part::<SweepDialog>("sweep", props.clone()),
         DialogKind::GoToStep => go(&state, &to, on_close),
         DialogKind::Share => part::<ExportDialog>("share", ExportProps { state, on_close }),
         DialogKind::Help | DialogKind::Settings => part::<WithSettings>("settings", props.clone()),

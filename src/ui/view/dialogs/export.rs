@@ -72,7 +72,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             <div class="acts column">
                 { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
                 { save(strings::SAVE_MARKDOWN, "md", "text/markdown", |s| narrate::markdown(&s.show.run)) }
-                { save(strings::SAVE_JSON, "json", "application/json", |s| format!("{:#}\n", narrate::json(&s.show.run))) }
+                { save(strings::SAVE_JSON, "json", "application/json", |s| narrate::json(&s.show.run).to_string()) }
                 <button type="button" class="plain" onclick={copy(mermaid)}>{ strings::COPY_MERMAID }</button>
             </div>
             <h3>{ strings::FOR_A_CLASS }</h3>

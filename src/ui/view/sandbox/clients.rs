@@ -120,13 +120,8 @@ fn step_menu(props: &StateProps, client: usize) -> Html {
     });
     let options = [(String::new(), strings::ADD_STEP.into())].into_iter().chain(pieces).collect();
     let menu = ChoiceProps {
-        label: strings::ADD_STEP,
         unseen: true,
-        class: "",
-        autofocus: false,
-        options,
-        value: String::new(),
-        on_choice,
+        ..ChoiceProps::new(strings::ADD_STEP, "", options, String::new(), on_choice)
     };
     part::<Choice>("step", menu)
 }

@@ -82,16 +82,5 @@ fn choice<T: Copy>(
     let on_choice = on_choice.reform(move |chosen: String| {
         all.iter().copied().find(|option| words(*option) == chosen).unwrap_or(now)
     });
-    part::<Choice>(
-        label,
-        ChoiceProps {
-            label,
-            unseen: false,
-            class: "stack",
-            autofocus: false,
-            options,
-            value: words(now).into(),
-            on_choice,
-        },
-    )
+    part::<Choice>(label, ChoiceProps::new(label, "stack", options, words(now).into(), on_choice))
 }

@@ -62,16 +62,5 @@ pub fn system_choice(
 ) -> Html {
     let options =
         systems(sandbox).map(|system| (system.name.clone(), system.title.clone())).collect();
-    part::<Choice>(
-        "system",
-        ChoiceProps {
-            label,
-            unseen: false,
-            class: "stack",
-            autofocus: false,
-            options,
-            value,
-            on_choice,
-        },
-    )
+    part::<Choice>("system", ChoiceProps::new(label, "stack", options, value, on_choice))
 }

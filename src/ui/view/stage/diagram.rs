@@ -31,9 +31,12 @@ use crate::ui::strings;
 use crate::ui::view::live_number::number_field;
 use crate::ui::view::workbench_chunk::{self, WorkbenchChunk};
 
-/// The stage: the story's picture, or the picture that is chosen in the workbench.
+/// The stage: the story's picture, a part's sweep, or the picture that is chosen in the workbench.
 pub fn stage(props: &StateProps, nodes: &Nodes, player: Shared<Player>) -> Html {
     let StateProps { state, to } = props.clone();
+    if let Some(chunk) = workbench_chunk::loaded().filter(|_| state.shown_sweep().is_some()) {
+        return (chunk.sweep)(props);
+    }
     let is_diagram = state.selection.perspective.is_none() && state.selection.view == View::Diagram;
     match tools(&state).filter(|_| !is_diagram) {
         Some(chunk) => (chunk.other_picture)(props),

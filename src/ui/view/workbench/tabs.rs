@@ -23,6 +23,7 @@ use crate::ui::state::{Action, State};
 use crate::ui::view::dialogs::exhaustive::{self, SearchDriver, use_search_driver};
 use crate::ui::view::dialogs::frame::opener;
 use crate::ui::view::sandbox::panel::sandbox_in_workbench;
+use crate::ui::view::sweep;
 use crate::ui::{browser, strings};
 
 /// Each tab with its element id and its name.
@@ -151,6 +152,7 @@ fn contents(Props { page, player }: &Props, driver: &Shared<SearchDriver>) -> Ht
                 { faults(page) }
                 { exhaustive::section(page, driver) }
                 { fixes(page) }
+                { sweep::dialog::section(page) }
                 { by_hand(page) }
                 { label(page) }
                 { part::<TypedEdits>("typed", page.clone()) }

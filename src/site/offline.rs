@@ -4,9 +4,9 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 
-use crate::files::{Files, versioned};
-use crate::lessons;
-use crate::scripts::{IMPORTED, Imports};
+use super::files::{Files, versioned};
+use super::lessons;
+use super::scripts::{IMPORTED, Imports};
 
 const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.

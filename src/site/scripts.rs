@@ -1,6 +1,6 @@
 //! Ties the page's scripts together, so that no cache can mix those of two releases.
 
-use crate::files::{Files, content_hash};
+use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
 pub const IMPORTED: [&str; 5] = ["site.js", "loader.js", "panic.js", "frame.js", "offline.js"];

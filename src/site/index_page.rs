@@ -1,47 +1,41 @@
 //! Fills in the template `index.html`.
 
-use std::fs;
-use std::io::ErrorKind;
-use std::path::Path;
+use super::files::{Files, versioned};
+use super::folder::Folder;
+use crate::diagram::escape;
+use crate::documents::{self, Course, Tool};
+use crate::lesson::Lesson;
 
-use lockscope::documents::{self, Course, Tool};
-use lockscope::lesson::Lesson;
+/// The file that arranges a folder's lessons.
+pub const COURSE: &str = "course.toml";
+const PAGE: &str = "index.html";
 
-use crate::files::{Files, versioned};
-use crate::workspace::{about, root};
-
-/// The course of a folder of lessons: its `course.toml`, if it has one.
-pub fn course(folder: &Path, lessons: &[Lesson]) -> Result<Course, String> {
-    let path = folder.join("course.toml");
-    let course = match fs::read_to_string(&path) {
-        Ok(text) => Course::parse(&text).map_err(|why| format!("{}: {why}", path.display()))?,
-        Err(error) if error.kind() == ErrorKind::NotFound => Course::default(),
-        Err(error) => return Err(about(&path)(error)),
-    };
-    for id in course.unknown_lessons(lessons) {
-        eprintln!("{}: there is no lesson `{id}`, so the page leaves it out.", path.display());
-    }
-    Ok(course)
+/// The course of a folder of lessons. Without the file, it is the default.
+pub fn course(folder: &Folder) -> Result<Course, String> {
+    let text = folder.text(COURSE)?.unwrap_or_default();
+    Course::parse(&text).map_err(|why| format!("{}: {why}", folder.shown(COURSE)))
 }
 
-/// Adds `index.html` to `files`, which must already hold the files of `static/`.
+/// Fills in the base's `index.html`.
 pub fn add(
     course: &Course,
     lessons: &[Lesson],
     tools: &[Tool],
     files: &mut Files,
 ) -> Result<(), String> {
-    let path = root().join("index.html");
-    let template = fs::read_to_string(&path).map_err(about(&path))?;
-    let sandbox = tools
-        .contains(&Tool::Sandbox)
-        .then(|| format!("<a href=\"{}\">Sandbox</a>", Tool::Sandbox.page()));
+    let template = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
+    let or = |own: &Option<String>, usual| escape(own.as_deref().unwrap_or(usual));
+    let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
+        that you break and fix.";
     let parts = [
         ("views", documents::start_page(course, lessons, tools)),
-        ("sandbox", sandbox.unwrap_or_default()),
+        ("navigation", documents::navigation(lessons, tools)),
+        ("title", or(&course.title, "Lockscope")),
+        ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
+        ("description", or(&course.lead, about)),
     ];
     let html = fill(&template, &parts, files)?;
-    files.insert("index.html".into(), html.into_bytes());
+    files.insert(PAGE.into(), html.into_bytes());
     Ok(())
 }
 
@@ -65,8 +59,7 @@ fn fill(template: &str, parts: &[(&str, String)], files: &Files) -> Result<Strin
 
 #[cfg(test)]
 mod tests {
-    use super::fill;
-    use crate::files::Files;
+    use super::{Files, fill};
 
     fn filled(template: &str) -> Result<String, String> {
         let files = Files::from([("style.css".to_owned(), b"foobar".to_vec())]);

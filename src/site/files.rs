@@ -1,19 +1,27 @@
-//! The files of the built page, held in memory: reading, writing and content hashes.
+//! The files of a site, held in memory: reading, writing and content hashes.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use crate::workspace::about;
-
 /// File contents by their path below the page's root, with `/` between folders.
 pub type Files = BTreeMap<String, Vec<u8>>;
+
+/// Adds the path to a file system error.
+pub fn about(path: &Path) -> impl FnOnce(std::io::Error) -> String {
+    move |error| format!("{}: {error}.", path.display())
+}
 
 /// Replaces the contents of `folder` with `files`.
 pub fn write_folder(folder: &Path, files: &Files) -> Result<(), String> {
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(about(folder))?;
     }
+    write_files(folder, files)
+}
+
+/// Writes `files` into `folder`, and leaves its other files alone.
+pub fn write_files(folder: &Path, files: &Files) -> Result<(), String> {
     for (name, bytes) in files {
         let path = folder.join(name);
         let parent = path.parent().unwrap_or(folder);
@@ -23,13 +31,16 @@ pub fn write_folder(folder: &Path, files: &Files) -> Result<(), String> {
     Ok(())
 }
 
-/// Reads a folder recursively into `files`.
+/// Reads a folder recursively into `files`. It skips hidden files, and links, which may lead anywhere.
 pub fn read_folder(folder: &Path, prefix: &str, files: &mut Files) -> Result<(), String> {
     for entry in fs::read_dir(folder).map_err(about(folder))? {
         let path = entry.map_err(about(folder))?.path();
         let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
             return Err(format!("{}: the name of this file is not UTF-8.", path.display()));
         };
+        if name.starts_with('.') || path.is_symlink() {
+            continue;
+        }
         if path.is_dir() {
             read_folder(&path, &format!("{prefix}{name}/"), files)?;
         } else {

@@ -1,17 +1,13 @@
 //! Adds the advisor, the interview room and the sandbox, each if the folder of lessons has its file.
 
-use std::fs;
-use std::io::ErrorKind;
-use std::path::Path;
+use crate::documents::tools::{self, Advisor, Interview};
+use crate::documents::{Shell, Tool};
+use crate::lesson::{self, Lesson};
+use crate::sandbox::SANDBOX;
 
-use lockscope::documents::tools::{self, Advisor, Interview};
-use lockscope::documents::{Shell, Tool};
-use lockscope::lesson::{self, Lesson, ReadError};
-use lockscope::sandbox::SANDBOX;
-
-use crate::files::{Files, versioned};
-use crate::lessons::complaint;
-use crate::workspace::about;
+use super::files::{Files, versioned};
+use super::folder::Folder;
+use super::lessons::complaint;
 
 /// The style sheet that only these pages load.
 pub const STYLE: &str = "tools.css";
@@ -26,11 +22,11 @@ pub struct Tools {
 }
 
 /// Adds the pages. `files` must already hold the style sheet and the icon.
-pub fn add(folder: &Path, lessons: &[Lesson], files: &mut Files) -> Result<Tools, String> {
+pub fn add(folders: &[&Folder], lessons: &[Lesson], files: &mut Files) -> Result<Tools, String> {
     let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
     let shell = Shell { style: &style, icon: &icon, home: "index.html" };
     let mut all = Vec::new();
-    let advisor = read(&folder.join("advisor.toml"), |text| {
+    let advisor = read(folders, "advisor.toml", |text| {
         let advisor = Advisor::parse(text, lessons)?;
         files.insert(
             Tool::Advisor.page().into(),
@@ -39,7 +35,7 @@ pub fn add(folder: &Path, lessons: &[Lesson], files: &mut Files) -> Result<Tools
         all.push(Tool::Advisor);
         Ok(advisor)
     })?;
-    read(&folder.join("interview.toml"), |text| {
+    read(folders, "interview.toml", |text| {
         let interview = Interview::parse(text, lessons)?;
         files.insert(
             Tool::Interview.page().into(),
@@ -52,7 +48,7 @@ pub fn add(folder: &Path, lessons: &[Lesson], files: &mut Files) -> Result<Tools
         all.push(Tool::Interview);
         Ok(())
     })?;
-    let sandbox = sandbox(&folder.join("sandbox.toml"))?;
+    let sandbox = sandbox(folders)?;
     if let Some(sandbox) = &sandbox {
         let shell = Shell {
             style: &format!("../{style}"),
@@ -69,21 +65,28 @@ pub fn add(folder: &Path, lessons: &[Lesson], files: &mut Files) -> Result<Tools
 /// The page of the interview room's answers.
 pub const CHEAT_SHEET: &str = "cheat-sheet.html";
 
+/// The first folder that has this file, and the file's text.
+fn find<'f>(folders: &[&'f Folder], name: &str) -> Result<Option<(&'f Folder, String)>, String> {
+    let text =
+        |folder: &&'f Folder| Some(folder.text(name).transpose()?.map(|text| (*folder, text)));
+    folders.iter().find_map(text).transpose()
+}
+
 /// What `take` makes of a file's text, or `None` without the file.
-fn read<T>(path: &Path, take: impl FnOnce(&str) -> Result<T, String>) -> Result<Option<T>, String> {
-    match fs::read_to_string(path) {
-        Ok(text) => take(&text).map(Some).map_err(|why| format!("{}: {why}", path.display())),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(about(path)(error)),
-    }
+fn read<T>(
+    folders: &[&Folder],
+    name: &str,
+    take: impl FnOnce(&str) -> Result<T, String>,
+) -> Result<Option<T>, String> {
+    let Some((folder, text)) = find(folders, name)? else { return Ok(None) };
+    take(&text).map(Some).map_err(|why| format!("{}: {why}", folder.shown(name)))
 }
 
 /// The sandbox is a scenario without a story, so it only has to run.
-fn sandbox(path: &Path) -> Result<Option<Lesson>, String> {
-    if !path.exists() {
-        return Ok(None);
-    }
-    let draft = lesson::draft(&path.to_string_lossy()).map_err(ReadError::Unreadable);
-    let lesson = draft.and_then(|draft| draft.runnable().map_err(ReadError::Wrong));
-    Ok(Some(Lesson { id: SANDBOX.into(), ..lesson.map_err(|error| complaint(path, &error))? }))
+fn sandbox(folders: &[&Folder]) -> Result<Option<Lesson>, String> {
+    let name = "sandbox.toml";
+    let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
+    let lesson = folder.draft(name)?.runnable();
+    let lesson = lesson.map_err(|errors| complaint(&folder.shown(name), &errors))?;
+    Ok(Some(Lesson { id: SANDBOX.into(), ..lesson }))
 }

@@ -1,14 +1,18 @@
 //! A static file server for one person on one machine: GET and HEAD, one request per connection.
 
-use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 use std::time::Duration;
 
+/// The content of the site's file with this path.
+pub type Lookup<'s> = dyn Fn(&str) -> Option<Vec<u8>> + Sync + 's;
+
+/// The port that a server tries first.
+const USUAL_PORT: u16 = 8080;
+/// How many ports it tries.
+const PORTS_MAX: u16 = 20;
 /// A browser opens about six connections; more than this many at once is a mistake somewhere.
 const CONNECTIONS_MAX: usize = 64;
 /// Longer requests are not ours: the page keeps its state in the fragment, which is never sent.
@@ -16,34 +20,46 @@ const REQUEST_MAX_BYTES: u64 = 16 * 1024;
 /// Browsers open connections speculatively. An idle one must not hold a thread for ever.
 const SILENCE_MAX: Duration = Duration::from_secs(10);
 
-/// Serves the files below `folder` until accepting connections fails.
-pub fn serve(listener: &TcpListener, folder: &Path) -> io::Result<()> {
-    let open = Arc::new(AtomicUsize::new(0));
-    loop {
-        let stream = match listener.accept() {
-            Ok((stream, _)) => stream,
-            // The visitor hung up first, which is not a reason to stop.
-            Err(error) if error.kind() == io::ErrorKind::ConnectionAborted => continue,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            Err(error) => return Err(error),
-        };
-        if open.fetch_add(1, Ordering::SeqCst) >= CONNECTIONS_MAX {
-            open.fetch_sub(1, Ordering::SeqCst);
-            let _ = Reply::plain("503 Service Unavailable", "Too many connections.")
-                .send(&stream, true);
-            continue;
-        }
-        let folder = folder.to_owned();
-        let open = Arc::clone(&open);
-        thread::spawn(move || {
-            // A failed write means that the browser has disconnected.
-            let _ = converse(&stream, &folder);
-            open.fetch_sub(1, Ordering::SeqCst);
-        });
-    }
+/// Listens on this machine only. Without a port, it takes the first free one from 8080 on.
+pub fn listen(port: Option<u16>) -> Result<TcpListener, String> {
+    let (first, last) = port.map_or((USUAL_PORT, USUAL_PORT + PORTS_MAX), |port| (port, port));
+    let addresses: Vec<_> = (first..=last).map(|port| ([127, 0, 0, 1], port).into()).collect();
+    TcpListener::bind::<&[_]>(&addresses).map_err(|error| match error.kind() {
+        io::ErrorKind::AddrInUse => format!(
+            "Port {first} is in use by another program. Stop that one, or choose another with `--port`."
+        ),
+        _ => format!("Port {first} cannot be used: {error}."),
+    })
 }
 
-fn converse(stream: &TcpStream, folder: &Path) -> io::Result<()> {
+/// Serves a site until accepting connections fails, and returns that error.
+pub fn serve(listener: &TcpListener, lookup: &Lookup<'_>) -> io::Error {
+    let open = &AtomicUsize::new(0);
+    thread::scope(|scope| {
+        loop {
+            let stream = match listener.accept() {
+                Ok((stream, _)) => stream,
+                // The visitor hung up first, which is not a reason to stop.
+                Err(error) if error.kind() == io::ErrorKind::ConnectionAborted => continue,
+                Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+                Err(error) => return error,
+            };
+            if open.fetch_add(1, Ordering::SeqCst) >= CONNECTIONS_MAX {
+                open.fetch_sub(1, Ordering::SeqCst);
+                let _ = Reply::plain("503 Service Unavailable", "Too many connections.")
+                    .send(&stream, true);
+                continue;
+            }
+            scope.spawn(move || {
+                // A failed write means that the browser has disconnected.
+                let _ = converse(&stream, lookup);
+                open.fetch_sub(1, Ordering::SeqCst);
+            });
+        }
+    })
+}
+
+fn converse(stream: &TcpStream, lookup: &Lookup<'_>) -> io::Result<()> {
     stream.set_read_timeout(Some(SILENCE_MAX))?;
     stream.set_write_timeout(Some(SILENCE_MAX))?;
     let Some(line) = request_line(stream)? else {
@@ -52,7 +68,7 @@ fn converse(stream: &TcpStream, folder: &Path) -> io::Result<()> {
     let mut words = line.split(' ');
     let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or(""));
     let reply = match method {
-        "GET" | "HEAD" => answer(target, folder),
+        "GET" | "HEAD" => answer(target, lookup),
         _ => Reply::plain("405 Method Not Allowed", "Only GET and HEAD are answered here."),
     };
     reply.send(stream, method != "HEAD")
@@ -103,44 +119,24 @@ impl Reply {
     }
 }
 
-fn answer(target: &str, folder: &Path) -> Reply {
-    let Some(relative) = path_of(target) else {
+fn answer(target: &str, lookup: &Lookup<'_>) -> Reply {
+    let Some(path) = path_of(target) else {
         return Reply::plain("400 Bad Request", "This address makes no sense to this server.");
     };
-    let missing = || Reply::plain("404 Not Found", "There is no such file in the built page.");
-    let mut path = folder.join(relative);
-    if path.is_dir() {
-        if !target.split(['?', '#']).next().unwrap_or("").ends_with('/') {
-            // Relative references would point one level too high.
-            return missing();
-        }
-        path.push("index.html");
-    }
-    // A symbolic link may point out of the folder, so check the real path.
-    let inside = fs::canonicalize(folder)
-        .and_then(|folder| Ok(fs::canonicalize(&path)?.starts_with(folder)))
-        .unwrap_or(false);
-    match fs::read(&path) {
-        Ok(body) if inside => Reply { status: "200 OK", content_type: content_type(&path), body },
-        _ => missing(),
+    match lookup(&path) {
+        Some(body) => Reply { status: "200 OK", content_type: content_type(&path), body },
+        None => Reply::plain("404 Not Found", "There is no such file in this site."),
     }
 }
 
-/// The relative path that a request's target asks for; `None` if it is malformed or tries to climb out.
-fn path_of(target: &str) -> Option<PathBuf> {
+/// The path of the file that a request asks for; `None` if it is malformed or tries to climb out.
+fn path_of(target: &str) -> Option<String> {
     let path = target.split(['?', '#']).next().unwrap_or("");
-    let decoded = percent_decoded(path.strip_prefix('/')?)?;
-    let mut relative = PathBuf::new();
-    for segment in decoded.split('/') {
-        let foreign = segment.contains(['\\', ':', '\0']);
-        match segment {
-            "" | "." => {}
-            ".." => return None,
-            _ if foreign => return None,
-            _ => relative.push(segment),
-        }
+    let path = percent_decoded(path.strip_prefix('/')?)?;
+    if path.contains(['\\', ':', '\0']) || path.split('/').any(|segment| segment == "..") {
+        return None;
     }
-    Some(relative)
+    Some(if path.is_empty() || path.ends_with('/') { path + "index.html" } else { path })
 }
 
 fn percent_decoded(text: &str) -> Option<String> {
@@ -158,8 +154,8 @@ fn percent_decoded(text: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
-fn content_type(path: &Path) -> &'static str {
-    match path.extension().and_then(|end| end.to_str()) {
+fn content_type(path: &str) -> &'static str {
+    match path.rsplit('.').next() {
         Some("html") => "text/html; charset=utf-8",
         Some("js") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
@@ -179,8 +175,8 @@ mod tests {
 
     #[test]
     fn paths_are_decoded_and_never_climb() {
-        let path = |target| path_of(target).map(|path| path.to_string_lossy().into_owned());
-        assert_eq!(path("/"), Some(String::new()));
+        let path = path_of;
+        assert_eq!(path("/"), Some("index.html".into()));
         assert_eq!(path("/lessons/a.json?v=1#x"), Some("lessons/a.json".into()));
         assert_eq!(path("/a%20b/%C3%A9.txt"), Some("a b/é.txt".into()));
         for bad in [
@@ -200,20 +196,17 @@ mod tests {
         }
     }
 
-    /// Starts a server on a folder made for the test; the thread ends with the test's process.
-    fn server(name: &str) -> (SocketAddr, PathBuf) {
-        let base =
-            std::env::temp_dir().join(format!("lockscope-http-{name}-{}", std::process::id()));
-        let folder = base.join("page");
-        fs::create_dir_all(folder.join("lessons")).unwrap();
-        fs::write(folder.join("index.html"), "<h1>hello</h1>").unwrap();
-        fs::write(folder.join("app.wasm"), b"\0asm").unwrap();
-        fs::write(base.join("secret.txt"), "secret").unwrap();
-        let listener = TcpListener::bind(("127.0.0.1", 0)).unwrap();
+    /// Starts a server. The thread ends with the test's process.
+    fn server() -> SocketAddr {
+        let lookup = |path: &str| match path {
+            "index.html" => Some(b"<h1>hello</h1>".to_vec()),
+            "app.wasm" => Some(b"\0asm".to_vec()),
+            _ => None,
+        };
+        let listener = listen(Some(0)).unwrap();
         let address = listener.local_addr().unwrap();
-        let served = folder.clone();
-        thread::spawn(move || serve(&listener, &served));
-        (address, folder)
+        thread::spawn(move || serve(&listener, &lookup));
+        address
     }
 
     fn ask(address: SocketAddr, request: &str) -> String {
@@ -226,7 +219,7 @@ mod tests {
 
     #[test]
     fn files_come_with_their_type_and_head_without_their_body() {
-        let (address, _) = server("types");
+        let address = server();
         let page = ask(address, "GET / HTTP/1.1\r\nHost: x\r\n\r\n");
         assert!(page.starts_with("HTTP/1.1 200 OK\r\n"), "{page}");
         assert!(page.contains("Content-Type: text/html"), "{page}");
@@ -240,32 +233,27 @@ mod tests {
 
     #[test]
     fn what_is_not_there_or_not_allowed_is_refused() {
-        let (address, _) = server("refusals");
+        let address = server();
         let status = |request: &str| ask(address, request)[9..12].to_owned();
         assert_eq!(status("GET /nothing.html HTTP/1.1\r\n\r\n"), "404");
         assert_eq!(status("GET /lessons HTTP/1.1\r\n\r\n"), "404");
         assert_eq!(status("GET /lessons/ HTTP/1.1\r\n\r\n"), "404");
-        assert_eq!(status("GET /../secret.txt HTTP/1.1\r\n\r\n"), "400");
         assert_eq!(status("GET /%2e%2e/secret.txt HTTP/1.1\r\n\r\n"), "400");
         assert_eq!(status("POST / HTTP/1.1\r\n\r\n"), "405");
         assert_eq!(status("nonsense\r\n\r\n"), "405");
         assert_eq!(ask(address, "\r\n\r\n"), "");
     }
 
-    #[cfg(unix)]
     #[test]
-    fn a_link_out_of_the_folder_is_not_followed() {
-        let (address, folder) = server("links");
-        let link = folder.join("link.txt");
-        let _ = fs::remove_file(&link);
-        std::os::unix::fs::symlink(folder.join("../secret.txt"), &link).unwrap();
-        let reply = ask(address, "GET /link.txt HTTP/1.1\r\n\r\n");
-        assert!(reply.starts_with("HTTP/1.1 404"), "{reply}");
+    fn a_port_in_use_is_explained() {
+        let port = server().port();
+        let message = listen(Some(port)).unwrap_err();
+        assert!(message.contains(&format!("Port {port} is in use")), "{message}");
     }
 
     #[test]
     fn silent_connections_do_not_block_others() {
-        let (address, _) = server("silence");
+        let address = server();
         let silent: Vec<_> =
             (0..CONNECTIONS_MAX / 2).map(|_| TcpStream::connect(address)).collect();
         let reply = ask(address, "GET / HTTP/1.1\r\n\r\n");

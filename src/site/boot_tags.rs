@@ -1,15 +1,15 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
-use lockscope::diagram::Element;
-use lockscope::documents::{BUILD_TAGS, Tool, html};
-use lockscope::lesson::Lesson;
-use lockscope::sandbox::SANDBOX;
+use crate::diagram::Element;
+use crate::documents::{BUILD_TAGS, Tool, html};
+use crate::lesson::Lesson;
+use crate::sandbox::SANDBOX;
 
-use crate::files::{Files, content_hash, versioned};
-use crate::scripts::Imports;
-use crate::tools::{self, CHEAT_SHEET, Tools};
-use crate::wasm::Program;
-use crate::{lessons, previews};
+use super::files::{Files, content_hash, versioned};
+use super::lessons;
+use super::program::Program;
+use super::scripts::Imports;
+use super::tools::{self, CHEAT_SHEET, Tools};
 
 /// What the tags say.
 pub struct Release<'r> {
@@ -25,6 +25,11 @@ pub struct Release<'r> {
     pub address: Option<&'r str>,
     /// Whether the pages save the site for offline use.
     pub offline: bool,
+}
+
+/// The path of the picture that a link to this lesson shows, if the site has one.
+pub fn preview_file(lesson: &Lesson) -> String {
+    format!("previews/{}.png", lesson.id)
 }
 
 /// Completes every page in `files`, and returns the release's id.
@@ -52,8 +57,9 @@ fn tool_tags(release: &Release<'_>, files: &Files) -> Result<Vec<(String, String
     };
     let mut pages = vec![(CHEAT_SHEET.to_owned(), style(""))];
     for (tool, script) in [(Tool::Advisor, "advisor.js"), (Tool::Interview, "interview.js")] {
-        let script = boot_script(release, None, files).with("src", versioned(script, files)?);
-        pages.push((tool.page().into(), style("") + &html(&script)));
+        let script = boot_script(release, None, files)?.with("src", versioned(script, files)?);
+        pages
+            .push((tool.page().into(), style("") + &html(&script) + &html(&from_file("", files)?)));
     }
     if let Some(sandbox) = &release.tools.sandbox {
         pages.push((
@@ -71,7 +77,7 @@ fn meta(kind: &'static str, name: &str, content: &str) -> Element {
 /// The tags of a lesson's page, or else of the start page.
 fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result<String, String> {
     let up = if lesson.is_some() { "../" } else { "" };
-    let boot = boot_script(release, lesson, files)
+    let boot = boot_script(release, lesson, files)?
         .with("src", format!("{up}{}", versioned("boot.js", files)?));
     let link = |rel: &str, to: &str| {
         Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
@@ -85,7 +91,7 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
         // An old address waits for these before it can redirect.
         None => release.imports.iter().map(|address| link("modulepreload", address)).collect(),
     };
-    let picture = lesson.or(release.lessons.first()).map(previews::file_of);
+    let picture = lesson.or(release.lessons.first()).map(preview_file);
     let preview = picture.filter(|picture| files.contains_key(picture)).map(|picture| {
         let site =
             release.address.map_or(up.into(), |site| format!("{}/", site.trim_end_matches('/')));
@@ -94,11 +100,22 @@ fn tags(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Result
             meta("name", "twitter:card", "summary_large_image"),
         ]
     });
-    Ok(preview.into_iter().flatten().chain([boot]).chain(ahead).map(|tag| html(&tag)).collect())
+    let scripts = [boot, from_file(up, files)?];
+    Ok(preview.into_iter().flatten().chain(scripts).chain(ahead).map(|tag| html(&tag)).collect())
+}
+
+/// The only script that a browser runs when it opens the page as a file.
+fn from_file(up: &str, files: &Files) -> Result<Element, String> {
+    let address = format!("{up}{}", versioned("from-file.js", files)?);
+    Ok(Element::new("script").with("defer", "").with("src", address))
 }
 
 /// The boot script's tag. Its paths start at the site's folder.
-fn boot_script(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) -> Element {
+fn boot_script(
+    release: &Release<'_>,
+    lesson: Option<&Lesson>,
+    files: &Files,
+) -> Result<Element, String> {
     let program = release.program;
     let mut tag = Element::new("script")
         .with("type", "module")
@@ -108,17 +125,16 @@ fn boot_script(release: &Release<'_>, lesson: Option<&Lesson>, files: &Files) ->
         // Content-Length counts compressed bytes, so the progress bar needs to be told.
         .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
         .with("data-reader", &program.reader)
+        .with("data-sweeper", &program.sweeper)
+        .with("data-style", versioned("workbench.css", files)?)
         .with("data-lessons", lessons::stems(files))
         .with("data-lessons-version", lessons::version(files));
     if release.offline {
         tag = tag.with("data-offline", "");
     }
-    let Some(lesson) = lesson else { return tag };
+    let Some(lesson) = lesson else { return Ok(tag) };
     let chunks = Vec::from_iter(program.chunks_of(lesson)).join(" ");
     tag = tag.with("data-lesson", &lesson.id).with("data-chunks", chunks);
-    if lesson.report.is_none() && lesson.id != SANDBOX {
-        tag.with("data-in-course", "")
-    } else {
-        tag
-    }
+    let is_in_course = lesson.report.is_none() && lesson.id != SANDBOX;
+    Ok(if is_in_course { tag.with("data-in-course", "") } else { tag })
 }

@@ -1,0 +1,45 @@
+//! `lockscope list`: prints the names of the built-in lessons.
+
+use super::built_in;
+use super::lesson_file::published;
+use super::output::Report;
+
+/// The text for `--help`.
+pub const HELP: &str = "\
+lockscope list [NAME]
+
+Lists the built-in lessons and cases. Each name can stand in place of a FILE.
+With a NAME or a FILE, lists that lesson's variants.
+";
+
+/// Runs the command.
+pub fn command(arguments: &[&str]) -> Report {
+    let listed = match arguments {
+        [] => lessons(),
+        [name] if !name.starts_with("--") => variants(name),
+        _ => return Report::usage("`lockscope list` takes nothing, or one NAME."),
+    };
+    listed.map_or_else(Report::refused, Report::done)
+}
+
+fn lessons() -> Result<String, Vec<String>> {
+    let folder = built_in::lessons();
+    let (mut lessons, mut cases) = (String::new(), String::new());
+    for (id, file) in built_in::lesson_files(&folder) {
+        let draft = folder.draft(&file).map_err(|why| vec![why])?;
+        let lesson = draft.runnable().map_err(|_| vec![format!("{file} has errors")])?;
+        let list = if lesson.report.is_some() { &mut cases } else { &mut lessons };
+        *list += &row(&id, &lesson.title);
+    }
+    Ok(format!("Lessons\n{lessons}\nReported cases\n{cases}\nRun one with `lockscope run NAME`.\n"))
+}
+
+fn variants(name: &str) -> Result<String, Vec<String>> {
+    let lesson = published(name)?;
+    let rows: String = lesson.variants.iter().map(|v| row(&v.name, &v.title)).collect();
+    Ok(format!("Variants\n{rows}\nRun one with `lockscope run {name} --variant VARIANT`.\n"))
+}
+
+fn row(name: &str, title: &str) -> String {
+    super::output::clean(&format!("  {name:<34}{title}")) + "\n"
+}

@@ -1,0 +1,42 @@
+//! The result of the compilation.
+
+use std::rc::Rc;
+
+use super::processes::Actors;
+use crate::judge::Setup;
+use crate::run::edit::Edit;
+use crate::run::names::Names;
+use crate::run::scenario::Scenario;
+use crate::sim::{Plan, Record, World};
+use crate::systems::{Locks, Settings};
+
+/// A scenario with its edits, ready to run.
+#[derive(Clone, Debug)]
+pub struct Compiled {
+    /// The scenario as written.
+    pub scenario: Rc<Scenario>,
+    /// The parsed edits.
+    pub edits: Vec<Edit>,
+    /// The plan for the simulator.
+    pub plan: Rc<Plan<Locks>>,
+    /// The actor of each process, in its initial state.
+    pub(crate) actors: Rc<Actors>,
+    /// The name tables.
+    pub names: Rc<Names>,
+    /// The judge's configuration.
+    pub setup: Setup,
+    /// The settings at the start, edits included.
+    pub settings: Rc<Settings>,
+}
+
+impl Compiled {
+    /// The world before anything happens.
+    pub fn world(&self) -> World<Locks> {
+        World::new(self.plan.clone(), self.actors.to_vec())
+    }
+
+    /// Runs to the end without keyframes and without a judge, and adds the events to `record`.
+    pub fn simulate(&self, record: &mut Record<Locks>) {
+        self.world().run(record);
+    }
+}

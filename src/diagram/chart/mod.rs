@@ -1,0 +1,275 @@
+//! The chart of a sweep. Labels, markers and dashes tell its lines apart, so it needs no colour.
+
+mod scale;
+
+use super::paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled};
+use super::paint::svg::still_svg;
+use super::palette::Role;
+use super::picture::{Anchor, Area, Point};
+use crate::narrate::sweep::{axis_value, quantity};
+use crate::sweep::{Figure, ONE, Results, Summary, Unit};
+use scale::Scale;
+
+const TEXT: i32 = 12;
+const ROW: i32 = 14;
+/// The average width of a letter.
+const LETTER: i32 = 7;
+/// The room that the value at the pin needs.
+const VALUE_WIDTH: i32 = 60;
+/// A line with more points than this gets no markers.
+const MOST_MARKERS: usize = 16;
+/// Each line's dashes, and the path of its marker from the point on.
+const STYLES: [(Dash, &str); 5] = [
+    (Dash::Solid, "m-3 0a3 3 0 1 0 6 0a3 3 0 1 0-6 0"),
+    (Dash::Dashed, "m-3-3h6v6h-6z"),
+    (Dash::Dotted, "m0-4l4 7h-8z"),
+    (Dash::Solid, "m0-5l4 5l-4 5l-4-5z"),
+    (Dash::Dashed, "m0 4l4-7h-8z"),
+];
+
+/// One figure's chart, with a pin at the value with this index.
+pub fn chart(
+    results: &Results,
+    figure: &Figure,
+    pin: Option<usize>,
+    width: i32,
+    height: i32,
+) -> Element {
+    let lines = results.lines_of(figure);
+    let longest =
+        lines.iter().map(|line| results.plan.lines[*line].title.chars().count() as i32).max();
+    let labels = longest
+        .filter(|_| lines.len() > 1)
+        .map_or(0, |letters| (letters * LETTER + 8).min(width / 3));
+    let plot =
+        Area { left: 52, top: 2 * ROW + 2, right: width - 16 - labels, bottom: height - ROW - 12 };
+    let values = &results.axis.values;
+    let (y, is_logarithmic) = vertical(results, figure, plot);
+    let x = Scale::linear(values[0], values[values.len() - 1]);
+    let chart = Chart { results, figure, lines, plot, x, y };
+    let title = format!("{}{}", figure.title, if is_logarithmic { " (log scale)" } else { "" });
+    let mut marks =
+        vec![strong(text(Point { x: 0, y: ROW }, title.clone(), Anchor::Start, Role::Ink))];
+    marks.extend(chart.axes(is_logarithmic));
+    marks.extend((0..chart.lines.len()).flat_map(|index| chart.line(index)));
+    marks.extend(
+        chart
+            .labels()
+            .into_iter()
+            .chain(pin.into_iter().flat_map(|pin| chart.pin(pin)))
+            .chain(chart.limit()),
+    );
+    let svg = Element::new("svg").with("class", "chart").with("role", "img");
+    let svg = svg.with("aria-label", format!("Chart: {title}, by {}", results.label));
+    let svg = svg
+        .with("viewBox", format!("0 0 {width} {height}"))
+        .with("width", width)
+        .with("height", height);
+    svg.holding(marks.iter().map(Primitive::element))
+}
+
+/// All charts of a sweep as an SVG file, one below the other.
+pub fn charts_svg(results: &Results) -> String {
+    let (width, height, margin, figures) = (640, 240, 12, results.figures());
+    let (right, bottom) = (width + 2 * margin, figures.len() as i32 * height + 2 * margin);
+    let ground = filled(&Area { left: 0, top: 0, right, bottom }, None, Fill::Ground, 0);
+    let charts = figures.into_iter().zip(0..).map(|(figure, row)| {
+        chart(results, figure, None, width, height)
+            .with("x", margin)
+            .with("y", margin + row * height)
+    });
+    let svg = Element::new("svg").with("width", right).with("height", bottom);
+    still_svg(&svg.holding([ground.element()]).holding(charts))
+}
+
+/// The vertical scale. It is logarithmic if an even one would press a limit or a line to the foot.
+fn vertical(results: &Results, figure: &Figure, plot: Area) -> (Scale, bool) {
+    let peak = |line: usize| {
+        let summaries =
+            (0..results.axis.values.len()).filter_map(|v| results.summary(v, line, figure));
+        summaries.map(|summary| band(figure, summary)[1].max(summary.mean)).max()
+    };
+    let mut peaks: Vec<u64> = results.lines_of(figure).into_iter().filter_map(peak).collect();
+    peaks.extend(results.limits.get(figure.key));
+    peaks.extend((figure.unit == Unit::Share).then_some(ONE));
+    let most = peaks.iter().copied().max().filter(|most| *most > 0).unwrap_or(ONE);
+    match peaks.into_iter().filter(|peak| *peak > 0).min() {
+        Some(least) if least < most / 20 => (Scale::logarithmic(least / 10, most), true),
+        _ => (Scale::up_to(most, ((plot.bottom - plot.top) / 28).clamp(2, 6) as u64), false),
+    }
+}
+
+/// The spread: two standard errors around a share, and else the 5th to the 95th percentile.
+fn band(figure: &Figure, Summary { mean, error, quantiles, .. }: Summary) -> [u64; 2] {
+    match figure.unit {
+        Unit::Share => [mean.saturating_sub(2 * error), (mean + 2 * error).min(ONE)],
+        _ => [quantiles[1], quantiles[3]],
+    }
+}
+
+struct Chart<'r> {
+    results: &'r Results,
+    figure: &'r Figure,
+    lines: Vec<usize>,
+    plot: Area,
+    x: Scale,
+    y: Scale,
+}
+
+impl Chart<'_> {
+    fn x(&self, value: u64) -> i32 {
+        self.x.place(value, self.plot.left, self.plot.right)
+    }
+
+    fn y(&self, value: u64) -> i32 {
+        self.y.place(value, self.plot.bottom, self.plot.top)
+    }
+
+    fn across(&self, y: i32, pen: Pen) -> Primitive {
+        Primitive::Line {
+            from: Point { x: self.plot.left, y },
+            to: Point { x: self.plot.right, y },
+            pen,
+        }
+    }
+
+    fn axes(&self, is_logarithmic: bool) -> Vec<Primitive> {
+        let Area { left, top, right, bottom } = self.plot;
+        let mut marks = Vec::new();
+        for tick in self.y.ticks(((bottom - top) / 28).clamp(2, 6) as u64) {
+            let y = self.y(tick);
+            // The foot of a logarithmic scale also holds all smaller values.
+            let or_less = if is_logarithmic && y == bottom { "≤" } else { "" };
+            marks.push(self.across(y, Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid }));
+            let words = format!("{or_less}{}", quantity(self.figure.unit, tick));
+            marks.push(text(Point { x: left - 6, y: y + 4 }, words, Anchor::End, Role::Muted));
+        }
+        let (label, y) = (&self.results.label, bottom + ROW + 3);
+        let shown = if label.chars().count() <= 7 { label.as_str() } else { "" };
+        marks.push(text(Point { x: 0, y }, shown.into(), Anchor::Start, Role::Muted));
+        let ticks = self.x.ticks(((right - left) / 44) as u64).into_iter();
+        for tick in ticks.filter(|tick| shown.is_empty() || self.x(*tick) > left + 8) {
+            let words = axis_value(self.results, tick);
+            marks.push(text(Point { x: self.x(tick), y }, words, Anchor::Middle, Role::Muted));
+        }
+        marks
+    }
+
+    /// The measured points of the chart's line with this index, each with its horizontal place.
+    fn points(&self, index: usize) -> Vec<(i32, Summary)> {
+        let summary = |value| self.results.summary(value, self.lines[index], self.figure);
+        let values = self.results.axis.values.iter().enumerate();
+        values.filter_map(|(value, number)| Some((self.x(*number), summary(value)?))).collect()
+    }
+
+    fn line(&self, index: usize) -> Vec<Primitive> {
+        let (points, (dash, marker)) = (self.points(index), STYLES[index % STYLES.len()]);
+        if points.is_empty() {
+            return Vec::new();
+        }
+        let corner = |x: i32, value: u64| format!("{x} {}", self.y(value));
+        let means: Vec<_> = points.iter().map(|(x, summary)| corner(*x, summary.mean)).collect();
+        let edge =
+            |side: usize| points.iter().map(move |(x, s)| corner(*x, band(self.figure, *s)[side]));
+        let outline: Vec<_> = edge(0).chain(edge(1).rev()).collect();
+        let markers = means
+            .iter()
+            .filter(|_| self.results.axis.values.len() <= MOST_MARKERS || means.len() == 1);
+        let path = |data, pen, fill| Primitive::Path { data, pen, fill };
+        vec![
+            path(format!("M{}z", outline.join(" ")), None, Fill::Tint(Role::Ink)),
+            path(format!("M{}", means.join(" ")), Some(pen(Role::Ink, 18, dash)), Fill::None),
+            path(
+                markers.map(|at| format!("M{at}{marker}")).collect(),
+                None,
+                Fill::Solid(Role::Ink),
+            ),
+        ]
+    }
+
+    /// Each line's title beside its end, moved apart where ends are close.
+    fn labels(&self) -> Vec<Primitive> {
+        let end = |index: usize| Some((self.y(self.points(index).last()?.1.mean), index));
+        let mut ends: Vec<_> =
+            (0..self.lines.len()).filter(|_| self.lines.len() > 1).filter_map(end).collect();
+        crate::sim::sort(&mut ends);
+        let (mut marks, mut free) = (Vec::new(), self.plot.top - ROW / 2);
+        for (place, (y, index)) in ends.iter().enumerate() {
+            let y = free.max(*y.min(&(self.plot.bottom - (ends.len() - 1 - place) as i32 * ROW)));
+            let (x, title) =
+                (self.plot.right + 13, &self.results.plan.lines[self.lines[*index]].title);
+            let data = format!("M{x} {y}{}", STYLES[index % STYLES.len()].1);
+            marks.push(Primitive::Path { data, pen: None, fill: Fill::Solid(Role::Ink) });
+            marks.push(text(Point { x: x + 8, y: y + 4 }, title.clone(), Anchor::Start, Role::Ink));
+            free = y + ROW;
+        }
+        marks
+    }
+
+    fn rises(&self) -> bool {
+        let points = self.points(0);
+        points.first().zip(points.last()).is_some_and(|(a, b)| a.1.mean <= b.1.mean)
+    }
+
+    fn limit(&self) -> Vec<Primitive> {
+        let Some(&limit) = self.results.limits.get(self.figure.key) else { return Vec::new() };
+        let words = format!("limit {}", quantity(self.figure.unit, limit));
+        let y = self.y(limit);
+        // The label stands at the end where the line is low.
+        let (x, anchor) = if self.rises() {
+            (self.plot.left + 2, Anchor::Start)
+        } else {
+            (self.plot.right, Anchor::End)
+        };
+        let label = text(Point { x, y: y - 5 }, words, anchor, Role::Danger);
+        vec![self.across(y, pen(Role::Danger, 12, Dash::Dashed)), label]
+    }
+
+    fn pin(&self, pin: usize) -> Vec<Primitive> {
+        let Area { left, top, right, bottom } = self.plot;
+        let (x, stroke) = (self.x(self.results.axis.values[pin]), pen(Role::Hold, 20, Dash::Solid));
+        let mut marks = vec![Primitive::Line {
+            from: Point { x, y: top - 4 },
+            to: Point { x, y: bottom + 4 },
+            pen: stroke,
+        }];
+        if let [line] = self.lines[..]
+            && let Some(Summary { mean, .. }) = self.results.summary(pin, line, self.figure)
+        {
+            let at = Point { x, y: self.y(mean) };
+            marks.push(Primitive::Circle { at, tenths: 45, pen: Some(stroke), fill: Fill::Ground });
+            // The label stands on the side where the line is lower, if there is room.
+            let is_left =
+                if self.rises() { x - left > VALUE_WIDTH } else { right - x < VALUE_WIDTH };
+            let (beside, anchor) = if is_left { (-9, Anchor::End) } else { (9, Anchor::Start) };
+            let above = if is_left == self.rises() { 8 } else { 14 };
+            let at = Point { x: x + beside, y: (at.y - above).max(top + 4) };
+            marks.push(strong(text(at, quantity(self.figure.unit, mean), anchor, Role::Hold)));
+        }
+        marks
+    }
+}
+
+fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
+    Pen { ink: Ink::Role(role), tenths, dash }
+}
+
+fn text(at: Point, text: String, anchor: Anchor, role: Role) -> Primitive {
+    Primitive::Text {
+        at,
+        text,
+        anchor,
+        size: TEXT,
+        strong: false,
+        mono: false,
+        ink: Ink::Role(role),
+        halo: true,
+    }
+}
+
+fn strong(mut mark: Primitive) -> Primitive {
+    if let Primitive::Text { size, strong, .. } = &mut mark {
+        (*size, *strong) = (TEXT + 1, true);
+    }
+    mark
+}

@@ -1,0 +1,52 @@
+//! The bundle: one file with all that an installed program carries. It never leaves its program.
+//!
+//! Each entry is a line `LENGTH NAME`, followed by that many bytes.
+
+use super::files::Files;
+
+/// The folder of the base. The other entries have their paths in the repository.
+pub const BASE: &str = "base/";
+/// The folder of the built-in lessons.
+pub const LESSONS: &str = "lessons/";
+/// The folder of the manual.
+pub const DOCS: &str = "docs/";
+/// Where `cargo xtask build` leaves the bundle in a clone.
+pub const IN_A_CLONE: &str = "target/lockscope.bundle";
+
+/// Joins files into a bundle.
+pub fn join(files: &Files) -> Vec<u8> {
+    let mut bundle = Vec::new();
+    for (name, bytes) in files {
+        bundle.extend(format!("{} {name}\n", bytes.len()).as_bytes());
+        bundle.extend(bytes);
+    }
+    bundle
+}
+
+/// The files of one folder of a bundle, by their paths below it.
+pub fn folder(mut bundle: &[u8], folder: &str) -> Files {
+    let entries = std::iter::from_fn(|| {
+        let (line, rest) = bundle.split_at(bundle.iter().position(|byte| *byte == b'\n')? + 1);
+        let (length, name) = str::from_utf8(line).ok()?.trim_end().split_once(' ')?;
+        let bytes;
+        (bytes, bundle) = rest.split_at_checked(length.parse().ok()?)?;
+        Some((name, bytes))
+    });
+    entries
+        .filter_map(|(name, bytes)| Some((name.strip_prefix(folder)?.into(), bytes.into())))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Files, folder, join};
+
+    #[test]
+    fn a_folder_comes_back_whole_and_alone() {
+        let entries = [("a/x y", &b"3 a/z\n\xff"[..]), ("a/z", b""), ("b/x", b"other")];
+        let bundle = join(&entries.map(|(name, bytes)| (name.into(), bytes.into())).into());
+        let expected = [("x y".into(), entries[0].1.into()), ("z".into(), Vec::new())];
+        assert_eq!(folder(&bundle, "a/"), Files::from(expected));
+        assert!(folder(&[], "a/").is_empty());
+    }
+}

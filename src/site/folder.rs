@@ -1,0 +1,115 @@
+//! A folder of lessons, on disk or inside the program.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::files::{Files, about};
+use crate::input;
+use crate::lesson::{self, Draft};
+
+/// The maximum depth of the search for lessons.
+const DEEPEST: usize = 8;
+
+/// Lesson files, with the files that arrange them.
+#[derive(Debug)]
+pub enum Folder {
+    /// A folder on disk.
+    Disk(PathBuf),
+    /// The files of a bundle.
+    Bundled(Files),
+}
+
+/// The files of a folder, by their paths below it. Its own files come before those of its folders.
+#[derive(Default, Debug)]
+pub struct Listing {
+    /// The lesson files.
+    pub lessons: Vec<String>,
+    /// All others, except hidden files, the manual and the course.
+    pub others: Vec<String>,
+}
+
+impl Folder {
+    /// Lists the files.
+    ///
+    /// # Errors
+    /// The folder cannot be read.
+    pub fn list(&self) -> Result<Listing, String> {
+        let mut names = Vec::new();
+        match self {
+            Folder::Disk(path) => walk(path, "", &mut names)?,
+            Folder::Bundled(files) => names.extend(files.keys().cloned()),
+        }
+        names.sort_by_key(|name| (name.contains('/'), name.clone()));
+        let mut listing = Listing::default();
+        for name in names {
+            let file = name.rsplit('/').next().unwrap_or_default().to_lowercase();
+            // The Windows editor appends `.txt`, and Windows hides that extension.
+            match file.strip_suffix(".txt").unwrap_or(&file) {
+                "readme.md" | "course.toml" => {}
+                file if [".md", ".markdown"].iter().any(|end| file.ends_with(end)) => {
+                    listing.lessons.push(name);
+                }
+                _ => listing.others.push(name),
+            }
+        }
+        Ok(listing)
+    }
+
+    /// A file's name for a message.
+    pub fn shown(&self, name: &str) -> String {
+        match self {
+            Folder::Disk(path) => path.join(name).display().to_string(),
+            Folder::Bundled(_) => format!("the built-in {name}"),
+        }
+    }
+
+    /// Parses a lesson file.
+    ///
+    /// # Errors
+    /// The file cannot be read.
+    pub fn draft(&self, name: &str) -> Result<Draft, String> {
+        let draft = match self {
+            Folder::Disk(_) => lesson::draft(&self.shown(name)),
+            Folder::Bundled(files) => {
+                let bytes = files.get(name).ok_or_else(|| "there is no such file".to_owned());
+                bytes.map(|bytes| lesson::draft_of_bytes(name, bytes))
+            }
+        };
+        draft.map_err(|why| format!("{}: {why}", self.shown(name)))
+    }
+
+    /// The text of a file, or `None` if the folder has no such file.
+    ///
+    /// # Errors
+    /// The file cannot be read, or it is no text.
+    pub fn text(&self, name: &str) -> Result<Option<String>, String> {
+        let bytes = match self {
+            Folder::Disk(path) => {
+                let names = [name.to_owned(), format!("{name}.txt")];
+                let found = names.iter().find(|name| path.join(name).exists());
+                found.map(|name| input::bytes(&self.shown(name))).transpose()
+            }
+            Folder::Bundled(files) => Ok(files.get(name).cloned()),
+        };
+        let text = |bytes: Vec<u8>| input::text(&bytes).map_err(|error| error.message);
+        let text = bytes.and_then(|bytes| bytes.map(text).transpose());
+        text.map_err(|why| format!("{}: {why}", self.shown(name)))
+    }
+}
+
+fn walk(folder: &Path, prefix: &str, names: &mut Vec<String>) -> Result<(), String> {
+    for entry in fs::read_dir(folder).map_err(about(folder))? {
+        let path = entry.map_err(about(folder))?.path();
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        // Editors keep their working copies under such names.
+        if name.starts_with(['.', '~', '#']) {
+            continue;
+        }
+        if !path.is_dir() {
+            names.push(format!("{prefix}{name}"));
+        } else if prefix.matches('/').count() < DEEPEST {
+            walk(&path, &format!("{prefix}{name}/"), names)?;
+        }
+    }
+    Ok(())
+}

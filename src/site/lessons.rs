@@ -1,0 +1,123 @@
+//! Packs the lesson files as JSON and writes their static pages.
+
+use super::files::{Files, content_hash, versioned};
+use super::folder::Folder;
+use crate::documents::{self, Shell};
+use crate::lesson::{self, Lesson, Located, NextLesson};
+use crate::parallel;
+use crate::ui::state::first_slide::first_slide;
+
+/// Puts each edition of each lesson into `files`, as the JSON that the page fetches.
+/// A lesson of an earlier folder hides those with its id in later ones.
+pub fn pack_lessons(folders: &[&Folder], files: &mut Files) -> Result<Vec<Lesson>, String> {
+    let mut lessons: Vec<Lesson> = Vec::new();
+    for folder in folders {
+        let mut more = read(folder)?;
+        more.retain(|lesson| lessons.iter().all(|earlier| earlier.id != lesson.id));
+        lessons.append(&mut more);
+    }
+    mark_outdated(&mut lessons);
+    link_course(&mut lessons);
+    for lesson in &lessons {
+        files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
+    }
+    Ok(lessons)
+}
+
+fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
+    let mut lessons: Vec<Lesson> = Vec::new();
+    for name in folder.list()?.lessons {
+        let file = folder.shown(&name);
+        let lesson =
+            folder.draft(&name)?.published().map_err(|errors| complaint(&file, &errors))?;
+        let Lesson { id, edition, .. } = &lesson;
+        if lessons.iter().any(|other| (&other.id, &other.edition) == (id, edition)) {
+            return Err(format!("{file}: another file is edition {edition} of the lesson {id}"));
+        }
+        lessons.push(lesson);
+    }
+    Ok(lessons)
+}
+
+/// Tells each outdated edition which one is the newest.
+fn mark_outdated(lessons: &mut [Lesson]) {
+    let all: Vec<_> = lessons.iter().map(|lesson| (lesson.id.clone(), lesson.edition)).collect();
+    for lesson in lessons {
+        let editions = all.iter().filter(|(id, _)| *id == lesson.id).map(|(_, edition)| *edition);
+        lesson.newest_edition = editions.max().filter(|newest| *newest > lesson.edition);
+    }
+}
+
+/// Tells every edition of a lesson which lesson follows. Cases are outside the course.
+fn link_course(lessons: &mut [Lesson]) {
+    let course = lessons.iter().filter(|l| l.newest_edition.is_none() && l.report.is_none());
+    let course: Vec<_> =
+        course.map(|l| NextLesson { id: l.id.clone(), title: l.title.clone() }).collect();
+    for lesson in lessons {
+        lesson.next = course.iter().skip_while(|other| other.id != lesson.id).nth(1).cloned();
+    }
+}
+
+/// The packed lessons, by the stems of their files.
+fn packed(files: &Files) -> impl Iterator<Item = (&str, &[u8])> {
+    files.iter().filter_map(|(name, bytes)| {
+        Some((name.strip_prefix("lessons/")?.strip_suffix(".json")?, bytes.as_slice()))
+    })
+}
+
+/// The stems of all packed lessons, separated by spaces.
+pub fn stems(files: &Files) -> String {
+    packed(files).map(|(stem, _)| stem).collect::<Vec<_>>().join(" ")
+}
+
+/// The version that pages request, so that no cache gives an old lesson to a new program.
+/// All lessons share it, because every page would otherwise carry a hash for each lesson.
+pub fn version(files: &Files) -> String {
+    content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into()
+}
+
+/// Adds each lesson's static page `lessons/ID.html` and its teacher's sheet `lessons/ID-teacher.html`.
+/// `files` must already hold the style sheet and the icon.
+pub fn pages(lessons: &[Lesson], files: &mut Files) -> Result<(), String> {
+    let (style, icon) = (versioned("style.css", files)?, versioned("favicon.svg", files)?);
+    let shell =
+        Shell { style: &format!("../{style}"), icon: &format!("../{icon}"), home: "../index.html" };
+    let pages = parallel::map(lessons, |lesson| {
+        let first = lesson.newest_edition.is_none().then(|| first_slide(lesson)).flatten();
+        // A case is for self-study, so it has no teacher's sheet.
+        let sheet = lesson.report.is_none().then(|| documents::teacher_page(lesson, &shell));
+        (documents::lesson_page(lesson, first.as_ref(), &shell), sheet)
+    });
+    for (stem, (page, sheet)) in lessons.iter().map(Lesson::stem).zip(pages) {
+        files.insert(format!("lessons/{stem}.html"), page.into());
+        files.extend(sheet.map(|sheet| (format!("lessons/{stem}-teacher.html"), sheet.into())));
+    }
+    Ok(())
+}
+
+/// The errors of a lesson file, one to a line.
+pub fn complaint(file: &str, errors: &[Located]) -> String {
+    errors.iter().map(|error| format!("{file}:{error}")).collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn editions_know_the_newest_one_and_the_next_lesson() {
+        let any =
+            lesson::parse(include_str!("../../tests/released/lessons/01-break-it.md")).unwrap();
+        let mut lessons = [("a", 3), ("b", 1), ("a", 1), ("a", 2)].map(|(id, edition)| Lesson {
+            id: id.into(),
+            edition,
+            ..any.clone()
+        });
+        mark_outdated(&mut lessons);
+        link_course(&mut lessons);
+        let lessons = lessons.each_ref();
+        assert_eq!(lessons.map(|l| l.newest_edition), [None, None, Some(3), Some(3)]);
+        let next = lessons.map(|l| l.next.as_ref().map_or("", |next| &next.id));
+        assert_eq!(next, ["b", "", "b", "b"]);
+    }
+}

@@ -1,0 +1,51 @@
+//! Where the files of the compiled program are in a site.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::files::Files;
+use crate::lesson::Lesson;
+use crate::sandbox::SANDBOX;
+
+/// The file of a base that holds the [`Program`]. No site publishes it.
+const MANIFEST: &str = "program.json";
+
+/// The files that each chunk needs, by its name. Chunks share the files with their common code.
+pub type ChunkFiles = BTreeMap<String, Vec<String>>;
+
+/// The paths of the program's files. Their folders carry the hash of their content.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Program {
+    /// The ES modules: the bindings, then the loader of the chunks.
+    pub modules: [String; 2],
+    /// The main module.
+    pub wasm: String,
+    /// The files of each chunk.
+    pub chunks: ChunkFiles,
+    /// The worker that reads a user's own file.
+    pub reader: String,
+    /// The worker that measures sweeps.
+    pub sweeper: String,
+}
+
+impl Program {
+    /// The files that a lesson needs besides the main module, without repetition.
+    pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
+        // The workbench's chunk has the race's page and the sandbox.
+        let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
+        let names = lesson.systems().chain(needs_workbench.then_some("workbench"));
+        names.filter_map(|name| self.chunks.get(name)).flatten().map(String::as_str).collect()
+    }
+
+    /// Notes the paths in a base.
+    pub fn store(&self, base: &mut Files) {
+        // This cannot fail: the paths are text under text keys.
+        base.insert(MANIFEST.into(), serde_json::to_vec(self).unwrap_or_default());
+    }
+
+    /// Takes the note out of a base again.
+    pub fn take(base: &mut Files) -> Option<Program> {
+        serde_json::from_slice(&base.remove(MANIFEST)?).ok()
+    }
+}

@@ -1,0 +1,31 @@
+//! Texts for sweeps.
+
+pub const SWEEP: &str = "Sweep";
+pub const SWEEP_ABOUT: &str = "Vary one value over thousands of runs.";
+pub const OPEN_SWEEP: &str = "Sweep…";
+pub const SWEEP_TITLE: &str = "Sweep: one value over many runs";
+pub const SWEEP_CHART: &str = "Chart of many runs";
+pub const SWEEP_VARY: &str = "Vary";
+pub const SWEEP_VALUES: &str = "Range";
+pub const SWEEP_RANDOM: &str = "Draw at random";
+pub const SWEEP_MEASURE: &str = "Measure";
+pub const SWEEP_RUNS: &str = "Runs per value";
+pub const SWEEP_CLIENTS: &str = "Clients";
+pub const SWEEP_ONLY_SEED: &str = "Only what the seed decides";
+pub const SWEEP_START: &str = "Run the sweep";
+pub const SWEEP_STOP: &str = "Stop";
+pub const SWEEP_GO_ON: &str = "Go on";
+pub const SWEEP_PROGRESS: &str = "Runs simulated";
+pub const SWEEP_THIS_RUN: &str = "This run";
+pub const SWEEP_WORST_RUN: &str = "Show the worst run";
+pub const SWEEP_CSV: &str = "Save CSV";
+pub const SWEEP_JSON: &str = "Save JSON";
+pub const NO_SWEEPER: &str = "the simulation for sweeps failed to load or stopped working. Check the connection and try again";
+
+pub fn sweep_failed(why: &str) -> String {
+    format!("The sweep cannot run: {why}.")
+}
+
+pub fn sweep_runs_wanted(text: &str) -> String {
+    format!("found `{text}` for the runs, expected a whole number")
+}
