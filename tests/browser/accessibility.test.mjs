@@ -14,8 +14,8 @@ const MODELS = ["break-it"];
 const OTHERS = process.env.ALL_CASES
   ? [...LESSON_IDS, "evicted", "lock-left-in-the-pool"].filter((id) => !MODELS.includes(id))
   : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "race-the-designs", "redlock-debate", "evicted"];
-/** A phone has the same markup in another layout. These lessons add cards, debate points and a report. */
-const ON_A_PHONE = ["efficiency-or-correctness", "redlock-debate", "evicted"];
+/** A phone has the same markup in another layout, so it repeats only the checks of each region. */
+const ON_A_PHONE = process.env.ALL_CASES ? /./ : /model lessons|workbench/;
 /** What differs between two slides of the same markup, except for the drawings. */
 const CHANGING = ".words, .story-controls, .durations, .news-line";
 const TABS = ["Change", "Inspect", "Runs", "More"];
@@ -106,9 +106,9 @@ const CHECKS = {
     }
   },
 
-  async "each kind of slide of the other lessons and cases"(visit, size) {
+  async "each kind of slide of the other lessons and cases"(visit) {
     const [tab, seen] = [await visit(""), new Set()];
-    for (const id of size === "phone" ? ON_A_PHONE : OTHERS) {
+    for (const id of OTHERS) {
       await go(tab, storyAddress(id));
       await throughLesson(tab, async () => (await hasNewMarkup(tab, seen)) && inBothSchemes(tab));
     }
@@ -175,8 +175,8 @@ const CHECKS = {
 // These tests measure no time, so two run at once.
 describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
   for (const [name, check] of Object.entries(CHECKS)) {
-    for (const size of ["window", "phone"]) {
-      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]), size)));
+    for (const size of ON_A_PHONE.test(name) ? ["window", "phone"] : ["window"]) {
+      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]))));
     }
   }
 });
@@ -186,7 +186,8 @@ test("each lesson can be read without the program, and axe-core passes each kind
   const hrefs = await shell.getByRole("link", { name: /^Read and print: / }).evaluateAll((all) => all.map((link) => link.href));
   assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);
   const [scripted, seen] = [await openToday(open, ""), new Set()];
-  for (const href of hrefs) {
+  // The cases come last, and share their markup.
+  for (const href of hrefs.slice(0, process.env.ALL_CASES ? undefined : LESSON_IDS.length + 3)) {
     await shell.goto(href);
     assert.equal(await shell.locator("h1:visible").count(), 1, href);
     assert.ok((await shell.locator("svg").count()) > 2, `${href} has its pictures`);

@@ -61,7 +61,8 @@ export function keys(tab) {
       const maybeReached = () => element.evaluate((found) => found === document.activeElement || !found.isConnected);
       for (let presses = 0; presses < 250; presses += 1) {
         if ((await maybeReached()) && (await stand(target)) === "here") return;
-        await key(where === "before" ? "Shift+Tab" : "Tab");
+        // Moving the focus draws nothing that the next press would need, so this skips the wait for the page.
+        await Object.getPrototypeOf(tab.keyboard).press.call(tab.keyboard, where === "before" ? "Shift+Tab" : "Tab");
       }
       assert.fail(`${target} cannot be reached with Tab`);
     },

@@ -138,10 +138,7 @@ const SANDBOX = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 const launchOptions = () => ({ executablePath: chromiumPath(), args: [...QUIET, ...LOCAL, ...SANDBOX], chromiumSandbox: SANDBOX.length === 0 });
 
 /** Starts a headless Chromium. */
-export const launch = (flags = []) => chromium.launch({ ...launchOptions(), args: [...launchOptions().args, ...flags] });
-
-// A test's page ends before optimised code repays its compilation. The main tests and the measurements keep all tiers.
-const THRIFTY = process.env.FL ? process.env.FL.split("|") : ["--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering --no-opt --no-maglev --single-threaded-gc", "--in-process-gpu"];
+export const launch = () => chromium.launch(launchOptions());
 
 /** Starts a headless Chromium that keeps its storage and caches in a folder. */
 export const launchWithProfile = (folder, options) => chromium.launchPersistentContext(folder, { ...launchOptions(), ...options });
@@ -152,7 +149,7 @@ let shared;
 function environment() {
   shared ??= (async () => {
     const server = await serveDist();
-    return { server, browser: await launch(THRIFTY) };
+    return { server, browser: await launch() };
   })();
   return shared;
 }

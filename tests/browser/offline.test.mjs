@@ -81,7 +81,8 @@ describe("a phone that has seen the start page once", () => {
 
   test("opens every lesson without a network, after a restart of the browser", async () => {
     await restart();
-    await opensEvery([...LESSON_IDS, ...CASE_IDS], FIRST_ID);
+    // The last test looks for the pages of all cases.
+    await opensEvery([...LESSON_IDS, ...CASE_IDS.filter((_, index) => process.env.ALL_CASES || index % 4 === 0)], FIRST_ID);
   });
 
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {

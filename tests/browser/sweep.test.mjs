@@ -19,8 +19,10 @@ async function saved(tab) {
 
 test("a TTL is chosen by keyboard, tried against heavier pauses, and its worst run opens", page(async ({ open }) => {
   const tab = await openToday(open, "#/lesson/choose-a-ttl", { reducedMotion: "reduce" });
-  await main(tab).click();
-  await reaches(tab, "curves");
+  for (const part of ["too-short", "curves"]) {
+    await main(tab).click();
+    await reaches(tab, part);
+  }
   await measured(tab);
   assert.match(await said(tab), /^TTL 5 s is over the limit for runs with a false expiry\./);
   const slider = tab.getByRole("slider", { name: /^TTL/ });

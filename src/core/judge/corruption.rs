@@ -68,18 +68,26 @@ impl SectionSet {
     }
 
     fn iter(&self) -> impl Iterator<Item = usize> + '_ {
-        let words = self.0.iter().enumerate().filter(|(_, word)| **word != 0);
-        words.flat_map(|(n, word)| {
-            (0..64).filter(move |b| word >> b & 1 == 1).map(move |b| n * 64 + b)
-        })
+        members(self.0.iter().copied())
     }
 
     /// The members of this set that are not in `other`, and not `but`.
     fn without(&self, other: &SectionSet, but: usize) -> Vec<usize> {
         let words = self.0.iter().enumerate();
-        let left = words.map(|(n, w)| w & !other.0.get(n).copied().unwrap_or(0)).collect();
-        SectionSet(left).iter().filter(|index| *index != but).collect()
+        let left = words.map(|(n, w)| w & !other.0.get(n).copied().unwrap_or(0));
+        members(left).filter(|index| *index != but).collect()
     }
+}
+
+/// The positions of the bits that are set, ascending.
+fn members(words: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
+    words.enumerate().flat_map(|(n, mut word)| {
+        std::iter::from_fn(move || {
+            let bit = (word != 0).then(|| word.trailing_zeros() as usize)?;
+            word &= word - 1;
+            Some(n * 64 + bit)
+        })
+    })
 }
 
 /// The history so far.

@@ -21,10 +21,13 @@ pub fn union(mut spans: Vec<Span>) -> Vec<Span> {
 
 /// The moments of `from` that are in none of `holes`.
 pub fn without(from: Vec<Span>, holes: Vec<Span>) -> Vec<Span> {
-    let holes = union(holes);
+    let (from, holes) = (union(from), union(holes));
+    if holes.is_empty() {
+        return from;
+    }
     let mut left = Vec::new();
     let mut first = 0;
-    for (mut start, end) in union(from) {
+    for (mut start, end) in from {
         // Both lists are sorted: a hole that ends before this span ends before all later ones.
         while holes.get(first).is_some_and(|h| h.1 <= start) {
             first += 1;

@@ -323,8 +323,9 @@ fn swaps(count: usize, in_order: &dyn Fn(usize, usize) -> bool) -> Vec<(usize, u
     }
     let mut order: Vec<usize> = (0..count).collect();
     let mut width = 1;
+    let mut merged = Vec::with_capacity(count);
     while width < count {
-        let mut merged = Vec::with_capacity(count);
+        merged.clear();
         for run in order.chunks(2 * width) {
             let (mut left, mut right) = run.split_at(width.min(run.len()));
             while let (&[a, ref others @ ..], &[b, ref rest @ ..]) = (left, right) {
@@ -339,11 +340,11 @@ fn swaps(count: usize, in_order: &dyn Fn(usize, usize) -> bool) -> Vec<(usize, u
             merged.extend_from_slice(left);
             merged.extend_from_slice(right);
         }
-        order = merged;
+        std::mem::swap(&mut order, &mut merged);
         width *= 2;
     }
     // Along each cycle of the permutation, every swap puts one item where it belongs.
-    let mut swaps = Vec::new();
+    let mut swaps = Vec::with_capacity(count);
     for start in 0..count {
         let mut place = start;
         loop {

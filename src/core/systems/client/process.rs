@@ -44,8 +44,8 @@ pub struct Client {
     pub(super) library: Box<dyn LockClient>,
     open: Vec<OpenCall>,
     /// The cells that each lock covers.
-    under: Vec<(LockId, CellId)>,
-    homes: Vec<ProcId>,
+    under: Rc<[(LockId, CellId)]>,
+    homes: Rc<[ProcId]>,
     /// The server that keeps cells. The library sends the operations on those.
     database: Option<ProcId>,
     /// The gateway in front of the resources. This client may bypass it.
@@ -67,8 +67,8 @@ impl Client {
             state: ClientState::new(settings),
             library,
             open: Vec::new(),
-            under: vocabulary.locked(),
-            homes: vocabulary.homes.clone(),
+            under: vocabulary.locked().into(),
+            homes: vocabulary.homes.as_slice().into(),
             database: vocabulary.database,
             gateway: vocabulary.gateway,
             bypasses: settings.name("gateway.bypass") == id,

@@ -100,9 +100,9 @@ pub fn SweepChart(SweepChartProps { page, open, controls }: &SweepChartProps) ->
     });
     html! {
         <div class="sweep" data-measured={results.is_complete().then_some("")}>
-            <div class="sweep-charts" ref={frame} tabindex="0" role="group" aria-label={strings::SWEEP_CHART}>
+            <section class="sweep-charts" ref={frame} tabindex="0" aria-label={strings::SWEEP_CHART}>
                 if size.0 > 0 { { charts(results, pin, size.0 * 2 / zoom, size.1 * 2 / zoom) } }
-            </div>
+            </section>
             <label class={if is_below_axis { "sweep-pin below-axis" } else { "sweep-pin" }} style={format!("--zoom:{zoom}")}>
                 <span><span class={is_below_axis.then_some("aloud")}>{ &results.label }{ " " }</span><strong>{ pinned.clone() }</strong></span>
                 <input type="range" id="sweep-pin" min="0" max={(results.axis.values.len() - 1).to_string()}
