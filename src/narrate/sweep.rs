@@ -43,7 +43,7 @@ pub fn distribution(distribution: Distribution) -> String {
         Distribution::Uniform(least, most) => format!("uniform: {} to {}", span(least), span(most)),
         Distribution::Exponential(mean) => format!("exponential: mean {}", span(mean)),
         Distribution::LogNormal(half, rare) => tail("log-normal", half, rare),
-        Distribution::Pareto(half, rare) => tail("Pareto", half, rare),
+        Distribution::Pareto(half, rare) => tail("heavy tail (Pareto)", half, rare),
     }
 }
 

@@ -33,7 +33,7 @@ test("a TTL is chosen by keyboard, tried against heavier pauses, and its worst r
   await shot(tab, "sweep-ttl");
   await tab.getByRole("combobox", { name: "Pauses" }).selectOption({ index: 2 });
   await tab.getByText("No TTL here meets both limits").waitFor({ timeout: 120_000 });
-  await button(tab, "Show the worst run").click();
+  await button(tab, "Show one of the worst runs").click();
   await tab.locator("#verdict", { hasText: "Lost update" }).waitFor();
   await main(tab).click();
   await reaches(tab, "curves");

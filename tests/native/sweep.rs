@@ -5,9 +5,10 @@ use lockscope::narrate::sweep::{against_limits, fill_in, quantity};
 use lockscope::run::{Run, compile};
 use lockscope::sweep::{Axis, FIGURES, Figure, Line, ONE, Plan, Results, Unit};
 use lockscope::systems::Registry;
+use lockscope::ui::state::action::EditAction;
 use lockscope::ui::state::model::Number;
 use lockscope::ui::state::sweep::{SweepForm, Varied};
-use lockscope::ui::state::{Destination, State};
+use lockscope::ui::state::{Action, Destination, State};
 
 use crate::support::{Case, Draws, lessons, random_case, seeds};
 
@@ -205,4 +206,18 @@ fn every_choice_of_the_workbench_gives_a_sweep_that_can_run() {
     let sweep = state.own_sweep(&form).expect("the form is right");
     assert_eq!(sweep.vary.text, "pause client-a before write#1 for 1s..9s");
     assert!(sweep.lines[0].edits.is_empty());
+}
+
+#[test]
+fn a_run_from_the_chart_takes_its_place() {
+    let place = Destination { part: Some("curves".into()), ..Destination::default() };
+    let chart = State::open(lesson("choose-a-ttl"), &place).expect("it opens");
+    assert!(chart.shown_sweep().is_some());
+    // The first run ends as the part's own does.
+    for (pause, ttl) in [("20s", "13s"), ("1s", "13s"), ("12s", "12s")] {
+        let edits =
+            [format!("pause client-a before write#1 for {pause}"), format!("set lease.ttl {ttl}")];
+        let run = chart.after(Action::Edit(EditAction::Open(0, edits.into(), 30)));
+        assert!(run.shown_sweep().is_none(), "{pause} {ttl}");
+    }
 }

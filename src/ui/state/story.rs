@@ -214,7 +214,12 @@ impl State {
 
     pub(super) fn set_slide(&mut self, index: usize) {
         self.story.slide = index;
-        self.story.fit = self.fit(self.slide().variant);
+        let has_sweep = matches!(self.slide().content, Content::Part(beat) if self.lesson.beats[beat].sweep.is_some());
+        self.story.fit = match self.fit(self.slide().variant) {
+            // The chart would hide a run with other numbers.
+            Fit::Retimed if has_sweep => Fit::Other,
+            fit => fit,
+        };
     }
 
     fn finish_reading(&mut self, slide: usize) {

@@ -82,7 +82,7 @@ impl State {
                 _ => format!("exponential({time})"),
             };
             let words = distribution(Distribution::parse(&draw).ok()?);
-            Some((number, draw, format!("{} ({words})", self.label(number))))
+            Some((number, draw, format!("{}, {words}", self.label(number))))
         });
         drawn.collect()
     }
@@ -131,7 +131,7 @@ impl State {
             Varied::Fault(time) => texts.remove(time.edit),
         };
         let line = SweepLine {
-            title: strings::SWEEP_THIS_RUN.into(),
+            title: strings::SWEEP_MEAN.into(),
             variant: self.lesson.variants[self.variant].name.clone(),
             edits: texts,
             figures: vec![form.figure.clone()],

@@ -110,7 +110,7 @@ pub fn SweepChart(SweepChartProps { page, open, controls }: &SweepChartProps) ->
             </label>
             <div class="sweep-words" role="status" aria-busy={open.progress.is_running().to_string()}>
                 <>{ for verdict }</>
-                if let Some(says) = &open.sweep.says { <p>{ fill_in(says, results, pin) }</p> } else { { node(&sweep_table(results, pin)) } }
+                if let Some(says) = &open.sweep.says { <p>{ if results.is_complete() { fill_in(says, results, pin) } else { String::new() } }</p> } else { { node(&sweep_table(results, pin)) } }
             </div>
             <div class="sweep-controls">{ controls.clone() }{ ways_on(page, open, results) }</div>
             { progress_line(&open.progress, results) }
