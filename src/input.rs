@@ -10,7 +10,7 @@ use std::io::{self, Read};
 /// The largest file that is read; lessons and transcripts are a few kilobytes.
 pub const MOST_BYTES: u64 = 1024 * 1024;
 
-/// The largest exported run that is read. A run with the most events has about 100 MiB.
+/// The largest exported run that is read. A run with the most events has about 85 MB.
 const MOST_JSON_BYTES: u64 = 256 * MOST_BYTES;
 
 /// Whether a file begins with a brace, which no lesson or scenario does.

@@ -3,6 +3,7 @@
 if (location.protocol === "file:") {
   const note = document.createElement("p");
   note.className = "note";
+  note.style.margin = "1rem";
   note.role = "alert";
   note.textContent = "You opened this page as a file, so it has only text and pictures. The simulation needs a web server. "
     + "Upload the site’s folder to one. Or run “lockscope serve .” or “python3 -m http.server” in that folder, "

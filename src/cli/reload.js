@@ -5,8 +5,8 @@ const HEADING = "Your lessons have problems. Each line starts with file, line an
 const version = new URL(import.meta.url).searchParams.get("version");
 
 const note = Object.assign(document.createElement("pre"), { id: "lesson-problems", role: "alert", tabIndex: 0 });
-note.style.cssText = "position: fixed; inset: auto 0 0; z-index: 9; max-height: 40vh; overflow: auto; margin: 0; padding: 1rem;"
-  + "white-space: pre-wrap; font: 1rem/1.5 system-ui; color: CanvasText; background: Canvas; border-top: 4px solid crimson";
+note.style.cssText = "position: fixed; inset: 0 0 auto; z-index: 9; max-height: 40vh; overflow: auto; margin: 0; padding: 1rem;"
+  + "white-space: pre-wrap; font: 1rem/1.5 system-ui; color: CanvasText; background: Canvas; border-bottom: 4px solid crimson";
 
 function show(problems) {
   const words = [HEADING, ...problems].join("\n");

@@ -215,13 +215,9 @@ impl Chart<'_> {
         let Some(&limit) = self.results.limits.get(self.figure.key) else { return Vec::new() };
         let words = format!("limit {}", quantity(self.figure.unit, limit));
         let y = self.y(limit);
-        // The label stands at the end where the line is low.
-        let (x, anchor) = if self.rises() {
-            (self.plot.left + 2, Anchor::Start)
-        } else {
-            (self.plot.right, Anchor::End)
-        };
-        let label = text(Point { x, y: y - 5 }, words, anchor, Role::Danger);
+        // The label stands at the right end, on the side of the limit that the line has left.
+        let at = Point { x: self.plot.right, y: if self.rises() { y + ROW } else { y - 5 } };
+        let label = text(at, words, Anchor::End, Role::Danger);
         vec![self.across(y, pen(Role::Danger, 12, Dash::Dashed)), label]
     }
 
