@@ -2,15 +2,20 @@
 
 import start, { measure } from "./lockscope.js";
 
-// Streaming compilation would need a MIME type that some servers do not send.
-const started = fetch("lockscope_bg.wasm").then(async (response) => start({ module_or_path: await response.arrayBuffer() }));
-
-addEventListener("message", async ({ data: [plan, point] }) => {
+addEventListener("message", ({ data: [plan, point] }) => {
   try {
-    await started;
     postMessage(measure(plan, Number(point)));
   } catch (error) {
-    console.error(error);
-    postMessage(null);
+    fail(error);
   }
 });
+
+function fail(error) {
+  console.error(error);
+  postMessage(null);
+}
+
+// Streaming compilation would need a MIME type that some servers do not send. The empty reply asks for the first points.
+fetch("lockscope_bg.wasm")
+  .then(async (response) => start({ module_or_path: await response.arrayBuffer() }))
+  .then(() => postMessage(""), fail);

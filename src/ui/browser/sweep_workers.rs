@@ -21,6 +21,8 @@ const REDRAW_MS: u64 = 350;
 thread_local! {
     /// The workers outlive a finished sweep, because the browser needs half a second to optimise their code.
     static WORKERS: RefCell<Vec<Worker>> = const { RefCell::new(Vec::new()) };
+    /// The indices of the workers that have started. In WebKit, one can take many seconds longer than the others.
+    static READY: RefCell<Vec<usize>> = const { RefCell::new(Vec::new()) };
     /// The sweep that the workers are measuring.
     static RUNNING: RefCell<Weak<SweepProgress>> = const { RefCell::new(Weak::new()) };
 }
@@ -75,7 +77,10 @@ impl SweepProgress {
         if count > 0 {
             RUNNING.set(Rc::downgrade(self));
         }
-        (0..count * POINTS_AHEAD).for_each(|turn| self.feed(turn % count));
+        READY
+            .with_borrow(|ready| ready.repeat(POINTS_AHEAD))
+            .into_iter()
+            .for_each(|worker| self.feed(worker));
         self.tell();
     }
 
@@ -85,6 +90,7 @@ impl SweepProgress {
             RUNNING.take();
             if !self.results.borrow().is_complete() {
                 WORKERS.take();
+                READY.take();
             }
             self.tell();
         }
@@ -109,7 +115,12 @@ fn running() -> Option<Rc<SweepProgress>> {
 }
 
 fn hear(worker: usize, reply: Option<String>) {
+    let has_started = reply.as_deref() == Some("");
+    READY.with_borrow_mut(|ready| ready.extend(has_started.then_some(worker)));
     let Some(sweep) = running() else { return };
+    if has_started {
+        return (0..POINTS_AHEAD).for_each(|_| sweep.feed(worker));
+    }
     sweep.feed(worker);
     let reply = reply.ok_or_else(|| strings::NO_SWEEPER.to_owned());
     let problem = reply.and_then(|reply| sweep.results.borrow_mut().take_reply(&reply)).err();
