@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Component, Path};
 
 use super::args::Args;
-use super::new::quoted;
 use super::output::Report;
+use super::shell::quoted;
 use super::site_source::SiteSource;
 use crate::site::files::{Files, write_files};
 

@@ -25,6 +25,7 @@ mod run;
 mod schema;
 mod search;
 mod serve;
+mod shell;
 mod site_source;
 mod sweep;
 

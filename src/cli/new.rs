@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::output::Report;
+use super::shell::quoted;
 use crate::lesson::id_of_stem;
 use crate::site::files::about;
 
@@ -61,12 +62,6 @@ fn create(path: &Path) -> Result<String, String> {
              Make a site of it:                         lockscope build {folder} --out site\n\
              Read the guide:                            lockscope help own-lessons\n"
         ))
-}
-
-/// A path as one types it in any shell.
-pub fn quoted(path: &Path) -> String {
-    let path = path.display().to_string();
-    if path.contains(' ') { format!("\"{path}\"") } else { path }
 }
 
 /// The template with the id that this file's name asks for.

@@ -90,7 +90,8 @@ fn parse_values(text: &str, is_time: bool) -> Result<Vec<u64>, String> {
     let values: Vec<u64> = if let Some((from, rest)) = text.split_once("..") {
         let (to, step) = rest.split_once(':').map_or((rest, None), |(to, step)| (to, Some(step)));
         let (from, to) = (number(from)?, number(to)?);
-        let step = step.map_or(Ok(round_step(to.saturating_sub(from))), number)?;
+        let width_with_both_ends = to.saturating_sub(from).saturating_add(1);
+        let step = step.map_or(Ok(round_step(width_with_both_ends, USUAL_VALUES)), number)?;
         let values = (0..=MOST_VALUES).map_while(|n| step.checked_mul(n)?.checked_add(from));
         values.take_while(|value| *value <= to).collect()
     } else {
@@ -102,8 +103,8 @@ fn parse_values(text: &str, is_time: bool) -> Result<Vec<u64>, String> {
     Ok(values)
 }
 
-/// The smallest step of the form 1, 2 or 5 with zeros that gives few enough values.
-fn round_step(width: u64) -> u64 {
+/// The smallest of 1, 2, 5, 10 and so on that divides a width into at most `count` parts.
+pub fn round_step(width: u64, count: u64) -> u64 {
     let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    steps.find(|step| width / step < USUAL_VALUES).unwrap_or(width)
+    steps.find(|step| width.div_ceil(*step) <= count.max(1)).unwrap_or(width)
 }

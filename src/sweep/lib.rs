@@ -11,7 +11,7 @@ mod results;
 mod summary;
 mod trials;
 
-pub use axis::{Axis, CLIENTS, MOST_VALUES};
+pub use axis::{Axis, CLIENTS, MOST_VALUES, round_step};
 pub use distribution::Distribution;
 pub use figure::{FIGURES, Figure, ONE, Unit};
 pub use plan::{Line, MOST_RUNS, Plan};

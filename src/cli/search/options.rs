@@ -2,6 +2,7 @@
 
 use crate::cli::args::Args;
 use crate::cli::lesson_args::LessonArgs;
+use crate::cli::shell::quoted;
 use crate::lesson::BASE;
 use crate::search::SearchGoal;
 use crate::sim::list;
@@ -77,13 +78,4 @@ pub fn replay(options: &SearchOptions<'_>, edits: &[String]) -> String {
         command += &format!(" --edit {}", quoted(edit));
     }
     command
-}
-
-/// Quotes a text for the shell.
-fn quoted(text: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
-    if !text.is_empty() && text.chars().all(plain) {
-        return text.into();
-    }
-    format!("'{}'", text.replace('\'', r"'\''"))
 }

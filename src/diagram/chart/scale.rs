@@ -1,5 +1,7 @@
 //! The scales of a chart: where a value stands, and which values get a tick.
 
+use crate::sweep::round_step;
+
 /// A scale from its least to its greatest value.
 pub struct Scale {
     least: u64,
@@ -46,10 +48,4 @@ impl Scale {
         let step = round_step(self.most - self.least, count);
         (self.least.div_ceil(step)..=self.most / step).map(|multiple| multiple * step).collect()
     }
-}
-
-/// The smallest of 1, 2, 5, 10 and so on that divides a width into at most `count` parts.
-fn round_step(width: u64, count: u64) -> u64 {
-    let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    steps.find(|step| width.div_ceil(*step) <= count.max(1)).unwrap_or(width)
 }
