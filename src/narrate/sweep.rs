@@ -35,15 +35,18 @@ pub fn axis_value(results: &Results, value: u64) -> String {
     }
 }
 
-/// A distribution by its name and its parameters.
+/// A distribution in plain words. Its name comes last, because a narrow list cuts off the end.
 pub fn distribution(distribution: Distribution) -> String {
-    let tail =
-        |name, half, rare| format!("{name}: median {}, 1 in 100 over {}", span(half), span(rare));
+    let tail = |name, half, rare| {
+        format!("half under {}, 1 in 100 over {} ({name})", span(half), span(rare))
+    };
     match distribution {
-        Distribution::Uniform(least, most) => format!("uniform: {} to {}", span(least), span(most)),
-        Distribution::Exponential(mean) => format!("exponential: mean {}", span(mean)),
+        Distribution::Uniform(least, most) => {
+            format!("{} to {} (uniform)", span(least), span(most))
+        }
+        Distribution::Exponential(mean) => format!("{} on average (exponential)", span(mean)),
         Distribution::LogNormal(half, rare) => tail("log-normal", half, rare),
-        Distribution::Pareto(half, rare) => tail("heavy tail (Pareto)", half, rare),
+        Distribution::Pareto(half, rare) => tail("Pareto, a heavy tail", half, rare),
     }
 }
 
@@ -125,8 +128,8 @@ pub fn method(results: &Results, has_bands: bool) -> String {
         (false, ..) if results.plan.runs == 1 => "",
         (false, ..) => " The runs of each point all gave the same result.",
         _ if !has_bands => "",
-        (true, true, true) => " Bands cover 9 of 10 runs, or two standard errors of a share.",
-        (true, true, false) => " Bands cover two standard errors.",
+        (true, true, true) => " Bands cover 9 of 10 runs, or a share’s margin of error.",
+        (true, true, false) => " Bands show the margin of error.",
         (true, false, _) => " Lines are means, and bands cover 9 of 10 runs.",
     };
     let cut_off = points().map(|point| point.cut_off).sum::<u64>();
