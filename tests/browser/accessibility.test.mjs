@@ -172,11 +172,11 @@ const CHECKS = {
   },
 };
 
-// These tests measure no time, so two run at once.
+// These tests look only at pages at rest, so two run at once, and without motion.
 describe("axe-core finds nothing in light and dark", { concurrency: 2 }, () => {
   for (const [name, check] of Object.entries(CHECKS)) {
     for (const size of ON_A_PHONE.test(name) ? ["window", "phone"] : ["window"]) {
-      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, SIZES[size]))));
+      test(`${size}: ${name}`, page(({ open }) => check((address) => openToday(open, address, { ...SIZES[size], reducedMotion: "reduce" }))));
     }
   }
 });

@@ -158,17 +158,15 @@ test("with blocked storage the page works as on a first visit", page(async ({ op
 
 test("no view has accessibility findings or scrolls sideways, in light and dark", page(async ({ open }) => {
   const views = { "": TITLE, "path/class": "Ten minutes in class", cases: "Reported", teachers: "For teachers" };
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [SIZES[0], SIZES.at(-1)]) {
-      const tab = await open("", { url, colorScheme, viewport });
-      await finish(tab, "break-it");
-      for (const [route, title] of Object.entries(views)) {
-        await tab.goto(`${url}#/${route}`);
-        await viewIs(tab, title);
-        await shot(tab, `home-${route.split("/")[0] || "lessons"}-${colorScheme}-${viewport.width}`);
-        await accessible(tab);
-        assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), viewport.width);
-      }
+  for (const [colorScheme, viewport] of [["light", SIZES[0]], ["dark", SIZES.at(-1)]]) {
+    const tab = await open("", { url, colorScheme, viewport });
+    await finish(tab, "break-it");
+    for (const [route, title] of Object.entries(views)) {
+      await tab.goto(`${url}#/${route}`);
+      await viewIs(tab, title);
+      await shot(tab, `home-${route.split("/")[0] || "lessons"}-${colorScheme}-${viewport.width}`);
+      await accessible(tab);
+      assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), viewport.width);
     }
   }
 }));

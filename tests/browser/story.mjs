@@ -35,20 +35,23 @@ export const slide = (tab) => tab.locator("#lesson").getAttribute("data-slide");
 export const reaches = (tab, id) => tab.locator(`#lesson[data-slide="${id}"]:not([data-playing])`).waitFor({ timeout: 60_000 });
 
 /** Turns to the next slide. Returns its id once the picture has adapted to the new words. */
-export async function nextSlide(tab) {
-  const before = await slide(tab);
-  await tab.keyboard.press("PageDown");
-  return tab.evaluate(async (left) => {
+export function nextSlide(tab) {
+  // One call into the page is quicker than a real key, and some tests turn hundreds of slides.
+  return tab.evaluate(async () => {
     const frame = () => new Promise((next) => { requestAnimationFrame(next); });
     const { dataset } = document.querySelector("#lesson");
+    const left = dataset.slide;
+    document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
     for (let frames = 0; dataset.slide === left; frames += 1) {
       if (frames > 1200) throw new Error(`The story stays at ${left}.`);
       await frame();
     }
+    // A pointer event makes the page finish rendering.
+    dispatchEvent(new PointerEvent("pointerdown"));
     await frame();
     await frame();
     return dataset.slide;
-  }, before);
+  });
 }
 
 /** Calls `visit` with the id of each slide, from the one on screen to the end. */
