@@ -62,6 +62,8 @@ fn require_wasm_target() -> Result<(), String> {
 fn build(bundle: &Path, target: &Path) -> Result<(), String> {
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(["--locked", "xtask", "bundle"]).arg(bundle).env("CARGO_TARGET_DIR", target);
+    // The folder serves one build, so incremental data would only cost time.
+    cargo.env("CARGO_INCREMENTAL", "0");
     for name in OUTER_SETTINGS {
         cargo.env_remove(name);
     }

@@ -1,4 +1,4 @@
-//! All native tests, in one folder for each room. They form one program, so cargo links them once.
+//! The native tests, in one folder for each room. They form one program, so cargo links them once.
 
 mod sim {
     mod clocks;
@@ -12,8 +12,6 @@ mod judge {
 }
 mod systems {
     mod conditional_writes;
-    mod consensus;
-    mod consensus_orders;
     mod etcd;
     mod evidence;
     mod handover;
@@ -23,7 +21,6 @@ mod systems {
     mod postgres_designs;
     mod postgres_engine;
     mod pretend_system;
-    mod raft;
     mod records;
     mod redis;
     mod redis_failover;

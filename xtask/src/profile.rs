@@ -3,7 +3,7 @@
 /// The optimisation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
-    /// Cargo's profile `quick`. It compiles quickly; the page is large and slower.
+    /// Cargo's profile `dev`. It compiles quickly; the page is large and slower.
     Dev,
     /// Fully optimised, for publishing.
     Release,

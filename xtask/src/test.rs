@@ -64,7 +64,7 @@ const STAGES: [Stage; 9] = [
     Stage {
         name: "native",
         about: "tests of the simulator and the tools",
-        check: || counted(cargo().args(["test", "--workspace", "--test", "native"]), cargo_count),
+        check: || counted(cargo().args(["test", "--workspace", "--test", "*"]), cargo_count),
         needs: || Ok(()),
     },
     Stage {
@@ -201,14 +201,12 @@ fn one(result: Result<(), String>) -> Finding {
     }
 }
 
-/// A cargo command that lints while it compiles. It has the settings of xtask itself, so it reuses
-/// xtask's dependencies, and the unit tests reuse what it has built.
+/// A cargo command that lints while it compiles. Unlike `cargo clippy`, it reuses xtask's
+/// dependencies, and the unit tests reuse what it has built.
 fn linted(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--workspace"]);
-    for setting in ["opt-level=0", "incremental=false"] {
-        command.args(["--config", &format!("profile.dev.{setting}")]);
-    }
+    command.args(["--config", "profile.dev.package.lockscope-core.opt-level=0"]);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
     command
 }
@@ -243,7 +241,7 @@ fn ahead_log() -> PathBuf {
 /// If that fails, they do their work in their turn.
 fn start_ahead(stage: &str) {
     let mut command = match (stage, xtask_path()) {
-        ("clippy", Ok(xtask)) => {
+        ("format", Ok(xtask)) => {
             let mut build = program(xtask);
             build.arg("build");
             build

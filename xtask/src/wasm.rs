@@ -26,6 +26,9 @@ pub const WASM_PACKAGES: [&str; 5] = [
     prerequisites::WASM_TARGET,
 ];
 
+/// The splitter follows the relocations.
+const RELOCATIONS: &str = "-Clink-arg=--emit-relocs";
+
 /// The compiler's flags for the smallest download. BENCHMARKS.md has the effect of each.
 const SMALL: [&str; 3] = [
     // Small functions repeat each other's bytes. A function with others inlined does not.
@@ -96,38 +99,42 @@ fn add_folder(name: &str, made: Files, files: &mut Files) -> String {
 
 /// Returns the paths of the compiled program and reader. One cargo call links both side by side.
 fn compile(profile: Profile) -> Result<[PathBuf; 2], String> {
-    let names = ["lockscope", "lockscope-reader"];
-    let (cargo_profile, duration) = match profile {
-        Profile::Dev => ("quick", "about a minute"),
-        Profile::Release | Profile::Install => ("page", "a few minutes"),
-    };
-    println!("Compiling the program for the browser. The first time takes {duration}.");
-    // The splitter follows the relocations.
-    let mut flags = vec!["-Clink-arg=--emit-relocs"];
-    flags.extend(SMALL.iter().filter(|_| profile != Profile::Dev));
-    let options = ["--profile", cargo_profile, "--config", &rustflags(profile, &flags)];
-    compile_binaries(names, &[&WASM_PACKAGES[..], &options].concat())
+    println!("Compiling the program for the browser. The first time takes a few minutes.");
+    compile_for(
+        profile,
+        ["lockscope", "lockscope-reader"],
+        &[&[RELOCATIONS][..], &SMALL].concat(),
+        &[],
+    )
 }
 
 /// Compiles the sweep's worker. Only a sweep downloads it, so a release compiles it for speed.
 fn compile_sweeper(profile: Profile) -> Result<PathBuf, String> {
-    let mut settings = vec![rustflags(profile, &FAST)];
     // A profile of its own would compile every macro again.
-    let fast = ["opt-level=3", "package.lockscope-core.opt-level=3"];
-    settings.extend(fast.map(|setting| format!("profile.page.{setting}")));
-    let mut options = WASM_PACKAGES.to_vec();
-    options.extend(["--profile", if profile == Profile::Dev { "quick" } else { "page" }]);
-    options.extend(settings.iter().flat_map(|setting| ["--config", setting]));
-    compile_binaries(["lockscope-sweeper"], &options).map(|[path]| path)
+    let fast = ["profile.page.opt-level=3", "profile.page.package.lockscope-core.opt-level=3"];
+    compile_for(profile, ["lockscope-sweeper"], &FAST, &fast).map(|[path]| path)
 }
 
-/// The compiler's flags, as a cargo setting.
-fn rustflags(profile: Profile, own: &[&str]) -> String {
-    let mut flags: Vec<String> = own.iter().map(|flag| (*flag).into()).collect();
-    if profile != Profile::Dev {
-        flags.extend(hide_local_paths());
-    }
-    format!("target.{}.rustflags={}", prerequisites::WASM_TARGET, serde_json::Value::from(flags))
+/// Compiles binaries for the browser. A dev build ignores the compiler's flags and cargo's settings,
+/// so that all its binaries share one build of the core.
+fn compile_for<const N: usize>(
+    profile: Profile,
+    names: [&str; N],
+    flags: &[&str],
+    settings: &[&str],
+) -> Result<[PathBuf; N], String> {
+    let (cargo_profile, flags) = match profile {
+        Profile::Dev => ("dev", vec![RELOCATIONS.into()]),
+        Profile::Release | Profile::Install => {
+            ("page", flags.iter().map(|flag| (*flag).into()).chain(hide_local_paths()).collect())
+        }
+    };
+    let flags = serde_json::Value::from(flags);
+    let rustflags = format!("target.{}.rustflags={flags}", prerequisites::WASM_TARGET);
+    let mut options = WASM_PACKAGES.to_vec();
+    options.extend(["--profile", cargo_profile, "--config", &rustflags]);
+    options.extend(settings.iter().flat_map(|setting| ["--config", setting]));
+    compile_binaries(names, &options)
 }
 
 /// The flags that remove local paths from panic messages.

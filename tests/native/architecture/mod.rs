@@ -105,11 +105,12 @@ fn no_event_makes_a_string() {
 /// Cargo silently skips a file that no `mod` line names.
 #[test]
 fn every_test_file_is_compiled() {
-    let sources = sources("tests/native");
+    let sources: Vec<_> =
+        ["tests/native", "tests/consensus"].into_iter().flat_map(sources).collect();
     let pairs = sources.iter().flat_map(|source| source.paths.windows(2));
     let mut declared: Vec<&str> =
         pairs.filter(|p| p[0] == ["mod"]).map(|p| p[1][0].as_str()).collect();
-    declared.push("main");
+    declared.extend(["main"; 2]);
     for source in &sources {
         let name = source.file.trim_end_matches(".rs").trim_end_matches("/mod").rsplit('/').next();
         let index = declared.iter().position(|module| Some(*module) == name);

@@ -7,7 +7,7 @@
 use crate::support::{Case, Draws, counters, replaying, seeds};
 use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
 use lockscope::run::{EditArgument, NodeKind, Run, compile};
-use lockscope::sim::{CrashKind, MsgId, ProcId, What};
+use lockscope::sim::{CrashKind, ProcId, What};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
 
@@ -174,17 +174,15 @@ fn causes(run: &Run) -> Vec<Cause> {
 
 /// Whether a release reached a master after a later attempt's `SET` with the same value.
 fn late_unlock(run: &Run) -> bool {
-    let all = |name: &str| -> Vec<MsgId> {
-        let numbered = run.record.messages.iter().enumerate();
-        numbered.filter(|m| m.1.body.name.starts_with(name)).map(|m| MsgId(m.0 as u32)).collect()
-    };
-    let sets = all("SET");
-    all("compare and delete").into_iter().any(|release| {
-        let release = run.record.message(release);
+    let all = |name| run.record.messages.iter().filter(move |m| m.body.name.starts_with(name));
+    // The record lists messages in the order of sending.
+    let sets: Vec<_> = all("SET").collect();
+    all("compare and delete").any(|release| {
         let Some(came) = release.delivered else { return false };
-        sets.iter().map(|set| run.record.message(*set)).any(|set| {
+        let later = &sets[sets.partition_point(|set| set.sent <= release.sent)..];
+        later.iter().take_while(|set| set.sent < came).any(|set| {
             let again = (set.to, set.body.token) == (release.to, release.body.token);
-            again && set.sent > release.sent && set.delivered.is_some_and(|set| set < came)
+            again && set.delivered.is_some_and(|set| set < came)
         })
     })
 }

@@ -5,19 +5,19 @@
 //! arbitrarily late, but stay in order. A broken connection loses its messages.
 //!
 //! A failure prints its steps and the command that replays them:
-//! `STEPS="..." cargo test systems::consensus_orders::the_steps -- --nocapture`.
+//! `STEPS="..." cargo test --workspace --test consensus the_steps -- --nocapture`.
 //! After an intended change, update the counts with
-//! `UPDATE_EXPECT=1 cargo test systems::consensus_orders`.
-//! Larger bounds: `cargo test --release systems::consensus_orders -- --ignored --nocapture`.
+//! `UPDATE_EXPECT=1 cargo test --workspace --test consensus`.
+//! Larger bounds: `cargo test --release --workspace --test consensus -- --ignored --nocapture`.
 
 use std::collections::HashSet;
 use std::fmt;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 
-use crate::support::ensemble::{Ensemble, timing};
-use crate::support::state_key::Key;
+use crate::ensemble::{Ensemble, timing};
+use crate::state_key::Key;
 use expect_test::expect;
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
 
 /// The remaining budget for each kind of step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -231,7 +231,7 @@ fn search(left: Left, begun: &[Step]) -> Count {
         if let Err(wrong) = result {
             let steps: Vec<String> = taken.iter().map(Step::to_string).collect();
             panic!(
-                "{wrong}; take the steps again with: STEPS=\"{}\" cargo test systems::consensus_orders::the_steps -- --nocapture",
+                "{wrong}; take the steps again with: STEPS=\"{}\" cargo test --workspace --test consensus the_steps -- --nocapture",
                 steps.join(" ")
             );
         }

@@ -4,8 +4,8 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use lockscope::sim::{Local, Micros};
-use lockscope::systems::consensus::{
+use lockscope_core::sim::{Local, Micros};
+use lockscope_core::systems::consensus::{
     LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Message, Peer, QuorumPacket, Stamp,
     Timing,
 };

@@ -1,12 +1,12 @@
 //! Tests of the replicated log: safety under random event orders, and ZooKeeper's election and
 //! timing rules.
 //!
-//! `CASES=20000 cargo test systems::consensus` runs more. A failure prints the command that replays it.
+//! `CASES=20000 cargo test --workspace --test consensus whatever` runs more. A failure prints the command that replays it.
 
-use crate::support::ensemble::{Ensemble, stamp, timing};
-use crate::support::{Draws, seeds};
-use lockscope::sim::{Local, Micros};
-use lockscope::systems::consensus::{
+use crate::ensemble::{Ensemble, stamp, timing};
+use crate::random::{Draws, seeds};
+use lockscope_core::sim::{Local, Micros};
+use lockscope_core::systems::consensus::{
     ElectionState, LeaderLink, LogEntry, Member, MemberEffect, MemberRole, Message, Notification,
     Peer, QuorumPacket, Vote,
 };

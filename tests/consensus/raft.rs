@@ -1,19 +1,19 @@
 //! Raft's safety and liveness, by random runs and by every order of events within bounds.
 //!
-//! `CASES=20000 cargo test systems::raft` makes more random runs.
-//! After an intended change, update the counts with `UPDATE_EXPECT=1 cargo test systems::raft`.
+//! `CASES=20000 cargo test --workspace --test consensus raft` makes more random runs.
+//! After an intended change, update the counts with `UPDATE_EXPECT=1 cargo test --workspace --test consensus raft`.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 use std::rc::Rc;
 
 use expect_test::expect;
-use lockscope::systems::consensus::{
+use lockscope_core::systems::consensus::{
     MemberRole, Peer, RaftEffect, RaftEntry, RaftMember, RaftMessage,
 };
 
-use crate::support::state_key::Key;
-use crate::support::{Draws, seeds};
+use crate::random::{Draws, seeds};
+use crate::state_key::Key;
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Step {
