@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { lockscope } from "./cli.mjs";
-import { DIST, LESSONS, ROOT, focusIs, page, serveDist, shot } from "./lib.mjs";
+import { LESSONS, ROOT, focusIs, page, shot } from "./lib.mjs";
+import { TODAY } from "./story.mjs";
 import { showTools } from "./workbench.mjs";
 
-const { url, close } = await serveDist({ site: DIST });
-after(close);
+const { url } = TODAY;
 
 const LESSON = "#/lesson/lease-expiration";
 const KEPT = join(ROOT, "tests/released/kept/lockscope-branches.json");

@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { edits } from "./lesson_page.mjs";
-import { DIST, LESSONS, focusIs, page, serveDist, shot } from "./lib.mjs";
+import { LESSONS, focusIs, page, shot } from "./lib.mjs";
+import { openToday } from "./story.mjs";
 import { addEdits, inSight, openTools, tool } from "./workbench.mjs";
 
 const LESSON = "#/lesson/lease-expiration";
@@ -121,10 +122,8 @@ test("by touch on a phone", page(async ({ open }) => {
   await tab.locator(".notice", { hasText: "one of these pauses does harm" }).waitFor();
 }));
 
-test("a link in the story starts the search on its run at once", page(async ({ open, t }) => {
-  const { url, close } = await serveDist({ site: DIST });
-  t.after(close);
-  const tab = await open("#/lesson/fencing-tokens?part=every-pause", { url });
+test("a link in the story starts the search on its run at once", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/fencing-tokens?part=every-pause");
   await tab.getByRole("button", { name: "try every pause" }).click();
   await tab.getByRole("dialog").getByText("0 of 81 pauses do harm.", { exact: true }).waitFor();
   await row(tab, "none").getByRole("button").first().click();

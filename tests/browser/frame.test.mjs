@@ -2,18 +2,15 @@
 
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { PHONE, button } from "./lesson_page.mjs";
-import { DIST, page, passes, serveDist, shot } from "./lib.mjs";
-import { nextSlide, openToday } from "./story.mjs";
-
-const site = await serveDist({ site: DIST });
-after(site.close);
+import { page, passes, shot } from "./lib.mjs";
+import { TODAY, nextSlide, openToday } from "./story.mjs";
 
 /** Each frame has words or a picture that could scroll, or a question that would take the focus. */
 const FRAMES = [["break-it.html#part=question.1", 340], ["zookeeper-recipe.html#part=story.end", 520], ["race-the-designs.html", 700]];
 const text = (height) => `<p style="height:${height}px;margin:0">Week 3</p>`;
-const THREE = FRAMES.map(([address, height]) => `<iframe src="${site.url}lessons/${address}" width="100%" height="${height}" style="border:0"></iframe>`);
+const THREE = FRAMES.map(([address, height]) => `<iframe src="${TODAY.url}lessons/${address}" width="100%" height="${height}" style="border:0"></iframe>`);
 
 /** Opens a course page with this HTML, and waits until its lessons run. */
 async function coursePage({ open, t }, html, options) {
@@ -21,7 +18,7 @@ async function coursePage({ open, t }, html, options) {
   const server = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(head + html));
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   t.after(() => server.close().closeAllConnections());
-  const tab = await open("", { url: `http://127.0.0.1:${server.address().port}/`, started: false, alsoAllow: site.origin, ...options });
+  const tab = await open("", { url: `http://127.0.0.1:${server.address().port}/`, started: false, alsoAllow: TODAY.origin, ...options });
   for (const frame of await tab.locator("iframe").all()) await frame.contentFrame().locator("#main, #race").waitFor({ state: "attached" });
   await passes(tab, 300);
   return tab;
@@ -102,7 +99,7 @@ for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
 }
 
 test("a story that reaches its question does not pull the page back to its frame", page(async (visit) => {
-  const frame = `<iframe src="${site.url}lessons/break-it.html#part=b-deposits" width="100%" height="500"></iframe>`;
+  const frame = `<iframe src="${TODAY.url}lessons/break-it.html#part=b-deposits" width="100%" height="500"></iframe>`;
   const tab = await coursePage(visit, frame + text(3000));
   const lesson = tab.frameLocator("iframe");
   await lesson.locator("#main").click();
@@ -122,11 +119,11 @@ test("Share copies a frame with a title, which opens the story at its start or t
     await tab.getByText(/Paste it into the HTML/).waitFor();
     return tab.evaluate(() => navigator.clipboard.readText());
   };
-  const options = { url: site.url, permissions: ["clipboard-read", "clipboard-write"] };
+  const options = { url: TODAY.url, permissions: ["clipboard-read", "clipboard-write"] };
   const story = await openToday(visit.open, "lessons/break-it.html", options);
   await nextSlide(story);
   const storyFrame = await copied(story);
-  assert.ok(storyFrame.includes(`src="${site.url}lessons/break-it.html"`), storyFrame);
+  assert.ok(storyFrame.includes(`src="${TODAY.url}lessons/break-it.html"`), storyFrame);
   const own = await openToday(visit.open, "lessons/break-it.html#edition=2&edits=at+1s+kill+client-a", options);
   const tab = await coursePage(visit, storyFrame + await copied(own));
   const frames = tab.getByTitle("Break it in sixty seconds · Lockscope");

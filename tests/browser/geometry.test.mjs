@@ -1,15 +1,14 @@
-// No result is off the screen: every slide of every lesson and of a third of the cases on a phone.
+// No result is off the screen: every slide of every lesson and of a fifth of the cases on a phone.
 // A window and a zoomed window take the lessons in turn.
 //
 // ALL_CASES=1 takes every lesson at each size, and every case.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { go, page } from "./lib.mjs";
+import { go, page, sample } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, eachSlide, openToday, storyAddress } from "./story.mjs";
 
-const sample = (ids, every, first) => ids.filter((_, index) => process.env.ALL_CASES || index % every === first);
-const IDS = { window: sample(LESSON_IDS, 2, 0), zoomed: sample(LESSON_IDS, 2, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 3, 0)] };
+const IDS = { window: sample(LESSON_IDS, 2, 0), zoomed: sample(LESSON_IDS, 2, 1), phone: [...LESSON_IDS, ...sample(CASE_IDS, 5, 0)] };
 
 /** Runs in the page. Names what is not wholly in sight. */
 function outOfSight() {

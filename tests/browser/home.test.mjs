@@ -1,12 +1,12 @@
 // The start page with today's lessons: its main button, learning paths, views and the reader's place.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { DIST, page, running, serveDist, shot } from "./lib.mjs";
+import { page, running, shot } from "./lib.mjs";
+import { TODAY } from "./story.mjs";
 
-const { url, close } = await serveDist({ site: DIST });
-after(close);
+const { url } = TODAY;
 
 const SIZES = [{ width: 1280, height: 800 }, { width: 390, height: 844 }, { width: 640, height: 360 }, { width: 320, height: 640 }];
 const TITLE = "Break a distributed lock";

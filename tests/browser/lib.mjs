@@ -39,6 +39,9 @@ export const TYPES = {
   ".wasm": "application/wasm",
 };
 
+/** Every n-th of many similar cases, from the one at the index `first`. ALL_CASES=1 takes them all. */
+export const sample = (cases, every, first) => cases.filter((_, index) => process.env.ALL_CASES || index % every === first);
+
 // ---- Server --------------------------------------------------------------------------------------------------------
 
 /** The sites whose servers only serve files. Tests share profiles for these. */
@@ -242,7 +245,7 @@ async function emptyProfile(browser, url, options) {
   const index = spareProfiles.findIndex((spare) => spare.kind === kind);
   if (index >= 0) {
     const [spare] = spareProfiles.splice(index, 1);
-    await spare.keeper.evaluate(() => localStorage.clear());
+    await Promise.all([spare.keeper.evaluate(() => localStorage.clear()), spare.context.clearPermissions()]);
     return spare;
   }
   // Each profile would save the whole site. `offline.test.mjs` lets the service worker run.
@@ -261,6 +264,16 @@ async function giveBack(profile) {
 
 const USUAL = { viewport: { width: 1280, height: 800 }, colorScheme: "light", reducedMotion: "no-preference" };
 
+/** Splits the options of `open`. A new profile starts a renderer, so a tab takes every option that it can. */
+function forProfileAndTab({ viewport, colorScheme, reducedMotion, permissions, ...profile }) {
+  async function prepare(tab) {
+    if (viewport) await tab.setViewportSize(viewport);
+    if (colorScheme || reducedMotion) await tab.emulateMedia({ colorScheme, reducedMotion });
+    if (permissions) await tab.context().grantPermissions(permissions);
+  }
+  return [{ ...USUAL, ...profile }, prepare];
+}
+
 /**
  * Wraps a test of the page. The test gets
  *
@@ -276,10 +289,12 @@ export function page(body) {
     // One place for all profiles, so that a test may open the page more than once.
     const trouble = { errors: [], foreign: [], requests: [] };
     const open = async (hash = "", { url = server.url, started = true, alsoAllow, ...options } = {}) => {
-      const profile = await emptyProfile(browser, url, { ...USUAL, ...options });
+      const [profileOptions, prepare] = forProfileAndTab(options);
+      const profile = await emptyProfile(browser, url, profileOptions);
       const unwatch = watch(profile.context, [new URL(url).origin, alsoAllow], trouble);
       cleanUps.push(unwatch, () => giveBack(profile));
       const tab = await profile.context.newPage();
+      await prepare(tab);
       await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
       return tab;

@@ -1,15 +1,13 @@
 // The first lesson's stage: its number fields, its time line and its verdict.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { DIST, drawn, focusIs, page, passes, serveDist } from "./lib.mjs";
+import { drawn, focusIs, page, passes } from "./lib.mjs";
+import { TODAY } from "./story.mjs";
 
-const site = await serveDist({ site: DIST });
-after(site.close);
-
-const part = (open, id, options) => openLesson(open, `#/lesson/break-it?part=${id}`, { url: site.url, ...options });
+const part = (open, id, options) => openLesson(open, `#/lesson/break-it?part=${id}`, { url: TODAY.url, ...options });
 const result = (tab) => verdict(tab).innerText();
 
 async function middle(locator) {

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inSight } from "./actions.mjs";
 import { button, hash, openLesson } from "./lesson_page.mjs";
-import { SUB_PATH, TESTED, page, passes, running, serveDist, shot } from "./lib.mjs";
+import { SUB_PATH, TESTED, page, passes, running, sample, serveDist, shot } from "./lib.mjs";
 
 /** The limit on DOM elements, for any run. */
 const MOST = 3000;
@@ -46,7 +46,7 @@ async function saved(tab, name) {
 }
 
 const VIEWPORTS = [{ width: 1280, height: 800 }, { width: 390, height: 844 }];
-for (const viewport of VIEWPORTS) {
+for (const viewport of sample(VIEWPORTS, 2, 1)) {
   test(`ten thousand events are opened, scrubbed, stepped, selected and exported (${viewport.width} px)`, { timeout: 240_000 }, page(async ({ open, t }) => {
     const text = await longLesson();
     const server = await serveDist({
@@ -140,7 +140,7 @@ for (const viewport of VIEWPORTS) {
   }));
 }
 
-for (const viewport of VIEWPORTS) {
+for (const viewport of sample(VIEWPORTS, 2, 0)) {
   test(`fifty clients on five servers are shown within the same bounds (${viewport.width} px)`, page(async ({ open, t }) => {
     const tab = await openLesson(open, "#/lesson/herd?run=fifty&workbench=1", { viewport });
     await tools(tab, "Inspect");

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { PHONE, button, dialog } from "./lesson_page.mjs";
-import { DIST, SUB_PATH, TYPES, launchWithProfile, running, serveDist, shot } from "./lib.mjs";
+import { DIST, SUB_PATH, TYPES, launchWithProfile, running, sample, serveDist, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS } from "./story.mjs";
 
 const home = await readFile(join(DIST, "index.html"), "utf8");
@@ -82,7 +82,7 @@ describe("a phone that has seen the start page once", () => {
   test("opens every lesson without a network, after a restart of the browser", async () => {
     await restart();
     // The last test looks for the pages of all cases.
-    await opensEvery([...LESSON_IDS, ...CASE_IDS.filter((_, index) => process.env.ALL_CASES || index % 4 === 0)], FIRST_ID);
+    await opensEvery([...LESSON_IDS, ...sample(CASE_IDS, 4, 0)], FIRST_ID);
   });
 
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {

@@ -1,13 +1,13 @@
 // The race, on a dark phone: from the start page to a script, typed faults, a single run and paper.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button } from "./lesson_page.mjs";
-import { DIST, focusIs, page, running, serveDist } from "./lib.mjs";
+import { focusIs, page, running } from "./lib.mjs";
+import { TODAY } from "./story.mjs";
 
-const { url, close } = await serveDist({ site: DIST });
-after(close);
+const { url } = TODAY;
 
 test("a newcomer races the designs, changes the faults and opens a run", page(async ({ open }) => {
   const tab = await open("", { url, ...PHONE, colorScheme: "dark" });

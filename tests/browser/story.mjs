@@ -18,14 +18,12 @@ export const CASE_IDS = idsIn("lessons/cases");
 /** The address of a story's first slide. The race's bare address opens its scoreboard instead. */
 export const storyAddress = (id) => `#/lesson/${id}${id === "race-the-designs" ? "?part=story.opening" : ""}`;
 
-let server;
-after(async () => (await server)?.close());
+/** The site with today's lessons. All tests of a process share its server, and so its profiles. */
+export const TODAY = await serveDist({ site: DIST });
+after(TODAY.close);
 
 /** Opens an address of the site with today's lessons. */
-export async function openToday(open, address, options = {}) {
-  server ??= serveDist({ site: DIST });
-  return open(address, { url: (await server).url, ...options });
-}
+export const openToday = (open, address, options = {}) => open(address, { url: TODAY.url, ...options });
 
 export const main = (tab) => tab.locator("#main");
 export const words = (tab) => tab.locator("#words");

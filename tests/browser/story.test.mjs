@@ -10,7 +10,7 @@ const FIRST = "#/lesson/break-it";
 const at = (part, lesson = FIRST) => `${lesson}?edition=2&part=${part}`;
 
 test("three presses corrupt the data and one more stops it", { concurrency: true }, async (t) => {
-  const sizes = { ...SIZES, "reduced motion": { reducedMotion: "reduce" } };
+  const sizes = { ...SIZES, zoomed: { ...SIZES.zoomed, reducedMotion: "reduce" } };
   await Promise.all(Object.entries(sizes).map(([size, options]) => t.test(size, page(async ({ open }) => {
     const press = (control) => (options.hasTouch ? control.tap() : control.click());
     const tab = await openToday(open, "", options);

@@ -5,7 +5,8 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, hash, openLesson, stage, step, verdict } from "./lesson_page.mjs";
-import { DIST, focusIs, page, serveDist } from "./lib.mjs";
+import { focusIs, page } from "./lib.mjs";
+import { TODAY } from "./story.mjs";
 import { addEdits, editsOf, inSight, openTools, showTools, tool, workbench } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration";
@@ -16,15 +17,11 @@ const SIZES = { window: {}, phone: { ...PHONE, colorScheme: "dark" }, zoomed: { 
 const focused = (tab) => tab.locator(":focus").innerText();
 
 /** Opens the current edition of the first lesson. */
-async function openBreakIt(open, t, options) {
-  const { url, close } = await serveDist({ site: DIST });
-  t.after(close);
-  return openTools(open, "#/lesson/break-it", "Change", { url, ...options });
-}
+const openBreakIt = (open, options) => openTools(open, "#/lesson/break-it", "Change", { url: TODAY.url, ...options });
 
 for (const [size, options] of Object.entries(SIZES)) {
-  test(`${size}: one press finds the shortest pause, also from a healthy or a fixed run`, page(async ({ open, t }) => {
-    const tab = await openBreakIt(open, t, options);
+  test(`${size}: one press finds the shortest pause, also from a healthy or a fixed run`, page(async ({ open }) => {
+    const tab = await openBreakIt(open, options);
     assert.ok(await inSight(tool(tab, SHORTEST)));
     await tool(tab, SHORTEST).click();
     assert.equal(await tab.locator("#dialog-title").innerText(), "8.901 s corrupts the data, but 8.9 s does not.");
@@ -37,8 +34,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     assert.match(await dialog(tab).innerText(), /^Without the fix, 8\.901 s corrupts.*With the fix, .* found no harm/s);
   }));
 
-  test(`${size}: a comparison opens with both outcomes in sight`, page(async ({ open, t }) => {
-    const tab = await openBreakIt(open, t, options);
+  test(`${size}: a comparison opens with both outcomes in sight`, page(async ({ open }) => {
+    const tab = await openBreakIt(open, options);
     await addEdits(tab, "pause client-a before write#1 for 8.95s");
     await tool(tab, /^Compare with the fixed run/).click();
     for (const words of ["Safe: balance is 130", "Lost update: $10 is gone"]) {
@@ -83,16 +80,16 @@ test("the suggested fault is added with Enter and drawn at once", page(async ({ 
   assert.equal(await focused(tab), "Add a fault");
 }));
 
-test("the suggested fault takes the typed length", page(async ({ open, t }) => {
-  const tab = await openBreakIt(open, t);
+test("the suggested fault takes the typed length", page(async ({ open }) => {
+  const tab = await openBreakIt(open);
   await tool(tab, "Add a fault").click();
   await dialog(tab).getByLabel("Seconds").fill("8");
   await button(tab, "Pause Client A just before its write, for 8 s").click();
   assert.deepEqual(await editsOf(tab), ["pause client-a before write#1 for 8s"]);
 }));
 
-test("at the end of a run, a fault starts while its client holds the lock, or at a typed time", page(async ({ open, t }) => {
-  const tab = await openBreakIt(open, t);
+test("at the end of a run, a fault starts while its client holds the lock, or at a typed time", page(async ({ open }) => {
+  const tab = await openBreakIt(open);
   await tool(tab, "Add a fault").click();
   await dialog(tab).getByRole("combobox", { name: "Who" }).selectOption({ label: "Client B" });
   await button(tab, "Kill").click();
