@@ -46,7 +46,7 @@ pub fn distribution(distribution: Distribution) -> String {
         }
         Distribution::Exponential(mean) => format!("{} on average (exponential)", span(mean)),
         Distribution::LogNormal(half, rare) => tail("log-normal", half, rare),
-        Distribution::Pareto(half, rare) => tail("Pareto, a heavy tail", half, rare),
+        Distribution::Pareto(half, rare) => tail("Pareto", half, rare),
     }
 }
 

@@ -221,10 +221,14 @@ impl Chart<'_> {
         vec![self.across(y, pen(Role::Danger, 12, Dash::Dashed)), label]
     }
 
-    /// Moves a label's baseline above the limit's line, if that line would cross the label.
-    fn clear_of_limit(&self, baseline: i32) -> i32 {
-        let limit = self.results.limits.get(self.figure.key).map(|limit| self.y(*limit));
-        limit.filter(|y| (baseline - TEXT..baseline + 4).contains(y)).map_or(baseline, |y| y - 4)
+    /// Moves a label's baseline to its value's side of the limit, if the limit's line would cross it.
+    fn clear_of_limit(&self, baseline: i32, value: u64) -> i32 {
+        let Some(&limit) = self.results.limits.get(self.figure.key) else { return baseline };
+        match self.y(limit) {
+            y if !(baseline - TEXT..baseline + 4).contains(&y) => baseline,
+            y if value > limit => y - 4,
+            y => y + TEXT + 1,
+        }
     }
 
     fn pin(&self, pin: usize) -> Vec<Primitive> {
@@ -245,7 +249,8 @@ impl Chart<'_> {
                 if self.rises() { x - left > VALUE_WIDTH } else { right - x < VALUE_WIDTH };
             let (beside, anchor) = if is_left { (-9, Anchor::End) } else { (9, Anchor::Start) };
             let above = if is_left == self.rises() { 8 } else { 14 };
-            let at = Point { x: x + beside, y: self.clear_of_limit((at.y - above).max(top + 4)) };
+            let y = self.clear_of_limit((at.y - above).max(top + 4), mean);
+            let at = Point { x: x + beside, y };
             marks.push(strong(text(at, quantity(self.figure.unit, mean), anchor, Role::Hold)));
         }
         marks
