@@ -1,7 +1,9 @@
 //! Tests of cropped still diagrams. A still shows the run up to its moment and nothing later.
 
 use crate::support::released;
-use lockscope::diagram::{Element, Layout, Picture, Still, layout, still, still_svg};
+use lockscope::diagram::{
+    Element, Layout, Picture, Still, StoryLayout, layout, layout_story, still, still_svg,
+};
 use lockscope::lesson::anchor;
 use lockscope::run::Run;
 use lockscope::sim::{EventId, Micros};
@@ -51,6 +53,22 @@ fn a_still_picture_says_what_was_so_at_its_moment_and_nothing_later() {
     assert!(attribute(&early, "aria-label").starts_with(
         "Space-time diagram at 1.20 s. Lock service: 41 → A. Client A: has token 41."
     ));
+}
+
+/// Without its first line, "still thinks it / has the lock" would say that the client has the lock.
+#[test]
+fn a_crop_shows_a_label_whole_or_not_at_all() {
+    let (run, _) = race();
+    let size = StoryLayout { width: 640, height: 630, tokens: true, told: Vec::new() };
+    let picture = layout_story(&run, &size);
+    let shown = |top| said(&still(&run, &picture, &Still { top: Some(top), ..Still::default() }));
+    let thinks = |words: &[String]| words.iter().position(|w| w == "still thinks it");
+    let tops = picture.header_height..picture.height;
+    let last = tops.rev().find(|top| thinks(&shown(*top)).is_some()).expect("the label is drawn");
+    let (with, without) = (shown(last), shown(last + 1));
+    let second_line = &with[thinks(&with).expect("it was found") + 1];
+    let count = |words: &[String]| words.iter().filter(|w| *w == second_line).count();
+    assert_eq!(count(&without), count(&with) - 1, "{second_line} in {without:?}");
 }
 
 #[test]
