@@ -5,8 +5,12 @@ import { loadAhead } from "./loader.js";
 import { saveForOffline } from "./offline.js";
 import { ROOT, lessonOf, urlOf } from "./site.js";
 
+/** A site that is already saved says so within this time. */
+const SAVED_SITE_ANSWERS_MS = 1000;
+
 const WORDS = {
   done: "Done",
+  saving: "Saving for offline use…",
   offline: "Ready offline",
   goOn: (title) => `Go on with “${title}”`,
   unknown: (what, name) => `There is no ${what} “${name}” here. The link may be cut off. Here are the lessons.`,
@@ -121,7 +125,11 @@ let prepared;
 /** Uses the time in which the reader chooses: first for the program, then for all other files. */
 async function prepareLessons() {
   await loadAhead();
-  if (await saveForOffline()) home.querySelector("#offline").textContent = WORDS.offline;
+  const say = (words) => { home.querySelector("#offline").textContent = words; };
+  const longWait = setTimeout(say, SAVED_SITE_ANSWERS_MS, WORDS.saving);
+  const isSaved = await saveForOffline();
+  clearTimeout(longWait);
+  say(isSaved ? WORDS.offline : "");
 }
 
 function onRoute() {
