@@ -121,7 +121,10 @@ fn cases_view(cases: &[&Lesson]) -> Element {
 }
 
 fn teachers_view(lessons: &[&Lesson], cases: &[&Lesson]) -> Element {
-    let row = |lesson: &Lesson| tag("li", "", [said("strong", "", &lesson.title)]);
+    let row = |lesson: &Lesson| {
+        let title = Element { text: lesson.title.clone(), ..lesson_link(lesson, false) };
+        tag("li", "", [title.with("class", "material-title")])
+    };
     let lessons = lessons.iter().map(|lesson| {
         row(lesson).holding([
             labelled(lesson_link(lesson, true), PRESENT, lesson),
