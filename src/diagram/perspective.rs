@@ -110,9 +110,7 @@ struct PerspectiveBuilder<'r> {
 
 impl PerspectiveBuilder<'_> {
     fn push(&mut self, index: usize, role: Role, shape: Shape) {
-        let (event, bounds) = (EventId(index as u32), shape.bounds());
-        let from = Micros::ZERO;
-        self.marks.push(Mark { event, role, shape, from, until: None, bounds });
+        self.marks.push(Mark::new(EventId(index as u32), role, Micros::ZERO, None, shape));
     }
 
     fn words(&mut self, index: usize, role: Role, text: String, at: Point, anchor: Anchor) {

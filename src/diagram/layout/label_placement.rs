@@ -283,7 +283,9 @@ pub(super) fn place_labels(
         let rides = matches!(request.slots, LabelSlots::Along { .. } | LabelSlots::Upon { .. });
         let middle = (slot.area.top + slot.area.bottom) / 2;
         let from = if rides { request.from.max(time_of(middle)) } else { request.from };
+        let first = marks.len();
         draw(&LabelRequest { from, ..request }, &slot, role, crossed && !inside, marks);
+        Mark::join(&mut marks[first..]);
     }
     missing
 }

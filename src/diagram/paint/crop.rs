@@ -20,8 +20,6 @@ const AHEAD: i32 = 24;
 const NEWS: i32 = 96;
 /// The gap between a mark and its highlight outline.
 const OFF: i32 = 3;
-/// The lines of a label stand within this height.
-const LABEL_HEIGHT: i32 = 64;
 
 /// The options for a still picture.
 ///
@@ -66,9 +64,8 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let lowest = whole.iter().map(|m| m.bounds.bottom).max().unwrap_or(0);
     let top = still.top.unwrap_or(picture.header_height);
     let bottom = still.bottom.unwrap_or((y.max(lowest) + MARGIN).min(picture.height)).max(top + 1);
-    // Omit icons and labels that the crop would cut. The rest of a label could say something false.
-    let fits = |m: &Mark| m.bounds.top >= top && m.bounds.bottom <= bottom || m.grows();
-    let inside = |m: &&&Mark| fits(m) && whole.iter().all(|o| !in_one_label(m, o) || fits(o));
+    // Omit icons and labels that the crop would cut.
+    let inside = |m: &&&Mark| m.whole.top >= top && m.whole.bottom <= bottom || m.grows();
     let lit = |m: &Mark| still.highlight.contains(&m.event);
     let (names, wide) = (picture.header_height, picture.width);
     let window = |until: i32| {
@@ -137,13 +134,6 @@ pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
         .with("width", wide)
         .with("height", high)
         .holding(lanes.chain([axis]).chain(header(picture, None)).map(|p| p.element()))
-}
-
-/// Whether two marks are lines of the same label.
-fn in_one_label(one: &Mark, other: &Mark) -> bool {
-    let (Shape::Words(a), Shape::Words(b)) = (&one.shape, &other.shape) else { return false };
-    (one.event, one.role, a.at.x) == (other.event, other.role, b.at.x)
-        && (a.at.y - b.at.y).abs() < LABEL_HEIGHT
 }
 
 /// Whether a mark is clipped at the playhead. A message that has arrived is not.

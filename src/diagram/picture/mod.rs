@@ -85,6 +85,8 @@ pub struct Mark {
     pub until: Option<Micros>,
     /// The bounding box.
     pub bounds: Area,
+    /// What a crop must contain to show the mark: the whole label for one of its lines, or else the bounds.
+    pub whole: Area,
 }
 
 impl Mark {
@@ -95,7 +97,16 @@ impl Mark {
         until: Option<Micros>,
         shape: Shape,
     ) -> Mark {
-        Mark { event, role, bounds: shape.bounds(), shape, from, until }
+        let bounds = shape.bounds();
+        Mark { event, role, shape, from, until, bounds, whole: bounds }
+    }
+
+    /// Makes these marks one label. A part of a label could say something false.
+    pub(super) fn join(parts: &mut [Mark]) {
+        let Some(whole) = parts.iter().map(|part| part.bounds).reduce(|a, b| a.union(&b)) else {
+            return;
+        };
+        parts.iter_mut().for_each(|part| part.whole = whole);
     }
 
     /// Whether the mark grows over time, so that the page clips it at the playhead. Other marks

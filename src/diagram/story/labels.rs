@@ -3,7 +3,7 @@
 use super::canvas::Canvas;
 use super::plot::model::{Note, Subject};
 use super::rows::sign;
-use crate::diagram::picture::{Anchor, Area, DurationSlot, Point, Shape, Words};
+use crate::diagram::picture::{Anchor, Area, DurationSlot, Mark, Point, Shape, Words};
 use crate::diagram::text_width::{SIZE, fit, width};
 use crate::judge::Testimony;
 use crate::narrate;
@@ -264,6 +264,7 @@ impl Canvas<'_> {
         };
         let centred = (FIELD.1 - line + 1) / 2;
         let top = area.top + if field.x > 0 { centred } else { 0 };
+        let first = self.picture.marks.len();
         for (row, text) in (0..).zip(&lines) {
             self.put(note.event, note.role, note.at, words(text, x, top + row * line, anchor));
         }
@@ -273,6 +274,7 @@ impl Canvas<'_> {
             self.put(note.event, note.role, note.at, shape);
             self.picture.durations.push(DurationSlot { edit, event: note.event, area });
         }
+        Mark::join(&mut self.picture.marks[first..]);
     }
 }
 
