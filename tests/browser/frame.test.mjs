@@ -116,7 +116,7 @@ test("Share copies a frame with a title, which opens the story at its start or t
   const copied = async (tab) => {
     await button(tab, "Share").click();
     await button(tab, "Copy for a course page").click();
-    await tab.getByText(/Paste it into the HTML/).waitFor();
+    await tab.getByText(/^Copied, but this address works only on your computer/).waitFor();
     return tab.evaluate(() => navigator.clipboard.readText());
   };
   const options = { url: TODAY.url, permissions: ["clipboard-read", "clipboard-write"] };

@@ -122,9 +122,26 @@ pub(super) fn link(state: &State, edits: &[String], event: Option<u32>) -> Link 
     if lesson.has_editions() && !link.own_file { link.of_edition(lesson.edition) } else { link }
 }
 
+/// Whether a full URL names the computer that opens it.
+pub fn is_local(url: &str) -> bool {
+    let authority = url.split('/').nth(2).unwrap_or_default();
+    let host = authority.split(':').next().unwrap_or_default();
+    matches!(host, "localhost" | "127.0.0.1" | "0.0.0.0") || authority.starts_with("[::1]")
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{Destination, Level, Route};
+    use super::{Destination, Level, Route, is_local};
+
+    #[test]
+    fn only_the_own_computer_is_local() {
+        for url in ["http://localhost/", "http://127.0.0.1:8080/a.html", "http://[::1]:80/"] {
+            assert!(is_local(url), "{url}");
+        }
+        for url in ["https://localhost.example.org/", "https://example.org/localhost"] {
+            assert!(!is_local(url), "{url}");
+        }
+    }
 
     #[test]
     fn addresses_lead_somewhere_or_say_that_they_do_not() {

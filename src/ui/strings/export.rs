@@ -13,6 +13,7 @@ pub const PRINT: &str = "Print hand-out";
 pub const COPY_FRAME: &str = "Copy for a course page";
 pub const FRAME_COPIED: &str = "Copied. Paste it into the HTML of your course page.";
 pub const FRAME_OF_RUN_COPIED: &str = "Copied. Paste it into the HTML of your course page. The frame opens at this moment of your run.";
+pub const FRAME_IS_LOCAL: &str = "Copied, but this address works only on your computer. For a course page, publish the site and copy the frame there.";
 pub const READ_AS_TEXT: &str = "Read as one page";
 pub const TEACHER: &str = "Teacher’s sheet";
 pub const COPIED: &str = "Copied.";

@@ -2,13 +2,17 @@
 
 use crate::diagram::escape;
 use crate::ui::browser::site::url_of;
+use crate::ui::state::address::is_local;
 use crate::ui::strings;
 
-/// A frame around a route. Its width and height are attributes, because course editors remove styles.
-pub fn course_frame(title: &str, route: &str) -> String {
-    let (source, title) = (escape(&url_of(route)), escape(&strings::page_title(title)));
-    format!(
+/// A frame around a route, and the confirmation after copying it: `copied`, or a warning.
+pub fn course_frame(title: &str, route: &str, copied: &'static str) -> (String, &'static str) {
+    let url = url_of(route);
+    let (source, title) = (escape(&url), escape(&strings::page_title(title)));
+    // Width and height are attributes, because course editors remove styles.
+    let frame = format!(
         "<iframe src=\"{source}\" title=\"{title}\" width=\"100%\" height=\"600\" loading=\"lazy\" \
          allow=\"clipboard-write\" style=\"box-sizing:border-box;border:1px solid #8888\"></iframe>"
-    )
+    );
+    (frame, if is_local(&url) { strings::FRAME_IS_LOCAL } else { copied })
 }

@@ -129,7 +129,8 @@ fn copying(
 
 fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
     let copy = copying(url_of(route), strings::LINK_COPIED, tell.clone());
-    let frame = copying(course_frame(&open.lesson.title, route), strings::FRAME_COPIED, tell);
+    let (frame, copied) = course_frame(&open.lesson.title, route, strings::FRAME_COPIED);
+    let frame = copying(frame, copied, tell);
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>

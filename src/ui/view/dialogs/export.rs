@@ -104,7 +104,7 @@ fn frame(state: &State) -> (String, &'static str) {
     } else {
         (Route::of(state), strings::FRAME_OF_RUN_COPIED)
     };
-    (course_frame(&state.lesson.title, &route), copied)
+    course_frame(&state.lesson.title, &route, copied)
 }
 
 /// The Mermaid text, and the confirmation after copying it.
