@@ -19,7 +19,7 @@ pub fn charts(lesson: &Lesson, sweep: &Sweep, width: i32) -> Option<Element> {
     let charts =
         results.figures().into_iter().map(|figure| chart(&results, figure, None, width, HEIGHT));
     let drawn = sweep.draws.first().and_then(|text| Distribution::parse(text).ok());
-    let drawn = drawn.map(|draw| format!("{}, {}. ", sweep.draw_label, distribution(draw)));
+    let drawn = drawn.map(|draw| format!("{}: {}. ", sweep.draw_label, distribution(draw)));
     Some(tag("div", "", charts).holding([said(
         "p",
         "quiet",

@@ -1,5 +1,6 @@
 //! Sweeps: their runs are ordinary runs, and their statistics agree with closed formulas.
 
+use lockscope::diagram::{Element, chart};
 use lockscope::lesson::{Lesson, parse};
 use lockscope::narrate::sweep::{against_limits, fill_in, quantity};
 use lockscope::run::{Run, compile};
@@ -75,6 +76,26 @@ fn both_costs_of_a_ttl_lie_within_three_standard_errors_of_their_formulas() {
         assert_eq!(verdicts[0].1.contains("No TTL here meets both"), draw == 2);
         let words = fill_in("{half} {value} {twice} {recovery twice}", &results, 1);
         assert!(words.replace('\u{a0}', " ").starts_with("3 s 6 s 12 s 11."), "{words}");
+    }
+}
+
+#[test]
+fn the_line_of_a_limit_never_crosses_the_value_at_the_pin() {
+    let mut results = ttl_chart(0);
+    let recovery = figure("recovery");
+    let mean = results.summary(2, 1, recovery).expect("it is measured").mean;
+    let value = quantity(recovery.unit, mean);
+    let number = |mark: &Element, name| -> Option<i32> {
+        mark.attributes.iter().find(|(key, _)| *key == name)?.1.parse().ok()
+    };
+    for percent in 50..150 {
+        results.limits.insert(recovery.key.into(), mean * percent / 100);
+        let marks = chart(&results, recovery, Some(2), 640, 170).children;
+        let baseline =
+            marks.iter().find(|mark| mark.text == value).and_then(|mark| number(mark, "y"));
+        let limit = marks.iter().rev().find_map(|mark| number(mark, "y1"));
+        let above = baseline.zip(limit).map(|(baseline, limit)| baseline - limit);
+        assert!(!(-3..=12).contains(&above.expect("both are drawn")), "at {percent} %");
     }
 }
 
