@@ -3,7 +3,7 @@
 // Both pages have two parts: `.static-part` is what the build wrote, and `#app` is where the program draws.
 
 import { keepStillInFrame } from "./frame.js";
-import { fetchFile, fetchModule, loadWorkbenchStyle, startProgram } from "./loader.js";
+import { fetchChunk, fetchFile, loadWorkbenchStyle, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { applyTheme, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, lessonFile, lessonOf, urlOf } from "./site.js";
@@ -121,7 +121,7 @@ globalThis.lockscope = {
   fetchLesson: (stem) => fetchFile(lessonFile(stem)),
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle,
   // The script that loads the program's chunks calls this one.
-  fetchModule,
+  fetchChunk,
 };
 
 applyTheme();

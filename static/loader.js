@@ -51,13 +51,28 @@ export function fetchFile(address) {
   return response;
 }
 
+const asModule = (body) => new Response(body, { headers: { "Content-Type": WASM_TYPE } });
+
 /** Fetches a WebAssembly module, ready for streaming compilation. */
-export async function fetchModule(address) {
+async function fetchModule(address) {
   const response = await fetchFile(address).catch((error) => { throw new Explained(WORDS.notFetched(error.message)); });
   if (!response.ok) throw new Explained(WORDS.notFetched(`${response.status} ${response.statusText}`.trim()));
   // Some servers do not send the type. Browsers cache compiled code only for the original response.
-  if (response.headers.get("Content-Type") === WASM_TYPE) return response;
-  return new Response(response.body, { headers: { "Content-Type": WASM_TYPE } });
+  return response.headers.get("Content-Type") === WASM_TYPE ? response : asModule(response.body);
+}
+
+let pack;
+
+/** Fetches a file of a chunk. A small one has the address `PACK#NAME`, and is a custom section of that module. */
+export async function fetchChunk(url) {
+  const [file, section] = url.href.split("#");
+  if (!section) return fetchModule(file);
+  pack ??= WebAssembly.compileStreaming(fetchModule(file)).catch((error) => {
+    // The reader may try again.
+    pack = undefined;
+    throw error;
+  });
+  return asModule(WebAssembly.Module.customSections(await pack, section)[0]);
 }
 
 let workbenchStyle;

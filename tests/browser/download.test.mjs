@@ -32,12 +32,13 @@ test("the first lesson downloads at most 500 kB, and no other system", page(asyn
   assert.equal(host.sent.filter(({ name }) => name.endsWith(".wasm")).length, 1);
 }));
 
-test("a lesson of another system requests each file once", page(async ({ open, trouble, t }) => {
+test("a lesson of another system requests few files, and each once", page(async ({ open, trouble, t }) => {
   const { url } = await gated(t, /^$/);
   await open("lessons/zookeeper-recipe.html", { url });
   const files = trouble.requests.filter((request) => /\.(wasm|json)/.test(request));
   assert.deepEqual(files, [...new Set(files)]);
   assert.deepEqual(files.join().match(/split_\w+/g), ["split_zookeeper"]);
+  assert.ok(files.length <= 5, files.join("\n"));
 }));
 
 test("the whole story plays without the workbench, and a tool says what it lacks", page(async ({ open, trouble, t }) => {
@@ -68,7 +69,7 @@ test("a tool waits for a slow workbench, and the story goes on meanwhile", page(
 }));
 
 test("a missing system is explained, and trying again opens the lesson", page(async ({ open, trouble, t }) => {
-  const { url, gate } = await gated(t, /split_redlock\.wasm$/, "closed");
+  const { url, gate } = await gated(t, /(split_redlock|small_chunks)\.wasm$/, "closed");
   const tab = await open("lessons/redlock.html#part=majority", { url });
   await tab.getByRole("alert").filter({ hasText: "servers of this lesson could not be loaded" }).waitFor();
   gate.state = "open";

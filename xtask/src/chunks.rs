@@ -5,13 +5,19 @@ use std::path::{Path, PathBuf};
 
 use lockscope::site::ChunkFiles;
 use lockscope::site::files::{Files, about, read_folder};
+use wasm_encoder::{CustomSection, Module};
 
 /// The script through which the main module loads a chunk.
 pub const LOADER: &str = "chunks.js";
 
 /// How the splitter's script requests a file, and the replacement. The page's own function takes a
 /// request that began earlier, and copes with a host that does not know the file's type.
-const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchModule(new URL(");
+const FETCH: (&str, &str) = ("fetch(new URL(", "lockscope.fetchChunk(new URL(");
+
+/// The module whose custom sections hold the small files. `static/loader.js` takes them out.
+const PACK: &str = "small_chunks.wasm";
+/// A request for a smaller file costs more time than its bytes.
+const SMALL_BYTES: usize = 8_000;
 
 /// A split program.
 pub struct Split {
@@ -46,4 +52,23 @@ pub fn split(compiled: &Path) -> Result<Split, String> {
     let names = |stems: Vec<String>| stems.into_iter().map(|stem| stem + ".wasm").collect();
     let chunks = split.prefetch_map.into_iter().map(|(name, stems)| (name, names(stems))).collect();
     Ok(Split { main, files, chunks })
+}
+
+/// Puts the small files into one. The splitter writes a file for each set of chunks that share code,
+/// so there are dozens, and most hold a single function.
+pub fn pack_small(files: &mut Files, chunks: &mut ChunkFiles) {
+    let mut loader = String::from_utf8_lossy(&files[LOADER]).into_owned();
+    let mut pack = Module::new();
+    let is_small =
+        |name: &String, bytes: &mut Vec<u8>| name.ends_with(".wasm") && bytes.len() < SMALL_BYTES;
+    for (name, bytes) in files.extract_if(.., is_small) {
+        loader = loader.replace(&format!("./{name}"), &format!("./{PACK}#{name}"));
+        pack.section(&CustomSection { name: name.into(), data: bytes.into() });
+    }
+    for names in chunks.values_mut() {
+        if names.extract_if(.., |name| !files.contains_key(name)).count() > 0 {
+            names.push(PACK.into());
+        }
+    }
+    files.extend([(PACK.into(), pack.finish()), (LOADER.into(), loader.into())]);
 }

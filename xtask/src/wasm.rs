@@ -82,11 +82,12 @@ pub fn program(profile: Profile, files: &mut Files) -> Result<Program, String> {
 
 /// The main module, its bindings and its chunks.
 fn page_files(profile: Profile, compiled: &Path) -> Result<(Files, ChunkFiles), String> {
-    let Split { main, mut files, chunks } = chunks::split(compiled)?;
+    let Split { main, mut files, mut chunks } = chunks::split(compiled)?;
     files.append(&mut bindings(profile, &main)?);
     if profile != Profile::Dev {
         shrink::program_files(profile, MODULE, BINDINGS, &mut files)?;
     }
+    chunks::pack_small(&mut files, &mut chunks);
     Ok((files, chunks))
 }
 
