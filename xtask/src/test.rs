@@ -102,7 +102,13 @@ pub fn stage_names() -> String {
 pub fn command(arguments: &[String]) -> Result<(), Failure> {
     let start = Instant::now();
     let chosen = chosen(arguments)?;
+    let is_whole = chosen.len() == STAGES.len();
+    // The page takes longest, so it builds while the other tools are installed.
+    if is_whole && prerequisites::lint_tools().and_then(|()| prerequisites::wasm_target()).is_ok() {
+        start_ahead(program(xtask_path()?).arg("build"));
+    }
     if let Err(problem) = prepare(&chosen) {
+        stop_ahead();
         println!("{problem}");
         return end(Count { passed: 0, failed: 1 });
     }
@@ -110,8 +116,8 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
     for stage in &chosen {
         println!("\n=== {}: {}", stage.name, stage.about);
         let stage_start = Instant::now();
-        if chosen.len() == STAGES.len() {
-            start_ahead(stage.name);
+        if is_whole && stage.name == "browser" {
+            start_ahead(&mut clippy_wasm());
         }
         let finding = (stage.check)();
         let time = stage_start.elapsed();
@@ -123,10 +129,7 @@ pub fn command(arguments: &[String]) -> Result<(), Failure> {
             break;
         }
     }
-    // An earlier stage has failed.
-    if let Some(mut ahead) = AHEAD.take() {
-        let _ = ahead.kill().and_then(|()| ahead.wait());
-    }
+    stop_ahead();
     summary(&chosen, &done, start.elapsed())
 }
 
@@ -239,21 +242,19 @@ fn ahead_log() -> PathBuf {
 
 /// The stages `build` and `clippy-wasm` mostly use one core, so they start beside an earlier stage.
 /// If that fails, they do their work in their turn.
-fn start_ahead(stage: &str) {
-    let mut command = match (stage, xtask_path()) {
-        ("format", Ok(xtask)) => {
-            let mut build = program(xtask);
-            build.arg("build");
-            build
-        }
-        ("browser", _) => clippy_wasm(),
-        _ => return,
-    };
+fn start_ahead(command: &mut Command) {
     let mut start = || {
         let log = fs::File::create(ahead_log()).ok()?;
         command.stdout(log.try_clone().ok()?).stderr(log).spawn().ok()
     };
     AHEAD.set(start());
+}
+
+/// Ends the work that has started ahead, after a failure.
+fn stop_ahead() {
+    if let Some(mut ahead) = AHEAD.take() {
+        let _ = ahead.kill().and_then(|()| ahead.wait());
+    }
 }
 
 /// Prints the output of the work that has started ahead, if there is any, and returns its result.
