@@ -14,12 +14,13 @@ const [FIRST_ID, FIRST_PROGRAM] = [/lockscope-build" content="(\w+)/.exec(home)[
 /** The next release is the same site with another id and another folder for its program. */
 const [NEXT_ID, NEXT_PROGRAM] = ["0123456789abcdef", "program-0123456789abcdef"];
 
-/** `isNext` tells which files the upload of the next release has reached. */
-const host = { isDown: false, isNext: () => false };
+/** `isNext` tells which files the upload of the next release has reached. One lesson waits for the promise `held`. */
+const host = { isDown: false, isNext: () => false, held: null };
 
 async function intercept(request, response) {
   if (host.isDown) return request.socket.destroy();
   const name = new URL(request.url, "http://localhost").pathname.slice(SUB_PATH.length) || "index.html";
+  if (name === "lessons/herd.html") await host.held;
   if (!host.isNext(name)) return false;
   const file = !name.startsWith(FIRST_PROGRAM) && await readFile(join(DIST, name.replace(NEXT_PROGRAM, FIRST_PROGRAM))).catch(() => null);
   if (!file) return response.writeHead(404).end();
@@ -67,7 +68,11 @@ describe("a phone that has seen the start page once", () => {
   before(async () => {
     [server, profile] = await Promise.all([serveDist({ site: DIST, intercept }), mkdtemp(join(tmpdir(), "lockscope-profile-"))]);
     await restart();
+    let release;
+    host.held = new Promise((resolve) => { release = resolve; });
     const tab = await open("");
+    await tab.getByRole("status").getByText("Saving for offline use").waitFor();
+    release();
     await tab.getByRole("status").getByText("Ready offline").waitFor({ timeout: 120_000 });
     await shot(tab, "ready-offline");
     host.isDown = true;
