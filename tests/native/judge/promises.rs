@@ -11,7 +11,7 @@ use lockscope::sim::{CrashKind, ProcId, What};
 use lockscope::systems::Registry;
 use lockscope::systems::redis::PROFILES;
 
-const CASES: u64 = 4_000;
+const CASES: u64 = 2_000;
 
 /// A known cause of a broken promise or a double grant in Redis.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

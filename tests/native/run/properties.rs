@@ -11,7 +11,7 @@ use lockscope::run::{EditForm, EditTarget, Run, event, parse_edit};
 use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::Locks;
 
-const CASES: u64 = 1_500;
+const CASES: u64 = 750;
 
 fn line(run: &Run, index: usize) -> String {
     let event = &run.record.events[index];

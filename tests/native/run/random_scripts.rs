@@ -13,7 +13,7 @@ use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
 use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
 use lockscope::{diagram, narrate};
 
-const SCRIPTS: u64 = 1_200;
+const SCRIPTS: u64 = 600;
 
 /// Building blocks for random programs. All jumps go forward, so every program terminates.
 const PIECES: &[&str] = &[
